@@ -15,7 +15,7 @@ extension ConfState: WireValue {
   public var wireByteCount: Int {
     var size = WireSize()
     for (field, path) in Self.lists {
-      for id in self[keyPath: path] { size.fieldAlways(field, id) }
+      for id in self[keyPath: path] { size.fieldAlways(field, id.value) }
     }
     size.field(5, autoLeave)
     return size.count
@@ -24,7 +24,7 @@ extension ConfState: WireValue {
   /// Writes its fields.
   public func write(to writer: inout WireWriter) {
     for (field, path) in Self.lists {
-      for id in self[keyPath: path] { writer.fieldAlways(field, id) }
+      for id in self[keyPath: path] { writer.fieldAlways(field, id.value) }
     }
     writer.field(5, autoLeave)
   }
@@ -47,9 +47,9 @@ extension ConfState: WireValue {
   ) throws(CodingError) {
     if case .bytes(let range) = field.value {
       var packed = reader.within(range)
-      while let id = try packed.nextPacked() { try add(id, to: path, reader.limits) }
+      while let id = try packed.nextPacked() { try add(NodeID(id), to: path, reader.limits) }
     } else {
-      try add(try field.number(of: "a membership"), to: path, reader.limits)
+      try add(try NodeID(field.number(of: "a membership")), to: path, reader.limits)
     }
   }
 

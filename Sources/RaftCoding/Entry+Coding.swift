@@ -26,7 +26,7 @@ extension Entry: WireValue {
     size.field(Field.index, index)
     size.field(Field.data, data)
     size.field(Field.insertedBy, UInt64(insertedBy.rawValue))
-    size.field(Field.contentNode, content.node)
+    size.field(Field.contentNode, content.node.value)
     size.field(Field.contentIncarnation, content.incarnation)
     size.field(Field.contentSequence, content.sequence)
     return size.count
@@ -39,7 +39,7 @@ extension Entry: WireValue {
     writer.field(Field.index, index)
     writer.field(Field.data, data)
     writer.field(Field.insertedBy, UInt64(insertedBy.rawValue))
-    writer.field(Field.contentNode, content.node)
+    writer.field(Field.contentNode, content.node.value)
     writer.field(Field.contentIncarnation, content.incarnation)
     writer.field(Field.contentSequence, content.sequence)
   }
@@ -56,7 +56,7 @@ extension Entry: WireValue {
       case Field.index: index = try field.number(of: "an entry")
       case Field.data: data = try reader.payload(try field.bytes(of: "an entry"), "an entry's payload")
       case Field.insertedBy: insertedBy = try InsertedBy(wire: try field.number(of: "an entry"))
-      case Field.contentNode: content.node = try field.number(of: "an entry")
+      case Field.contentNode: content.node = try NodeID(field.number(of: "an entry"))
       case Field.contentIncarnation: content.incarnation = try field.number(of: "an entry")
       case Field.contentSequence: content.sequence = try field.number(of: "an entry")
       default: break

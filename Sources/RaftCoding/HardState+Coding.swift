@@ -10,7 +10,7 @@ extension HardState: WireValue {
   public var wireByteCount: Int {
     var size = WireSize()
     size.field(1, term.value)
-    size.field(2, vote)
+    size.field(2, voteOrNoNode.value)
     size.field(3, commit)
     size.field(101, incarnation)
     return size.count
@@ -19,7 +19,7 @@ extension HardState: WireValue {
   /// Writes its fields.
   public func write(to writer: inout WireWriter) {
     writer.field(1, term.value)
-    writer.field(2, vote)
+    writer.field(2, voteOrNoNode.value)
     writer.field(3, commit)
     writer.field(101, incarnation)
   }
@@ -30,7 +30,7 @@ extension HardState: WireValue {
     while let field = try reader.next() {
       switch field.number {
       case 1: term = Term(try field.number(of: "a hard state"))
-      case 2: vote = try field.number(of: "a hard state")
+      case 2: vote = try NodeID(field.number(of: "a hard state"))
       case 3: commit = try field.number(of: "a hard state")
       case 101: incarnation = try field.number(of: "a hard state")
       default: break

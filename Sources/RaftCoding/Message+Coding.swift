@@ -35,8 +35,8 @@ extension Message: WireValue {
   public var wireByteCount: Int {
     var size = WireSize()
     size.field(Field.kind, kind.wireNumber)
-    size.field(Field.to, to)
-    size.field(Field.from, from)
+    size.field(Field.to, to.value)
+    size.field(Field.from, from.value)
     size.field(Field.term, term.value)
     size.field(Field.logTerm, logTerm.value)
     size.field(Field.index, index)
@@ -53,7 +53,7 @@ extension Message: WireValue {
     var size = WireSize()
     if let snapshot { size.message(Field.snapshot, count: snapshot.wireByteCount) }
     size.field(Field.context, context)
-    size.field(Field.vote, vote)
+    size.field(Field.vote, vote?.value ?? 0)
     for response in responses { size.message(Field.responses, count: response.wireByteCount) }
     size.field(Field.incarnation, incarnation)
     for write in slotWrites { size.message(Field.slotWrites, count: write.wireByteCount) }
@@ -67,8 +67,8 @@ extension Message: WireValue {
   public func write(to writer: inout WireWriter) {
     let hasAttachments = hasAttachments
     writer.field(Field.kind, kind.wireNumber)
-    writer.field(Field.to, to)
-    writer.field(Field.from, from)
+    writer.field(Field.to, to.value)
+    writer.field(Field.from, from.value)
     writer.field(Field.term, term.value)
     writer.field(Field.logTerm, logTerm.value)
     writer.field(Field.index, index)
@@ -79,7 +79,7 @@ extension Message: WireValue {
     writer.field(Field.rejectHint, rejectHint)
     if hasAttachments {
       writer.field(Field.context, context)
-      writer.field(Field.vote, vote)
+      writer.field(Field.vote, vote?.value ?? 0)
       for response in responses { writer.value(Field.responses, response) }
     }
     writer.field(Field.fastPath, fastPath)
@@ -104,8 +104,8 @@ extension Message: WireValue {
     while let field = try reader.next() {
       switch field.number {
       case Field.kind: kind = try MessageKind(wireNumber: try field.number(of: "a message"))
-      case Field.to: to = try field.number(of: "a message")
-      case Field.from: from = try field.number(of: "a message")
+      case Field.to: to = try NodeID(field.number(of: "a message"))
+      case Field.from: from = try NodeID(field.number(of: "a message"))
       case Field.term: term = Term(try field.number(of: "a message"))
       case Field.logTerm: logTerm = Term(try field.number(of: "a message"))
       case Field.index: index = try field.number(of: "a message")

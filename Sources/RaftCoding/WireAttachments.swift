@@ -19,7 +19,7 @@ struct WireAttachments {
     switch field.number {
     case Message.Field.snapshot: snapshot = try reader.value(field, of: "a message")
     case Message.Field.context: context = try reader.payload(try field.bytes(of: "a message"), "a context")
-    case Message.Field.vote: vote = try field.number(of: "a message")
+    case Message.Field.vote: vote = try NodeID(field.number(of: "a message"))
     case Message.Field.responses:
       let limit = reader.limits.responsesMax
       if responses.count >= limit { throw .limitExceeded("responses", limit: limit) }

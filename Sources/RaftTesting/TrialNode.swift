@@ -14,7 +14,7 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     self.id = id
     config = Config(id: id)
     config.enableFastPath = fast
-    config.seed = seed &* 100 &+ id
+    config.seed = seed &* 100 &+ id.value
     raw = try Self.start(config, Subject.create())
   }
 

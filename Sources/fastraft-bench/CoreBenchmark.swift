@@ -40,7 +40,7 @@ struct CoreBenchmark: ParsableCommand {
     let rounds = 1_000_000
     var sum: UInt64 = 0
     let meter = Meter()
-    for round in 0..<rounds { sum &+= config.committedIndex { ($0 &* 7919 &+ UInt64(round)) % 101 } }
+    for round in 0..<rounds { sum &+= config.committedIndex { ($0.value &* 7919 &+ UInt64(round)) % 101 } }
     print("committed index of \(count) voters".padding(60) + format(Double(meter.nanoseconds) / Double(rounds), 8) + (sum == 1 ? " " : ""))
   }
 }

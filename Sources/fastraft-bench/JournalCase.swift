@@ -65,7 +65,7 @@ struct JournalCase {
     for _ in 0..<20 {
       proposalCount += 1
       // Most at the leader, which can send several in a message; some on the fast track.
-      let node = proposalCount % 20 == 0 ? leader % 2 + 1 : leader
+      let node = proposalCount % 20 == 0 ? NodeID(leader.value % 2 + 1) : leader
       run.act(.put(node: node, key: "key\(proposalCount % 100)", value: "value\(proposalCount)"))
     }
   }

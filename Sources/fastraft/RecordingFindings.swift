@@ -1,3 +1,4 @@
+import Raft
 import Platform
 import RaftRecording
 
@@ -26,7 +27,7 @@ struct RecordingFindings: Encodable {
     agrees = report.agrees
     nodes = report.nodes.map { node in
       Node(
-        node: node.id, files: node.fileCount, inputs: node.inputCount, compared: node.comparedCount, from: node.times.lowerBound,
+        node: node.id.value, files: node.fileCount, inputs: node.inputCount, compared: node.comparedCount, from: node.times.lowerBound,
         to: node.times.upperBound, unknown: node.gaps, problems: node.problems)
     }
     (arrived, arrivedAgain) = (report.matchedCount, report.repeatedCount)

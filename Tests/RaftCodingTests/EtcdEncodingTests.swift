@@ -62,7 +62,7 @@ import Testing
 
   @Test("A hard state, and storage's answers in a message") func states() throws {
     #expect(HardState(term: 1, vote: 2, commit: 300).protobufEncoded() == [0x08, 1, 0x10, 2, 0x18, 0xac, 0x02])
-    var write = Message(kind: .storageAppend, to: localAppendThread, from: 1, term: 2, commit: 3)
+    var write = Message(kind: .storageAppend, to: .localAppendThread, from: 1, term: 2, commit: 3)
     write.vote = 4
     write.responses = [Message(kind: .voteResponse, to: 4, from: 1, term: 2)]
     let thread: [UInt8] = [0x10] + Array(repeating: 0xff, count: 9) + [1]

@@ -38,12 +38,12 @@ import Testing
     (grant.hintPart, grant.hintPartCount) = (1, 3)
     var install = Message(kind: .snapshot, to: 4, from: 1, term: 7)
     install.snapshot = snapshot
-    var store = Message(kind: .storageAppend, to: localAppendThread, from: 2, term: 8, entries: [entry], commit: 130, fastPath: true)
+    var store = Message(kind: .storageAppend, to: .localAppendThread, from: 2, term: 8, entries: [entry], commit: 130, fastPath: true)
     store.vote = 1
     store.incarnation = 2
     store.slotWrites = [.insert(entry), .remove(128)]
     store.responses = [Message(kind: .fastVote, to: 1, from: 2, term: 8, index: 130, entries: [entry], fastPath: true)]
-    var stored = Message(kind: .storageAppendResponse, to: 2, from: localAppendThread, term: 8, logTerm: 7, index: 131, fastPath: true)
+    var stored = Message(kind: .storageAppendResponse, to: 2, from: .localAppendThread, term: 8, logTerm: 7, index: 131, fastPath: true)
     stored.slotSequence = 41
     append.slotSequence = 0
     let write = StorageWrite(

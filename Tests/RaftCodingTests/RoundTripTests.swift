@@ -26,11 +26,12 @@ import Testing
     for kind in MessageKind.allCases {
       #expect(try comesBack(Message(kind: kind)))
       var full = Message(
-        kind: kind, to: .max, from: .max, term: .max, logTerm: .max, index: .max, entries: [Entry()], commit: .max, fastCommit: .max,
+        kind: kind, to: .localAppendThread, from: .localAppendThread, term: .max, logTerm: .max, index: .max, entries: [Entry()],
+        commit: .max, fastCommit: .max,
         reject: true, rejectHint: .max, fastPath: true)
       full.snapshot = Snapshot()
       full.context = [0]
-      full.vote = .max
+      full.vote = NodeID(UInt64.max)
       full.incarnation = .max
       full.slotWrites = [.remove(0), .insert(Entry())]
       full.slotSequence = .max
@@ -46,7 +47,7 @@ import Testing
     let plain = message
     message.context = []
     message.snapshot = nil
-    message.vote = noNode
+    message.vote = nil
     message.responses = []
     #expect(message == plain && message.hashValue == plain.hashValue && message.encoded() == plain.encoded())
     message.context = [1]
@@ -71,7 +72,7 @@ import Testing
       var config = Config(id: id)
       config.enableFastPath = fast
       config.yieldsUnderContention = false
-      config.seed = id
+      config.seed = id.value
       let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 1, term: 1)
       nodes.append(try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1))))
     }

@@ -34,22 +34,25 @@ struct ValueMaker {
     var entry = Entry(
       term: Term(number()), index: number(), kind: EntryKind.allCases[below(3)],
       insertedBy: InsertedBy.allCases[below(InsertedBy.allCases.count)],
-      content: ContentID(node: number(), incarnation: number(), sequence: number()), data: bytes())
+      content: ContentID(node: NodeID(number()), incarnation: number(), sequence: number()), data: bytes())
     entry.namesNormalKind = entry.kind == .normal && below(4) == 0
     return entry
   }
 
   mutating func confState() -> ConfState {
     ConfState(
-      voters: list(upTo: 5) { $0.number() }, learners: list(upTo: 2) { $0.number() }, votersOutgoing: list(upTo: 2) { $0.number() },
-      learnersNext: list(upTo: 2) { $0.number() }, autoLeave: below(2) == 0)
+      voters: list(upTo: 5) { NodeID($0.number()) }, learners: list(upTo: 2) { NodeID($0.number()) },
+      votersOutgoing: list(upTo: 2) { NodeID($0.number()) },
+      learnersNext: list(upTo: 2) { NodeID($0.number()) }, autoLeave: below(2) == 0)
   }
 
   mutating func snapshot() -> Snapshot {
     below(4) == 0 ? Snapshot() : Snapshot(data: bytes(), confState: confState(), index: number(), term: Term(number()))
   }
 
-  mutating func hardState() -> HardState { HardState(term: Term(number()), vote: number(), commit: number(), incarnation: number()) }
+  mutating func hardState() -> HardState {
+    HardState(term: Term(number()), vote: NodeID(number()), commit: number(), incarnation: number())
+  }
 
   mutating func slotWrite() -> SlotWrite { below(2) == 0 ? .insert(entry()) : .remove(number()) }
 
@@ -62,7 +65,8 @@ struct ValueMaker {
   mutating func message(depth: Int = 0) -> Message {
     let kinds = MessageKind.allCases
     var message = Message(
-      kind: kinds[below(kinds.count)], to: number(), from: number(), term: Term(number()), logTerm: Term(number()), index: number(),
+      kind: kinds[below(kinds.count)], to: NodeID(number()), from: NodeID(number()), term: Term(number()), logTerm: Term(number()),
+      index: number(),
       entries: list(upTo: 4) { $0.entry() }, commit: number(), fastCommit: number(), reject: below(2) == 0, rejectHint: number(),
       fastPath: below(2) == 0)
     if below(3) == 0 { message.snapshot = snapshot() }

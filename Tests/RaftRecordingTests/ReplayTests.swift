@@ -50,7 +50,7 @@ import Testing
     let settings = ClusterSettings(nodeCount: 3)
     var inputs: [Input] = [.campaign(1)]
     for number in 0..<30 {
-      inputs += (0..<6).map { _ in .tick(nil) } + [.propose(node: NodeID(number % 3) + 1, value: "a-secret-\(number)")]
+      inputs += (0..<6).map { _ in .tick(nil) } + [.propose(node: NodeID(number % 3 + 1), value: "a-secret-\(number)")]
       inputs += (0..<40).map { .deliver(40 * number + $0 + 1) }
     }
     inputs += [.snapshot(1), .compact(1, nil)]

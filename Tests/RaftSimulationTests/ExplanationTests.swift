@@ -70,7 +70,7 @@ import Testing
     let whole = QuorumCount(incoming: half)
     let joint = QuorumCount(incoming: half, outgoing: QuorumCount.Half(voters: [1, 2, 6], agreeing: [1, 2], needed: 2))
     let decisions: [Decision] =
-      Role.allCases.map { .roleChanged(role: $0, term: 2, leader: $0 == .follower ? 1 : 0) } + [
+      Role.allCases.map { .roleChanged(role: $0, term: 2, leader: $0 == .follower ? 1 : nil) } + [
         .campaignStarted(term: 2, preVote: true, last: last), .campaignStarted(term: 2, preVote: false, last: last),
         .voteGranted(candidate: 2, term: 2, preVote: false, candidateLast: last, ownLast: last, hints: 3),
         .voteRefused(candidate: 2, term: 2, preVote: false, reason: .votedFor(4), candidateLast: last, ownLast: last),
@@ -86,7 +86,7 @@ import Testing
         .fastProposed(index: 5, content: content, attempt: 2), .classicProposed(leader: 2, reason: .off),
         .classicProposed(leader: 2, reason: .gateClosed), .classicProposed(leader: 2, reason: .contention(quiet: 0, caution: 2)),
         .classicProposed(leader: 2, reason: .windowFull),
-        .classicProposed(leader: 2, reason: .confChange), .classicProposed(leader: 0, reason: .noLeader),
+        .classicProposed(leader: 2, reason: .confChange), .classicProposed(leader: nil, reason: .noLeader),
         .slotFilled(index: 5, content: content, proposer: 3, lastLeaderTerm: 1, term: 1),
         .slotTaken(index: 5, held: content, proposed: content),
         .slotRefused(index: 5, content: content, reason: .covered(7, by: .none)),

@@ -17,7 +17,7 @@ struct ConfChangeCodingTests {
   func version2() throws {
     let change = ConfChangeV2(
       transition: .jointExplicit,
-      changes: [ConfChangeSingle(kind: .addNode, node: 4), ConfChangeSingle(kind: .addLearnerNode, node: .max)], context: [7])
+      changes: [ConfChangeSingle(kind: .addNode, node: 4), ConfChangeSingle(kind: .addLearnerNode, node: NodeID(UInt64.max))], context: [7])
     let bytes = change.encoded()
     #expect(bytes.starts(with: [0x08, 2, 0x12, 4, 0x08, 0, 0x10, 4, 0x12, 13, 0x08, 3, 0x10, 0xff]))
     #expect(try ConfChangeV2(decoding: bytes) == change)
@@ -44,7 +44,7 @@ struct ConfChangeCodingTests {
 
   @Test("Every prefix and every single changed byte of an encoding is accepted or refused, and nothing else")
   func robust() {
-    let bytes = ConfChangeV2(changes: [ConfChangeSingle(kind: .removeNode, node: 1 << 60)], context: [1, 2, 3]).encoded()
+    let bytes = ConfChangeV2(changes: [ConfChangeSingle(kind: .removeNode, node: NodeID(1 << 60))], context: [1, 2, 3]).encoded()
     var refused = 0
     for length in 0...bytes.count {
       if (try? ConfChangeV2(decoding: Array(bytes[..<length]))) == nil { refused += 1 }

@@ -51,9 +51,9 @@ struct DescriptionTests {
 
   @Test("Work for a storage thread shows its responses, indented")
   func responses() {
-    var message = Message(kind: .storageAppend, to: localAppendThread, from: 1, term: 1, commit: 10)
+    var message = Message(kind: .storageAppend, to: .localAppendThread, from: 1, term: 1, commit: 10)
     message.vote = 1
-    var response = Message(kind: .storageAppendResponse, to: 1, from: localAppendThread, term: 1)
+    var response = Message(kind: .storageAppendResponse, to: 1, from: .localAppendThread, term: 1)
     response.snapshot = Snapshot(confState: ConfState(voters: [1, 2], learners: [3]), index: 11, term: 1)
     message.responses = [Message(kind: .voteResponse, to: 1, from: 1, term: 1), response]
     #expect(
@@ -68,7 +68,7 @@ struct DescriptionTests {
 
   @Test("What the fast track adds is shown where it is present")
   func fastTrack() {
-    var message = Message(kind: .storageAppend, to: localAppendThread, from: 1, term: 1, commit: 3, fastCommit: 5)
+    var message = Message(kind: .storageAppend, to: .localAppendThread, from: 1, term: 1, commit: 3, fastCommit: 5)
     message.incarnation = 2
     message.slotWrites = [.insert(entry(6, "x")), .remove(5)]
     #expect(

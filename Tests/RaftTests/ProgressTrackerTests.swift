@@ -10,7 +10,7 @@ struct ProgressTrackerTests {
   @Test("Voters commit and decide, learners do not")
   func learnersDoNotCount() throws {
     var tracker = try tracker(ConfState(voters: [1, 2, 5], learners: [3]))
-    tracker.visit { id, progress in _ = progress.maybeUpdate(id * 10) }
+    tracker.visit { id, progress in _ = progress.maybeUpdate(id.value * 10) }
     #expect(tracker.committedIndex == 20)
     var votes = CampaignVotes()
     #expect(tracker.tally(votes) == (0, 0, .pending))

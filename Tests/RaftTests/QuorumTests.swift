@@ -30,7 +30,7 @@ struct QuorumTests {
   @Test("More voters than fit the stack are counted all the same")
   func manyVoters() {
     let config = MajorityConfig((1...NodeID(301)))
-    #expect(config.committedIndex { $0 } == 151)
+    #expect(config.committedIndex { $0.value } == 151)
   }
 
   @Test("A vote is won by a majority of grants, lost once none can come, and open in between")

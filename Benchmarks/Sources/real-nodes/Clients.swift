@@ -34,7 +34,7 @@ struct Clients {
     count += 1
     var payload = [UInt8](repeating: 0, count: 64)
     for position in 0..<8 {
-      payload[position] = UInt8(truncatingIfNeeded: name >> (position * 8))
+      payload[position] = UInt8(truncatingIfNeeded: name.value >> (position * 8))
       payload[8 + position] = UInt8(truncatingIfNeeded: count >> (position * 8))
     }
     return Request(payload: payload, start: now, lastAttempt: now)

@@ -15,7 +15,7 @@ struct NodeProcess {
   init(_ task: NodeTask) throws {
     var config = Config(id: task.id)
     config.enableFastPath = task.isFast
-    config.seed = task.id
+    config.seed = task.id.value
     let members = ConfState(voters: ([task.id] + task.sockets.keys).sorted())
     let storage = try LogFile(at: "\(task.directory)/\(task.id).log", snapshot: Snapshot(confState: members, index: 1, term: 1))
     node = try RawNode(config: config, storage: storage)

@@ -53,7 +53,7 @@ struct NodeTask {
       let isRecorded = Bool(arguments[3]), let clientCount = Int(arguments[4])
     else { return nil }
     let numbers = arguments[6...].compactMap(UInt64.init)
-    let pairs = stride(from: 0, to: numbers.count - 1, by: 2).map { (numbers[$0], Int32(numbers[$0 + 1])) }
+    let pairs = stride(from: 0, to: numbers.count - 1, by: 2).map { (NodeID(numbers[$0]), Int32(numbers[$0 + 1])) }
     self.init(
       id: id, isFast: isFast, isRecorded: isRecorded, clientCount: clientCount, directory: arguments[5],
       sockets: Dictionary(uniqueKeysWithValues: pairs))

@@ -20,7 +20,7 @@ struct Trial {
     let sockets = try connect()
     let processes = try clientCounts.enumerated().map { position, clientCount in
       let task = NodeTask(
-        id: NodeID(position) + 1, isFast: isFast, isRecorded: isRecorded, clientCount: clientCount, directory: directory.path,
+        id: NodeID(position + 1), isFast: isFast, isRecorded: isRecorded, clientCount: clientCount, directory: directory.path,
         sockets: sockets[position])
       return try spawn(task)
     }
@@ -31,7 +31,7 @@ struct Trial {
     }
     try look(directory.path)
     return try clientCounts.indices.flatMap { position in
-      try String(contentsOf: NodeTask.results(of: NodeID(position) + 1, in: directory.path), encoding: .utf8).split(separator: "\n")
+      try String(contentsOf: NodeTask.results(of: NodeID(position + 1), in: directory.path), encoding: .utf8).split(separator: "\n")
         .compactMap { UInt32($0) }
     }
   }
@@ -43,8 +43,8 @@ struct Trial {
       for other in sockets.indices where other > one {
         var ends: [Int32] = [0, 0]
         guard socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue), 0, &ends) == 0 else { throw SystemError("socketpair") }
-        sockets[one][NodeID(other) + 1] = ends[0]
-        sockets[other][NodeID(one) + 1] = ends[1]
+        sockets[one][NodeID(other + 1)] = ends[0]
+        sockets[other][NodeID(one + 1)] = ends[1]
       }
     }
     return sockets

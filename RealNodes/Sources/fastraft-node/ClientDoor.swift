@@ -58,8 +58,10 @@ struct ClientDoor {
   private func status() async -> Status {
     let (status, members, addresses) = (await node.status, await node.members, await node.addresses)
     return Status(
-      node: status.id, role: Self.name(of: status.softState.role), leader: status.softState.leader, term: status.hardState.term.value,
-      commitIndex: status.hardState.commit, appliedIndex: status.applied, voters: members.voters, learners: members.learners,
+      node: status.id.value, role: Self.name(of: status.softState.role), leader: status.softState.leader?.value ?? 0,
+      term: status.hardState.term.value,
+      commitIndex: status.hardState.commit, appliedIndex: status.applied, voters: members.voters.map(\.value),
+      learners: members.learners.map(\.value),
       addresses: Dictionary(uniqueKeysWithValues: addresses.map { ("\($0.key)", $0.value) }))
   }
 
@@ -73,13 +75,13 @@ struct ClientDoor {
   }
 
   private func transfer(to id: String) async throws -> HTTPListener.Response {
-    guard let successor = UInt64(id) else { return .init(status: 400, text: "expected /leader/ID, found \"\(id)\" for the ID") }
+    guard let successor = NodeID(id) else { return .init(status: 400, text: "expected /leader/ID, found \"\(id)\" for the ID") }
     try await node.transferLeadership(to: successor)
     return .init(text: "ok")
   }
 
   private func changeMembers(_ method: String, _ id: String, at address: String) async throws -> HTTPListener.Response {
-    guard let member = UInt64(id), member > 0 else { return .init(status: 400, text: "expected /members/ID, found \"\(id)\" for the ID") }
+    guard let member = NodeID(id), member > 0 else { return .init(status: 400, text: "expected /members/ID, found \"\(id)\" for the ID") }
     switch method {
     case "PUT": try await node.changeMembership([.add(member, at: address)])
     case "DELETE": try await node.changeMembership([.remove(member)])

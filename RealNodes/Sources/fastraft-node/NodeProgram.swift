@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Raft
 import RaftServer
 import RaftTLS
 
@@ -14,7 +15,7 @@ import RaftTLS
       """)
 
   @Option(help: "Start this many nodes on this machine, each a process, and keep them running.") var nodes: Int?
-  @Option(help: "Start one node, with this number.") var id: UInt64?
+  @Option(help: "Start one node, with this number.", transform: node) var id: NodeID?
   @Option(help: "The first members of a new cluster, the same list for each: 1=HOST:PORT,2=HOST:PORT.") var members: String?
   @Option(help: "Join a cluster that runs: listen at HOST:PORT, and wait to be added.") var join: String?
   @Option(help: "Where clients ask, as HOST:PORT. (default: 127.0.0.1, at the node's port plus 100)") var clients: String?
@@ -49,12 +50,17 @@ import RaftTLS
     _ = try memberList()
   }
 
+  @Sendable private static func node(_ text: String) throws -> NodeID {
+    guard let node = NodeID(text), node > 0 else { throw ValidationError("expected a number from 1 on") }
+    return node
+  }
+
   /// The members by their numbers.
-  private func memberList() throws -> [UInt64: String] {
-    var list: [UInt64: String] = [:]
+  private func memberList() throws -> [NodeID: String] {
+    var list: [NodeID: String] = [:]
     for part in (members ?? "").split(separator: ",", omittingEmptySubsequences: false) where members != nil {
       let words = part.split(separator: "=", maxSplits: 1)
-      guard words.count == 2, let id = UInt64(words[0]), id > 0, list.updateValue(String(words[1]), forKey: id) == nil else {
+      guard words.count == 2, let id = NodeID(words[0]), id > 0, list.updateValue(String(words[1]), forKey: id) == nil else {
         throw ValidationError("expected --members as 1=HOST:PORT,2=HOST:PORT, each number once; found \"\(part)\"")
       }
     }

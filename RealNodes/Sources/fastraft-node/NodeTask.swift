@@ -1,4 +1,5 @@
 import Foundation
+import Raft
 import RaftRecording
 import RaftServer
 import RaftStorage
@@ -6,9 +7,9 @@ import RaftTLS
 
 /// One node of the store, as its arguments say it.
 struct NodeTask {
-  var id: UInt64
+  var id: NodeID
   /// The first members; none for a node that joins.
-  var members: [UInt64: String]
+  var members: [NodeID: String]
   var address: String
   var clients: String?
   var directory: String

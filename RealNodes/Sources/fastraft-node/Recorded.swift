@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Raft
 import RaftRecording
 
 /// What the recordings of a node keep.
@@ -7,7 +8,7 @@ enum Recorded: String, ExpressibleByArgument, CaseIterable {
   case all, hashes, nothing
 
   /// A recorder with files of its own in a node's directory; nil where nothing is kept.
-  func recorder(for node: UInt64, in directory: String) throws -> FlightRecorder? {
+  func recorder(for node: NodeID, in directory: String) throws -> FlightRecorder? {
     if self == .nothing { return nil }
     let place = "\(directory)/recordings"
     try FileManager.default.createDirectory(atPath: place, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])

@@ -1,4 +1,5 @@
 import Foundation
+import Raft
 import RaftServer
 import RaftStorage
 
@@ -26,10 +27,10 @@ struct KeyValueStore: StateMachine {
 @main struct KeyValueServer {
   static func main() async throws {
     let arguments = CommandLine.arguments
-    guard arguments.count == 4, let id = UInt64(arguments[1]), let port = UInt64(arguments[2]) else {
+    guard arguments.count == 4, let id = NodeID(arguments[1]), let port = UInt64(arguments[2]) else {
       fatalError("key-value-server ID PORT DIRECTORY")
     }
-    let members: [UInt64: String] = [1: "127.0.0.1:\(port + 1)", 2: "127.0.0.1:\(port + 2)", 3: "127.0.0.1:\(port + 3)"]
+    let members: [NodeID: String] = [1: "127.0.0.1:\(port + 1)", 2: "127.0.0.1:\(port + 2)", 3: "127.0.0.1:\(port + 3)"]
     let node = try ReplicatedNode(
       config: ServerConfig(id: id, members: members), transport: TCPTransport(node: id, address: members[id] ?? ""),
       storage: WriteAheadLog(directory: arguments[3], node: id), stateMachine: KeyValueStore())
@@ -40,7 +41,7 @@ struct KeyValueStore: StateMachine {
           _ = try await node.propose(Array("\(key)\n".utf8) + request.body)
           return .init(text: "ok")
         }
-        if key == "?leader" { return .init(text: "\(await node.status.softState.leader)") }
+        if key == "?leader" { return .init(text: "\(await node.status.softState.leader ?? 0)") }
         if key.isEmpty { return .init(status: 200, body: try await node.read { $0.snapshot }) }
         guard let value = try await node.read({ $0.values[key] }) else { return .init(status: 404, text: "there is no \(key)") }
         return .init(text: value)

@@ -35,7 +35,7 @@ private struct SeededNumbers: RandomNumberGenerator {
           "it belongs to another cluster, which was founded with other members or addresses",
         "fastraft 1 fastraft 2 3 127.0.0.1:9": "it looks for node 3; this is node 1",
         "fastraft 1 fastraft 1 1 127.0.0.1:9": "it says that it is node 1, as this one", "hello": "it does not greet as a node does",
-        "fastraft 1 fastraft \(localAppendThread) 1 127.0.0.1:9": "it does not greet as a node does",
+        "fastraft 1 fastraft \(.localAppendThread) 1 127.0.0.1:9": "it does not greet as a node does",
         "fastraft 2 fastraft 2 1 127.0.0.1:9": "it does not greet as a node does",
       ]
       for (text, reason) in refused {
@@ -54,8 +54,8 @@ private struct SeededNumbers: RandomNumberGenerator {
   @Test("hangs up on those who speak for others, for its own threads, or of things inside a node") func lies() async throws {
     try await withNode { port in
       let lies = [
-        Message(kind: .heartbeat, to: 1, from: 3, term: 1), Message(kind: .storageAppendResponse, to: 1, from: localAppendThread, term: 1),
-        Message(kind: .propose, to: 1, from: localApplyThread, entries: [Entry()]), Message(kind: .hup, to: 1, from: 2),
+        Message(kind: .heartbeat, to: 1, from: 3, term: 1), Message(kind: .storageAppendResponse, to: 1, from: .localAppendThread, term: 1),
+        Message(kind: .propose, to: 1, from: .localApplyThread, entries: [Entry()]), Message(kind: .hup, to: 1, from: 2),
         Message(kind: .forgetLeader, to: 1, from: 2), Message(kind: .heartbeat, to: 2, from: 2, term: 1),
       ]
       for lie in lies {

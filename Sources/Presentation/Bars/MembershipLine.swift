@@ -36,7 +36,7 @@ struct MembershipLine {
     var position = 0
     while position < nodes.count {
       var last = position
-      while last + 1 < nodes.count && nodes[last + 1] == nodes[last] + 1 { last += 1 }
+      while last + 1 < nodes.count && nodes[last + 1] == nodes[last].advanced(by: 1) { last += 1 }
       if last - position < 2 { last = position }
       words.append(last == position ? nodeName(nodes[position]) : "\(nodeName(nodes[position]))\(glyphs.show("–"))\(nodeName(nodes[last]))")
       position = last + 1

@@ -16,7 +16,7 @@ struct MembersOverlay: ListComponent {
   var cursor = ListCursor()
 
   init(_ scene: Scene) {
-    let next = (scene.run.nodeIDs.max() ?? 0) + 1
+    let next = (scene.run.nodeIDs.max() ?? 0).advanced(by: 1)
     let node = scene.selectedNode
     let both = [MemberChange(kind: .add, node: next), MemberChange(kind: .remove, node: node)]
     choices = [

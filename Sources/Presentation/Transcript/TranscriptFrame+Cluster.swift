@@ -27,7 +27,7 @@ extension TranscriptFrame {
     var line = StyledText("  \(node.id)".padded(toColumns: 7), role, isLeader ? .bold : [])
     line.append((node.isDown ? "down" : name).padded(toColumns: 13), role, isLeader ? .bold : [])
     line.append("\(status.hardState.term)".padded(toColumns: 2, .right))
-    line.append("\(status.softState.leader)".padded(toColumns: 5, .right))
+    line.append("\(status.softState.leader ?? 0)".padded(toColumns: 5, .right))
     line.append("\(status.hardState.commit)".padded(toColumns: 7, .right))
     line.append("\(status.applied)".padded(toColumns: 8, .right) + "  ")
     return line

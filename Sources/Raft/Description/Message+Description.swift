@@ -24,7 +24,7 @@ extension Message {
     if reject { text += " Rejected (Hint: \(rejectHint))" }
     if commit != 0 { text += " Commit:\(commit)" }
     if fastCommit != 0 { text += " Fast:\(fastCommit)" }
-    if vote != noNode { text += " Vote:\(vote)" }
+    if let vote { text += " Vote:\(vote)" }
     if incarnation != 0 { text += " Incarnation:\(incarnation)" }
     if slotSequence != 0 { text += " SlotSequence:\(slotSequence)" }
     if hintPartCount != 0 { text += " Hints:\(hintPart + 1)/\(hintPartCount)" }

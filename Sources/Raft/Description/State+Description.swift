@@ -2,7 +2,7 @@ extension HardState: CustomStringConvertible {
   /// etcd/raft's form, such as `Term:1 Vote:1 Commit:4`; no vote is left out, and so is no incarnation.
   public var description: String {
     var text = "Term:\(term)"
-    if vote != noNode { text += " Vote:\(vote)" }
+    if let vote { text += " Vote:\(vote)" }
     text += " Commit:\(commit)"
     if incarnation != 0 { text += " Incarnation:\(incarnation)" }
     return text
@@ -11,7 +11,7 @@ extension HardState: CustomStringConvertible {
 
 extension SoftState: CustomStringConvertible {
   /// etcd/raft's form, such as `Lead:1 State:StateFollower`.
-  public var description: String { "Lead:\(leader) State:\(role)" }
+  public var description: String { "Lead:\(leader ?? noNode) State:\(role)" }
 }
 
 extension ConfState: CustomStringConvertible {

@@ -12,10 +12,10 @@ extension Status {
       "\"\(id.hexadecimalName)\":{\"match\":\(progress.match),\"next\":\(progress.next),\"state\":\"\(progress.state)\"}"
     }
     let (hard, soft) = (basic.hardState, basic.softState)
-    return "{\"id\":\"\(basic.id.hexadecimalName)\",\"term\":\(hard.term),\"vote\":\"\(hard.vote.hexadecimalName)\","
-      + "\"commit\":\(hard.commit),\"lead\":\"\(soft.leader.hexadecimalName)\",\"raftState\":\"\(soft.role)\","
+    return "{\"id\":\"\(basic.id.hexadecimalName)\",\"term\":\(hard.term),\"vote\":\"\(hard.voteOrNoNode.hexadecimalName)\","
+      + "\"commit\":\(hard.commit),\"lead\":\"\((soft.leader ?? noNode).hexadecimalName)\",\"raftState\":\"\(soft.role)\","
       + "\"applied\":\(basic.applied),\"progress\":{\(members.joined(separator: ","))},"
-      + "\"leadtransferee\":\"\(basic.leadTransferee.hexadecimalName)\"}"
+      + "\"leadtransferee\":\"\((basic.leadTransferee ?? noNode).hexadecimalName)\"}"
   }
 }
 

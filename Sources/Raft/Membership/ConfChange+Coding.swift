@@ -4,7 +4,7 @@ extension ConfChange {
     var writer = ProtobufWriter()
     if id != 0 { writer.field(1, id) }
     writer.field(2, UInt64(kind.rawValue))
-    writer.field(3, node)
+    writer.field(3, node.value)
     if !context.isEmpty { writer.field(4, context) }
     return writer.bytes
   }
@@ -19,7 +19,7 @@ extension ConfChange {
       switch field {
       case 1: id = try value.asNumber()
       case 2: kind = try ConfChangeKind(decoding: value)
-      case 3: node = try value.asNumber()
+      case 3: node = try NodeID(value.asNumber())
       case 4: context = Array(try value.asBytes())
       default: break
       }

@@ -26,7 +26,7 @@ extension ConfChangeSingle: CustomStringConvertible {
     }
     do throws(GoNumber.Problem) {
       let digits = word[word.utf8.index(after: word.startIndex)...]
-      self.init(kind: kind, node: try GoNumber.unsigned(digits))
+      self.init(kind: kind, node: try NodeID(GoNumber.unsigned(digits)))
     } catch {
       throw .invalidConfChange(error.description)
     }

@@ -7,7 +7,7 @@ extension ConfChangeV2 {
     for change in changes {
       var step = ProtobufWriter()
       step.field(1, UInt64(change.kind.rawValue))
-      step.field(2, change.node)
+      step.field(2, change.node.value)
       writer.field(2, step.bytes)
     }
     if !context.isEmpty { writer.field(3, context) }
@@ -48,7 +48,7 @@ extension ConfChangeSingle {
     while let (field, value) = try reader.next() {
       switch field {
       case 1: kind = try ConfChangeKind(decoding: value)
-      case 2: node = try value.asNumber()
+      case 2: node = try NodeID(value.asNumber())
       default: break
       }
     }

@@ -10,7 +10,7 @@ public struct Message: Hashable, Sendable {
   public var fastPath: Bool
   /// The receiver.
   public var to: NodeID
-  /// The sender.
+  /// The sender; zero in a message that an application gives its own node.
   public var from: NodeID
   /// The sender's term; zero for local messages and forwarded proposals, which carry none.
   public var term: Term
@@ -31,7 +31,7 @@ public struct Message: Hashable, Sendable {
 
   /// What is left out has no meaning in the kind, or is filled in by the sender: see each field.
   public init(
-    kind: MessageKind, to: NodeID = noNode, from: NodeID = noNode, term: Term = 0, logTerm: Term = 0, index: LogIndex = 0,
+    kind: MessageKind, to: NodeID = 0, from: NodeID = 0, term: Term = 0, logTerm: Term = 0, index: LogIndex = 0,
     entries: [Entry] = [], commit: LogIndex = 0, fastCommit: LogIndex = 0, reject: Bool = false, rejectHint: LogIndex = 0,
     fastPath: Bool = false
   ) {
@@ -82,9 +82,9 @@ extension Message {
   }
 
   /// The vote to make durable, in ``MessageKind/storageAppend``.
-  public var vote: NodeID {
-    get { attachments?.vote ?? noNode }
-    set { attachments = attached.with(vote: newValue) }
+  public var vote: NodeID? {
+    get { attachments?.vote.ifAny }
+    set { attachments = attached.with(vote: newValue ?? noNode) }
   }
 
   /// The incarnation to make durable, in ``MessageKind/storageAppend``.

@@ -8,8 +8,8 @@ public struct BasicStatus: Hashable, Sendable {
   public var softState: SoftState
   /// The last index that the application has applied.
   public var applied: LogIndex
-  /// Whom the leadership is being transferred to, or ``noNode``.
-  public var leadTransferee: NodeID
+  /// Whom the leadership is being transferred to, if it is.
+  public var leadTransferee: NodeID?
   /// Why the node has stopped itself, if it has.
   public var haltReason: String?
 }

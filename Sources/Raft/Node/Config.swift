@@ -1,6 +1,6 @@
 /// How a node is to behave (etcd/raft's `Config`). It is checked when a node is made from it.
 public struct Config: Hashable, Sendable {
-  /// The node's identifier; neither ``noNode`` nor one of the local threads.
+  /// The node's identifier; neither 0 nor one of the local threads.
   public var id: NodeID
   /// After how many ticks without a leader a follower campaigns; the actual timeout is drawn from [electionTicks, 2·electionTicks).
   public var electionTicks: Int

@@ -2,7 +2,7 @@
 /// guard on them again.
 public enum Decision: Hashable, Sendable {
   /// The node changed its role or term.
-  case roleChanged(role: Role, term: Term, leader: NodeID)
+  case roleChanged(role: Role, term: Term, leader: NodeID?)
   /// A campaign began: how far the candidate's leader-approved log reaches (rule R8).
   case campaignStarted(term: Term, preVote: Bool, last: EntryPosition)
   /// The node granted its vote and reported `hints` entries above the candidate's log (rules R8, R9).
@@ -21,7 +21,7 @@ public enum Decision: Hashable, Sendable {
   /// A proposer aimed an entry at an index and sent it to all nodes (rules L1, L6).
   case fastProposed(index: LogIndex, content: ContentID, attempt: Int)
   /// A proposal was forwarded to the leader or dropped, because the fast track was not open to it here.
-  case classicProposed(leader: NodeID, reason: ClassicReason)
+  case classicProposed(leader: NodeID?, reason: ClassicReason)
   /// The node sent a proposal of its own again, for the same index, since it has not heard what is committed there (rule L1).
   case fastProposalRepeated(index: LogIndex, content: ContentID)
   /// What the node held in a slot gave way to another value that the leader has placed there (rule R7).

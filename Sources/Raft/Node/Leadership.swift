@@ -1,6 +1,6 @@
 /// What only a leader has, from the moment it is elected until it steps down.
 package struct Leadership: Hashable, Sendable {
-  /// Whom the leadership is being transferred to, or ``noNode``.
+  /// Whom the leadership is being transferred to, or `noNode`.
   package var transferee: NodeID = noNode
   /// A configuration change may be in the log, unapplied, up to this index.
   package var pendingConfIndex: LogIndex

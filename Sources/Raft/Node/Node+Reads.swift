@@ -56,7 +56,7 @@ extension Node {
   /// A name that no other request has, of whichever node and whichever life of it: an answer to an older one would say too little. Lives differ in
   /// their seed, and on the fast track in their incarnation.
   private func context(of number: UInt64) -> [UInt8] {
-    [config.id, config.seed, raw.replica.proposer.incarnation, number].flatMap { part in
+    [config.id.value, config.seed, raw.replica.proposer.incarnation, number].flatMap { part in
       (0..<8).map { UInt8(truncatingIfNeeded: part >> (56 - 8 * UInt64($0))) }
     }
   }

@@ -6,7 +6,7 @@ extension RawNode {
     if needsAppendMessage(ready) { ready.messages.append(appendMessage(for: ready)) }
     if !ready.committedEntries.isEmpty {
       var message = Message(
-        kind: .storageApply, to: localApplyThread, from: replica.id, entries: ready.committedEntries, fastPath: replica.fastPath)
+        kind: .storageApply, to: .localApplyThread, from: replica.id, entries: ready.committedEntries, fastPath: replica.fastPath)
       message.responses = [applyResponse(to: ready.committedEntries)]
       ready.messages.append(message)
     }
@@ -19,7 +19,7 @@ extension RawNode {
 
   private mutating func appendMessage(for ready: Ready) -> Message {
     var message = Message(
-      kind: .storageAppend, to: localAppendThread, from: replica.id, entries: ready.entries, fastPath: replica.fastPath)
+      kind: .storageAppend, to: .localAppendThread, from: replica.id, entries: ready.entries, fastPath: replica.fastPath)
     if let state = ready.hardState {
       message.term = state.term
       message.commit = state.commit
@@ -48,7 +48,7 @@ extension RawNode {
   mutating func appendResponse(snapshot: Snapshot?) -> Message {
     let last = replica.log.unstable.entries.isEmpty ? EntryPosition(term: 0, index: 0) : replica.log.lastPosition
     let message = Message(
-      kind: .storageAppendResponse, to: replica.id, from: localAppendThread, term: replica.term, logTerm: last.term, index: last.index,
+      kind: .storageAppendResponse, to: replica.id, from: .localAppendThread, term: replica.term, logTerm: last.term, index: last.index,
       fastPath: replica.fastPath)
     guard replica.fastPath || snapshot != nil else { return message }
     return message.attaching(
@@ -60,6 +60,6 @@ extension RawNode {
   /// The acknowledgement of applied entries. It carries no term: what is applied stays applied.
   @inline(__always)
   mutating func applyResponse(to entries: [Entry]) -> Message {
-    Message(kind: .storageApplyResponse, to: replica.id, from: localApplyThread, entries: entries, fastPath: replica.fastPath)
+    Message(kind: .storageApplyResponse, to: replica.id, from: .localApplyThread, entries: entries, fastPath: replica.fastPath)
   }
 }

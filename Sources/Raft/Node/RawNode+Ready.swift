@@ -52,7 +52,7 @@ extension RawNode {
     // Rule R14.4; the mutant writes the commit index with the next ready.
     if replica.broken.contains(.commitIndexStoredLate) && !ready.entries.isEmpty { hardState.commit = previousHardState.commit }
     ready.mustSyncBesideSnapshot =
-      !ready.entries.isEmpty || hardState.vote != previousHardState.vote || hardState.term != previousHardState.term
+      !ready.entries.isEmpty || hardState.voteOrNoNode != previousHardState.voteOrNoNode || hardState.term != previousHardState.term
       || !ready.slotWrites.isEmpty || hardState.incarnation != previousHardState.incarnation
     guard hardState != previousHardState else { return }
     ready.hardState = hardState

@@ -169,7 +169,7 @@ extension RawNode {
       noteInput(.proposeConfChange(change))
     }
     let encoded = change.encoded()
-    if replica.fastPath { replica.record(.classicProposed(leader: replica.leader, reason: .confChange)) }
+    if replica.fastPath { replica.record(.classicProposed(leader: replica.leader.ifAny, reason: .confChange)) }
     try replica.step(Message(kind: .propose, entries: [Entry(kind: encoded.kind, data: encoded.data)]))
     guard let leadership = replica.leadership else { return .forwarded(leader: replica.leader) }
     // An empty entry in its place changes nothing that the objection depends on.
@@ -300,7 +300,7 @@ extension RawNode {
   public var basicStatus: BasicStatus {
     BasicStatus(
       id: replica.id, hardState: replica.hardState, softState: replica.haltReason == nil ? replica.softState : SoftState(),
-      applied: replica.log.applied, leadTransferee: replica.transferee, haltReason: replica.haltReason)
+      applied: replica.log.applied, leadTransferee: replica.transferee.ifAny, haltReason: replica.haltReason)
   }
 
   /// Goes through the members' progress as the leader knows it, without copying it.

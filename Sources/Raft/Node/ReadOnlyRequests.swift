@@ -25,8 +25,8 @@ package struct ReadOnlyRequests: Hashable, Sendable {
 
   /// Everything that can influence which reads are released when, as numbers: to tell states apart.
   package var marks: [UInt64] {
-    pending.flatMap { [$0.number, $0.index, $0.request.from] } + [.max]
-      + acknowledgements.sorted { $0.node < $1.node }.flatMap { [$0.node, $0.number] }
+    pending.flatMap { [$0.number, $0.index, $0.request.from.value] } + [.max]
+      + acknowledgements.sorted { $0.node < $1.node }.flatMap { [$0.node.value, $0.number] }
   }
 
   /// Adds a read of the state at `index`.

@@ -8,7 +8,7 @@ extension Replica {
     if let haltReason { throw .halted(haltReason) }
     if fastPath && role != .leader {
       if let reason = reasonForClassic(count: entries.count) {
-        record(.classicProposed(leader: leader, reason: reason))
+        record(.classicProposed(leader: leader.ifAny, reason: reason))
         if config.yieldsUnderContention && leader != noNode { proposer.contention.pass(entries.count) }
       } else {
         return .fast(proposeFast(entries))

@@ -26,7 +26,7 @@ extension Replica {
     leader = newLeader
     note(.info, "\(name) became follower at term \(term)")
     trace(.becomeFollower)
-    record(.roleChanged(role: .follower, term: newTerm, leader: newLeader))
+    record(.roleChanged(role: .follower, term: newTerm, leader: newLeader.ifAny))
   }
 
   /// Asks for votes in the next term.
@@ -36,7 +36,7 @@ extension Replica {
     vote = id
     note(.info, "\(name) became candidate at term \(term)")
     trace(.becomeCandidate)
-    record(.roleChanged(role: .candidate, term: term, leader: noNode))
+    record(.roleChanged(role: .candidate, term: term, leader: nil))
   }
 
   /// Asks whether it would be elected. Term and vote stay as they are (Raft thesis, section 9.6).
@@ -45,7 +45,7 @@ extension Replica {
     leader = noNode
     state = .preCandidate(CampaignVotes())
     note(.info, "\(name) became pre-candidate at term \(term)")
-    record(.roleChanged(role: .preCandidate, term: term, leader: noNode))
+    record(.roleChanged(role: .preCandidate, term: term, leader: nil))
   }
 
   /// Leads: recovers what its voters reported, then appends the no-op of its term (rules R10, R3).

@@ -140,7 +140,7 @@ package struct Replica: Sendable {
     }
     log.committed = state.commit
     term = state.term
-    vote = broken.contains(.voteForgotten) ? noNode : state.vote
+    vote = broken.contains(.voteForgotten) ? noNode : state.voteOrNoNode
   }
 
   /// Takes over how far the application is.
@@ -174,7 +174,7 @@ package struct Replica: Sendable {
 
   /// What an application may want to know.
   @inline(__always)
-  var softState: SoftState { SoftState(leader: leader, role: role) }
+  var softState: SoftState { SoftState(leader: leader.ifAny, role: role) }
 }
 
 extension Replica {
@@ -227,7 +227,7 @@ extension Replica {
   /// A random number below `bound`, a function of the node's seed and the number of draws before it.
   mutating func draw(below bound: Int) -> Int {
     draws += 1
-    let number = config.seed &* 0x9E37_79B9_7F4A_7C15 &+ draws &* 0xD1B5_4A32_D192_ED03 &+ id
+    let number = config.seed &* 0x9E37_79B9_7F4A_7C15 &+ draws &* 0xD1B5_4A32_D192_ED03 &+ id.value
     return Int(number.mixed % UInt64(bound))
   }
 

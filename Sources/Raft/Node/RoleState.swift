@@ -47,7 +47,7 @@ extension Replica {
     if case .leader(let leadership) = state { leadership.value } else { nil }
   }
 
-  /// Whom the leadership is being transferred to; ``noNode`` when it is not, and at nodes that do not lead.
+  /// Whom the leadership is being transferred to; `noNode` when it is not, and at nodes that do not lead.
   package var transferee: NodeID {
     if case .leader(let leadership) = state { leadership.value.transferee } else { noNode }
   }

@@ -21,7 +21,7 @@ public struct NodeIDSet: Hashable, Sendable {
   public func contains(_ id: NodeID) -> Bool {
     // Nodes are mostly numbered one after the other.
     guard !ids.isEmpty, id >= ids[0] else { return false }
-    let guess = Int(clamping: id - ids[0])
+    let guess = Int(clamping: id.value - ids[0].value)
     return (guess < ids.count && ids[guess] == id) || ids.contains(id)
   }
 

@@ -71,6 +71,16 @@ extension StateArchive {
   /// Keeps a term, or gives it back.
   package mutating func pass(_ term: inout Term) { pass(counter: &term.value) }
 
+  /// Keeps a node, or gives it back.
+  package mutating func pass(_ node: inout NodeID) { pass(&node.value) }
+
+  /// Keeps a node, or that there is none, or gives it back.
+  package mutating func pass(_ node: inout NodeID?) {
+    var kept = node ?? noNode
+    pass(&kept)
+    if isReading { node = kept.ifAny }
+  }
+
   /// Keeps a case of an enumeration of numbers, or gives it back.
   package mutating func pass<Value: RawRepresentable<UInt8>>(_ value: inout Value) {
     var number = UInt64(value.rawValue)
@@ -130,6 +140,11 @@ extension StateArchive {
   /// Keeps numbers in their order, or gives them back.
   package mutating func pass(_ numbers: inout [UInt64]) {
     pass(&numbers, blank: 0) { archive, number in archive.pass(&number) }
+  }
+
+  /// Keeps nodes in their order, or gives them back.
+  package mutating func pass(_ nodes: inout [NodeID]) {
+    pass(&nodes, blank: noNode) { archive, node in archive.pass(&node) }
   }
 
   /// Keeps entries in their order, or gives them back.

@@ -21,3 +21,8 @@ extension UInt64: StateEncodable {
   /// The number itself.
   package func encode(into encoder: inout StateEncoder) { encoder.encode(self) }
 }
+
+extension NodeID: StateEncodable {
+  /// The node's number.
+  package func encode(into encoder: inout StateEncoder) { encoder.encode(value) }
+}

@@ -28,6 +28,10 @@ package struct StateEncoder: Sendable {
   @inlinable @inline(__always)
   package mutating func encode(_ term: Term) { fingerprint.combine(term.value) }
 
+  /// Takes a node.
+  @inlinable @inline(__always)
+  package mutating func encode(_ node: NodeID) { fingerprint.combine(node.value) }
+
   /// Takes a truth value.
   @inlinable @inline(__always)
   package mutating func encode(_ value: Bool) { fingerprint.combine(value ? 1 : 0) }

@@ -20,7 +20,7 @@ public struct ProgressMap: Hashable, Sendable {
   public func position(of id: NodeID) -> Int? {
     // Members are mostly numbered one after the other.
     guard !ids.isEmpty, id >= ids[0] else { return nil }
-    let guess = Int(clamping: id - ids[0])
+    let guess = Int(clamping: id.value - ids[0].value)
     if guess < ids.count && ids[guess] == id { return guess }
     for position in ids.indices where ids[position] >= id { return ids[position] == id ? position : nil }
     return nil

@@ -76,7 +76,8 @@ extension ClusterModel {
   private mutating func noteElection(_ column: Int, _ term: Int, _ state: inout SystemState) {
     if state.ledTerms >> UInt8(term) & 1 == 1 && Int(state.owners[term]) != column {
       object(
-        .oneLeader, "\(nodeName(NodeID(column + 1))) leads term \(term), which \(nodeName(NodeID(state.owners[term]) + 1)) leads or has led"
+        .oneLeader,
+        "\(nodeName(NodeID(column + 1))) leads term \(term), which \(nodeName(NodeID(Int(state.owners[term]) + 1))) leads or has led"
       )
     }
     state.ledTerms |= 1 << UInt8(term)

@@ -38,7 +38,7 @@ extension SystemState {
       config.asyncStorageWrites = model.bounds.hasSlowDisks || model.bounds.hasSlowApplication
       // One at a time, so that any part of a log may be what arrives.
       if model.table.grain == .singleMessages { config.sizePerMessageMax = 0 }
-      config.seed = id
+      config.seed = id.value
       var storage = MemoryStorage(snapshot: Snapshot(confState: members), hardState: HardState())
       storage.compactsBeyondCommit = model.broken.contains(.compactionBeyondCommit)
       do { return try RawNode(config: config, storage: storage, broken: model.broken) } catch {

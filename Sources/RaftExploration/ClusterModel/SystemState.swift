@@ -74,13 +74,13 @@ extension SystemState {
 
 extension SystemState {
   mutating func addGrant(_ message: Message, _ id: MessageID) {
-    let grant = Grant(term: UInt8(message.term.value), voter: UInt8(message.from), message: id)
+    let grant = Grant(term: UInt8(message.term.value), voter: UInt8(message.from.value), message: id)
     if message.to != message.from && !grants.contains(where: { $0.term == grant.term && $0.voter == grant.voter }) { grants.append(grant) }
   }
 
   /// The same where a voter may have answered several lives of a candidate.
   mutating func addAnotherGrant(_ message: Message, _ id: MessageID) {
-    let grant = Grant(term: UInt8(message.term.value), voter: UInt8(message.from), message: id)
+    let grant = Grant(term: UInt8(message.term.value), voter: UInt8(message.from.value), message: id)
     if message.to != message.from && !grants.contains(grant) { grants.append(grant) }
   }
 

@@ -30,7 +30,7 @@ extension ClusterModel where Grain == MacroSteps {
   mutating func campaign(_ node: NodeID, _ state: inout SystemState) {
     let term = Int(state.termLast) + 1
     state.termLast = UInt8(term)
-    state.owners[term] = UInt8(node - 1)
+    state.owners[term] = UInt8(node.value - 1)
     state.origins[term] = UInt8(summary(state, Int(node) - 1).lastIndex)
     apply(.campaign(term: term), to: node, &state)
   }
@@ -55,7 +55,7 @@ extension ClusterModel where Grain == MacroSteps {
     // The message says how far its sender knows. That counts up to the last new entry only, which is for its receiver to see.
     apply(
       .entries(
-        state.logs[term] - 1, term: term, from: NodeID(state.owners[term]) + 1, behind: behind, through: through,
+        state.logs[term] - 1, term: term, from: NodeID(Int(state.owners[term]) + 1), behind: behind, through: through,
         commit: Int(state.commits[term]), fast: Int(state.fasts[term])), to: node, &state)
   }
 

@@ -73,7 +73,7 @@ extension ClusterModel where Grain == MacroSteps {
       let message = table.message(vote)
       var fingerprint = Fingerprint(6)
       fingerprint.combine(message.term.value)
-      fingerprint.combine(message.to)
+      fingerprint.combine(message.to.value)
       fingerprint.combine(table.messageFingerprints[Int(vote) * table.exchangeCount + exchange])
       columns[Int(message.from) - 1].add(fingerprint)
     }

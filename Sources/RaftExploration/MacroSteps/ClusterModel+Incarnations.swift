@@ -4,7 +4,7 @@ import Raft
 extension ClusterModel where Grain == MacroSteps {
   func addLives(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
     if summary.role != .leader && summary.isVoter(node) {
-      for term in 1...Int(state.termLast) where term > max(summary.term, 1) && NodeID(state.owners[term]) + 1 == node {
+      for term in 1...Int(state.termLast) where term > max(summary.term, 1) && NodeID(Int(state.owners[term]) + 1) == node {
         steps.add(.campaignAgain(node, term: term))
       }
     }
@@ -63,7 +63,7 @@ extension ClusterModel where Grain == MacroSteps {
 
   /// Keeps a request for votes, if it is that of its term's candidate: who is on its way to a higher term passes terms of others.
   mutating func keepRequest(_ message: Message, _ state: inout SystemState) {
-    guard state.owners[Int(message.term.value)] == UInt8(message.from) - 1, message.term > 1 else { return }
+    guard state.owners[Int(message.term.value)] == UInt8(message.from.value) - 1, message.term > 1 else { return }
     var request = message
     // It goes to all voters alike.
     request.to = noNode

@@ -31,7 +31,7 @@ extension ScheduleStep {
     case .decide(let node): return Self.pack(4, node)
     case .campaign(let node): return Self.pack(5, node)
     case .answer(let voter, let candidate, let ago): return Self.pack(6, voter, Int(candidate), ago)
-    case .win(let node, let grants, let ago): return Self.pack(7, node, Int(grants.reduce(0 as UInt64) { $0 | 1 << $1 }), ago)
+    case .win(let node, let grants, let ago): return Self.pack(7, node, Int(grants.reduce(0 as UInt64) { $0 | 1 << $1.value }), ago)
     case .campaignAgain(let node, let term): return Self.pack(14, node, term)
     case .persist(let node): return Self.pack(15, node)
     case .apply(let node): return Self.pack(16, node)
@@ -45,7 +45,7 @@ extension ScheduleStep {
   }
 
   private static func pack(_ kind: UInt64, _ node: NodeID, _ first: Int = 0, _ second: Int = 0, _ third: Int = 0) -> UInt64 {
-    kind << 48 | node << 40 | UInt64(first) << 24 | UInt64(second) << 12 | UInt64(third)
+    kind << 48 | node.value << 40 | UInt64(first) << 24 | UInt64(second) << 12 | UInt64(third)
   }
 
   /// Reads ``packed``. Messages are named only until they are looked up in the state where they arrive.
@@ -56,21 +56,21 @@ extension ScheduleStep {
     let third = Int(packed & 0xFFF)
     let step: MacroStep
     switch packed >> 48 & 0xFF {
-    case 1: step = .propose(node, index: first, value: second)
-    case 2: step = .proposeAndCrash(node, index: first, value: second)
-    case 3: step = .append(node, index: first, value: second)
-    case 4: step = .decide(node)
-    case 5: step = .campaign(node)
-    case 6: step = .answer(node, candidate: NodeID(first), ago: second)
-    case 7: step = .win(node, grants: (1...NodeID(15)).filter { first >> Int($0) & 1 == 1 }, ago: second)
-    case 14: step = .campaignAgain(node, term: first)
-    case 15: step = .persist(node)
-    case 16: step = .apply(node)
-    case 8: step = .replicate(term: first, behind: second, through: third, to: node)
-    case 9: step = .snapshot(from: node, to: NodeID(first))
-    case 10: step = .restart(node)
-    case 11: step = .compact(node)
-    case 13: step = .join(leader: node)
+    case 1: step = .propose(NodeID(node), index: first, value: second)
+    case 2: step = .proposeAndCrash(NodeID(node), index: first, value: second)
+    case 3: step = .append(NodeID(node), index: first, value: second)
+    case 4: step = .decide(NodeID(node))
+    case 5: step = .campaign(NodeID(node))
+    case 6: step = .answer(NodeID(node), candidate: NodeID(first), ago: second)
+    case 7: step = .win(NodeID(node), grants: (1...NodeID(15)).filter { first >> Int($0) & 1 == 1 }, ago: second)
+    case 14: step = .campaignAgain(NodeID(node), term: first)
+    case 15: step = .persist(NodeID(node))
+    case 16: step = .apply(NodeID(node))
+    case 8: step = .replicate(term: first, behind: second, through: third, to: NodeID(node))
+    case 9: step = .snapshot(from: NodeID(node), to: NodeID(first))
+    case 10: step = .restart(NodeID(node))
+    case 11: step = .compact(NodeID(node))
+    case 13: step = .join(leader: NodeID(node))
     default: step = .deliver(Delivery(fingerprint: packed & 0xFFFF_FFFF_FFFF))
     }
     self.init(step, ties: HighestTies(rawValue: UInt8(packed >> 56)))

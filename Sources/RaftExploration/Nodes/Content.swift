@@ -19,7 +19,7 @@ enum Content {
   static func code(_ content: ContentID, nodeCount: Int, exchange: ValueExchange = .none) -> UInt32 {
     if content.isNone { return 0 }
     if content.node > NodeID(nodeCount) {
-      return exchange.applied(toCode: UInt32(content.node - NodeID(nodeCount)) << 16 | UInt32(content.sequence))
+      return exchange.applied(toCode: UInt32(Int(content.node) - nodeCount) << 16 | UInt32(content.sequence))
     }
     return 1 << 31 | UInt32(truncatingIfNeeded: content.sequence)
   }

@@ -23,7 +23,7 @@ extension NodeFingerprinter {
 
   private func combine(_ state: HardState, into fingerprint: inout Fingerprint) {
     fingerprint.combine(state.term.value)
-    fingerprint.combine(state.vote == noNode ? 0 : state.vote == replica.id ? 1 : 2)
+    fingerprint.combine(state.vote == nil ? 0 : state.vote == replica.id ? 1 : 2)
     fingerprint.combine(state.commit)
     // The name of a life counts only as the one that is durable, or not.
     fingerprint.combine(replica.proposer.incarnation &- state.incarnation)
@@ -57,13 +57,13 @@ extension NodeFingerprinter {
 
   /// The names of nodes in the writes.
   func combineExactWrites(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(node.raft.storage.hardState.vote)
+    fingerprint.combine(node.raft.storage.hardState.voteOrNoNode.value)
     for write in node.waitingWrites {
-      fingerprint.combine(write.vote)
-      for entry in write.entries { fingerprint.combine(entry.content.node << 32 | entry.content.incarnation) }
+      fingerprint.combine(write.vote?.value ?? 0)
+      for entry in write.entries { fingerprint.combine(entry.content.node.value << 32 | entry.content.incarnation) }
       for response in write.responses {
-        fingerprint.combine(response.to)
-        for entry in response.entries { fingerprint.combine(entry.content.node << 32 | entry.content.incarnation) }
+        fingerprint.combine(response.to.value)
+        for entry in response.entries { fingerprint.combine(entry.content.node.value << 32 | entry.content.incarnation) }
       }
     }
   }

@@ -31,13 +31,13 @@ struct NodeFingerprinter {
   /// The state with all names of nodes in it.
   func exactFingerprint() -> Fingerprint {
     var fingerprint = ownFingerprint(isElecting: true)
-    fingerprint.combine(replica.id)
-    fingerprint.combine(replica.vote)
-    fingerprint.combine(replica.isGateOpen ? replica.leader : noNode)
+    fingerprint.combine(replica.id.value)
+    fingerprint.combine(replica.vote.value)
+    fingerprint.combine(replica.isGateOpen ? replica.leader.value : 0)
     fingerprint.combine(replica.proposer.incarnation)
-    fingerprint.combine(replica.votedForSlotsOf)
+    fingerprint.combine(replica.votedForSlotsOf.value)
     for content in (replica.log.allEntries + replica.slots.entries).map(\.content) {
-      fingerprint.combine(content.node << 32 | content.incarnation)
+      fingerprint.combine(content.node.value << 32 | content.incarnation)
     }
     for column in 0..<nodeCount { fingerprint.combine(peerFingerprint(column, isExact: true)) }
     if grain == .singleMessages { combineMessaging(into: &fingerprint) }
@@ -109,7 +109,7 @@ struct NodeFingerprinter {
       guard let content = tally.vote(of: peer) else { continue }
       fingerprint.combine(tally.index)
       fingerprint.combine(UInt64(Content.code(content, nodeCount: nodeCount, exchange: exchange)))
-      if isExact { fingerprint.combine(content.node << 32 | content.incarnation) }
+      if isExact { fingerprint.combine(content.node.value << 32 | content.incarnation) }
     }
     return fingerprint
   }
@@ -135,10 +135,11 @@ struct NodeFingerprinter {
       log: log, durableLog: durableLog, term: Int(replica.term.value), role: replica.role, isGateOpen: replica.isGateOpen,
       isHalted: replica.haltReason != nil, isDiskSlow: node.isDiskSlow, isWriting: !node.waitingWrites.isEmpty,
       isApplying: !node.waitingApplies.isEmpty, hasOwnVote: replica.campaignVote(of: replica.id) == true,
-      hasDurableVote: disk.vote != noNode, vote: replica.vote, firstIndex: Int(replica.log.firstIndex),
+      hasDurableVote: disk.vote != nil, vote: replica.vote, firstIndex: Int(replica.log.firstIndex),
       lastIndex: Int(replica.log.lastIndex), commit: Int(replica.log.committed), fast: Int(replica.log.fast),
       slotBits: replica.slots.entries.reduce(0) { $0 | 1 << UInt32($1.index) }, values: values,
       snapshotIndex: Int((try? replica.log.storage.snapshot())?.index ?? 0), compactionIndexMax: Int(node.compactionIndexMax),
-      voterBits: replica.tracker.config.voters.incoming.voters.ids.reduce(0) { $0 | 1 << UInt32($1) }, durableTerm: Int32(disk.term.value))
+      voterBits: replica.tracker.config.voters.incoming.voters.ids.reduce(0) { $0 | 1 << UInt32($1.value) },
+      durableTerm: Int32(disk.term.value))
   }
 }

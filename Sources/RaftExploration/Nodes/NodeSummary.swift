@@ -41,7 +41,7 @@ struct NodeSummary: Sendable {
   let durableTerm: Int32
 
   /// Whether it takes a node for a voter.
-  func isVoter(_ id: NodeID) -> Bool { voterBits >> UInt32(id) & 1 == 1 }
+  func isVoter(_ id: NodeID) -> Bool { voterBits >> UInt32(id.value) & 1 == 1 }
 
   /// The lowest term that it may be in, now or after a crash.
   var termAfterCrash: Int { isDiskSlow ? min(term, Int(durableTerm)) : term }

@@ -31,7 +31,7 @@ extension ScenarioWriter {
   }
 
   private static func isSame(_ disk: MemoryStorage, _ target: MemoryStorage) -> Bool {
-    disk.hardState.term == target.hardState.term && (disk.hardState.vote == noNode) == (target.hardState.vote == noNode)
+    disk.hardState.term == target.hardState.term && (disk.hardState.vote == nil) == (target.hardState.vote == nil)
       && disk.lastIndex() == target.lastIndex() && (try? disk.term(at: disk.lastIndex())) == (try? target.term(at: target.lastIndex()))
       && disk.slots.map(\.index) == target.slots.map(\.index) && disk.hardState.incarnation == target.hardState.incarnation
   }

@@ -59,14 +59,15 @@ extension NodeTable {
   func exactFingerprint(_ message: Message) -> Fingerprint {
     var fingerprint = Fingerprint(9)
     for number in [
-      UInt64(message.kind.rawValue), message.reject ? 1 : 0, message.to, message.from, message.term.value, message.logTerm.value,
+      UInt64(message.kind.rawValue), message.reject ? 1 : 0, message.to.value, message.from.value, message.term.value,
+      message.logTerm.value,
       message.index,
       message.commit, message.fastCommit, message.rejectHint, UInt64(message.hintPart), UInt64(message.hintPartCount),
       message.snapshot?.index ?? 0, message.snapshot?.term.value ?? 0,
     ] { fingerprint.combine(number) }
     for entry in message.entries {
       fingerprint.combine(entry.term.value << 32 | entry.index)
-      fingerprint.combine(entry.content.node << 32 | UInt64(Content.code(of: entry, nodeCount: nodeCount)))
+      fingerprint.combine(entry.content.node.value << 32 | UInt64(Content.code(of: entry, nodeCount: nodeCount)))
     }
     return fingerprint
   }

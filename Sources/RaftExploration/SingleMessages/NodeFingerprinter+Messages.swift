@@ -7,13 +7,13 @@ extension NodeFingerprinter {
   /// what is in flight, which has room for more than there is.
   func combineMessaging(into fingerprint: inout Fingerprint) {
     let replica = replica
-    fingerprint.combine(replica.leader)
+    fingerprint.combine(replica.leader.value)
     for column in 0..<nodeCount {
       let vote = replica.campaignVote(of: NodeID(column + 1))
       fingerprint.combine(vote == nil ? 0 : vote == true ? 1 : 2)
       for entry in replica.candidacy?.report(of: NodeID(column + 1))?.entries ?? [] {
         fingerprint.combine(entry.term.value << 32 | entry.index)
-        fingerprint.combine(entry.content.node << 32 | UInt64(Content.code(of: entry, nodeCount: nodeCount)))
+        fingerprint.combine(entry.content.node.value << 32 | UInt64(Content.code(of: entry, nodeCount: nodeCount)))
       }
       guard replica.leadership != nil, let progress = replica.tracker.progress[NodeID(column + 1)] else { continue }
       fingerprint.combine(UInt64(progress.state.rawValue) << 1 | (progress.messageAppendFlowPaused ? 1 : 0))

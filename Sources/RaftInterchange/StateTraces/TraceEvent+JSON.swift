@@ -5,7 +5,7 @@ extension TraceEvent {
   /// The event as an object of JSON, with the fields in etcd/raft's order; what does not belong to the event is left out.
   var json: String {
     var text = #"{"name":"\#(name.rawValue)","nid":"\#(node)""#
-    text += #","state":{"term":\#(state.term),"vote":"\#(state.vote)","commit":\#(state.commit)}"#
+    text += #","state":{"term":\#(state.term),"vote":"\#(state.voteOrNoNode)","commit":\#(state.commit)}"#
     text += #","role":"\#(role)","log":\#(lastIndex)"#
     text += #","conf":[\#(list(voters.incoming.voters.ids)),\#(list(voters.outgoing.voters.ids))]"#
     if let message { text += #","msg":\#(json(of: message))"# }
@@ -19,7 +19,7 @@ extension TraceEvent {
     let entries = isSnapshot ? message.snapshot?.index ?? 0 : LogIndex(message.entries.count)
     return #"{"type":"\#(message.kind)","term":\#(message.term),"from":"\#(message.from)","to":"\#(message.to)""#
       + #","entries":\#(entries),"logTerm":\#(isSnapshot ? 0 : message.logTerm),"index":\#(isSnapshot ? 0 : message.index)"#
-      + #","commit":\#(message.commit),"vote":"\#(message.vote)","reject":\#(message.reject),"rejectHint":\#(message.rejectHint)}"#
+      + #","commit":\#(message.commit),"vote":"\#(message.vote ?? noNode)","reject":\#(message.reject),"rejectHint":\#(message.rejectHint)}"#
   }
 }
 

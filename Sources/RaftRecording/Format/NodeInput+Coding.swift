@@ -14,7 +14,7 @@ extension NodeInput {
     case .bootstrap(let peers):
       writer.write(Code.bootstrap, UInt64(peers.count))
       for peer in peers {
-        writer.write(number: peer.id)
+        writer.write(number: peer.id.value)
         writer.write(bytes: peer.context)
       }
     case .tick: writer.write(Code.tick)
@@ -28,9 +28,9 @@ extension NodeInput {
     case .step(let message):
       writer.write(Code.step)
       writer.write(message)
-    case .reportUnreachable(let id): writer.write(Code.reportUnreachable, id)
-    case .reportSnapshot(let id, let succeeded): writer.write(succeeded ? Code.snapshotArrived : .snapshotFailed, id)
-    case .transferLeader(let id): writer.write(Code.transferLeader, id)
+    case .reportUnreachable(let id): writer.write(Code.reportUnreachable, id.value)
+    case .reportSnapshot(let id, let succeeded): writer.write(succeeded ? Code.snapshotArrived : .snapshotFailed, id.value)
+    case .transferLeader(let id): writer.write(Code.transferLeader, id.value)
     case .forgetLeader: writer.write(Code.forgetLeader)
     case .readIndex(let context):
       writer.write(Code.readIndex)
@@ -71,9 +71,9 @@ extension NodeInput {
       guard let change = reader.confChange() else { return nil }
       self = code == .proposeConfChange ? .proposeConfChange(change) : .applyConfChange(change)
     case .step: self = .step(reader.message())
-    case .reportUnreachable: self = .reportUnreachable(reader.number())
-    case .snapshotArrived, .snapshotFailed: self = .reportSnapshot(reader.number(), succeeded: code == .snapshotArrived)
-    case .transferLeader: self = .transferLeader(to: reader.number())
+    case .reportUnreachable: self = .reportUnreachable(NodeID(reader.number()))
+    case .snapshotArrived, .snapshotFailed: self = .reportSnapshot(NodeID(reader.number()), succeeded: code == .snapshotArrived)
+    case .transferLeader: self = .transferLeader(to: NodeID(reader.number()))
     case .forgetLeader: self = .forgetLeader
     case .readIndex: self = .readIndex(context: reader.payload())
     case .suspendFastProposals, .resumeFastProposals: self = .suspendFastProposals(code == .suspendFastProposals)

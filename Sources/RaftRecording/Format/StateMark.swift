@@ -19,7 +19,7 @@ package struct StateMark: Hashable, Sendable {
   /// What a node has come to. Nothing is changed; a copy of the node would cost more than all of this.
   package init(of replica: inout Replica) {
     values = [
-      replica.term.value, replica.vote, replica.leader, UInt64(replica.role.rawValue), replica.log.committed, replica.log.fast,
+      replica.term.value, replica.vote.value, replica.leader.value, UInt64(replica.role.rawValue), replica.log.committed, replica.log.fast,
       replica.log.applying, replica.log.applied, replica.log.lastIndex, UInt64(replica.slots.count), UInt64(replica.proposer.pendingCount),
       replica.proposer.sequence, UInt64(replica.electionElapsed), UInt64(replica.randomizedElectionTimeout),
     ]

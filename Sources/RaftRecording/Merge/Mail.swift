@@ -27,7 +27,8 @@ struct Mail: Sendable {
       return encoder.fingerprint.high
     }
     for number in [
-      UInt64(message.kind.rawValue), message.from, message.to, message.term.value, message.logTerm.value, message.index, message.commit,
+      UInt64(message.kind.rawValue), message.from.value, message.to.value, message.term.value, message.logTerm.value, message.index,
+      message.commit,
       message.fastCommit, message.rejectHint, message.snapshot?.index ?? 0, message.slotSequence, UInt64(message.hintPart),
     ] { encoder.encode(number) }
     encoder.encode(message.reject)

@@ -26,7 +26,7 @@
       guard let text = String(validating: bytes, as: UTF8.self) else { return nil }
       let words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
       guard words.count == 6, words[0] == "fastraft", words[1] == "1", let from = NodeID(words[3]), let to = NodeID(words[4]),
-        from != noNode, from != localAppendThread, from != localApplyThread, (try? NetworkAddress(words[5])) != nil
+        from != noNode, from != .localAppendThread, from != .localApplyThread, (try? NetworkAddress(words[5])) != nil
       else { return nil }
       self.init(cluster: words[2], from: from, to: to, address: words[5])
     }

@@ -75,7 +75,7 @@
       let message = try Message(decoding: bytes)
       // What is passed on to a leader keeps the name of who asked first, and a transfer has that of the successor.
       let isPassedOn = [.propose, .readIndex, .transferLeader].contains(message.kind)
-      let isTrue = message.from == peer || (isPassedOn && message.from != localAppendThread && message.from != localApplyThread)
+      let isTrue = message.from == peer || (isPassedOn && message.from != .localAppendThread && message.from != .localApplyThread)
       guard message.to == node, isTrue, !message.kind.isLocal, message.kind != .forgetLeader else {
         throw Misbehaviour(description: "node \(peer) sends \(message.kind) from \(message.from) to \(message.to)")
       }

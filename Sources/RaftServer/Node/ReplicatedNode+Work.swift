@@ -24,7 +24,7 @@
 
     /// Hands on what clients want.
     private func askForAll() throws {
-      let isLed = node.basicStatus.softState.leader != noNode
+      let isLed = node.basicStatus.softState.leader != nil
       if proposals.hasDue && isLed {
         let size = Int(min(config.raft.sizePerMessageMax, 1 << 20))
         try proposals.make(max: config.proposalsMax, byteCountMax: size) { payloads throws(RaftError) in try node.propose(batch: payloads) }
@@ -56,7 +56,10 @@
         if let label = Label(of: read.requestContext), label.session == session { reads.confirm(label.number, read.index) }
       }
       if ready.snapshotRequest != nil { keepDraft() }
-      if let soft = ready.softState { logger.info("\(soft.role), leader \(soft.leader)", metadata: ["raft.leader": "\(soft.leader)"]) }
+      if let soft = ready.softState {
+        let leader = soft.leader?.description ?? "unknown"
+        logger.info("\(soft.role), leader \(leader)", metadata: ["raft.leader": "\(leader)"])
+      }
       node.advance()
     }
 

@@ -24,7 +24,7 @@ package struct AskedParameter: InputParameter {
   package func encode(_ held: NodeID?, to record: inout InputRecord) {
     guard let held else { return }
     record.codePosition = 1
-    record.writer.write(number: held)
+    record.writer.write(number: held.value)
   }
 
   package func decode(_ record: inout InputReader) -> NodeID?? {

@@ -22,7 +22,7 @@ package struct InputReader {
 
   /// A node's identifier; nil where there can be no such node.
   mutating func readNode() -> NodeID? {
-    guard let node = reader.readNumber(), (1...NodeID(ClusterSettings.nodeCountMax)).contains(node) else { return nil }
+    guard let node = reader.readNumber().map({ NodeID($0) }), (1...NodeID(ClusterSettings.nodeCountMax)).contains(node) else { return nil }
     return node
   }
 }

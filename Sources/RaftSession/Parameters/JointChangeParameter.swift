@@ -35,7 +35,7 @@ package struct JointChangeParameter: InputParameter {
     record.writer.write(number: UInt64(held.changes.count))
     for change in held.changes {
       record.writer.write(byte: change.kind.journalCode)
-      record.writer.write(number: change.node)
+      record.writer.write(number: change.node.value)
     }
   }
 

@@ -28,7 +28,7 @@ package struct LinksParameter: InputParameter {
 
   package func encode(_ held: [Link], to record: inout InputRecord) {
     record.writer.write(number: UInt64(held.count))
-    for link in held { record.writer.write(byte: UInt8(link.from << 4 | link.to)) }
+    for link in held { record.writer.write(byte: UInt8(link.from.value << 4 | link.to.value)) }
   }
 
   package func decode(_ record: inout InputReader) -> [Link]? {

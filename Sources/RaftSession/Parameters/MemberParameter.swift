@@ -16,7 +16,7 @@ package struct MemberParameter: InputParameter {
     return [written]
   }
 
-  package func encode(_ held: NodeID, to record: inout InputRecord) { record.writer.write(number: held) }
+  package func encode(_ held: NodeID, to record: inout InputRecord) { record.writer.write(number: held.value) }
   package func decode(_ record: inout InputReader) -> NodeID? { record.readNode() }
 }
 

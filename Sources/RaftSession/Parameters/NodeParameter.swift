@@ -46,7 +46,7 @@ package struct NodeParameter: InputParameter {
   }
 
   package func words(for held: NodeID, lastingIn run: Run?) -> NodeSelector { .id(held) }
-  package func encode(_ held: NodeID, to record: inout InputRecord) { record.writer.write(number: held) }
+  package func encode(_ held: NodeID, to record: inout InputRecord) { record.writer.write(number: held.value) }
   package func decode(_ record: inout InputReader) -> NodeID? { record.readNode() }
 }
 

@@ -23,10 +23,10 @@ package struct OptionalNodeParameter: InputParameter {
   }
 
   package func words(for held: NodeID?, lastingIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
-  package func encode(_ held: NodeID?, to record: inout InputRecord) { record.writer.write(number: held ?? Self.allNodes) }
+  package func encode(_ held: NodeID?, to record: inout InputRecord) { record.writer.write(number: (held ?? Self.allNodes).value) }
 
   package func decode(_ record: inout InputReader) -> NodeID?? {
-    guard let node = record.reader.readNumber(), node <= NodeID(ClusterSettings.nodeCountMax) else { return nil }
+    guard let node = record.reader.readNumber().map({ NodeID($0) }), node <= NodeID(ClusterSettings.nodeCountMax) else { return nil }
     return .some(node == Self.allNodes ? nil : node)
   }
 }

@@ -32,7 +32,7 @@ extension Parameter where Self == RecordedStepParameter {
 
 extension RecordedStep {
   fileprivate func write(to writer: inout ByteWriter) {
-    writer.write(number: node)
+    writer.write(number: node.value)
     writer.write(number: time)
     switch event {
     case .begins(let recorded, let beginning):
@@ -49,7 +49,8 @@ extension RecordedStep {
   }
 
   fileprivate init?(reading reader: inout ByteReader) {
-    guard let node = reader.readNumber(), (1...NodeID(ClusterSettings.nodeCountMax)).contains(node), let time = reader.readNumber(),
+    guard let node = reader.readNumber().map({ NodeID($0) }), (1...NodeID(ClusterSettings.nodeCountMax)).contains(node),
+      let time = reader.readNumber(),
       time <= .max / 2, let code = reader.readByte(), let event = Event(code, reading: &reader, node)
     else { return nil }
     self.init(node: node, time: time, event: event)

@@ -13,7 +13,7 @@ extension Application {
     }
     writer.write(number: UInt64(sessions.count))
     for session in sessions {
-      writer.write(number: session.client)
+      writer.write(number: session.client.value)
       writer.write(number: session.through)
       writer.write(number: UInt64(session.ahead.count))
       for number in session.ahead { writer.write(number: number) }
@@ -50,7 +50,7 @@ extension Application {
         guard let number = reader.readNumber() else { return nil }
         ahead.append(number)
       }
-      sessions.append(ClientSession(client: client, through: through, ahead: ahead))
+      sessions.append(ClientSession(client: NodeID(client), through: through, ahead: ahead))
     }
     return sessions
   }

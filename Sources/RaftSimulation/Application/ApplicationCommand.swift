@@ -35,7 +35,7 @@ extension ApplicationCommand {
     case .record: writer.write(byte: Self.recordCode)
     case .put: writer.write(byte: Self.putCode)
     }
-    writer.write(number: request.client)
+    writer.write(number: request.client.value)
     writer.write(number: request.number)
     switch operation {
     case .record(let value): writer.write(text: value)
@@ -52,7 +52,7 @@ extension ApplicationCommand {
     guard let code = reader.readByte(), let client = reader.readNumber(), let number = reader.readNumber(),
       let operation = Self.readOperation(code, from: &reader), reader.isAtEnd
     else { return nil }
-    self.init(request: RequestID(client: client, number: number), operation: operation)
+    self.init(request: RequestID(client: NodeID(client), number: number), operation: operation)
   }
 
   /// Who made the request in a payload that is a command; nil when it is none. Reads no further than that.
@@ -61,7 +61,7 @@ extension ApplicationCommand {
     guard let code = reader.readByte(), code == recordCode || code == putCode, let client = reader.readNumber(),
       let number = reader.readNumber()
     else { return nil }
-    return RequestID(client: client, number: number)
+    return RequestID(client: NodeID(client), number: number)
   }
 
   private static func readOperation(_ code: UInt8, from reader: inout ByteReader) -> Operation? {

@@ -15,9 +15,11 @@ struct OneVote: Checker {
     if state.term < before.term {
       return "\(nodeName(node)) goes back from term \(before.term) to \(state.term)"
     }
-    if state.term == before.term && before.vote != noNode && state.vote != before.vote {
-      if state.vote == noNode { return "\(nodeName(node)) has forgotten that it voted for \(nodeName(before.vote)) in term \(state.term)" }
-      return "\(nodeName(node)) votes for \(nodeName(state.vote)) in term \(state.term), after it had voted for \(nodeName(before.vote))"
+    if state.term == before.term, let former = before.vote, state.vote != former {
+      guard let vote = state.vote else {
+        return "\(nodeName(node)) has forgotten that it voted for \(nodeName(former)) in term \(state.term)"
+      }
+      return "\(nodeName(node)) votes for \(nodeName(vote)) in term \(state.term), after it had voted for \(nodeName(former))"
     }
     return nil
   }

@@ -59,7 +59,7 @@ extension Cluster {
   /// Makes a core from the node's disk. A disk that no core can be made from is a fault of ours, and is reported as a broken property.
   mutating func start(at position: Int) {
     let id = nodes[position].id
-    let seed = randomness.draw(.nodeSeed, subject: id, ordinal: UInt64(nodes[position].startCount))
+    let seed = randomness.draw(.nodeSeed, subject: id.value, ordinal: UInt64(nodes[position].startCount))
     do {
       try nodes[position].start(
         settings: settings, seed: seed, fastProposalsSuspended: !fastProposalsOn, traceLogger: traceLogger)

@@ -41,7 +41,7 @@ extension Cluster {
     if nodes.contains(where: \.isWriting) { return false }
     guard let id = leader, let leader = node(id), let raft = leader.raft, reachesQuorum(leader) else { return false }
     let config = raft.replica.tracker.config
-    if config.voters.isJoint && config.autoLeave || raft.basicStatus.leadTransferee != noNode { return false }
+    if config.voters.isJoint && config.autoLeave || raft.basicStatus.leadTransferee != nil { return false }
     // What a follower holds in a slot without the leader's knowing may stay there until something covers it: its proposer wants it no more, or
     // that one would not be at rest. So it is when the proposer crashed, and the vote was lost or came from a learner, which nobody counts.
     let knowsUndecided = raft.replica.fastTallies.contains { $0.decided == nil }

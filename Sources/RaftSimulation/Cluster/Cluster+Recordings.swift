@@ -132,9 +132,9 @@ extension Cluster {
 extension Cluster {
   private mutating func take(_ input: NodeInput, at position: Int) {
     switch input {
-    case .step(let message) where [localAppendThread, nodes[position].id].contains(message.from):
+    case .step(let message) where [.localAppendThread, nodes[position].id].contains(message.from):
       finishWrites(answeredBy: message, at: position)
-    case .step(let message) where message.from == localApplyThread && !nodes[position].waitingApplies.isEmpty:
+    case .step(let message) where message.from == .localApplyThread && !nodes[position].waitingApplies.isEmpty:
       nodes[position].waitingApplies.removeFirst()
     case .applyConfChange:
       if nodes[position].recorded?.unappliedChanges.isEmpty == false { nodes[position].recorded?.unappliedChanges.removeFirst() }

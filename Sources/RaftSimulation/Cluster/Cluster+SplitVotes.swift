@@ -8,7 +8,7 @@ extension Cluster {
     return core?.replica.count { voter in
       guard let node = node(voter), !fresh.contains(voter) else { return nil }
       let state = node.raft?.basicStatus.hardState ?? node.disk.hardState
-      if state.term < term || state.term == term && state.vote == noNode { return nil }
+      if state.term < term || state.term == term && state.vote == nil { return nil }
       return state.term == term && state.vote == candidate
     }
   }

@@ -41,14 +41,14 @@ public struct DiskFault: Hashable, Sendable {
     }
     let (vote, now) = (before.storage.hardState, after.storage.hardState)
     doubtfulTerms = Self.doubtfulTerms(from: now, to: vote)
-    lostVote = vote.vote != noNode && (vote.term != now.term || vote.vote != now.vote) ? vote : nil
+    lostVote = vote.vote != nil && (vote.term != now.term || vote.vote != now.vote) ? vote : nil
   }
 
   /// The terms of which a node that has gone back from one state to an older one no longer knows whether it voted.
   private static func doubtfulTerms(from now: HardState, to former: HardState) -> ClosedRange<Term>? {
     guard now.term < former.term || now.term == former.term && now.vote != former.vote else { return nil }
     // Who has voted in the term that it is back in votes for nobody else there.
-    let first = now.vote == noNode ? now.term : now.term + 1
+    let first = now.vote == nil ? now.term : now.term + 1
     return first <= former.term ? first...former.term : nil
   }
 
@@ -62,7 +62,7 @@ public struct DiskFault: Hashable, Sendable {
     var losses =
       lostSlots.isEmpty
       ? [] : ["its fast vote for \(lostSlots.map { "\(EntryValue($0).quoted) at \($0.index)" }.joined(separator: ", ")) is lost"]
-    if let lostVote { losses.append("its vote for \(nodeName(lostVote.vote)) in term \(lostVote.term) is lost") }
+    if let lostVote, let candidate = lostVote.vote { losses.append("its vote for \(nodeName(candidate)) in term \(lostVote.term) is lost") }
     if last != lastBefore || losses.isEmpty { losses.insert("its log ended at \(lastBefore), and ends at \(last) now", at: 0) }
     return "\(deed(in: event)); \(losses.joined(separator: "; "))"
   }

@@ -6,7 +6,7 @@ public struct NodeStanding: Hashable, Sendable {
   public var role: Role
   /// Its term.
   public var term: Term
-  /// Whom it followed, or ``noNode``.
+  /// Whom it followed, or `noNode`.
   public var leader: NodeID
   /// Whether it had no vote.
   public var isLearner: Bool
@@ -22,7 +22,7 @@ public struct NodeStanding: Hashable, Sendable {
   /// quorum.
   public var leaseTicks: Int?
 
-  public init(role: Role, term: Term, leader: NodeID = noNode, isLearner: Bool = false, isVoter: Bool = true, isJoint: Bool = false) {
+  public init(role: Role, term: Term, leader: NodeID = 0, isLearner: Bool = false, isVoter: Bool = true, isJoint: Bool = false) {
     self.role = role
     self.term = term
     self.leader = leader
@@ -47,7 +47,7 @@ extension NodeStanding {
   /// Takes over what a decision of the node has changed.
   mutating func follow(_ decision: Decision, of node: NodeID) {
     switch decision {
-    case .roleChanged(let role, let term, let leader): (self.role, self.term, self.leader) = (role, term, leader)
+    case .roleChanged(let role, let term, let leader): (self.role, self.term, self.leader) = (role, term, leader ?? noNode)
     case .confChangeApplied(let state):
       isJoint = !state.votersOutgoing.isEmpty
       isVoter = (state.voters + state.votersOutgoing).contains(node)

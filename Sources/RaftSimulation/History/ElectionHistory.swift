@@ -60,7 +60,7 @@ public struct ElectionHistory: Sendable {
         election.recoveries.append(Election.Recovery(index: index, content: content, reports: reports, isByMajority: byMajority))
       }
     case .recoveryEnded(let index, _): change(node) { $0.endIndex = index }
-    case .roleChanged(let role, let term, let leader): noteRole(of: node, role, term, leader, event: event)
+    case .roleChanged(let role, let term, let leader): noteRole(of: node, role, term, leader ?? noNode, event: event)
     default: break
     }
   }

@@ -25,8 +25,8 @@ public struct Latency: Hashable, Sendable {
     let base = baseMicroseconds(on: link)
     guard jitterMicroseconds > 1 else { return base + jitterMicroseconds }
     let half = jitterMicroseconds / 2
-    let pair = min(link.from, link.to) << 8 | max(link.from, link.to)
-    let direction = link.from << 8 | link.to
+    let pair = min(link.from, link.to).value << 8 | max(link.from, link.to).value
+    let direction = link.from.value << 8 | link.to.value
     return base + randomness.draw(.linkLatency, subject: pair, ordinal: 0, below: half + 1)
       + randomness.draw(.messageJitter, subject: direction, ordinal: ordinal, below: half + 1)
   }

@@ -76,7 +76,7 @@ extension Network {
     var item = InFlightMessage(
       number: sentCount, message: message, sentAt: time, dueAt: due, sentByEvent: event, delay: cause.delay + 1, request: cause.request)
     item.isSwallowed = latency.randomness.happens(
-      .linkLoss, subject: link.from << 8 | link.to, ordinal: carried[link], permille: UInt64(losses[link]) * 10)
+      .linkLoss, subject: link.from.value << 8 | link.to.value, ordinal: carried[link], permille: UInt64(losses[link]) * 10)
     carried[link] += 1
     lastDue[link] = due
     insert(item)
@@ -223,7 +223,7 @@ public struct BlockedKind: Hashable, Comparable, Sendable {
 
 extension BlockedKind: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
-    for number in [link.from, link.to, UInt64(kind.rawValue)] { encoder.encode(number) }
+    for number in [link.from.value, link.to.value, UInt64(kind.rawValue)] { encoder.encode(number) }
   }
 }
 

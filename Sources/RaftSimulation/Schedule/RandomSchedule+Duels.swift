@@ -79,7 +79,7 @@ extension RandomSchedule {
   private func ignorant(_ draw: EventDraw) -> [NodeID] {
     let index = cluster.commits.lastIndex
     let ranks = cluster.nodes.filter(\.isAlive).map { node in
-      let drawn = randomness.draw(.target, subject: draw.rawValue << 8 + node.id, ordinal: ordinal, below: 1 << 16)
+      let drawn = randomness.draw(.target, subject: draw.rawValue << 8 + node.id.value, ordinal: ordinal, below: 1 << 16)
       return (id: node.id, rank: (holds(node, index) ? 1 << 16 : 0) + drawn)
     }
     return ranks.sorted { ($0.rank, $0.id) < ($1.rank, $1.id) }.map(\.id)

@@ -180,8 +180,8 @@ extension RandomSchedule {
     let most = min(founders + 2, UInt64(ClusterSettings.nodeCountMax))
     let node = 1 + drawn(member, below: most)
     // Mostly towards as many voters as there were, or clusters would melt away.
-    let kinds: [MemberChange.Kind] = voters.contains(node) ? [.remove, .learner] : [.add, .add, .learner]
-    return MemberChange(kind: any(kinds, kind), node: node)
+    let kinds: [MemberChange.Kind] = voters.contains(NodeID(node)) ? [.remove, .learner] : [.add, .add, .learner]
+    return MemberChange(kind: any(kinds, kind), node: NodeID(node))
   }
 
   /// Whether the voters that stay are a quorum of those that there were. Otherwise, as etcd/raft's documentation says of clusters of two, a
@@ -219,7 +219,7 @@ extension RandomSchedule {
 
   private func partition() -> Input? {
     let ids = cluster.nodes.map(\.id)
-    let isInside = ids.map { happens(.partitionSide, 400, of: $0) }
+    let isInside = ids.map { happens(.partitionSide, 400, of: $0.value) }
     let inside = zip(ids, isInside).filter(\.1).map(\.0)
     let outside = zip(ids, isInside).filter { !$0.1 }.map(\.0)
     let links = inside.flatMap { one in outside.flatMap { Link.both(one, $0) } }.filter { !cluster.network.isCut($0) }

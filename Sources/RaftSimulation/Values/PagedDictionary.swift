@@ -30,5 +30,5 @@ extension EntryPosition: PageKey {
 }
 
 extension ContentID: PageKey {
-  var page: UInt64 { node << 56 ^ incarnation << 40 ^ sequence >> 5 }
+  var page: UInt64 { node.value << 56 ^ incarnation << 40 ^ sequence >> 5 }
 }

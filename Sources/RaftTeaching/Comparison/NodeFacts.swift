@@ -27,7 +27,7 @@ struct NodeFacts {
 
   /// What it keeps on its disk beside the log.
   var diskFields: [Field] {
-    let vote = hardState.vote == noNode ? "nobody" : nodeName(hardState.vote)
+    let vote = hardState.vote.map(nodeName) ?? "nobody"
     return [Field("term", "\(hardState.term)"), Field("vote", vote), Field("commit", "\(hardState.commit)")]
   }
 

@@ -7,7 +7,7 @@ extension Explainer {
   /// - Parameter before: what the node was when it decided, as far as that is known.
   func election(_ decision: Decision, of node: NodeID, _ before: NodeStanding?) -> Sentence? {
     switch decision {
-    case .roleChanged(let role, let term, let leader): return roleChanged(node, role, term, leader, before)
+    case .roleChanged(let role, let term, let leader): return roleChanged(node, role, term, leader ?? noNode, before)
     case .campaignStarted(let term, let preVote, let last):
       let verb = preVote ? "asks whether it would win term \(term)" : "campaigns for term \(term)"
       return Sentence(node, "\(verb); its \(log) \(ending(last))", .election, preVote ? .preVote : .r8)

@@ -8,7 +8,7 @@ extension Explainer {
       let again = attempt > 1 ? " again, for the \(ordinal(attempt)) time" : ""
       return Sentence(
         node, "proposes \(quoted(content))\(again) straight to all nodes, aimed at index \(index)", .selfApproved, attempt > 1 ? .l1 : .l6)
-    case .classicProposed(let leader, let reason): return classicProposed(node, leader, reason)
+    case .classicProposed(let leader, let reason): return classicProposed(node, leader ?? noNode, reason)
     case .slotFilled(let index, let content, _, let lastLeaderTerm, let term):
       return slotFilled(node, index, content, lastLeaderTerm, term, isVoted: false)
     case .fastProposalRepeated(let index, let content):

@@ -18,7 +18,7 @@ extension Explainer {
 
   /// The part of a hard state that is new.
   private func words(for state: HardState) -> String {
-    if state.vote != noNode { return "its vote for \(nodeName(state.vote)) in term \(state.term)" }
+    if let vote = state.vote { return "its vote for \(nodeName(vote)) in term \(state.term)" }
     if state.term > 0 { return "its term \(state.term)" }
     return state.incarnation > 0 ? "the number of its start (\(state.incarnation))" : "its commit index"
   }

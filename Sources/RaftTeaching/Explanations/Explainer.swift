@@ -86,7 +86,7 @@ package struct Explainer: Sendable {
       return (entriesCut(node, leader, positions, contents, through: reach(ofLeaderBefore: position, in: facts)), 1)
     case .decision(let node, .confChangeApplied(let state)):
       return (hasMembers(node, state, by: source(ofMembersAt: position, in: facts, of: node)), 1)
-    case .decision(_, .classicProposed(noNode, .noLeader)) where isDenied(position + 1, in: facts): return (nil, 1)
+    case .decision(_, .classicProposed(nil, .noLeader)) where isDenied(position + 1, in: facts): return (nil, 1)
     case .was(let node, let before) where slotFollows(position, in: facts):
       guard case .decision(_, .slotFilled(let index, let content, _, let lastLeaderTerm, let term)) = facts[position + 1] else {
         return (nil, 1)

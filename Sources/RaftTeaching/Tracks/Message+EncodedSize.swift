@@ -5,7 +5,7 @@ extension Message {
   /// zeros left out. What the fast track adds is counted the same way.
   var encodedByteCount: Int {
     var count = 2
-    for number in [to, from, term.value, logTerm.value, index, commit, fastCommit, rejectHint] where number > 0 {
+    for number in [to.value, from.value, term.value, logTerm.value, index, commit, fastCommit, rejectHint] where number > 0 {
       count += 1 + Self.length(number)
     }
     if reject { count += 2 }
@@ -20,7 +20,7 @@ extension Message {
   }
 
   private static func byteCount(of content: ContentID) -> Int {
-    content.isNone ? 0 : 2 + 3 + length(content.node) + length(content.incarnation) + length(content.sequence)
+    content.isNone ? 0 : 2 + 3 + length(content.node.value) + length(content.incarnation) + length(content.sequence)
   }
 
   private static func length(_ number: UInt64) -> Int { max(1, (64 - number.leadingZeroBitCount + 6) / 7) }

@@ -21,7 +21,7 @@ struct MessageLosses: Sendable {
     defer { lastSeen = cluster.network.sentCount }
     guard permille > 0 else { return }
     for item in cluster.network.messages.filter({ $0.number > lastSeen }).sorted(by: { $0.number < $1.number }) {
-      let subject = item.link.from << 8 | item.link.to
+      let subject = item.link.from.value << 8 | item.link.to.value
       if cluster.randomness.happens(.raceLoss, subject: subject, ordinal: carried[item.link], permille: permille) {
         lost.insert(item.number)
       }

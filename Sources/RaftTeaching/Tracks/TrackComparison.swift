@@ -1,3 +1,5 @@
+import Raft
+
 /// The same seeds, network, losses and proposals with the fast track and without.
 public struct TrackComparison: Hashable, Sendable {
   /// The network.
@@ -56,7 +58,7 @@ public struct DegradedComparison: Hashable, Sendable {
     func figures(_ fastPath: Bool) -> TrackFigures {
       TrackFigures(seeds: seeds) { seed in
         var trial = TrackTrial(settings: plan.settings(seed: seed, fastPath: fastPath), lossPermille: 0)
-        trial.crash((0..<downCount).map { UInt64(nodeCount - $0) })
+        trial.crash((0..<downCount).map { NodeID(nodeCount - $0) })
         trial.propose(at: [2], count: window)
         return trial
       }

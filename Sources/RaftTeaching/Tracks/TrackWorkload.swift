@@ -1,3 +1,5 @@
+import Raft
+
 /// Who proposes while the tracks are compared.
 public enum TrackWorkload: String, Hashable, Sendable, CaseIterable {
   /// S5, which follows: what the fast track is made for.
@@ -8,11 +10,11 @@ public enum TrackWorkload: String, Hashable, Sendable, CaseIterable {
   case contended
 
   /// The nodes that propose, of so many.
-  func proposers(of count: Int) -> [UInt64] {
+  func proposers(of count: Int) -> [NodeID] {
     switch self {
-    case .follower: [UInt64(count)]
+    case .follower: [NodeID(count)]
     case .leader: [1]
-    case .contended: (2...UInt64(max(count, 2))).map { $0 }
+    case .contended: (2...NodeID(max(count, 2))).map { $0 }
     }
   }
 }

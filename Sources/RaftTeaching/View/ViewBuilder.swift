@@ -111,7 +111,8 @@ extension ViewBuilder {
     let closure = replica?.role == .leader && cluster.settings.fastPath ? fast?.closure?.words : nil
     return NodeRow(
       id: node.id, isAlive: node.isAlive, isUnknown: node.isUnknown, role: replica?.role ?? .follower,
-      isLearner: replica?.isLearner ?? node.confState.learners.contains(node.id), standing: standing, term: state.term, vote: state.vote,
+      isLearner: replica?.isLearner ?? node.confState.learners.contains(node.id), standing: standing, term: state.term,
+      vote: state.voteOrNoNode,
       leader: replica?.leader ?? noNode, commit: state.commit, fast: fast?.fast ?? 0, applied: node.application.appliedIndex,
       logFirst: replica?.log.firstIndex ?? disk.firstIndex(), logLast: replica?.log.lastIndex ?? disk.lastIndex(),
       snapshotIndex: disk.snapshot().index, fastClosure: closure, pendingProposals: fast?.pending ?? [],

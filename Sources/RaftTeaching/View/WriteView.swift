@@ -21,7 +21,7 @@ public struct WriteView: Hashable, Sendable {
     }
     if !slots.isEmpty { parts.append("self-approved \(slots.joined(separator: ", "))") }
     if let state = write.hardState {
-      parts.append("term \(state.term)" + (state.vote == noNode ? "" : ", vote for \(nodeName(state.vote))") + ", commit \(state.commit)")
+      parts.append("term \(state.term)" + (state.vote.map { ", vote for \(nodeName($0))" } ?? "") + ", commit \(state.commit)")
     }
     return parts.isEmpty ? "slots that are covered" : parts.joined(separator: "; ")
   }

@@ -38,7 +38,7 @@ extension Explainer {
         "A vote says what \(name) holds at \(indexes(first, last)). \(nodeName(leader)) leads\(knowledge), and counts equal votes at each index."
       )
     case .proposalSettled(let outcome): return settledReason(outcome, name)
-    case .classicProposed(let leader, let reason): return classicReason(leader, reason, name)
+    case .classicProposed(let leader, let reason): return classicReason(leader ?? noNode, reason, name)
     case .messageIgnored(_, let from, let reason) where reason.contains("older"):
       return Reason(
         "\(nodeName(from)) sent it in a term that is over. What it says may no longer hold, so it counts for nothing."

@@ -27,7 +27,7 @@ extension Explainer {
     case .voteRefused(let candidate, let term, _, let reason, let candidateLast, let ownLast):
       return refused(name, candidate, term, reason, candidateLast, ownLast)
     case .pollCounted(_, _, let preVote, let count): return polled(node, preVote, count)
-    case .roleChanged(let role, let term, let leader): return changed(node, role, term, leader, before)
+    case .roleChanged(let role, let term, let leader): return changed(node, role, term, leader ?? noNode, before)
     case .quorumLost(let count): return lost(name, count)
     default: return nil
     }

@@ -72,8 +72,8 @@ extension WhyNotBuilder {
     }
     let vote = node.raft?.basicStatus.hardState ?? node.disk.hardState
     if vote.term > standing.term { return "has refused: it is in term \(vote.term)" }
-    if vote.term == standing.term, vote.vote != standing.id, vote.vote != noNode {
-      let choice = vote.vote == voter ? "itself" : nodeName(vote.vote)
+    if vote.term == standing.term, let other = vote.vote, other != standing.id {
+      let choice = other == voter ? "itself" : nodeName(other)
       return "has refused: it voted for \(choice) in term \(vote.term); another campaign asks in a new term"
     }
     return "has refused"

@@ -75,7 +75,7 @@ extension WhyNotBuilder {
     let gone = count.opposing.map { voter -> String in
       let state = cluster.node(voter).map { $0.raft?.basicStatus.hardState ?? $0.disk.hardState } ?? HardState()
       if state.term > standing.term { return "\(nodeName(voter)) is in term \(state.term)" }
-      return "\(nodeName(voter)) voted for \(state.vote == voter ? "itself" : nodeName(state.vote))"
+      return "\(nodeName(voter)) voted for \(state.vote == voter ? "itself" : nodeName(state.voteOrNoNode))"
     }
     let needed = count.halves.map { "\($0.needed) of \($0.voters.count)" }.joined(separator: " and ")
     return "\(gone.joined(separator: ", ")), and it takes \(needed) votes"

@@ -21,7 +21,7 @@ struct CoreDriver<Store: MeasuredStorage> {
       config.enableFastPath = isFast
       config.fastWindow = 4096
       config.fastProposalsMax = 4096
-      config.seed = id
+      config.seed = id.value
       nodes.append(try RawNode(config: config, storage: Store(snapshot: snapshot, hardState: HardState(term: 1, commit: 1))))
     }
     inboxes = Array(repeating: [], count: count)

@@ -23,7 +23,7 @@ struct TracedCluster {
 
   private static func config(_ id: NodeID) -> Config {
     var config = Config(id: id)
-    config.seed = id
+    config.seed = id.value
     return config
   }
 

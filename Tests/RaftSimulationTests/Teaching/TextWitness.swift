@@ -139,7 +139,7 @@ struct TextWitness {
       Self.halves(of: node.id, in: after).allSatisfy { half in
         let votes = half.count { voter in
           let state = Self.state(voter, in: after)
-          return state.term < term || state.term == term && (state.vote == node.id || state.vote == noNode)
+          return state.term < term || state.term == term && (state.vote == node.id || state.vote == nil)
         }
         return !half.isEmpty && votes > half.count / 2
       } && node.isAlive

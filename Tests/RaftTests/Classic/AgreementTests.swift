@@ -117,7 +117,7 @@ import Testing
     let write = try #require(cluster[3].ready().messages.first { $0.kind == .storageAppend })
     #expect(write.snapshot?.index == 5 && write.entries.count == 1)
     #expect(cluster[3].replica.log.lastIndex == 6)
-    var answer = Message(kind: .storageAppendResponse, to: 3, from: localAppendThread, term: 2, logTerm: 2, index: 6)
+    var answer = Message(kind: .storageAppendResponse, to: 3, from: .localAppendThread, term: 2, logTerm: 2, index: 6)
     try cluster[3].step(answer)
     #expect(cluster[3].replica.log.lastIndex == 5 && cluster[3].replica.log.lastPosition.term == 2)
     // A commit index that is known already may lie beyond that; a new one may not.

@@ -34,7 +34,7 @@ import Testing
     let first = node.ready()
     #expect(first.committedEntries.map(\.index) == [3, 4] && !node.hasReady())
     let apply = try #require(first.messages.first { $0.kind == .storageApply })
-    #expect(apply.to == localApplyThread && apply.entries == first.committedEntries && apply.responses.count == 1)
+    #expect(apply.to == .localApplyThread && apply.entries == first.committedEntries && apply.responses.count == 1)
     try node.step(apply.responses[0])
     #expect(node.basicStatus.applied == 4 && node.hasReady())
     #expect(node.ready().committedEntries.map(\.index) == [5, 6])

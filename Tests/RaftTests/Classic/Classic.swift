@@ -21,7 +21,7 @@ enum Classic {
 
 extension Ensemble {
   func role(_ id: NodeID) -> Role { self[id].basicStatus.softState.role }
-  func leader(_ id: NodeID) -> NodeID { self[id].basicStatus.softState.leader }
+  func leader(_ id: NodeID) -> NodeID { self[id].basicStatus.softState.leader ?? noNode }
   func term(_ id: NodeID) -> Term { self[id].basicStatus.hardState.term }
   func commit(_ id: NodeID) -> LogIndex { self[id].basicStatus.hardState.commit }
 

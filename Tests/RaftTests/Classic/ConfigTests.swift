@@ -10,8 +10,8 @@ import Testing
 
   static let wrong: [Wrong] = [
     Wrong(field: "id") { $0.id = noNode },
-    Wrong(field: "id") { $0.id = localAppendThread },
-    Wrong(field: "id") { $0.id = localApplyThread },
+    Wrong(field: "id") { $0.id = .localAppendThread },
+    Wrong(field: "id") { $0.id = .localApplyThread },
     Wrong(field: "heartbeatTicks") { $0.heartbeatTicks = 0 },
     Wrong(field: "heartbeatTicks") { $0.heartbeatTicks = -1 },
     Wrong(field: "electionTicks") { $0.electionTicks = $0.heartbeatTicks },

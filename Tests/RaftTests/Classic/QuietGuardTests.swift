@@ -42,7 +42,7 @@ import Testing
   }
 
   private func entry(_ index: LogIndex, _ term: Term) -> Entry {
-    Entry(term: term, index: index, insertedBy: .leader, content: ContentID(node: term.value, incarnation: 1, sequence: index))
+    Entry(term: term, index: index, insertedBy: .leader, content: ContentID(node: NodeID(term.value), incarnation: 1, sequence: index))
   }
 
   @Test("What is written says nothing of what has replaced it, though the term rose before the write was asked for") func replaced() throws

@@ -6,7 +6,7 @@ import Testing
   func local(_ kind: MessageKind) throws {
     var cluster = try Classic.led(3)
     #expect(throws: RaftError.stepLocalMessage) { try cluster[1].step(Message(kind: kind, to: 1, from: 2, term: 2)) }
-    #expect(throws: Never.self) { try cluster[1].step(Message(kind: kind, to: 1, from: localAppendThread)) }
+    #expect(throws: Never.self) { try cluster[1].step(Message(kind: kind, to: 1, from: .localAppendThread)) }
   }
 
   @Test("answers from strangers are refused", arguments: MessageKind.allCases.filter { $0.isResponse && !$0.isLocal })

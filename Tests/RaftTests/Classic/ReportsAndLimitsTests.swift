@@ -92,7 +92,7 @@ import Testing
   {
     var node = try RawNode(config: Config(id: 3), storage: MemoryStorage())
     try node.bootstrap(peers: [Peer(id: 3, context: [7]), Peer(id: 300), Peer(id: 3)])
-    #expect(node.basicStatus.softState == SoftState(leader: noNode, role: .follower))
+    #expect(node.basicStatus.softState == SoftState(leader: nil, role: .follower))
     let ready = node.ready()
     #expect(ready.hardState == HardState(term: 1, commit: 3) && ready.mustSync)
     #expect(ready.entries == ready.committedEntries && ready.entries.map(\.term) == [1, 1, 1])

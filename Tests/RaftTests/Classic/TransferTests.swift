@@ -53,7 +53,7 @@ import Testing
     var cluster = try Classic.led(2, learners: 1)
     for target in [1, 3, 9] as [NodeID] {
       cluster[1].transferLeader(to: target)
-      #expect(try cluster.outbox(.timeoutNow).isEmpty && cluster[1].basicStatus.leadTransferee == noNode)
+      #expect(try cluster.outbox(.timeoutNow).isEmpty && cluster[1].basicStatus.leadTransferee == nil)
     }
     try cluster[1].propose([7])
     // A learner that is told all the same does not campaign.
@@ -67,7 +67,7 @@ import Testing
     cluster[1].transferLeader(to: 3)
     #expect(throws: RaftError.proposalDropped(.transferUnderWay(to: 3))) { try cluster[1].propose([7]) }
     for _ in 0..<10 { cluster[1].tick() }
-    #expect(cluster[1].basicStatus.leadTransferee == noNode && cluster.role(1) == .leader)
+    #expect(cluster[1].basicStatus.leadTransferee == nil && cluster.role(1) == .leader)
     try cluster[1].propose([7])
   }
 
@@ -79,7 +79,7 @@ import Testing
     cluster[1].transferLeader(to: 3)
     for _ in 0..<5 { cluster[1].tick() }
     // The second request did not give it more time.
-    #expect(cluster[1].basicStatus.leadTransferee == noNode)
+    #expect(cluster[1].basicStatus.leadTransferee == nil)
     cluster[1].transferLeader(to: 3)
     cluster[1].transferLeader(to: 2)
     try cluster.settle()
@@ -91,7 +91,7 @@ import Testing
     cluster.isolate(3)
     cluster[1].transferLeader(to: 3)
     cluster[1].transferLeader(to: 1)
-    #expect(cluster[1].basicStatus.leadTransferee == noNode)
+    #expect(cluster[1].basicStatus.leadTransferee == nil)
     try cluster[1].propose([7])
   }
 
@@ -103,11 +103,11 @@ import Testing
     cluster.isolate(3)
     cluster[1].transferLeader(to: 3)
     try cluster.settle()
-    #expect(cluster[1].basicStatus.leadTransferee == noNode && cluster.role(1) == .leader)
+    #expect(cluster[1].basicStatus.leadTransferee == nil && cluster.role(1) == .leader)
 
     cluster[1].transferLeader(to: 2)
     try cluster.receive(.appendResponse, from: 2, to: 1, term: 5)
-    #expect(cluster.role(1) == .follower && cluster[1].basicStatus.leadTransferee == noNode)
+    #expect(cluster.role(1) == .follower && cluster[1].basicStatus.leadTransferee == nil)
   }
 
   @Test("one that was removed does not campaign when it is told to") func removed() throws {

@@ -11,7 +11,7 @@ struct AsynchronousServer {
   var outbox: [Message] = []
   var reads: [ReadState] = []
   var answers: [(UInt64, ProposalOutcome)] = []
-  private(set) var leader = noNode
+  private(set) var leader: NodeID?
   private var drafts = SnapshotDrafts()
   private var isSnapshotWanted = false
   private var follower = ProposalFollower()
@@ -30,8 +30,8 @@ struct AsynchronousServer {
       let ready = node.ready()
       for message in ready.messages {
         switch message.to {
-        case localAppendThread: appendQueue.append(message)
-        case localApplyThread: applyQueue.append(message)
+        case .localAppendThread: appendQueue.append(message)
+        case .localApplyThread: applyQueue.append(message)
         default: outbox.append(message)
         }
       }

@@ -6,7 +6,7 @@ import Testing
   private static let swift = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map { "\($0)/swift" }
     .first { FileManager.default.isExecutableFile(atPath: $0) }
 
-  private func run(_ arguments: [String], in directory: URL) throws -> String {
+  private func run(_ arguments: [String], in directory: URL, status: Int32 = 0) throws -> String {
     let process = Process()
     let output = directory.appending(path: "output.txt")
     try Data().write(to: output)
@@ -20,7 +20,7 @@ import Testing
     try process.run()
     process.waitUntilExit()
     let text = try String(contentsOf: output, encoding: .utf8)
-    try #require(process.terminationStatus == 0, "\(text)")
+    try #require(process.terminationStatus == status, "\(text)")
     return text
   }
 
@@ -53,5 +53,18 @@ import Testing
     // What was fetched stands there.
     let checkouts = try? FileManager.default.contentsOfDirectory(atPath: directory.appending(path: ".build/checkouts").path)
     #expect((checkouts ?? []).isEmpty)
+    try refusesMistakes(in: directory)
+  }
+
+  /// A node, a term and an index are not taken for each other, and who leads has to be unwrapped.
+  private func refusesMistakes(in directory: URL) throws {
+    let mistakes = [
+      "Config(id: index)", "Config(id: term)", "Entry(term: index)", "Entry(index: node)", "Peer(id: SoftState().leader)", "noNode",
+    ]
+    let lines = ["import Raft", "let (node, term, index): (NodeID, Term, LogIndex) = (1, 2, 3)"] + mistakes.map { "_ = \($0)" }
+    try lines.joined(separator: "\n").write(to: directory.appending(path: "Sources/user/main.swift"), atomically: true, encoding: .utf8)
+    let output = try run(["build", "--product", "user"], in: directory, status: 1)
+    let refused = Set(output.matches(of: /main\.swift:(\d+):\d+: /).compactMap { Int($0.1) })
+    #expect(refused == Set(3...lines.count), "\(output)")
   }
 }

@@ -6,7 +6,7 @@ import Testing
   private static func config(_ id: NodeID, fast: Bool, life: UInt64 = 0) -> Config {
     var config = Config(id: id)
     config.enableFastPath = fast
-    config.seed = id + 100 * life
+    config.seed = id.value + 100 * life
     return config
   }
 
@@ -26,7 +26,7 @@ import Testing
         servers[place].outbox = []
       }
       if messages.isEmpty { return }
-      for message in messages where message.to <= servers.count { try? servers[Int(message.to) - 1].node.step(message) }
+      for message in messages where Int(message.to) <= servers.count { try? servers[Int(message.to) - 1].node.step(message) }
     }
   }
 

@@ -5,7 +5,7 @@ func threeNodesAgree() throws -> [[String]] {
   let peers = (1...3).map { Peer(id: $0) }
   var nodes = try peers.map { peer in
     var config = Config(id: peer.id)
-    config.seed = peer.id  // each node draws its own election timeouts
+    config.seed = peer.id.value  // each node draws its own election timeouts
     config.enableFastPath = true  // the same on all; without it, this is etcd/raft
     var node = try RawNode(config: config, storage: MemoryStorage())
     try node.bootstrap(peers: peers)

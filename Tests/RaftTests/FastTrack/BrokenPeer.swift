@@ -19,7 +19,7 @@ struct BrokenPeer {
   }
 
   private mutating func sender() -> NodeID {
-    random.pick([0, 1, 2, 3, 4, 5, 6, 9, localAppendThread, localApplyThread, 77])
+    random.pick([0, 1, 2, 3, 4, 5, 6, 9, .localAppendThread, .localApplyThread, 77])
   }
 
   private mutating func number(near value: UInt64) -> UInt64 {

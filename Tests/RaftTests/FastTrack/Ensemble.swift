@@ -33,7 +33,7 @@ struct Ensemble {
       config.enableFastPath = fast
       config.yieldsUnderContention = false
       config.recordsDecisions = true
-      config.seed = id
+      config.seed = id.value
       configure(&config)
       let snapshot = Snapshot(confState: ConfState(voters: voters, learners: others), index: first, term: Term(first))
       try add(config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: Term(first), commit: first)))

@@ -168,7 +168,7 @@ import Testing
     var cluster = try Ensemble(5)
     try cluster[1].campaign()
     try cluster.settle()
-    for id in NodeID(3)...5 { try cluster[id].propose([UInt8(id)]) }
+    for id in NodeID(3)...5 { try cluster[id].propose([UInt8(id.value)]) }
     // 1 hears 3 first, 2 hears 4 first: two votes for 3's, two for 4's, one for 5's.
     try cluster.drain()
     let proposals = cluster.inFlight.filter { $0.kind == .fastProposal }

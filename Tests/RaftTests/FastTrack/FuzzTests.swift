@@ -68,7 +68,7 @@ struct FuzzEpisode {
       config.stepDownOnRemoval = stepsDown
       config.readOnlyOption = checkQuorum && stepsDown ? .leaseBased : .safe
       config.recordsDecisions = false
-      config.seed = config.id &+ seed
+      config.seed = config.id.value &+ seed
     }
     ensemble.isForgiving = true
   }

@@ -59,7 +59,7 @@ private struct Twins {
     let configure: (inout Config) -> Void = {
       $0.preVote = preVote
       $0.checkQuorum = checkQuorum
-      $0.seed = $0.id &+ seed
+      $0.seed = $0.id.value &+ seed
     }
     plain = try Ensemble(3, fast: false, configure: configure)
     teased = try Ensemble(3, fast: false, configure: configure)
@@ -143,7 +143,7 @@ private struct Twins {
   }
 
   private mutating func fastMessage(to target: NodeID) -> Message {
-    let from = 1 + target % 3
+    let from = NodeID(1 + target.value % 3)
     let last = teased[target].replica.log.lastIndex
     let kind = random.chance(50) ? MessageKind.fastProposal : .fastVote
     let term = kind == .fastVote ? teased[target].replica.term + UInt64(random.below(3)) : 0

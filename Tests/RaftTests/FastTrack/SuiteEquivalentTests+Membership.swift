@@ -46,7 +46,7 @@ import Testing
     try cluster[1].campaign()
     try cluster.settle()
     try cluster[1].proposeConfChange(.v1(ConfChange(kind: .removeNode, node: 4)))
-    for id in NodeID(2)...4 { try cluster[id].propose([UInt8(id)]) }
+    for id in NodeID(2)...4 { try cluster[id].propose([UInt8(id.value)]) }
     try cluster.settle()
     try cluster.tick(40)
     #expect(cluster[1].replica.tracker.voterNodes == [1, 2, 3])

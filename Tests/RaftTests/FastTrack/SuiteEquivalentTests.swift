@@ -63,7 +63,7 @@ import Testing
     var all: [[UInt8]] = []
     for number in UInt8(0)..<4 {
       for id in NodeID(2)...5 {
-        all.append([UInt8(id), number])
+        all.append([UInt8(id.value), number])
         try cluster[id].propose(all[all.count - 1])
       }
     }

@@ -75,7 +75,7 @@ import Testing
     cluster.isLost = { ($0.kind == .fastVote || $0.kind == .fastProposal) && losses.next() }
     for round in 0..<6 {
       for proposer in [2, 3] as [NodeID] {
-        for number in 0..<8 { try cluster[proposer].propose([UInt8(proposer), UInt8(round), UInt8(number)]) }
+        for number in 0..<8 { try cluster[proposer].propose([UInt8(proposer.value), UInt8(round), UInt8(number)]) }
       }
       try cluster.hop()
     }

@@ -43,7 +43,7 @@ import Testing
   @Test("Where several propose at once all of them go through the leader; the one who is left goes fast again") func several() throws {
     var cluster = try cluster()
     for number in UInt8(1)...5 {
-      for id in NodeID(2)...5 { try cluster[id].propose([number, UInt8(id)]) }
+      for id in NodeID(2)...5 { try cluster[id].propose([number, UInt8(id.value)]) }
       try cluster.settle()
     }
     for id in NodeID(2)...5 { #expect(tracks(cluster, id) == "ccccc") }
@@ -57,11 +57,11 @@ import Testing
   @Test("L1: who loses an index hands its value to the leader alone, at one index, and is done without a tick") func loser() throws {
     var cluster = try cluster()
     for id in NodeID(2)...3 {
-      try cluster[id].propose([UInt8(id)])
+      try cluster[id].propose([UInt8(id.value)])
       try cluster.settle()
     }
     // Both were alone, and now both aim at the same index.
-    for id in NodeID(2)...3 { try cluster[id].propose([9, UInt8(id)]) }
+    for id in NodeID(2)...3 { try cluster[id].propose([9, UInt8(id.value)]) }
     var asked = 0
     try cluster.drain()
     while !cluster.inFlight.isEmpty {

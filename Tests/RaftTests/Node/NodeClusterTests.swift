@@ -22,7 +22,7 @@ import Testing
     for peer in peers {
       // Ticks may come as fast as they like: nobody misses the leader.
       var config = Config(id: peer.id, electionTicks: 1 << 30)
-      config.seed = peer.id
+      config.seed = peer.id.value
       config.enableFastPath = fastPath
       nodes[peer.id] = try Node.start(config: config, storage: MemoryStorage(), peers: peers)
     }
@@ -52,7 +52,7 @@ import Testing
       for id in ids { tasks.addTask { try await Self.run(id, of: nodes, into: applied) } }
       // Some proposals are there before any leader is.
       for payload in UInt8(1)...30 {
-        tasks.addTask { try await nodes[NodeID(payload % 3) + 1]?.propose([payload]) }
+        tasks.addTask { try await nodes[NodeID(payload % 3 + 1)]?.propose([payload]) }
       }
       for id in ids { while await nodes[id]?.basicStatus.applied ?? 0 < 3 { await Task.yield() } }
       try await nodes[2]?.campaign()

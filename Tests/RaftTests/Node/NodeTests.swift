@@ -165,7 +165,7 @@ import Testing
     var readies = node.readies.makeAsyncIterator()
     func carryOut(_ messages: [Message]) async throws {
       for message in messages {
-        if message.to == localAppendThread { try await node.persist(message) }
+        if message.to == .localAppendThread { try await node.persist(message) }
         for response in message.responses { try await node.step(response) }
       }
     }

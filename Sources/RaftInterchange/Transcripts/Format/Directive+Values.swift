@@ -8,6 +8,9 @@ extension Directive {
     }
   }
 
+  /// Reads a value as the number of a node.
+  func node(_ value: String, of key: String) throws(TranscriptError) -> NodeID { NodeID(try number(value, of: key) as UInt64) }
+
   /// Reads a value as a number; one of a type that has a sign may have one.
   func number<Number: FixedWidthInteger>(_ value: String, of key: String) throws(TranscriptError) -> Number {
     let isSign: (UInt8) -> Bool = { $0 == UInt8(ascii: "+") || $0 == UInt8(ascii: "-") }

@@ -61,10 +61,10 @@ extension QuorumArguments {
 
     private mutating func take(_ value: String, of key: String, _ directive: Directive) throws(TranscriptError) {
       switch key {
-      case "cfg": incoming.append(try directive.number(value, of: key))
+      case "cfg": incoming.append(try directive.node(value, of: key))
       case "cfgj":
         isJoint = true
-        if value != "zero" { outgoing.append(try directive.number(value, of: key)) }
+        if value != "zero" { outgoing.append(try directive.node(value, of: key)) }
       case "idx":
         let index: LogIndex = value == "_" ? 0 : try directive.number(value, of: "idx")
         if index == 0 && value != "_" { throw directive.error("expected an index above 0, or _ for none") }

@@ -20,7 +20,7 @@ extension InteractionEnvironment {
     let snapshot = options.snapshot
     var config = options.config
     config.id = NodeID(nodes.count + 1)
-    config.seed = config.id
+    config.seed = config.id.value
     var storage = InteractionStorage(history: [snapshot])
     if snapshot != Snapshot() {
       // The first entry stands at index 1, and no snapshot stands before it.

@@ -25,7 +25,7 @@ extension InteractionEnvironment {
 
   /// A node that is to receive messages. It need not be there as long as there are no messages for it.
   private func recipient(_ text: String, _ directive: Directive) throws(CommandFailure) -> Recipient {
-    let id: NodeID = try understanding { () throws(TranscriptError) in try directive.number(text, of: "a node") }
+    let id = try understanding { () throws(TranscriptError) in try directive.node(text, of: "a node") }
     if !messages.contains(where: { $0.to == id }) && !nodes.indices.contains(where: { nodes[$0].id == id }) { return Recipient(id: id) }
     return Recipient(id: NodeID(try position(of: text, directive) + 1))
   }
@@ -34,7 +34,7 @@ extension InteractionEnvironment {
     var result: [Recipient] = []
     for text in ids {
       // A node need not be there for messages to it to get lost.
-      let id: NodeID = try understanding { () throws(TranscriptError) in try directive.number(text, of: "drop") }
+      let id = try understanding { () throws(TranscriptError) in try directive.node(text, of: "drop") }
       if recipients.contains(where: { $0.id == id }) { throw .malformed(directive.error("can't both deliver and drop msgs to \(id)")) }
       result.append(Recipient(id: id, drops: true))
     }

@@ -42,8 +42,8 @@ struct NewNodeOptions {
 
   private mutating func takeState(_ value: String, of key: String, _ directive: Directive) throws(TranscriptError) -> Bool {
     switch key {
-    case "voters": snapshot.confState.voters.append(try directive.number(value, of: key))
-    case "learners": snapshot.confState.learners.append(try directive.number(value, of: key))
+    case "voters": snapshot.confState.voters.append(try directive.node(value, of: key))
+    case "learners": snapshot.confState.learners.append(try directive.node(value, of: key))
     case "index":
       snapshot.index = try directive.number(value, of: key)
       if snapshot.index >= Self.indexMax { throw directive.error("expected an index below \(Self.indexMax), not \(value)") }

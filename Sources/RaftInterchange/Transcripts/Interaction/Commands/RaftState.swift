@@ -9,7 +9,7 @@ extension InteractionEnvironment {
       let status = node.raft.status
       let basic = status.basic
       let vote = status.config.voters.contains(basic.id) ? "(Voter)" : "(Non-Voter)"
-      let leader = basic.softState.leader
+      let leader = basic.softState.leader ?? 0
       output.write("\(basic.id): \(basic.softState.role) \(vote) Term:\(basic.hardState.term) Lead:\(leader)\n")
     }
   }

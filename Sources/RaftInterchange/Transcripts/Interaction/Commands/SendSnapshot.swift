@@ -8,7 +8,7 @@ extension InteractionEnvironment {
     let from = nodes[try position(of: words[0], directive)]
     let to: Int = try understanding { () throws(TranscriptError) in try directive.number(words[1], of: "a node") }
     var message = Message(
-      kind: .snapshot, to: NodeID(bitPattern: Int64(to)), from: from.id, term: from.raft.basicStatus.hardState.term)
+      kind: .snapshot, to: NodeID(UInt64(bitPattern: Int64(to))), from: from.id, term: from.raft.basicStatus.hardState.term)
     message.snapshot = try refusing { try from.raft.storage.snapshot() }
     messages.append(message)
     output.write(message.describe())

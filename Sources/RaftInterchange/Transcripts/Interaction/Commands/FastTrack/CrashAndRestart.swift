@@ -25,7 +25,7 @@ extension InteractionEnvironment {
       config = config.transcribed(fast: try understanding { () throws(TranscriptError) in try directive.boolean(value, of: "fast") })
     }
     nodes[position].startCount += 1
-    config.seed = config.id + 1000 * UInt64(nodes[position].startCount)
+    config.seed = config.id.value + 1000 * UInt64(nodes[position].startCount)
     let disk = nodes[position].raft.storage
     config.applied = max(disk.history.last?.index ?? 0, disk.memory.snapshot().index)
     nodes[position].raft = try refusing { try RawNode(config: config, storage: disk, logger: output) }
