@@ -197,7 +197,9 @@ let package = Package(
     .target(
       name: "RaftTeaching", dependencies: ["Raft", "RaftSession", "RaftSimulation"], resources: lessons, swiftSettings: strict),
     .target(
-      name: "RaftExploration", dependencies: ["Raft", "RaftSession", "RaftSimulation"], exclude: ["Specification"], swiftSettings: strict),
+      name: "RaftExploration", dependencies: ["Raft", "RaftSession", "RaftSimulation"],
+      exclude: ["FastRaftModel.tla", "check", "searches"].map { "Specification/\($0)" },
+      resources: ["FastRaft.tla", "FastRaftTrace.tla"].map { .embedInCode("Specification/\($0)") }, swiftSettings: strict),
     .testTarget(
       name: "RaftExplorationTests", dependencies: ["Raft", "RaftExploration", "RaftSession", "RaftSimulation"], swiftSettings: strict),
     .testTarget(

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Raft
 import RaftInterchange
 import RaftSession
 import RaftSimulation
@@ -12,8 +13,8 @@ struct RunScenario: ParsableCommand {
     usage: Fastraft.runUsage,
     discussion: """
       Prints each event with its explanation. If an expectation or a safety property fails, the program names the first one with file and \
-      line, and the exit status is 1. --trace writes what the nodes of a classic scenario did, in the form of etcd/raft's state traces. \
-      etcd/raft's TLA+ specification can check such a trace.
+      line, and the exit status is 1. --trace writes what the nodes did, for a specification in TLA+ to check. etcd/raft's \
+      specification reads the form etcd, which knows classic Raft only. fastraft traces checks the form full, which knows everything.
       """)
 
   @Argument(help: ArgumentHelp("Scenario files, or names of built-in scenarios.", valueName: "file"), completion: Completions.scenarios)
@@ -28,14 +29,18 @@ struct RunScenario: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Write the state trace of one scenario in etcd/raft's form. With - the trace goes to standard output, and nothing else is printed.",
+      "Write the state trace of one scenario. With - the trace goes to standard output, and nothing else is printed.",
       valueName: "path"),
     completion: .file())
   var trace: String?
 
+  @Option(name: .long, help: ArgumentHelp("The form of the trace. (default: etcd where that can tell of the cluster)", valueName: "form"))
+  var traceForm: TraceForm?
+
   func run() throws {
     if files.isEmpty && !list { throw ValidationError("run: expected a scenario file, the name of a built-in scenario, or --list") }
     if trace != nil && files.count != 1 { throw ValidationError("run --trace: expected one scenario, since a trace is of one cluster") }
+    if traceForm != nil && trace == nil { throw ValidationError("run --trace-form: expected --trace too") }
     if list { try printList() }
     var hasFailed = false
     for name in files {
@@ -45,7 +50,7 @@ struct RunScenario: ParsableCommand {
       if !quiet && !isOutputTaken { for line in runner.output { try Output.line(line) } }
       switch outcome {
       case .passed(let events, let expectations):
-        let counts = "\(Self.counted(events, "event")), \(Self.counted(expectations, "expectation"))"
+        let counts = "\(counted(events, "event")), \(counted(expectations, "expectation"))"
         if !isOutputTaken { try Output.line("\(source.file): holds; \(counts)") }
       case .failed(let failure):
         Output.error("fastraft: \(failure.description)")
@@ -61,11 +66,12 @@ struct RunScenario: ParsableCommand {
 
   private func writeTrace(of run: Run, _ scenario: Scenario, file: String, to path: String) throws {
     let text: String
-    do throws(StateTraceProblem) { text = try traceText(of: run, scenario, file: file) } catch {
+    let form = traceForm ?? (StateTrace.obstacle(in: run.settings) == nil ? .etcd : .full)
+    do throws(StateTraceProblem) { text = try form == .full ? FullTrace(of: run).text : traceText(of: run, scenario, file: file) } catch {
       throw Failure.unusable("\(file): \(error)")
     }
-    for word in StateTrace.unknownSettings(of: run) {
-      Output.error("fastraft: \(file): etcd/raft's specification does not know \(word), and may refuse the trace")
+    for word in form == .etcd ? StateTrace.undescribed(in: run) : [] {
+      Output.error("fastraft: \(file): etcd/raft's specification does not know \(word), and may refuse the trace; see --trace-form full")
     }
     if isOutputTaken { try Output.document(text) } else { try TextFile.write(path, text, overAny: StateTrace.isTrace) }
   }
@@ -79,8 +85,6 @@ struct RunScenario: ParsableCommand {
     }
   }
 
-  private static func counted(_ count: Int, _ word: String) -> String { "\(count) \(word)\(count == 1 ? "" : "s")" }
-
   private func printList() throws {
     let width = BuiltInScenario.all.map(\.name.count).max() ?? 0
     for group in BuiltInScenario.Group.allCases {
@@ -92,3 +96,5 @@ struct RunScenario: ParsableCommand {
     }
   }
 }
+
+extension TraceForm: ExpressibleByArgument {}

@@ -12,7 +12,7 @@ struct Subcommands: ParsableCommand {
   static let all: [any ParsableCommand.Type] = [
     RunScenario.self, OpenCommand.self, WhyCommand.self, LessonCommand.self, ExportCommand.self, ShareCommand.self, Explore.self,
     OnwardCommand.self,
-    Soak.self, Mutants.self,
+    Soak.self, Mutants.self, TracesCommand.self,
     Compare.self,
     Transcript.self, ConfigurationTemplate.self, ManualCommand.self, TextsCommand.self, ServeCommand.self, AttachCommand.self,
   ]

@@ -70,17 +70,20 @@ struct RunTraceTests {
   func refusals() throws {
     let files = try TemporaryFiles()
     let path = files.file("trace.ndjson").path
-    let fast = try Fastraft.run(["run", "--quiet", "--trace", path, "/dev/stdin"], input: "cluster nodes=3\ncampaign 1\nsettle\n")
+    let fast = try Fastraft.run(
+      ["run", "--quiet", "--trace", path, "--trace-form", "etcd", "/dev/stdin"], input: "cluster nodes=3\ncampaign 1\nsettle\n")
     #expect(fast.status == 2)
     #expect(
       fast.errors
-        == "fastraft: /dev/stdin: a state trace knows the classic track only; expected the word classic on the cluster line\n")
+        == "fastraft: /dev/stdin: etcd/raft's form of traces knows the classic track only; expected the word classic on the cluster line\n")
     let several = try Fastraft.run(["run", "--trace", path, "split-vote", "partition"])
     #expect(several.status == 64)
     #expect(several.errors.contains("expected one scenario"))
     let preVote = try Fastraft.run(
       ["run", "--quiet", "--trace", path, "/dev/stdin"], input: "cluster nodes=3 classic prevote\ncampaign 1\nsettle\n")
     #expect(preVote.status == 0)
-    #expect(preVote.errors == "fastraft: /dev/stdin: etcd/raft's specification does not know prevote, and may refuse the trace\n")
+    #expect(
+      preVote.errors
+        == "fastraft: /dev/stdin: etcd/raft's specification does not know prevote, and may refuse the trace; see --trace-form full\n")
   }
 }

@@ -4,12 +4,16 @@ extension RawNode {
   public mutating func ready() -> Ready {
     var ready = Ready()
     collect(into: &ready)
+    if replica.traces(.full) {
+      let isWritten = !isAsync || ready.messages.contains { $0.kind == .storageAppend }
+      replica.trace(.ready, in: .full, .work(committed: ready.committedEntries, isWritten: isWritten))
+    }
     noteInput(.ready)
     return ready
   }
 
   private mutating func collect(into ready: inout Ready) {
-    replica.trace(.ready)
+    replica.trace(.ready, in: .etcd)
     ready.entries = replica.log.unstable.nextEntries
     let delaysSlots = replica.broken.contains(.slotsWrittenAfterEntries) && !ready.entries.isEmpty
     if !delaysSlots { ready.slotWrites = replica.slots.nextWrites }

@@ -90,17 +90,20 @@ extension RawNode {
     if peers.isEmpty { throw .invalidBootstrap("must provide at least one peer to Bootstrap") }
     if replica.log.storage.lastIndex() != 0 { throw .invalidBootstrap("can't bootstrap a nonempty Storage") }
     previousHardState = HardState()
-    replica.enterFirstTerm()
     let entries = peers.enumerated().map { position, peer in
       let change = AnyConfChange.v1(ConfChange(kind: .addNode, node: peer.id, context: peer.context)).encoded()
       return Entry(
         term: 1, index: LogIndex(position) + 1, kind: change.kind, insertedBy: replica.fastPath ? .leader : .unknown, data: change.data)
     }
-    replica.log.append(entries)
-    replica.log.committed = LogIndex(entries.count)
-    // Applied right away so that the application can campaign before it has applied them by itself; doing it twice changes nothing.
-    for peer in peers {
-      _ = try replica.applyConfChange(ConfChangeV2(changes: [ConfChangeSingle(kind: .addNode, node: peer.id)]))
+    try replica.tracing(as: .bootstrap) { replica throws(RaftError) in
+      replica.enterFirstTerm()
+      replica.log.append(entries)
+      replica.log.committed = LogIndex(entries.count)
+      // Applied right away so that the application can campaign before it has applied them by itself; doing it twice changes nothing.
+      for peer in peers {
+        _ = try replica.applyConfChange(ConfChangeV2(changes: [ConfChangeSingle(kind: .addNode, node: peer.id)]))
+      }
+      return .entries(entries)
     }
   }
 

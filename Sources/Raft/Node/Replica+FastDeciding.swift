@@ -141,7 +141,7 @@ extension Replica {
           index: index, content: entry.content, votesForContent: choice.supporters - (own == entry.content ? 1 : 0),
           votes: choice.votes - (own.isNone ? 0 : 1), ownSlot: own, voters: tracker.voterNodes.count, cause: cause))
     }
-    appendStamped([entry])
+    appendStamped([entry], tracedAs: .decide)
     return true
   }
 
@@ -184,6 +184,7 @@ extension Replica {
     }
     log.commitFast(to: index)
     if broken.contains(.fastCommitRaisesCommit) { log.commit(to: index) }
+    trace(.fastCommit, in: .full, .index(leadership.fast.barrier))
     if config.recordsDecisions {
       let holders = holders(of: entry.content, at: index, leadership.fast.possibleEntries)
       let tally = leadership.fast.possibleEntries.tally(at: index)

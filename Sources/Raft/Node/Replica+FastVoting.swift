@@ -62,6 +62,7 @@ extension Replica {
     own.insertedBy = .self
     if broken.contains(.slotOverwritten) { slots.remove(at: own.index) }
     slots.insert(own)
+    trace(.insert, in: .full, .entries([own]))
     record(.slotFilled(index: entry.index, content: entry.content, proposer: proposer, lastLeaderTerm: lastTerm, term: term))
     return .held
   }

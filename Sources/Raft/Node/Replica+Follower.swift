@@ -94,6 +94,7 @@ extension Replica {
     if broken.contains(.fastCommitRaisesCommit) { log.commit(to: min(message.fastCommit, lastMatching)) }
     // A fast frontier that the commit index has overtaken says nothing new.
     guard (log.committed, log.frontier) != before else { return }
+    trace(.learn, in: .full)
     record(.frontiersLearned(leader: message.from, commit: log.committed, fast: log.fast))
     settleProposals()
   }
@@ -165,6 +166,7 @@ extension Replica {
     if isConflict && config.recordsDecisions { recordCut(from: conflict, by: leader, keeping: cut, taking: entries[known...]) }
     logTruncation(before: conflict)
     if known == 0 { log.append(entries) } else { log.append(entries[known...]) }
+    defer { trace(.accept, demoting: cut) }
     guard fastPath else { return }
     if config.yieldsUnderContention {
       for position in known..<entries.count { proposer.contention.note(entries[position], of: id, leader: leader) }

@@ -124,11 +124,12 @@ extension Replica {
   }
 
   /// Appends entries that carry their place and term, and lets the leader acknowledge them once they are durable.
-  mutating func appendStamped(_ entries: [Entry]) {
+  mutating func appendStamped(_ entries: [Entry], tracedAs event: TraceEventName = .replicate) {
     trace(replicating: entries)
     let last = log.append(entries)
     recordReplacedSlots(through: last, by: id)
     slots.removeCovered(through: last)
+    trace(event, in: .full, .entries(entries))
     if broken.contains(.leaderCountsUnwritten) { tracker.progress.withProgress(id) { _ = $0.maybeUpdate(last) } }
     send(Message(kind: .appendResponse, to: id, index: last))
   }
@@ -140,7 +141,7 @@ extension Replica {
     if log.lastIndex >= log.applied { leadership.increaseUncommittedSize(by: entry.payloadSizeInBytes) }
     let entry = stamped(entry, index: log.lastIndex + 1)
     if let cause { record(.appended(index: entry.index, term: term, content: entry.content, cause: cause)) }
-    appendStamped([entry])
+    appendStamped([entry], tracedAs: cause == nil ? .recover : .replicate)
   }
 
   /// Appends an empty entry of the leader's term.

@@ -19,7 +19,10 @@ extension Replica {
     } else {
       changed = try changer.simple(changes: change.changes)
     }
-    return switchTo(changed)
+    let confState = switchTo(changed)
+    trace(.applyConfChange, in: .full)
+    lead { $0.leadChangedMembers(isVoter: $0.tracker.progress.position(of: $0.id) != nil && !$0.isLearner, &$1) }
+    return confState
   }
 
   /// Lets a membership take effect.
@@ -32,7 +35,6 @@ extension Replica {
     record(.confChangeApplied(confState))
     let position = tracker.progress.position(of: id)
     isLearner = position.map { tracker.progress[at: $0].isLearner } ?? false
-    lead { $0.leadChangedMembers(isVoter: position != nil && !$0.isLearner, &$1) }
     return confState
   }
 

@@ -22,6 +22,7 @@ extension Replica {
 
   private mutating func serve(_ message: Message, _ leadership: inout Leadership) {
     let index = broken.contains(.readsAtClassicCommit) ? log.committed : log.frontier
+    trace(.read, in: .full, .index(index))
     if tracker.isSingleton || config.readOnlyOption == .leaseBased || broken.contains(.readsUnconfirmed) {
       respond(to: message, index: index)
       return

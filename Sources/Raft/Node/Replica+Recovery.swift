@@ -97,7 +97,7 @@ extension Replica {
     if broken.contains(.recoveredKeepOldTerm) && entry.term > 0 {
       var old = entry
       old.insertedBy = .leader
-      return appendStamped([old])
+      return appendStamped([old], tracedAs: .recover)
     }
     var entry = entry
     // Where nobody holds anything, as `recoveryFillsWithoutMajority` fills it.

@@ -137,7 +137,7 @@ extension Replica {
   ///
   /// - Returns: whether the commit index rose.
   mutating func maybeCommit(_ leadership: inout Leadership) -> Bool {
-    defer { trace(.commit) }
+    defer { trace(.commit, in: .etcd) }
     let from = log.committed
     // Most acknowledgements commit nothing.
     guard tracker.mayCommit(beyond: from) || !broken.isEmpty else { return false }
@@ -147,6 +147,7 @@ extension Replica {
       return false
     }
     log.commit(to: index)
+    trace(.commit, in: .full)
     if config.recordsDecisions {
       record(.committedClassic(from: from, to: index, count: count { tracker.progress[$0]?.match ?? 0 >= index ? true : nil }))
     }

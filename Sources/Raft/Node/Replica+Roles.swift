@@ -64,7 +64,9 @@ extension Replica {
       progress.recentActive = true
     }
     record(.roleChanged(role: .leader, term: term, leader: id))
-    trace(.becomeLeader)
+    trace(.becomeLeader, in: .etcd)
+    let voters = tracker.config.voters
+    trace(.becomeLeader, in: .full, .grants(voters.voters.filter { candidacy.votes.vote(of: $0) == true }))
     for entry in recovered { appendRecovered(entry, &leadership) }
     appendNoop(cause: .noop, &leadership)
     state = .leader(Boxed(leadership))

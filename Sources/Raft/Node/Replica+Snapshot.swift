@@ -126,6 +126,7 @@ extension Replica {
         "\(name) [commit: \(log.committed), lastindex: \(last.index), lastterm: \(last.term)] fast-forwarded commit to snapshot "
           + "[index: \(snapshot.index), term: \(snapshot.term)]")
       log.commit(to: snapshot.index)
+      trace(.learn, in: .full)
       settleProposals()
       return false
     }
@@ -141,6 +142,7 @@ extension Replica {
     // The membership is built anew; what the node knew before has no part in it.
     tracker = nobody
     switchTo(restored)
+    trace(.install, demoting: cut)
     settleProposals()
     let last = log.lastPosition
     note(

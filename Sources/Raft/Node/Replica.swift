@@ -94,6 +94,14 @@ package struct Replica: Sendable {
     proposer = FastProposer(node: config.id, incarnation: config.enableFastPath ? incarnation : 0)
     if !broken.contains(.otherFastPathAccepted) { try requireSameFastPath(as: initial) }
     slots.keepsFormer = broken.contains(.formerSlotContentWins)
+    try tracing(as: .start) { replica throws(RaftError) in
+      try replica.start(from: initial)
+      return .index(replica.log.applied)
+    }
+  }
+
+  /// Takes over what storage holds, and follows nobody yet.
+  private mutating func start(from initial: InitialState) throws(RaftError) {
     trace(.initState)
     try restoreMembership(initial.confState)
     try load(initial.hardState)

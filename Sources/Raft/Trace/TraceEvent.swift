@@ -16,6 +16,8 @@ public struct TraceEvent: Hashable, Sendable {
   public var message: Message?
   /// What else belongs to the event.
   public var detail: TraceEventDetail
+  /// What the node holds; in the form ``TraceForm/full`` only.
+  public var holdings: TraceHoldings?
 
   /// The state is that of the node when the event is told.
   public init(

@@ -3,4 +3,12 @@
 public protocol TraceLogger: AnyObject, Sendable {
   /// Takes an event, at the moment it happens.
   func trace(_ event: TraceEvent)
+
+  /// Which events it wants. It never changes.
+  var form: TraceForm { get }
+}
+
+extension TraceLogger {
+  /// The events of etcd/raft.
+  public var form: TraceForm { .etcd }
 }

@@ -12,7 +12,8 @@ public struct SoakSeed: Sendable {
   /// What went wrong, if something did.
   public let failure: ScheduleFailure?
 
-  private let schedule: RandomSchedule
+  /// What was done.
+  public let schedule: RandomSchedule
   private let passedOver: [String]
 
   /// The numbers of nodes that seeds take in turn.

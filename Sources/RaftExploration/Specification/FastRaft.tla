@@ -27,7 +27,8 @@ CONSTANTS
   Server,        \* All servers, voters or not.
   Founder,       \* The first voters.
   FastPath,      \* R17. Who takes part in the fast track: all servers, or none of them. Without it this is classic Raft.
-  Proposal(_),   \* What may be proposed for an index. Each value belongs to one index (L1). A server as a value joins or leaves the voters.
+  Proposal(_),   \* What may be proposed for an index. Each value belongs to one index (L1).
+  IsChange(_),   \* Whether a value changes the voters. In the steps below it is a server, which joins or leaves them.
   None,          \* No entry, or no vote.
   TermMax,       \* The highest term that a search looks at.
   IndexMax,      \* The highest index that a log can reach.
@@ -67,7 +68,6 @@ Highest(S) == CHOOSE a \in S : \A b \in S : b <= a
 Last(n) == Len(log[n])
 LastTerm(n) == IF log[n] = <<>> THEN 0 ELSE log[n][Last(n)].term
 Noop(t) == t                            \* The empty entry with which term t's leader begins.
-IsChange(value) == value \in Server
 NoSlots == [k \in Index |-> None]
 NoVotes == [n \in Server |-> NoSlots]
 Unsent == [log |-> <<>>, commit |-> 0, fast |-> 0]
@@ -97,7 +97,8 @@ VoterGate(n) == LastTerm(n) = term[n] \/ Without("M3") \/ Without("M3b")
 
 \* R8. Slots do not count when logs are compared.
 End(n) == IF Without("M6") THEN Highest({Last(n)} \cup {k \in Index : slots[n][k] # None}) ELSE Last(n)
-UpToDate(c, v) == LastTerm(c) > LastTerm(v) \/ (LastTerm(c) = LastTerm(v) /\ End(c) >= End(v))
+Reaches(lastTerm, last, v) == lastTerm > LastTerm(v) \/ (lastTerm = LastTerm(v) /\ last >= End(v))
+UpToDate(c, v) == Reaches(LastTerm(c), End(c), v)
 
 \* R13. Changes of the voters never enter slots, nor are they reported.
 MayBeKept(value) == ~IsChange(value) \/ Without("M21")
@@ -119,14 +120,18 @@ SlotsAbove(n, last) ==
     ELSE IF MayBeKept(log[n][k].value) /\ ~Without("M4") THEN log[n][k].value
     ELSE None]
 
-\* R10. What candidate c may take over from index k on, having won with the votes of Q: each result is a sequence of values.
-\* A value with more than half of the reports must be taken. Without one, any reported value may be, or none from there on.
+\* R10. Candidate c has won with the votes of Q. A value with more than half of their reports for index k must be taken.
+Reported(c, Q, k) == {role[c].grants[v][k] : v \in Q} \ {None}
+Binding(c, Q, k) ==
+  LET heard == IF Without("M14") THEN voters[c] ELSE Q
+  IN {x \in Reported(c, Q, k) : 2 * Cardinality({v \in Q : role[c].grants[v][k] = x}) > Cardinality(heard)}
+
+\* R10. What c may take over from index k on: each result is a sequence of values. Where none is binding, any reported value may be taken, or
+\* none from there on.
 RECURSIVE Recoveries(_, _, _)
 Recoveries(c, Q, k) ==
-  LET Reporting(x) == {v \in Q : role[c].grants[v][k] = x}
-      reported == {role[c].grants[v][k] : v \in Q} \ {None}
-      heard == IF Without("M14") THEN voters[c] ELSE Q
-      binding == {x \in reported : 2 * Cardinality(Reporting(x)) > Cardinality(heard)}
+  LET reported == Reported(c, Q, k)
+      binding == Binding(c, Q, k)
       taken == IF Without("M8b") /\ slots[c][k] # None THEN {slots[c][k]} ELSE IF binding # {} THEN binding ELSE reported
   IN IF reported = {} THEN {<<>>}
      ELSE (IF binding = {} THEN {<<>>} ELSE {})

@@ -15,6 +15,8 @@ VARIABLE at                    \* How many steps of the schedule are done.
 -----------------------------------------------------------------------------
 (* What may be proposed for which index. *)
 
+IsServer(value) == value \in Server
+
 OneIndex(k) == IF k = 2 THEN {x2, y2} ELSE {}
 TwoIndexes(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x3, y3} [] OTHER -> {}
 JoinThenOne(k) == CASE k = 2 -> {d} [] k = 3 -> {x3, y3} [] OTHER -> {}

@@ -11,9 +11,7 @@ public enum StateTrace {
   ///
   /// - Throws: ``StateTraceProblem``.
   public static func text(of run: Run) throws(StateTraceProblem) -> String {
-    if run.settings.fastPath { throw .fastTrack }
-    if run.settings.learnerCount > 0 { throw .learners }
-    if run.settings.hasSlowDisks { throw .slowDisks }
+    if let obstacle = obstacle(in: run.settings) { throw obstacle }
     return try StateTraceReplay(of: run).text()
   }
 
@@ -33,11 +31,37 @@ public enum StateTrace {
   }
 
   /// Whether a text begins as a state trace does.
-  public static func isTrace(_ text: String) -> Bool { text.hasPrefix(StateTraceWriter.lineStart) }
+  public static func isTrace(_ text: String) -> Bool { text.hasPrefix(StateTraceWriter.lineStart) || text.hasPrefix(FullTrace.textStart) }
 
-  /// What of a run's settings the specification does not know, so that it may refuse the trace: a word of the cluster line for each.
-  public static func unknownSettings(of run: Run) -> [String] {
-    (run.settings.preVote ? ["prevote"] : []) + (run.settings.checkQuorum ? ["checkquorum"] : [])
+  /// Why etcd/raft's form cannot tell of a cluster; nil where it can.
+  public static func obstacle(in settings: ClusterSettings) -> StateTraceProblem? {
+    if settings.isRecorded { return .recorded }
+    return settings.fastPath ? .fastTrack : settings.learnerCount > 0 ? .learners : settings.hasSlowDisks ? .slowDisks : nil
+  }
+
+  /// What happens in a run that etcd/raft's specification does not describe, so that it may refuse the trace. It refuses etcd/raft's own then too.
+  public static func undescribed(in run: Run) -> [String] {
+    var found = (run.settings.preVote ? ["prevote"] : []) + (run.settings.checkQuorum ? ["checkquorum"] : [])
+    var cluster = Cluster(settings: run.settings)
+    for input in (0..<run.cursor).compactMap({ run.input(of: $0 + 1) }) {
+      let before = cluster
+      for fact in cluster.apply(input).facts {
+        if let words = undescribed(fact, before), !found.contains(words) { found.append(words) }
+      }
+    }
+    return found
+  }
+
+  private static func undescribed(_ fact: Fact, _ before: Cluster) -> String? {
+    switch fact {
+    case .restarted: "restarts"
+    case .duplicated: "duplicated messages"
+    case .decision(_, .snapshotRestored): "answers to snapshots"
+    case .jointAsked: "joint changes"
+    case .decision(let node, .confChangeApplied(let members)) where node == before.leader && before.node(node)?.confState == members:
+      "changes that leave the members as they are"
+    default: nil
+    }
   }
 }
 

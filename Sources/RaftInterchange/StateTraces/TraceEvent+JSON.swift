@@ -27,7 +27,7 @@ extension TraceEventDetail {
   /// The fields of the event's properties; nil when it has none.
   fileprivate var json: String? {
     switch self {
-    case .none: nil
+    case .none, .entries, .index, .grants, .work, .disk: nil
     case .progress(let match, let next): #""match":\#(match),"next":\#(next)"#
     case .changes(let changes): #""cc":{"changes":[\#(changes.compactMap(\.json).joined(separator: ","))]}"#
     case .voters(let voters): #""cc":{\#(voters.isEmpty ? "" : #""newconf":\#(list(voters))"#)}"#

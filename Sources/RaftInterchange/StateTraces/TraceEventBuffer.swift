@@ -4,6 +4,9 @@ import Synchronization
 /// Keeps trace events until they are asked for.
 final class TraceEventBuffer: TraceLogger {
   private let events = Mutex<[TraceEvent]>([])
+  let form: TraceForm
+
+  init(_ form: TraceForm = .etcd) { self.form = form }
 
   func trace(_ event: TraceEvent) { events.withLock { $0.append(event) } }
 

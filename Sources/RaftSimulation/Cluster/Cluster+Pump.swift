@@ -53,7 +53,10 @@ extension Cluster {
 
   /// Makes a write durable. False when the node crashed over it.
   package mutating func write(_ write: StorageWrite, at position: Int) -> Bool {
-    guard !write.isEmpty else { return true }
+    guard !write.isEmpty else {
+      traceWrite(at: position)
+      return true
+    }
     if nodes[position].crashPoint == .beforeWrite {
       goDown(at: position, .beforeWrite)
       return false
@@ -64,6 +67,7 @@ extension Cluster {
     } catch {
       judge(.halted(id, reason: "its disk refuses a write: \(error)"))
     }
+    traceWrite(at: position)
     noteWritten(write, at: position)
     noteLie(at: position)
     if nodes[position].crashPoint == .afterWrite {
@@ -71,6 +75,11 @@ extension Cluster {
       return false
     }
     return true
+  }
+
+  private mutating func traceWrite(at position: Int) {
+    // A simulated disk can always be read.
+    if traceLogger != nil { try? nodes[position].raft?.traceWrite() }
   }
 
   mutating func send(_ messages: [Message], from position: Int) {

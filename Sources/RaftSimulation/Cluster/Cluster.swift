@@ -91,7 +91,7 @@ public struct Cluster: Sendable {
   }
 
   /// The membership that every storage knows from its first start.
-  var storedConfState: ConfState { settings.bootstrap ? ConfState() : initialConfState }
+  package var storedConfState: ConfState { settings.bootstrap ? ConfState() : initialConfState }
 
   /// Gives a new node the founding members as the head of its log.
   private mutating func found(with members: [NodeID], at position: Int) {

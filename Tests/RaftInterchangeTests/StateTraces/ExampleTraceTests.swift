@@ -43,7 +43,7 @@ struct ExampleTraceTests {
     try cluster.settle()
     let unknown = Set(cluster.text.split(separator: "\n").map { Self.shape($0) }).subtracting(known)
     #expect(unknown.isEmpty, "\(unknown.sorted())")
-    #expect(Set(cluster.names()) == Set(TraceEventName.allCases.map(\.rawValue)))
+    #expect(Set(cluster.names()) == Set(TraceEventName.ofEtcd.map(\.rawValue)))
   }
 
   /// A line without its numbers, identifiers, the names of kinds and the contents of lists; the name of the event stays.

@@ -49,7 +49,7 @@ import Testing
       snapshots += events.filter { $0.msg?.type == "MsgSnap" }.count
     }
     // Nothing holds for want of an occasion.
-    #expect(names == Set(TraceEventName.allCases.map(\.rawValue)))
+    #expect(names == Set(TraceEventName.ofEtcd.map(\.rawValue)))
     #expect(restarts > 10)
     #expect(snapshots > 2)
   }
@@ -109,6 +109,19 @@ import Testing
     }
   }
 
+  @Test(
+    "What happens in a run and etcd/raft's specification does not describe is named",
+    arguments: [
+      ("propose 1 x;add 4", []), ("crash 2;restart 2", ["restarts"]), ("propose 1 x;duplicate 1>2", ["duplicated messages"]),
+      ("isolate 3;propose 1 x;settle;drop all;compact 1;heal", ["answers to snapshots"]), ("joint add 4 add 5", ["joint changes"]),
+      ("add 2", ["changes that leave the members as they are"]),
+    ])
+  func undescribed(commands: String, expected: [String]) throws {
+    var run = Run(settings: ClusterSettings(nodeCount: 3, fastPath: false))
+    for line in "campaign 1;settle;\(commands);settle".split(separator: ";") { try run.perform(line: String(line)) }
+    #expect(StateTrace.undescribed(in: run) == expected)
+  }
+
   @Test("What the specification does not know is refused, or named")
   func limits() throws {
     #expect(throws: StateTraceProblem.fastTrack) { try StateTrace.text(of: Run(settings: ClusterSettings())) }
@@ -121,7 +134,7 @@ import Testing
     settings.hasSlowDisks = false
     settings.preVote = true
     settings.checkQuorum = true
-    #expect(StateTrace.unknownSettings(of: Run(settings: settings)) == ["prevote", "checkquorum"])
+    #expect(StateTrace.undescribed(in: Run(settings: settings)) == ["prevote", "checkquorum"])
     #expect(StateTrace.isTrace(try StateTrace.text(of: Run(settings: settings))))
   }
 

@@ -64,7 +64,7 @@ import Testing
     let lines = ["import Raft", "let (node, term, index): (NodeID, Term, LogIndex) = (1, 2, 3)"] + mistakes.map { "_ = \($0)" }
     try lines.joined(separator: "\n").write(to: directory.appending(path: "Sources/user/main.swift"), atomically: true, encoding: .utf8)
     let output = try run(["build", "--product", "user"], in: directory, status: 1)
-    let refused = Set(output.matches(of: /main\.swift:(\d+):\d+: /).compactMap { Int($0.1) })
+    let refused = Set(output.matches(of: #/main\.swift:(\d+):\d+: /#).compactMap { Int($0.1) })
     #expect(refused == Set(3...lines.count), "\(output)")
   }
 }

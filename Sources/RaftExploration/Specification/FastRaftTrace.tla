@@ -1,0 +1,413 @@
+--------------------------- MODULE FastRaftTrace ---------------------------
+(***************************************************************************)
+(* Holds what a program did against the rules of FastRaft.                 *)
+(*                                                                         *)
+(* FastRaft takes large steps, so that a search ends. A program takes      *)
+(* small ones: a message waits for a disk, a report comes in parts, a      *)
+(* configuration is joint for a while. So this module has steps of its     *)
+(* own, one for each line of a trace. Their conditions are FastRaft's      *)
+(* rules, and FastRaft's properties must hold of the states they lead to.  *)
+(*                                                                         *)
+(* Nothing is taken on trust. Logs, slots, votes, disks and configurations *)
+(* are computed here, and each line must show the state that comes out.    *)
+(* A message can arrive only if it has left, and it leaves only after the  *)
+(* write that it depends on.                                               *)
+(*                                                                         *)
+(* TraceData defines Traces, Server and IndexMax. `fastraft traces` writes *)
+(* it and starts TLC, which prints a verdict for each trace.               *)
+(***************************************************************************)
+EXTENDS Integers, Sequences, FiniteSets, TLC, TraceData
+
+CONSTANT None
+
+VARIABLES
+  trace, at,     \* Which trace is read, and its next line. The first line says how the cluster began.
+  node,          \* What each server has: see Blank.
+  network,       \* The messages that have left. Each may arrive at any time, again, or never.
+  led,           \* For each term that has had a leader, the log of that leader.
+  chosen         \* For each index that was applied anywhere: the value, and the term in which that first happened.
+
+e == Traces[trace][at]
+n == e.nid
+m == e.msg
+me == node[n]
+HasFastPath == Traces[trace][1].fast
+
+Range(f) == {f[i] : i \in DOMAIN f}
+IsChange(value) == "change" \in DOMAIN value
+Each(field) == [s \in Server |-> node[s][field]]
+Nothing(k) == {}
+
+F == INSTANCE FastRaft WITH
+  Founder <- {}, FastPath <- Server, Proposal <- Nothing, TermMax <- 0, Event <- {}, Late <- {}, Busy <- {}, Broken <- {},
+  term <- Each("term"), vote <- Each("vote"), log <- Each("log"), slots <- Each("slots"), commit <- Each("commit"),
+  compacted <- Each("compacted"), voters <- [s \in Server |-> node[s].conf[1]], applied <- Each("applied"), role <- Each("role"),
+  fast <- Each("fast"), votes <- Each("votes"), barrier <- Each("barrier"), sent <- led, chosen <- Range(chosen)
+
+\* A condition of a step. Where it fails the trace ends, and TLC says why.
+Demand(condition, rule) == IF condition THEN TRUE ELSE Print("refused " \o ToString(trace) \o " " \o ToString(at) \o " " \o rule, FALSE)
+
+-----------------------------------------------------------------------------
+(* What a server has *)
+
+Nobody == "0"
+NoSlots == TLCEval([k \in 1..IndexMax |-> None])
+NoMessage == [type |-> "none", term |-> 0]
+EmptyDisk == [term |-> 0, vote |-> Nobody, commit |-> 0, incarnation |-> 0, log |-> <<>>, slots |-> NoSlots]
+Durable(s) == TLCEval([field \in DOMAIN EmptyDisk |-> s[field]])
+
+\* A server that starts from a disk. The fields without a comment are variables of FastRaft.
+Blank(disk) == disk @@ [
+  role |-> F!Follower, fast |-> disk.commit, applied |-> 0, compacted |-> 0, barrier |-> 0,
+  votes |-> {},                    \* At a leader: <<voter, index, value>> for each fast vote of its term.
+  conf |-> <<{}, {}>>,             \* The voters; and the outgoing voters, while the configuration is joint.
+  configured |-> 0,                \* The changes up to this index have taken effect.
+  got |-> NoMessage,               \* The message that came last.
+  held |-> {},                     \* Messages that wait for the next write.
+  writes |-> <<>>,                 \* Writes that wait for the disk, each with the messages that wait for it.
+  disk |-> disk]
+
+Last == Len(me.log)
+TermAt(log, k) == IF k \in DOMAIN log THEN log[k].term ELSE 0
+Has(k, term) == k <= Last /\ TermAt(me.log, k) = term
+AsLog(entries) == [i \in DOMAIN entries |-> [term |-> entries[i].term, value |-> entries[i].value]]
+Follows(entries, k) == \A i \in DOMAIN entries : entries[i].index = k + i
+Pairs(entries) == {<<x.index, x.value>> : x \in Range(entries)}
+Filled(slots) == {<<k, slots[k]>> : k \in {i \in 1..IndexMax : slots[i] # None}}
+AsSlots(pairs) == IF pairs = {} THEN NoSlots ELSE [k \in {p[1] : p \in pairs} |-> (CHOOSE p \in pairs : p[1] = k)[2]] @@ NoSlots
+SlotsAbove(last) == IF HasFastPath THEN TLCEval(F!SlotsAbove(n, last)) ELSE NoSlots
+Leads == me.role.is = "leader"
+Got(type) == me.got.type = type /\ me.got.term = me.term
+
+\* A line shows the part of a state that a disk keeps.
+Shows(state, s, whose) ==
+  /\ Demand(state.term = s.term, whose \o " has another term")
+  /\ Demand(state.vote = s.vote \/ (e.name = "SendRequestVoteResponse" /\ state.vote = me.vote), whose \o " has another vote")
+  /\ Demand(state.commit = s.commit, whose \o " has another commit index")
+  /\ Demand(state.incarnation = s.incarnation, whose \o " has another incarnation")
+  /\ Demand(state.last = Len(s.log) /\ state.lastTerm = TermAt(s.log, Len(s.log)), whose \o " has another log")
+  /\ Demand(AsSlots(Pairs(state.slots)) = s.slots, whose \o " has other slots")
+
+\* The server of this line has the state s now, and the line shows it.
+Becomes(state) == \E s \in {state} :
+  /\ Shows(e.state, s, "by the rules the server")
+  /\ Demand(e.state.frontier = s.fast, "R15: by the rules the server has another fast frontier")
+  /\ Demand(<<Range(e.conf[1]), Range(e.conf[2])>> = s.conf, "by the rules the server has other voters")
+  /\ Demand((e.role = "StateLeader") = (s.role.is = "leader") /\ (e.role = "StateCandidate" => s.role.is = "candidate"),
+            "by the rules the server has another role")
+  /\ Demand(e.state.compacted <= s.commit, "R12: a log is compacted up to the commit index only")
+  /\ node' = [node EXCEPT ![n] = [s EXCEPT !.compacted = e.state.compacted]]
+
+Only(s) == Becomes(s) /\ UNCHANGED <<network, led, chosen>>
+SendAtOnce == Becomes(me) /\ network' = network \cup {m} /\ UNCHANGED <<led, chosen>>
+SendAfterWrite(s) == Only([s EXCEPT !.held = @ \cup {m}])
+
+-----------------------------------------------------------------------------
+(* Configurations (Raft thesis, chapter 4) *)
+
+Voters == me.conf[1] \cup me.conf[2]
+Quorum(S) == F!ClassicQuorum(S, me.conf[1]) /\ (me.conf[2] = {} \/ F!ClassicQuorum(S, me.conf[2]))
+
+Changed(conf, change) == <<(conf[1] \ Range(change.remove)) \cup Range(change.add), IF change.kind = "enter" THEN conf[1] ELSE {}>>
+
+\* A change that does not fit is passed over by all servers alike.
+Fits(conf, value) ==
+  /\ IsChange(value)
+  /\ (value.change.kind = "leave") = (conf[2] # {})
+  /\ LET new == Changed(conf, value.change)[1]
+     IN new # {} /\ (value.change.kind = "simple" => Cardinality((new \ conf[1]) \cup (conf[1] \ new)) <= 1)
+
+\* The configuration after the entries up to k.
+RECURSIVE ConfAt(_, _)
+ConfAt(entries, k) ==
+  LET changes == {i \in 1..k : IsChange(entries[i].value)} IN
+  IF changes = {} THEN <<Range(Traces[trace][1].voters), {}>>
+  ELSE LET i == F!Highest(changes)
+       IN CHOOSE new \in {IF Fits(old, entries[i].value) THEN Changed(old, entries[i].value.change) ELSE old : old \in {ConfAt(entries, i - 1)}} : TRUE
+
+\* The changes that the application was given, and that have not taken effect yet.
+Due == {k \in me.configured + 1..me.applied : Fits(me.conf, chosen[k].value)}
+HasPendingChange(last) == Due # {} \/ \E k \in me.applied + 1..F!Min(last, Last) : IsChange(me.log[k].value)
+
+\* R14. Behind a change the leader's fast track stays closed until a new entry is committed.
+ApplyConfChange ==
+  /\ Demand(Due # {}, "only a committed change takes effect, and each one once")
+  /\ LET k == CHOOSE k \in Due : \A other \in Due : k <= other
+     IN Only([me EXCEPT !.conf = Changed(@, chosen[k].value.change), !.configured = k, !.barrier = Last + 1])
+
+Bootstrap ==
+  LET log == AsLog(e.prop.entries) IN
+  /\ Demand(Last = 0 /\ me.term = 0, "only a new server is bootstrapped")
+  /\ Only([me EXCEPT !.term = 1, !.log = log, !.commit = Len(log), !.fast = Len(log), !.conf = ConfAt(log, Len(log))])
+
+-----------------------------------------------------------------------------
+(* Disks and applications *)
+
+\* All that was not on the disk is lost. Without the fast path, what is applied is known to be committed with its term (R15).
+Start ==
+  LET applied == e.prop.applied
+      commit == IF HasFastPath THEN me.disk.commit ELSE F!Max(me.disk.commit, applied)
+  IN /\ Demand(applied <= Len(chosen), "an application has only what was committed")
+     /\ Only([Blank(me.disk) EXCEPT
+          !.incarnation = IF HasFastPath THEN @ + 1 ELSE 0, !.commit = commit, !.fast = commit, !.applied = applied,
+          !.configured = applied, !.conf = ConfAt(chosen, applied)])
+
+\* The server hands its state to the disk, and committed entries to the application.
+Ready ==
+  LET entries == e.prop.entries
+      last == me.applied + Len(entries)
+      write == [disk |-> Durable(me), messages |-> me.held]
+  IN /\ Demand(entries = <<>> \/ (Follows(entries, me.applied) /\ last <= F!Min(me.fast, Last)), "what is applied is committed, and in order")
+     /\ Demand(AsLog(entries) = SubSeq(me.log, me.applied + 1, last), "what is applied stands in the log")
+     /\ Demand(\A x \in Range(entries) : x.index \in DOMAIN chosen => chosen[x.index].value = x.value, "OneValue is violated")
+     /\ chosen' = chosen \o [i \in 1..last - Len(chosen) |-> [index |-> Len(chosen) + i, value |-> me.log[Len(chosen) + i].value, term |-> me.term]]
+     /\ Becomes(IF e.prop.written THEN [me EXCEPT !.applied = last, !.writes = Append(@, write), !.held = {}] ELSE [me EXCEPT !.applied = last])
+     /\ UNCHANGED <<network, led>>
+
+\* R11, R14, R18. A write is atomic, writes keep their order, and only then do the messages leave that waited for one.
+Persist ==
+  /\ Demand(me.writes # <<>>, "only a write that waits reaches the disk")
+  /\ Shows(e.prop.disk, Head(me.writes).disk, "R11: by the rules the disk")
+  /\ Becomes([me EXCEPT !.disk = Head(me.writes).disk, !.writes = Tail(@)])
+  /\ network' = network \cup Head(me.writes).messages
+  /\ UNCHANGED <<led, chosen>>
+
+\* Only answers of the own term count.
+Receive ==
+  LET counts == m.term = me.term /\ ~m.reject
+      s == [me EXCEPT !.got = m]
+  IN /\ Demand(m.to = n /\ m \in network, "R11, R18: a message arrives only after it was sent, and after the write that it waits for")
+     /\ Only(CASE counts /\ Leads /\ m.type = "MsgAppResp" -> [s EXCEPT !.role.match[m.from] = F!Max(@, m.index)]
+               [] counts /\ Leads /\ m.type = "MsgFastVote" -> [s EXCEPT !.votes = @ \cup {<<m.from>> \o p : p \in Pairs(m.entries)}]
+               [] counts /\ me.role.is = "candidate" /\ m.type = "MsgVoteResp" -> [s EXCEPT !.role.parts = @ \cup {m}]
+               [] OTHER -> s)
+
+-----------------------------------------------------------------------------
+(* Elections *)
+
+\* To step down, or to go on to a later term, is always safe. So pre-votes and check-quorum need no steps.
+BecomeFollower ==
+  /\ Demand(e.state.term >= me.term, "a term never goes back")
+  /\ Only([me EXCEPT !.term = e.state.term, !.vote = IF e.state.term = me.term THEN @ ELSE Nobody, !.role = F!Follower])
+
+BecomeCandidate ==
+  /\ Demand(~Leads /\ n \in Voters, "only a voter campaigns that does not lead")
+  /\ Demand(~HasPendingChange(me.fast), "R14: nobody campaigns who has not applied a committed change")
+  /\ Only([me EXCEPT !.term = @ + 1, !.vote = n, !.role = [is |-> "candidate", parts |-> {}]])
+
+AskForVote ==
+  /\ Demand(me.role.is = "candidate" /\ m.index = Last /\ Has(m.index, m.logTerm), "R8: a candidate names the end of its leader-approved log")
+  /\ SendAfterWrite(me)
+
+Reports(parts) == UNION {Pairs(part.entries) : part \in parts}
+
+AnswerCandidate ==
+  LET parts == {m} \cup {h \in me.held : h.type = m.type /\ h.term = m.term /\ h.to = m.to} IN
+  IF m.reject \/ (m.to = n /\ me.vote = n) THEN SendAfterWrite(me) ELSE
+  /\ Demand(Got("MsgVote") /\ me.got.from = m.to, "a vote answers a request of the own term")
+  /\ Demand(me.vote \in {Nobody, m.to}, "a server votes for one candidate in a term")
+  /\ Demand(F!Reaches(me.got.logTerm, me.got.index, n), "R8: the log of the candidate is up to date")
+  /\ Demand(HasFastPath => me.got.index >= me.compacted, "R12: the log of the candidate reaches what the voter has compacted")
+  /\ Demand(m.part = m.parts => Reports(parts) = IF HasFastPath THEN Filled(F!Hints(n, me.got.index)) ELSE {},
+            "R9: a vote reports all that the voter holds above the log of the candidate")
+  /\ SendAfterWrite([me EXCEPT !.vote = m.to])
+
+BecomeLeader ==
+  LET Q == Range(e.prop.grants)
+      Parts(v) == {part \in me.role.parts : part.from = v}
+      grants == TLCEval([v \in Q |-> IF v = n THEN me.slots ELSE AsSlots(Reports(Parts(v)))])
+  IN /\ Demand(me.role.is = "candidate", "only a candidate is elected")
+     /\ Demand(\A v \in Q : \E p \in Parts(v) : {part.part : part \in Parts(v)} = 1..p.parts, "R9: a vote counts when all its parts have come")
+     /\ Demand(Q \subseteq Voters /\ Quorum(Q), "R1: a classic quorum elects, in each half of a joint configuration")
+     /\ Demand(HasFastPath /\ n \in Voters => n \in Q, "R10: the candidate is among those who report")
+     /\ Demand(me.term \notin DOMAIN led, "a term has one leader")
+     /\ Becomes([me EXCEPT !.role = F!Leader @@ [grants |-> grants, noop |-> 0], !.votes = {}, !.barrier = 0])
+     /\ led' = (me.term :> me.log) @@ led
+     /\ UNCHANGED <<network, chosen>>
+
+-----------------------------------------------------------------------------
+(* What a leader does *)
+
+IsNoopCommitted == me.role.noop \in 1..me.commit
+Binding == F!Binding(n, DOMAIN me.role.grants, Last + 1)
+
+\* R4, R10. A leader only appends, and with its own term.
+Appends(s) ==
+  LET entries == e.prop.entries
+      log == me.log \o AsLog(entries)
+  IN /\ Demand(Follows(entries, Last) /\ \A x \in Range(entries) : x.term = me.term, "R4, R10: a leader appends, and with its own term")
+     /\ Becomes([s EXCEPT !.log = log, !.slots = SlotsAbove(Len(log))])
+     /\ led' = [led EXCEPT ![me.term] = log]
+     /\ UNCHANGED <<network, chosen>>
+
+Recover ==
+  /\ Demand(me.role.noop = 0 /\ Len(e.prop.entries) = 1, "R10: a leader recovers index after index, before its no-op")
+  /\ Demand(e.prop.entries[1].value \in IF Binding # {} THEN Binding ELSE F!Reported(n, DOMAIN me.role.grants, Last + 1),
+            "R10: a leader takes what a majority has reported, or else a reported value")
+  /\ Appends(me)
+
+Replicate ==
+  LET changes == {x \in Range(e.prop.entries) : IsChange(x.value)} IN
+  /\ Demand(changes # {} => Cardinality(changes) = 1 /\ ~HasPendingChange(Last) /\ (HasFastPath => IsNoopCommitted),
+            "R14: one change at a time, and on the fast track after the no-op is committed")
+  /\ IF me.role.noop > 0 THEN Appends(me) ELSE
+     /\ Demand(Binding = {}, "R10: recovery ends only where no value has a majority of the reports")
+     /\ Demand(F!LeaderCompleteness, "LeaderCompleteness is violated")
+     /\ Appends([me EXCEPT !.role.noop = Last + 1])
+
+SendToFollower ==
+  LET end == m.index + Len(m.entries) IN
+  /\ Demand(m.commit <= me.commit /\ m.frontier <= me.fast, "a leader tells only of what is committed")
+  /\ Demand(Has(m.index, m.logTerm) /\ end <= Last /\ AsLog(m.entries) = SubSeq(me.log, m.index + 1, end), "a leader sends a part of its log")
+  /\ Demand(m.type = "MsgHeartbeat" /\ m.frontier > 0 => m.frontier <= me.role.match[m.to], "R15: a heartbeat commits only what is known to match")
+  /\ Demand(m.type = "MsgSnap" => m.index <= me.commit, "R12: a snapshot reaches up to the commit index only")
+  /\ SendAtOnce
+
+Commit ==
+  LET k == e.state.commit IN
+  /\ Demand(k > me.commit /\ Has(k, me.term), "R6: a leader counts copies only for an entry of its own term")
+  /\ Demand(Quorum({s \in Server : me.role.match[s] >= k}), "R6: a classic quorum has acknowledged, in each half of a joint configuration")
+  /\ Only([me EXCEPT !.commit = k, !.fast = F!Max(@, k)])
+
+\* The leader's own log counts as its vote once it is durable.
+FastCommit ==
+  LET k == me.fast + 1
+      holders == {s \in Server : <<s, k, me.log[k].value>> \in me.votes \/ (s = n /\ me.role.match[n] >= k)}
+  IN /\ Demand(HasFastPath /\ IsNoopCommitted, "R3: the fast track opens when the no-op is committed")
+     /\ Demand(me.conf[2] = {} /\ ~HasPendingChange(Last), "R14: the fast track is closed while the voters change")
+     /\ Demand(e.prop.barrier \in me.barrier..me.commit, "R14: the fast track is closed until the barrier is committed")
+     /\ Demand(e.state.frontier = k /\ Has(k, me.term), "R5: fast commits go in order, and are of the own term")
+     /\ Demand(F!FastQuorum(holders, me.conf[1]), "R5: a fast quorum has voted for the value")
+     /\ Only([me EXCEPT !.fast = k, !.votes = {v \in @ : v[2] > k}])
+
+\* A lone voter of classic Raft need not wait, as in etcd/raft.
+Read ==
+  /\ Demand(IsNoopCommitted \/ (~HasFastPath /\ Cardinality(Voters) = 1), "R16: reads wait until the no-op is committed")
+  /\ Demand(e.prop.index = me.fast, "R16: a read sees all that is committed on either track")
+  /\ Only(me)
+
+-----------------------------------------------------------------------------
+(* What a follower does *)
+
+\* Where the append or the snapshot that came last ends, and whether the log has it.
+GotEnd == me.got.index + Len(me.got.entries)
+HasGot == Has(me.got.index, me.got.logTerm) /\ \A x \in Range(me.got.entries) : Has(x.index, x.term)
+
+\* R7. What a conflict cuts beyond the new entries is kept in slots.
+Accept ==
+  /\ Demand(Got("MsgApp") /\ Has(me.got.index, me.got.logTerm), "R7: entries are taken only behind one that matches")
+  /\ Demand(me.got.index >= me.commit /\ ~HasGot, "R7: a log is cut at a conflict only, and above the commit index")
+  /\ Only([me EXCEPT !.log = SubSeq(@, 1, me.got.index) \o AsLog(me.got.entries), !.slots = SlotsAbove(GotEnd)])
+
+Install ==
+  LET k == me.got.index IN
+  /\ Demand(Got("MsgSnap") /\ k > me.commit /\ ~HasGot, "R12: a snapshot replaces only a log that lacks it")
+  /\ Only([me EXCEPT
+       !.log = SubSeq(led[me.term], 1, k), !.slots = SlotsAbove(k), !.commit = k, !.fast = F!Max(@, k), !.applied = F!Max(@, k),
+       !.configured = k, !.conf = ConfAt(led[me.term], k)])
+
+Demote == Demand(Pairs(e.prop.entries) \subseteq Filled(me.slots), "R7: what is demoted stands in a slot") /\ Only(me)
+
+\* R15. Both frontiers are clamped by what is known to match. For a heartbeat the leader has done that.
+Learn ==
+  LET Learned(frontier) == CASE Got("MsgApp") -> F!Min(frontier, GotEnd) [] Got("MsgSnap") -> GotEnd [] OTHER -> frontier IN
+  /\ Demand((Got("MsgApp") \/ Got("MsgSnap") \/ Got("MsgHeartbeat")) /\ HasGot, "R15: a follower learns of commits from its leader")
+  /\ Only([me EXCEPT !.commit = F!Max(@, Learned(me.got.commit)), !.fast = F!Max(@, Learned(me.got.frontier))])
+
+Acknowledge ==
+  IF m.type = "MsgHeartbeatResp" THEN SendAtOnce ELSE
+  /\ Demand(m.reject \/ m.index <= me.commit \/ (me.term \in DOMAIN led /\ Has(m.index, TermAt(led[me.term], m.index))),
+            "R15: what is acknowledged is in the log, with the term that it has at the leader")
+  /\ SendAfterWrite(me)
+
+-----------------------------------------------------------------------------
+(* Proposals and votes of the fast track *)
+
+IsOwn(value) == value.node = n /\ value.incarnation = me.incarnation
+
+\* R11. A name leaves only when the incarnation in it is durable.
+FastPropose ==
+  /\ Demand(HasFastPath /\ \A x \in Range(m.entries) : IsOwn(x.value), "a proposer names a value by itself and its incarnation")
+  /\ IF me.disk.incarnation = me.incarnation THEN SendAtOnce ELSE SendAfterWrite(me)
+
+Insert ==
+  LET x == e.prop.entries[1] IN
+  /\ Demand(IsOwn(x.value) \/ (me.got.type = "MsgFastProp" /\ <<x.index, x.value>> \in Pairs(me.got.entries)), "a slot takes what was proposed")
+  /\ Demand(HasFastPath /\ F!VoterGate(n), "R2: only a server whose last entry has its term fills a slot")
+  /\ Demand(x.index > Last /\ me.slots[x.index] = None, "R2: a value goes into an empty slot above the log")
+  /\ Demand(F!MayBeKept(x.value), "R13: no change of the voters enters a slot")
+  /\ Only([me EXCEPT !.slots[x.index] = x.value])
+
+Vote ==
+  /\ Demand(m.reject \/ F!VoterGate(n), "R2: only a server whose last entry has its term votes")
+  /\ Demand(m.reject \/ \A x \in Range(m.entries) : x.index > Last /\ me.slots[x.index] = x.value, "R2: a server votes for what it holds")
+  /\ SendAfterWrite(me)
+
+-----------------------------------------------------------------------------
+
+AtLeader(step) == Demand(Leads, "only a leader does this") /\ step
+
+\* Proposals, and the answers that refuse them, carry no term.
+Sends(types, step) ==
+  /\ Demand(m.type \in types /\ m.from = n, "a server sends in its own name")
+  /\ Demand(m.term = me.term \/ m.type = "MsgFastProp" \/ (m.type = "MsgFastVote" /\ m.reject), "a message has the term of its sender")
+  /\ step
+
+Arrivals == {"ReceiveAppendEntriesRequest", "ReceiveAppendEntriesResponse", "ReceiveRequestVoteRequest", "ReceiveRequestVoteResponse",
+             "ReceiveFastProposal", "ReceiveFastVote"}
+
+Step ==
+  CASE e.name = "Ready" -> Ready
+    [] e.name = "Persist" -> Persist
+    [] e.name \in Arrivals -> Receive
+    [] e.name = "SendAppendEntriesRequest" -> AtLeader(Sends({"MsgApp", "MsgHeartbeat", "MsgSnap"}, SendToFollower))
+    [] e.name = "SendAppendEntriesResponse" -> Sends({"MsgAppResp", "MsgHeartbeatResp"}, Acknowledge)
+    [] e.name = "SendRequestVoteRequest" -> Sends({"MsgVote"}, AskForVote)
+    [] e.name = "SendRequestVoteResponse" -> Sends({"MsgVoteResp"}, AnswerCandidate)
+    [] e.name = "FastPropose" -> Sends({"MsgFastProp"}, FastPropose)
+    [] e.name = "SendFastVote" -> Sends({"MsgFastVote"}, Vote)
+    [] e.name \in {"Replicate", "Decide"} -> AtLeader(Replicate)
+    [] e.name = "Recover" -> AtLeader(Recover)
+    [] e.name = "Commit" -> AtLeader(Commit)
+    [] e.name = "FastCommit" -> AtLeader(FastCommit)
+    [] e.name = "Read" -> AtLeader(Read)
+    [] e.name = "Insert" -> Insert
+    [] e.name = "Accept" -> Accept
+    [] e.name = "Install" -> Install
+    [] e.name = "Demote" -> Demote
+    [] e.name = "Learn" -> Learn
+    [] e.name = "BecomeFollower" -> BecomeFollower
+    [] e.name = "BecomeCandidate" -> BecomeCandidate
+    [] e.name = "BecomeLeader" -> BecomeLeader
+    [] e.name = "ApplyConfChange" -> ApplyConfChange
+    [] e.name = "Start" -> Start
+    [] e.name = "Bootstrap" -> Bootstrap
+    [] OTHER -> Demand(FALSE, "there is no such event")
+
+\* A name stands for one payload for ever.
+OnePayload ==
+  LET named == {value \in UNION {{x.value : x \in Range(message.entries)} : message \in network} : value.node # Nobody}
+  IN Cardinality({<<value.node, value.incarnation, value.sequence>> : value \in named}) = Cardinality(named)
+
+\* What takes long to judge is judged at the end.
+End ==
+  /\ Demand(F!LogMatching, "LogMatching is violated")
+  /\ Demand(F!SlotsAreAboveTheLog, "SlotsAreAboveTheLog is violated")
+  /\ Demand(OnePayload, "OnePayload is violated")
+  /\ PrintT("accepted " \o ToString(trace))
+  /\ UNCHANGED <<node, network, led, chosen>>
+
+Init ==
+  /\ trace \in DOMAIN Traces /\ at = 2
+  /\ node = [s \in Server |-> Blank(EmptyDisk)]
+  /\ network = {} /\ led = <<>> /\ chosen = <<>>
+
+Next ==
+  /\ at <= Len(Traces[trace]) + 1
+  /\ IF at \in DOMAIN Traces[trace] THEN Step ELSE End
+  /\ at' = at + 1 /\ UNCHANGED trace
+
+\* A trace leaves no choice, so the place in it says all.
+Place == <<trace, at>>
+
+=============================================================================

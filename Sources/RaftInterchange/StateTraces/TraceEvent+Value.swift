@@ -1,0 +1,76 @@
+import Raft
+
+extension TraceEvent {
+  /// The event as a line of a full trace.
+  var value: TraceValue {
+    TraceValue([
+      "name": .word(name.rawValue), "nid": TraceValue(node), "role": .word("\(role)"), "state": holdings.map { TraceValue(state, $0) },
+      "conf": .list([TraceValue(voters.incoming.voters.ids), TraceValue(voters.outgoing.voters.ids)]),
+      "msg": message.map(TraceValue.init), "prop": properties,
+    ])
+  }
+
+  private var properties: TraceValue? {
+    switch detail {
+    case .none, .progress, .changes, .voters: nil
+    case .entries(let entries): TraceValue(["entries": TraceValue(entries)])
+    case .index(let index): TraceValue([name == .start ? "applied" : name == .fastCommit ? "barrier" : "index": .number(index)])
+    case .grants(let voters): TraceValue(["grants": TraceValue(voters)])
+    case .work(let committed, let isWritten): TraceValue(["entries": TraceValue(committed), "written": .truth(isWritten)])
+    case .disk(let state, let holdings): TraceValue(["disk": TraceValue(state, holdings)])
+    }
+  }
+}
+
+extension TraceValue {
+  /// Nodes are names to the specification, as they are in etcd/raft's traces.
+  init(_ node: NodeID) { self = .word("\(node)") }
+
+  init(_ nodes: [NodeID]) { self = .list(nodes.map(TraceValue.init)) }
+
+  fileprivate init(_ state: HardState, _ holdings: TraceHoldings) {
+    self.init([
+      "term": .number(state.term.value), "vote": TraceValue(state.voteOrNoNode), "commit": .number(state.commit),
+      "incarnation": .number(state.incarnation), "last": .number(holdings.last.index), "lastTerm": .number(holdings.last.term.value),
+      "compacted": .number(holdings.compacted), "frontier": .number(holdings.frontier), "slots": TraceValue(holdings.slots),
+    ])
+  }
+
+  /// A snapshot is named by the index and the term of its last entry. The entries of a granted vote are its hints.
+  fileprivate init(_ message: Message) {
+    self.init([
+      "type": .word("\(message.kind)"), "from": TraceValue(message.from), "to": TraceValue(message.to),
+      "term": .number(message.term.value), "index": .number(message.snapshot?.index ?? message.index),
+      "logTerm": .number((message.snapshot?.term ?? message.logTerm).value), "commit": .number(message.commit),
+      "frontier": .number(max(message.commit, message.fastCommit)), "reject": .truth(message.reject),
+      "entries": TraceValue(message.entries), "part": .number(UInt64(message.hintPart) + 1),
+      "parts": .number(UInt64(max(message.hintPartCount, 1))),
+    ])
+  }
+
+  fileprivate init(_ entries: [Entry]) {
+    self = .list(entries.map { TraceValue(["index": .number($0.index), "term": .number($0.term.value), "value": Self.value(of: $0)]) })
+  }
+
+  /// What stays of an entry when its term changes. A hash stands for its payload.
+  private static func value(of entry: Entry) -> TraceValue {
+    var payload = StateEncoder()
+    payload.encode(entry.data)
+    return TraceValue([
+      "node": TraceValue(entry.content.node), "incarnation": .number(entry.content.incarnation),
+      "sequence": .number(entry.content.sequence), "data": .word(entry.data.isEmpty ? "" : String(payload.fingerprint.high, radix: 36)),
+      "change": (try? entry.confChange()).map { value(of: $0.asV2) },
+    ])
+  }
+
+  /// What a change does to the voters. The last step about a node stands.
+  private static func value(of change: ConfChangeV2) -> TraceValue {
+    let steps = change.changes.filter { $0.kind != .updateNode && $0.node != noNode }
+    let nodes = NodeIDSet(steps.map(\.node)).ids
+    let added = nodes.filter { node in steps.last { $0.node == node }?.kind == .addNode }
+    return TraceValue([
+      "kind": .word(change.leavesJoint ? "leave" : change.entersJoint.useJoint ? "enter" : "simple"), "add": TraceValue(added),
+      "remove": TraceValue(nodes.filter { !added.contains($0) }),
+    ])
+  }
+}

@@ -1,0 +1,46 @@
+/// Writes traces as the TLA+ module `TraceData`, so that the model checker needs nothing that reads JSON.
+///
+/// A state or a message stands in many lines. It is defined once and named from then on, which leaves a fraction of the text to parse.
+public struct TraceModule {
+  private var names: [String: String] = [:]
+  private var definitions = ""
+  private var servers: Set<String> = []
+  private var indexMax: UInt64 = 1
+
+  /// The text of the module.
+  public static func text(of traces: [FullTrace]) -> String {
+    var module = TraceModule()
+    let all = module.expression(.list(traces.map { .list($0.lines) }))
+    return """
+      ---- MODULE TraceData ----
+      \(module.definitions)Traces == \(all)
+      Server == {\(module.servers.sorted().joined(separator: ", "))}
+      IndexMax == \(module.indexMax + 1)
+      ====
+
+      """
+  }
+
+  private mutating func expression(_ value: TraceValue) -> String {
+    switch value {
+    case .number, .word: value.json
+    case .truth(let truth): truth ? "TRUE" : "FALSE"
+    case .list(let values): "<<\(values.map { expression($0) }.joined(separator: ","))>>"
+    case .record(let fields): name(of: "[\(fields.map { expression($0) }.joined(separator: ","))]")
+    }
+  }
+
+  private mutating func expression(_ field: TraceValue.Field) -> String {
+    if field.name == "nid" { servers.insert(expression(field.value)) }
+    if field.name == "index", case .number(let index) = field.value { indexMax = max(indexMax, index) }
+    return "\(field.name)|->\(expression(field.value))"
+  }
+
+  private mutating func name(of text: String) -> String {
+    if let known = names[text] { return known }
+    let name = "D\(names.count)"
+    names[text] = name
+    definitions += "\(name) == \(text)\n"
+    return name
+  }
+}

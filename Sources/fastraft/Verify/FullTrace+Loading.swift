@@ -1,0 +1,36 @@
+import Platform
+import RaftInterchange
+import RaftSession
+
+extension FullTrace {
+  /// The trace in a file, or that of a scenario.
+  ///
+  /// - Throws: ``Failure`` with status 2, naming file, line and what was expected.
+  init(named name: String) throws {
+    let text = try BuiltInScenario.named(name)?.text ?? TextFile.read(name, expected: "a trace or a scenario")
+    if text.first(where: { !$0.isWhitespace && $0 != "\u{FEFF}" }) == "{" {
+      try self.init(text: text, file: name)
+    } else {
+      var runner: ScenarioRunner
+      do { runner = ScenarioRunner(scenario: try Scenario.parse(text, file: name), file: name) } catch {
+        throw Failure.unusable("\(error)")
+      }
+      if case .failed(let failure) = runner.runToEnd() { Output.error("fastraft: the trace ends at \(failure.description)") }
+      do { try self.init(of: runner.run) } catch { throw Failure.unusable("\(name): \(error)") }
+    }
+  }
+
+  private init(text: String, file: String) throws {
+    var lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+    while lines.last?.allSatisfy(\.isWhitespace) == true { lines.removeLast() }
+    let decoder = JSONDecoder()
+    let values = lines.map { try? decoder.decode(TraceValue.self, from: Data($0.utf8)) }
+    guard values[0]?["trace"] == Self.version else {
+      throw Failure.unusable("\(file):1: expected \"trace\":\(Self.version.json), as fastraft run --trace-form full writes it")
+    }
+    if let position = values.firstIndex(of: nil) {
+      throw Failure.unusable("\(file):\(position + 1): expected an event in JSON, of names, natural numbers and truth values")
+    }
+    self.init(lines: values.compactMap(\.self))
+  }
+}

@@ -1,0 +1,73 @@
+import ArgumentParser
+import RaftExploration
+import RaftInterchange
+import RaftSimulation
+
+/// `fastraft traces`: what nodes did, held against the specification.
+struct TracesCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "traces",
+    abstract: "Let the model checker TLC hold what nodes did against the specification in TLA+.",
+    usage: "fastraft traces <file> ... | fastraft traces --seeds <count> [--classic] [--break <rule>]",
+    discussion: """
+      A file is a scenario, or a trace that fastraft run --trace-form full has written. TLC names the first event that the rules do not allow. \
+      It needs Java. The variable FASTRAFT_TLC names its file tla2tools.jar, unless that is in the directory .build.
+
+      Exit status: 0 all accepted; 1 one is refused; 2 a file is unusable, or TLC is missing; 64 a bad argument.
+      """)
+
+  @Argument(
+    help: ArgumentHelp("Traces, scenario files, or names of built-in scenarios.", valueName: "file"), completion: Completions.scenarios)
+  var files: [String] = []
+
+  @Option(name: .long, help: ArgumentHelp("Check so many random schedules of fastraft soak.", valueName: "count"))
+  var seeds = 0
+
+  @Option(name: .long, help: ArgumentHelp("The first seed.", valueName: "number"))
+  var from: UInt32 = 1
+
+  @Option(name: .long, help: ArgumentHelp("How many events of each schedule.", valueName: "count"))
+  var events = 500
+
+  @Flag(name: .long, help: "Random schedules of classic Raft.")
+  var classic = false
+
+  @Option(name: .long, help: ArgumentHelp("Switch a rule off in the random schedules.", valueName: "rule"))
+  var `break`: String?
+
+  /// About so many lines are given to TLC at a time: it starts slowly, and holds all of them in memory.
+  private static let batchLineCount = 30_000
+
+  func validate() throws {
+    if seeds < 0 || files.isEmpty == (seeds == 0) { throw ValidationError("traces: expected files, or --seeds with a number from 1 on") }
+    if !(1...100_000).contains(events) { throw ValidationError("--events \(events): expected a number from 1 to 100000") }
+    if seeds == 0 && (classic || `break` != nil) { throw ValidationError("traces: --classic and --break go with --seeds") }
+    if let name = `break`, Mutant.named(name) == nil {
+      throw ValidationError("--break \(name): expected one of the rules that fastraft explore --mutants lists")
+    }
+  }
+
+  func run() throws {
+    let read = try files.map { (name: $0, trace: try FullTrace(named: $0)) }
+    let checker = try ModelChecker()
+    var totals = TraceTotals()
+    var batch: [(name: String, trace: FullTrace)] = []
+    let count = max(seeds, read.count)
+    for position in 0..<count {
+      batch.append(read.isEmpty ? trace(of: UInt64(from) + UInt64(position)) : read[position])
+      if position + 1 < count && batch.reduce(0, { $0 + $1.trace.lines.count }) < Self.batchLineCount { continue }
+      for (one, verdict) in zip(batch, try checker.verdicts(of: batch.map(\.trace))) {
+        if let refusal = totals.add(one.trace, verdict) { try Output.line("\(one.name):\(refusal)") }
+      }
+      batch = []
+    }
+    for line in (read.isEmpty ? totals.eventLines : []) + [totals.summary] { try Output.line(line) }
+    if totals.refusedCount > 0 { throw ExitCode(1) }
+  }
+
+  private func trace(of seed: UInt64) -> (name: String, trace: FullTrace) {
+    let mutants = `break`.flatMap(Mutant.named).map { [$0] } ?? []
+    let schedule = SoakSeed(seed: seed, eventCount: events, fastPath: !classic, mutants: mutants).schedule
+    return ("seed \(seed)", FullTrace(settings: schedule.cluster.settings, inputs: schedule.inputs.prefix(events)))
+  }
+}
