@@ -4,17 +4,23 @@ import TerminalUI
 
 /// The run as a line with its milestones and the cursor; below it the other branches.
 struct Timeline {
-  let run: Run
-  let keys: KeyMap
+  private let run: Run
+  private let keys: KeyMap
   /// Whether what lies ahead is not told: a lesson asks for it.
-  var hidesFuture = false
+  private let hidesFuture: Bool
+  /// Asked for once: each of thousands of milestones needs it.
+  private let eventCount: Int
+
+  init(run: Run, keys: KeyMap, hidesFuture: Bool = false) {
+    (self.run, self.keys, self.hidesFuture, eventCount) = (run, keys, hidesFuture, run.eventCount)
+  }
 
   func draw(in rect: Rect, on canvas: inout Canvas) {
     let glyphs = canvas.glyphs
     guard rect.height > 0, rect.width > 30 else { return }
     let name = run.branches[run.branch].name.cut(toColumns: 12, ellipsis: glyphs.ellipsis)
     canvas.write(StyledText(" \(name)", .branch, .bold), row: 0, in: rect)
-    let end = " \(run.eventCount) "
+    let end = " \(eventCount) "
     let line = rect.row(0).columns(name.columns + 3, count: rect.width - name.columns - 3 - end.columns)
     drawLine(in: line, on: &canvas)
     canvas.write(StyledText(end, .dim), row: 0, column: rect.width - end.columns, in: rect)
@@ -28,26 +34,25 @@ struct Timeline {
     let track = line.columns(1, count: line.width - 2)
     canvas.write(StyledText(String(repeating: glyphs.timelineLine, count: track.width), .timeline), row: 0, in: track)
     canvas.write(StyledText(glyphs.timelineEnd, .timeline), row: 0, column: line.width - 1, in: line)
-    for (column, kind) in marks(width: track.width).enumerated() {
-      guard let kind else { continue }
+    let shown = shownMilestones(width: track.width)
+    for (column, milestone) in shown.enumerated() {
+      guard let kind = milestone?.kind else { continue }
       canvas.write(StyledText(String(kind.mark), paint(of: kind), .bold), row: 0, column: column, in: track)
     }
     let head = column(of: run.cursor, width: track.width)
     canvas.write(StyledText(glyphs.timelineHead, .timelineHead, .bold), row: 0, column: head, in: track)
-    canvas.hit(track, .timeline(events(width: track.width)))
+    canvas.hit(track, .timeline(events(of: shown)))
   }
 
   /// The event that a click on each column goes to: that of its mark, or the one in proportion.
-  private func events(width: Int) -> [Int] {
-    var events = (0..<width).map { width > 1 ? ($0 * run.eventCount + (width - 1) / 2) / (width - 1) : 0 }
-    for (column, milestone) in shownMilestones(width: width).enumerated() {
+  private func events(of shown: [Milestone?]) -> [Int] {
+    let width = shown.count
+    var events = (0..<width).map { width > 1 ? ($0 * eventCount + (width - 1) / 2) / (width - 1) : 0 }
+    for (column, milestone) in shown.enumerated() {
       if let milestone { events[column] = milestone.event }
     }
     return events
   }
-
-  /// What each column shows.
-  private func marks(width: Int) -> [MilestoneKind?] { shownMilestones(width: width).map { $0?.kind } }
 
   /// The last of the milestones that fall into each column. A long run has many times more of them than columns.
   private func shownMilestones(width: Int) -> [Milestone?] {
@@ -61,7 +66,7 @@ struct Timeline {
   }
 
   private func column(of event: Int, width: Int) -> Int {
-    run.eventCount == 0 ? 0 : event * (width - 1) / run.eventCount
+    eventCount == 0 ? 0 : event * (width - 1) / eventCount
   }
 
   private func paint(of kind: MilestoneKind) -> StyleRole {

@@ -29,9 +29,8 @@ extension ClusterScreen {
     of run: Run, events: ClosedRange<Int>, title: String, size: Size, theme: Theme, glyphs: GlyphSet
   ) -> Asciicast {
     var recording = ScreenRecording(size: size, theme: theme, title: title)
-    var time = 0
+    var (time, state) = (0, run)
     for event in events.prefix(eventCountMax + 1) {
-      var state = run
       state.seek(to: event)
       let kinds = run.milestones.filter { $0.event == event }.map(\.kind.name)
       var model = ClusterScreen(run: state, scenarioTitle: title)

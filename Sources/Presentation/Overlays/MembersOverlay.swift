@@ -12,21 +12,24 @@ struct MembersOverlay: ListComponent {
     "Add and remove members, change several at once, transfer the leadership, take snapshots, compact logs."
   ) { scene in [.open(MembersOverlay(scene))] }
 
-  private let choices: [(command: Command, help: String)]
+  private var choices: [(command: Command, help: String)]
   var cursor = ListCursor()
 
   init(_ scene: Scene) {
-    let next = (scene.run.nodeIDs.max() ?? 0).advanced(by: 1)
-    let node = scene.selectedNode
-    let both = [MemberChange(kind: .add, node: next), MemberChange(kind: .remove, node: node)]
-    choices = [
-      (.transfer(.id(node), nil), "hand the leadership to S\(node)"),
-      (.add(next, nil), "add S\(next) as a voter"),
-      (.learner(next, nil), "add S\(next) as a learner"),
-      (.add(node, nil), "make S\(node) a voter"),
-      (.remove(node, nil), "remove S\(node) from the cluster"),
-      (.joint(JointChange(both)), "both in one joint change. The leader leaves the joint configuration by itself"),
-      (.joint(JointChange(both, transition: .jointExplicit)), "the same, and it stays joint until you leave"),
+    let (node, ids) = (scene.selectedNode, scene.run.nodeIDs)
+    // In a cluster that is full nobody can be added.
+    let next = (1...NodeID(ClusterSettings.nodeCountMax)).first { !ids.contains($0) }
+    choices = [(.transfer(.id(node), nil), "hand the leadership to S\(node)")]
+    if let next { choices += [(.add(next, nil), "add S\(next) as a voter"), (.learner(next, nil), "add S\(next) as a learner")] }
+    choices += [(.add(node, nil), "make S\(node) a voter"), (.remove(node, nil), "remove S\(node) from the cluster")]
+    if let next {
+      let both = [MemberChange(kind: .add, node: next), MemberChange(kind: .remove, node: node)]
+      choices += [
+        (.joint(JointChange(both)), "both in one joint change. The leader leaves the joint configuration by itself"),
+        (.joint(JointChange(both, transition: .jointExplicit)), "the same, and it stays joint until you leave"),
+      ]
+    }
+    choices += [
       (.leave(), "leave the joint configuration"),
       (.snapshot(.id(node)), "take a snapshot at S\(node)"),
       (.compact(.id(node), nil), "cut the log of S\(node) as far as allowed"),

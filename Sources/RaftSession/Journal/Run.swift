@@ -154,7 +154,7 @@ extension Run {
 
 extension Run {
   /// How many events before a place are computed again with it, since a screen shows them beside it.
-  private static let eventsShownBefore = 32
+  private static let eventsShownBefore = 96
 
   /// Goes to the state right after an event of the current branch; 0 is the start. Costs at most the events since the nearest checkpoint, and
   /// little for places close to one that was sought last.

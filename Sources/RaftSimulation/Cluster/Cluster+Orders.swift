@@ -59,6 +59,10 @@ extension Cluster {
 
   /// Proposes a membership change at the leader, and starts the machines that are new in it.
   mutating func changeMembers(_ changes: [MemberChange], _ confChange: AnyConfChange, at asked: NodeID? = nil, fact: (NodeID) -> Fact) {
+    let last = NodeID(ClusterSettings.nodeCountMax)
+    if changes.contains(where: { !(1...last).contains($0.node) }) {
+      return draft.add(.impossible(reason: "a simulated cluster has the nodes S1 to \(nodeName(last)) only"))
+    }
     guard let (leader, position) = self.asked(asked) else { return }
     draft.add(fact(leader))
     let isNeedless = !changes.isEmpty && !confChange.asV2.entersJoint.useJoint && isNeedless(changes, at: position)

@@ -12,6 +12,8 @@ struct WhyNotSearch {
   static let ballotEventCountMax = 1500
   /// How many messages and writes may follow from all that is on its way.
   static let followerCountMax = 2000
+  /// With more messages and writes than so many, no sets are tried: each trial copies all of them, and a person waits for the answer.
+  static let waitingCountMax = 400
   /// How many election timeouts are waited for: the first ends the silence of a leader, votes may be split, and a leader that checks its quorum takes up to
   /// two more to step down.
   private static let electionCountMax = 6
@@ -42,6 +44,10 @@ struct WhyNotSearch {
   /// Few messages that reach the goal by themselves say most. Where there are none, what is sent only then may be what is missing, and messages to
   /// anybody may bring it forth: so each is tried with all that follows from it, first one, then all, then several.
   mutating func run() -> [[WhyNot.Step]] {
+    if start.isTooBusyToSearch {
+      isComplete = false
+      return []
+    }
     let isFollowed = steps.first?.isFollowed == true
     var plain = MinimalSets(from: start, steps: steps, costMax: isFollowed ? Self.ballotEventCountMax : Self.deliveryCountMax, goal: goal)
     let found = steps.isEmpty ? [] : plain.find(sizes: 1...steps.count)
@@ -157,6 +163,9 @@ extension StepTaker {
 }
 
 extension Cluster {
+  /// Whether more is on its way than a search can try.
+  var isTooBusyToSearch: Bool { nodes.reduce(network.messages.count) { $0 + $1.waitingWrites.count } > WhyNotSearch.waitingCountMax }
+
   /// Whether all that is on its way leads to a goal, with what follows from it.
   func leadsToEnd(_ goal: (Cluster) -> Bool) -> Bool {
     var end = self

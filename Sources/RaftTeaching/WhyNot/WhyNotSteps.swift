@@ -16,12 +16,18 @@ struct WhyNotSteps {
 
   /// The steps in the order of delivery, without those that change nothing in what `effect` measures.
   func steps(effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
-    let all = cluster.network.messages.compactMap(step)
+    if cluster.isTooBusyToSearch { return [] }
+    // The state after all earlier steps that concern the same other node: an append, say, helps only when the one before it has arrived.
+    var later: [NodeID: Cluster] = [:]
     return writeSteps(effect)
-      + all.enumerated().compactMap { position, step in
-        if helps(step, on: cluster, effect) { return naming(step, on: cluster) }
-        let later = after(all[..<position], for: step)
-        return helps(step, on: later, effect) ? naming(step, on: later) : nil
+      + cluster.network.messages.compactMap(step).compactMap { step in
+        let peer = step.peer(of: receiver)
+        var state = later[peer] ?? cluster
+        if later[peer] == nil { state.write(at: peer) }
+        let named = [cluster, state].first { helps(step, on: $0, effect) }.map { naming(step, on: $0) }
+        state.carryOut(step)
+        later[peer] = state
+        return named
       }
   }
 
@@ -36,14 +42,6 @@ struct WhyNotSteps {
     var step = step
     step.text = "\(message) \(kind) \(step.link), \(times("persist \(node)", count)) and its answer to \(nodeName(answerTo))"
     return step
-  }
-
-  /// The state after all earlier steps that concern the same other node: an append, say, helps only when the one before it has arrived.
-  private func after(_ earlier: ArraySlice<WhyNot.Step>, for step: WhyNot.Step) -> Cluster {
-    var state = cluster
-    state.write(at: step.peer(of: receiver))
-    for other in earlier where other.peer(of: receiver) == step.peer(of: receiver) { _ = state.carryOut(other) }
-    return state
   }
 
   private func helps(_ step: WhyNot.Step, on state: Cluster, _ effect: (Cluster) -> [UInt64]) -> Bool {

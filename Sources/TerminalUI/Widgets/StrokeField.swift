@@ -40,18 +40,25 @@ public struct StrokeField: Sendable {
     let (width, height) = (end.x - start.x, end.y - start.y)
     let steps = max(abs(width), abs(height), 1)
     var cell: (index: Int, rows: ClosedRange<Int>)?
-    for step in 0...steps {
+    for step in stepsInSight(steps, from: start.x, width: width) {
       let x = start.x + (2 * width * step + steps) / (2 * steps)
       let y = start.y + Int((Double(height * step) / Double(steps)).rounded())
       guard let index = index(x, y), Self.isDrawn(step, pattern) else { continue }
       let row = y % Self.rowsInCell
       marks[index].dots |= Self.bit(x % Self.columnsInCell, row)
       marks[index].style = style
+      if hasDots { continue }
       let rows = cell?.index == index ? cell?.rows : nil
       let seen = min(rows?.lowerBound ?? row, row)...max(rows?.upperBound ?? row, row)
       cell = (index, seen)
       marks[index].stroke = Self.stroke(seen, isSteep: width == 0, isFalling: (width < 0) == (height < 0))
     }
+  }
+
+  /// The steps of a line that may lie inside. A message that has waited for long begins far to the left.
+  private func stepsInSight(_ steps: Int, from x: Int, width: Int) -> Range<Int> {
+    guard width == steps else { return 0..<steps + 1 }
+    return (-x..<size.width * Self.columnsInCell - x).clamped(to: 0..<steps + 1)
   }
 
   private func index(_ x: Int, _ y: Int) -> Int? {
