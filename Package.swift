@@ -142,12 +142,15 @@ let package = Package(
     .target(name: "Platform", swiftSettings: strict),
     .target(
       name: "Presentation",
-      dependencies: ["Raft", "RaftExploration", "RaftInterchange", "RaftSession", "RaftSimulation", "RaftTeaching", "TerminalUI"],
+      dependencies: [
+        "Raft", "RaftExploration", "RaftInterchange", "RaftRecording", "RaftSession", "RaftSimulation", "RaftTeaching", "TerminalUI",
+      ],
       swiftSettings: strict),
     .testTarget(
       name: "PresentationTests",
       dependencies: [
-        "Presentation", "Raft", "RaftExploration", "RaftInterchange", "RaftSession", "RaftSimulation", "RaftTeaching", "TerminalUI",
+        "Presentation", "Raft", "RaftExploration", "RaftInterchange", "RaftRecording", "RaftSession", "RaftSimulation", "RaftTeaching",
+        "TerminalUI",
         "UserFiles",
       ],
       exclude: ["Screens"],
@@ -229,7 +232,7 @@ let package = Package(
       swiftSettings: strict),
     .executableTarget(
       name: "fuzz-inputs",
-      dependencies: ["Platform", "Raft", "RaftCoding", "RaftInterchange", "RaftSession", "RaftTeaching", "UserFiles"],
+      dependencies: ["Platform", "Raft", "RaftCoding", "RaftInterchange", "RaftRecording", "RaftSession", "RaftTeaching", "UserFiles"],
       path: "Tests/Fuzzing",
       exclude: ["Corpus", "fuzz"],
       swiftSettings: strict),

@@ -1,4 +1,5 @@
 import CAllocationCounter
+import Raft
 import RaftSession
 import RaftSimulation
 

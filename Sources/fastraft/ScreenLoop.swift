@@ -2,6 +2,7 @@ import ArgumentParser
 import Platform
 import NcursesTerminal
 import Presentation
+import RaftRecording
 import TerminalUI
 import UserFiles
 
@@ -24,6 +25,8 @@ struct ScreenLoop<Model: ScreenModel> {
 
   /// Brings the model what happens elsewhere; nil where nothing does.
   var feed: ((inout Model) -> News)?
+  /// Gives real nodes an order, and tells the model what came of it.
+  var send: ((ClusterOrder, inout Model) -> Void)?
   private var news = News.same
 
   init(model: Model, setting: ScreenSetting) throws {
@@ -144,6 +147,7 @@ struct ScreenLoop<Model: ScreenModel> {
       case .copy(let text):
         session.copy(base64: Data(text.utf8).base64EncodedString())
         copied = text
+      case .order(let order): send?(order, &application)
       case .open(let path): open(path)
       }
     }

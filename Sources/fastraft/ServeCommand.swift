@@ -6,10 +6,12 @@ struct ServeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "serve",
     abstract: "Run a replicated key-value store on real nodes, which are processes with disks and a network.",
-    usage: "fastraft serve --nodes <number> [--no-screen] | fastraft serve --id <number> --members <list> --data <directory>",
+    usage:
+      "fastraft serve --nodes <number> [--allow-faults] [--no-screen] | fastraft serve --id <number> --members <list> --data <directory>",
     discussion: """
       --nodes starts a whole cluster on this machine, keeps its nodes running, and shows them on the screen. They end with the screen. With \
       --no-screen, or without a terminal, it prints where they are instead. --id starts one node. Clients use HTTP, for example with curl. \
+      With --allow-faults the keys of the screen kill real processes and cut real links. \
       The program fastraft-node does the work, and has to be built once: \(NeighbourProgram.buildCommand). \
       fastraft-node --help lists all options.
       """)
@@ -41,6 +43,6 @@ struct ServeCommand: ParsableCommand {
     let cluster = try ServedCluster(program: program, options: options)
     defer { cluster.end() }
     let feed = try LiveFeed(addresses: cluster.addresses())
-    try feed.show(title: "fastraft serve", setting, AudienceOptions.parse([]), hint: cluster.commandForClients)
+    try feed.show(title: "fastraft serve", setting, AudienceOptions.parse([]), orders: cluster.orders(), hint: cluster.commandForClients)
   }
 }

@@ -12,9 +12,10 @@ struct Subcommands: ParsableCommand {
   static let all: [any ParsableCommand.Type] = [
     RunScenario.self, OpenCommand.self, WhyCommand.self, LessonCommand.self, ExportCommand.self, ShareCommand.self, Explore.self,
     OnwardCommand.self,
-    Soak.self, Mutants.self, TracesCommand.self,
+    Soak.self, Mutants.self, TracesCommand.self, VerifyCommand.self,
     Compare.self,
     Transcript.self, ConfigurationTemplate.self, ManualCommand.self, TextsCommand.self, ServeCommand.self, AttachCommand.self,
+    ChaosCommand.self,
   ]
 
   /// Whether this is the name of one.

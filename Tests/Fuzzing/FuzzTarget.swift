@@ -1,13 +1,15 @@
+import Platform
 import Raft
 import RaftCoding
 import RaftInterchange
+import RaftRecording
 import RaftSession
 import RaftTeaching
 import UserFiles
 
 /// Something that comes from outside and is read: whatever its bytes are, reading it ends in a value or in an error.
 enum FuzzTarget: String, CaseIterable {
-  case scenario, lesson, transcript, token, theme, configuration, trace, message
+  case scenario, lesson, transcript, token, theme, configuration, trace, message, order
 
   /// Reads the bytes, and does with the value what the program does.
   func take(_ bytes: [UInt8]) {
@@ -25,9 +27,17 @@ enum FuzzTarget: String, CaseIterable {
     case .transcript: _ = try? TranscriptRunner.run(text, name: "input")
     case .theme: _ = try? ThemeLibrary.read(text, file: "input.toml")
     case .configuration: _ = try? Configuration.read(text, file: "input.toml")
-    case .trace: if let scenario = try? Scenario.parse(text, file: "input") { _ = try? StateTrace.text(ofCommandsIn: scenario) }
+    case .trace: Self.takeTrace(text)
+    case .order: if let order = ClusterOrder(text) { precondition(ClusterOrder("\(order)") == order, "passed on, it is another order") }
     case .message, .token: break
     }
+  }
+
+  /// A scenario whose trace is written, or a trace that is read for the model checker.
+  private static func takeTrace(_ text: String) {
+    if let scenario = try? Scenario.parse(text, file: "input") { _ = try? StateTrace.text(ofCommandsIn: scenario) }
+    let lines = text.split(separator: "\n").compactMap { try? JSONDecoder().decode(TraceValue.self, from: Data($0.utf8)) }
+    _ = TraceModule.text(of: [FullTrace(lines: lines)])
   }
 
   /// A few lines are enough to meet what a line can do; that many events take long is known.

@@ -71,7 +71,7 @@ struct ValueMaker {
       fastPath: below(2) == 0)
     if below(3) == 0 { message.snapshot = snapshot() }
     if below(3) == 0 { message.context = bytes(upTo: 12) }
-    if below(3) == 0 { message.vote = number() }
+    if below(3) == 0 { message.vote = NodeID(number()) }
     if below(3) == 0 { message.incarnation = number() }
     if below(3) == 0 { message.slotWrites = list(upTo: 3) { $0.slotWrite() } }
     if below(3) == 0 { message.slotSequence = number() }

@@ -22,10 +22,10 @@ import Testing
     return rows.compactMap { row in row.last.map { (row[0], $0) } }
   }
 
-  /// M26 is in the middle of what is one step in the specification. For the others there is no search yet.
-  private static let missing: Set = ["M7", "M22d-drop", "M22d-wipe", "M26"]
+  /// M26 is in the middle of what is one step in the specification. Traces show it.
+  private static let missing: Set = ["M26"]
 
-  @Test("Each unsafe mutant of the fast track has a search that breaks, but for a few")
+  @Test("Each unsafe mutant of the fast track has a search that breaks, but for one")
   func mutants() throws {
     let unsafe = Mutant.all.filter { $0.number != nil && $0.verdict == .unsafe }.map(\.name)
     let broken = try Self.searches().filter { $0.result == "breaks" }.map(\.name)

@@ -67,7 +67,7 @@ struct Cage<Model: ScreenModel> {
   private mutating func answer(_ effect: ScreenEffect) {
     answers += 1
     switch effect {
-    case .quit, .mouse, .keepProgress, .copy: break
+    case .quit, .mouse, .keepProgress, .copy, .order: break
     case .theme(let name): if answers % 5 == 0 { model.report(problem: "no theme \(name)") } else { model.adopted(theme: name) }
     case .save(let path, let text):
       switch answers % 3 {

@@ -1,7 +1,6 @@
 import Foundation
 import Raft
 import RaftServer
-import RaftStorage
 
 /// What clients can ask a node for.
 ///
@@ -23,7 +22,7 @@ struct ClientDoor {
     var addresses: [String: String]
   }
 
-  let node: ReplicatedNode<KeyValueMachine, WriteAheadLog>
+  let node: StoreNode
 
   func answer(_ request: HTTPListener.Request) async -> HTTPListener.Response {
     let words = request.path.split(separator: "/", maxSplits: 1).map { $0.removingPercentEncoding ?? String($0) }
@@ -34,6 +33,7 @@ struct ClientDoor {
       case ("GET", "status", nil): return .init(status: 200, body: KeyValueMachine.json(await status()) + Array("\n".utf8))
       case ("PUT", "leader", let id?): return try await transfer(to: id)
       case (let method, "members", let id?): return try await changeMembers(method, id, at: String(decoding: request.body, as: UTF8.self))
+      case (_, "orders", nil): return .init(status: 403, text: "orders have a port of their own, which --allow-faults opens")
       default: return .init(status: 404, text: "there are /keys, /keys/KEY, /status, /leader/ID and /members/ID")
       }
     } catch { return .init(status: 503, text: "\(error)") }

@@ -30,6 +30,10 @@ import RaftTLS
   @Option(help: "What recordings keep for fastraft open: all, hashes instead of keys and values, or nothing at all.")
   var record = Recorded.all
   @Option(help: "Write what the node at this port for observers records, for fastraft open, until you end it.") var observe: String?
+  @Option(help: "From how many bytes on a snapshot shortens the log. (default: 64 MB)") var logBytes: Int?
+  @Flag(help: "Take orders for faults from whoever is on this machine and has the token, at the port plus 300.") var allowFaults = false
+  @Option(help: "The file with the token for orders. It is made if it is missing. (default: token, in the directory for the data)")
+  var tokenFile: String?
   @Flag(help: .hidden) var endWithInput = false
 
   func validate() throws {
@@ -47,6 +51,8 @@ import RaftTLS
     if Set([certificate, key, authority].map { $0 == nil }).count > 1 {
       throw ValidationError("expected --certificate, --key and --authority together, or none of them")
     }
+    if tokenFile != nil && !allowFaults { throw ValidationError("--token-file is for orders; expected --allow-faults too") }
+    if let logBytes, logBytes < 1024 { throw ValidationError("expected --log-bytes from 1024 on, found \(logBytes)") }
     _ = try memberList()
   }
 
@@ -69,15 +75,25 @@ import RaftTLS
   }
 
   func run() async throws {
-    if endWithInput { NodeTask.endWithInput() }
-    if let nodes { return try await Supervisor(nodeCount: nodes, port: port, directory: data, isClassic: classic, recorded: record).run() }
+    if endWithInput && id == nil { ParentInput.follow() }
     if let observe { return try await ObserverRelay(address: observe, security: security()).run() }
+    try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true)
+    if let nodes {
+      let options = ["--record", record.rawValue] + (classic ? ["--classic"] : []) + (logBytes.map { ["--log-bytes", "\($0)"] } ?? [])
+      return try await Supervisor(nodeCount: nodes, port: port, directory: data, options: options, door: door(beside: ":\(port)")).run()
+    }
     guard let id else { return }
     let members = try memberList()
+    let address = join ?? members[id] ?? ""
     let task = NodeTask(
-      id: id, members: members, address: join ?? members[id] ?? "", clients: clients, directory: data, isClassic: classic, recorded: record,
-      observers: observers, security: try security())
+      id: id, members: members, address: address, clients: clients, directory: data, isClassic: classic, recorded: record,
+      observers: observers, security: try security(), allowsFaults: allowFaults, door: endWithInput ? nil : try door(beside: address),
+      isSupervised: endWithInput, logByteCountMax: logBytes)
     try await task.run()
+  }
+
+  private func door(beside address: String) throws -> OrderDoor? {
+    allowFaults ? OrderDoor(address: NodeTask.address(beside: address, by: 300), token: try Token(path: tokenFile ?? "\(data)/token")) : nil
   }
 
   private func security() throws -> TLSFiles? {

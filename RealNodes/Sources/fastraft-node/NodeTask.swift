@@ -1,9 +1,9 @@
-import Foundation
 import Raft
 import RaftRecording
 import RaftServer
 import RaftStorage
 import RaftTLS
+import ServiceLifecycle
 
 /// One node of the store, as its arguments say it.
 struct NodeTask {
@@ -18,36 +18,50 @@ struct NodeTask {
   /// Where others may observe the node; nil where nobody may.
   var observers: String?
   var security: TLSFiles?
+  var allowsFaults: Bool
+  /// Where it takes orders. The nodes of a supervisor take them from their input instead.
+  var door: OrderDoor?
+  var isSupervised: Bool
+  /// From how many bytes on the log is shortened by a snapshot.
+  var logByteCountMax: Int?
 
   func run() async throws {
-    var config = ServerConfig(id: id, members: members)
-    config.raft.enableFastPath = !isClassic
-    try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
     var options = TCPTransport.Options()
     options.security = security
+    let transport = try TCPTransport(node: id, address: address, options: options)
+    let (links, disk) = (allowsFaults ? FaultyTransport(transport) : nil, DiskFaults())
     let recorder = try recorded.recorder(for: id, in: directory) ?? observers.map { _ in FlightRecorder() }
-    let node = try ReplicatedNode(
-      config: config, transport: TCPTransport(node: id, address: address, options: options),
-      storage: WriteAheadLog(directory: directory, node: id),
+    let node = try StoreNode(
+      config: config, transport: links ?? transport, storage: FaultyStorage(WriteAheadLog(directory: directory, node: id), faults: disk),
       stateMachine: KeyValueMachine(), recorder: recorder)
-    let door = ClientDoor(node: node)
-    let listener = HTTPListener(address: clients ?? Self.clientAddress(beside: address), security: security) { await door.answer($0) }
-    guard let observers, let recorder else { return try await serve(node, listener) }
-    var observation = ObservationPort.Options()
-    observation.security = security
-    try await serve(node, listener, ObservationPort(address: observers, recorder: recorder, options: observation))
-  }
-
-  /// On this machine only, 100 ports further on.
-  private static func clientAddress(beside address: String) -> String {
-    "127.0.0.1:\((address.split(separator: ":").last.flatMap { Int($0) } ?? 0) + 100)"
-  }
-
-  /// Ends this process, as if it was asked to, when its input ends: so the nodes of a supervisor do not outlive it, however that ends.
-  static func endWithInput() {
-    Thread.detachNewThread {
-      while let bytes = try? FileHandle.standardInput.read(upToCount: 1024), !bytes.isEmpty {}
-      kill(getpid(), SIGTERM)
+    let obedient = links.map { ObedientNode(id: id, node: node, links: $0, disk: disk) }
+    if isSupervised { ParentInput.follow(awaitingFirstOrders: allowsFaults) { try? obedient?.obey($0) } }
+    let clientDoor = ClientDoor(node: node)
+    var services: [any Service] = [
+      node, HTTPListener(address: clients ?? Self.address(beside: address, by: 100), security: security) { await clientDoor.answer($0) },
+    ]
+    if let door, let obedient { services.append(door.listener(for: [id]) { try obedient.obey($0) }) }
+    if let observers, let recorder {
+      var observation = ObservationPort.Options()
+      observation.security = security
+      services.append(try ObservationPort(address: observers, recorder: recorder, options: observation))
     }
+    try await serve(services)
+  }
+
+  private var config: ServerConfig {
+    var config = ServerConfig(id: id, members: members)
+    config.raft.enableFastPath = !isClassic
+    if let logByteCountMax {
+      config.logByteCountMax = logByteCountMax
+      // What stays in front of a snapshot must not fill the log by itself.
+      config.leadingEntries = min(config.leadingEntries, logByteCountMax >> 10)
+    }
+    return config
+  }
+
+  /// On this machine only, so many ports further on.
+  static func address(beside address: String, by distance: Int) -> String {
+    "127.0.0.1:\((address.split(separator: ":").last.flatMap { UInt16($0) }.map(Int.init) ?? 0) + distance)"
   }
 }

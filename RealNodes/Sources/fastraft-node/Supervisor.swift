@@ -1,32 +1,36 @@
 import Dispatch
 import Foundation
+import Raft
+import RaftRecording
 
-/// Starts the nodes of a cluster on this machine, each a process with a directory of its own, and starts again those that end.
+/// Starts the nodes of a cluster on this machine, each a process with a directory of its own, and starts again those that end by themselves.
 actor Supervisor {
   /// What there is to see to.
   private enum Event {
-    case ended(Int, Process)
+    case ended(NodeID, process: Int32)
+    case failed(Refusal)
     case asked
   }
 
-  /// A node that ends sooner than this after its start will not do better the next time.
-  private static let shortestLife = 2.0
-
-  private let nodeCount: Int
+  private let nodes: [NodeID]
   private let port: Int
   private let directory: String
-  private let isClassic: Bool
-  private let recorded: Recorded
-  private var processes: [Int: Process] = [:]
+  private let options: [String]
+  private let door: OrderDoor?
+  private var processes: [NodeID: NodeProcess] = [:]
+  /// The faults of the network, which outlast a process.
+  private var links: [ClusterOrder.Direction: LinkFaults] = [:]
   private let events = AsyncStream.makeStream(of: Event.self)
 
-  init(nodeCount: Int, port: Int, directory: String, isClassic: Bool, recorded: Recorded) {
-    (self.nodeCount, self.port, self.directory, self.isClassic, self.recorded) = (nodeCount, port, directory, isClassic, recorded)
+  init(nodeCount: Int, port: Int, directory: String, options: [String], door: OrderDoor?) {
+    (nodes, self.port, self.directory, self.door) = (Array(1...NodeID(nodeCount)), port, directory, door)
+    self.options = options + (door == nil ? [] : ["--allow-faults"])
   }
 
   /// Runs until it is asked to end.
   func run() async throws {
-    let signals = [SIGINT, SIGTERM].map { number in
+    signal(SIGPIPE, SIG_IGN)
+    let signals = [SIGINT, SIGTERM, SIGHUP].map { number in
       signal(number, SIG_IGN)
       let source = DispatchSource.makeSignalSource(signal: number)
       source.setEventHandler { [events] in events.continuation.yield(.asked) }
@@ -34,74 +38,98 @@ actor Supervisor {
       return source
     }
     defer { for source in signals { source.cancel() } }
-    for node in 1...nodeCount {
-      try start(node)
-      tell(
-        "node \(node): process \(processes[node]?.processIdentifier ?? 0), clients at http://127.0.0.1:\(port + 100 + node), data in \(path(of: node))"
-      )
-    }
-    tell("try: curl -X PUT --data hello 127.0.0.1:\(port + 101)/keys/greeting; curl 127.0.0.1:\(port + 100 + nodeCount)/keys/greeting")
-    tell("watch them live: fastraft attach \((1...nodeCount).map(observersAddress).joined(separator: " "))")
-    var starts = Dictionary(uniqueKeysWithValues: (1...nodeCount).map { ($0, Date()) })
+    defer { end() }
+    for node in nodes { try start(node) }
+    let orders = Task { await takeOrders() }
+    defer { orders.cancel() }
+    introduce()
     for await event in events.stream {
-      guard case .ended(let node, let process) = event else { break }
-      let words =
-        process.terminationReason == .uncaughtSignal ? "by signal \(process.terminationStatus)" : "with status \(process.terminationStatus)"
-      if Date().timeIntervalSince(starts[node] ?? .distantPast) < Self.shortestLife && process.terminationReason == .exit {
-        end()
-        throw NodeEnded(node: node, words: words, lastLine: lastLine(of: node))
+      switch event {
+      case .ended(let node, let number): if let process = processes[node], process.number == number { try noteEnd(of: node, process) }
+      case .failed(let reason): throw reason
+      case .asked: return
       }
-      tell("node \(node) has ended \(words), and is started again")
-      try start(node)
-      starts[node] = Date()
     }
-    end()
   }
 
-  /// A node that does not run.
-  private struct NodeEnded: Error, CustomStringConvertible {
-    var node: Int
-    var words: String
-    var lastLine: String
-    var description: String { "node \(node) has ended \(words): \(lastLine)" }
+  private func introduce() {
+    for node in nodes {
+      tell(
+        "node \(node): process \(processes[node]?.number ?? 0), clients at http://\(address(of: node, 100)), data in \(directory)/\(node)")
+    }
+    tell("try: curl -X PUT --data hello \(address(of: 1, 100))/keys/greeting; curl \(address(of: NodeID(nodes.count), 100))/keys/greeting")
+    let orders = door.map { " --orders \($0.address) --token-file \($0.token.path)" } ?? ""
+    tell("watch them live: fastraft attach \(nodes.map { address(of: $0, 200) }.joined(separator: " "))\(orders)")
+  }
+
+  private func noteEnd(of node: NodeID, _ process: NodeProcess) throws {
+    if process.isDoomed { return tell("node \(node) has ended \(process.ending), and waits for the order restart \(node)") }
+    if process.hasGivenUpAtOnce { throw Refusal("node \(node) has ended \(process.ending): \(process.lastLine)") }
+    tell("node \(node) has ended \(process.ending), and is started again")
+    try start(node)
   }
 
   /// Says something at once, also where nobody sits in front of it.
-  private func tell(_ line: String) { FileHandle.standardOutput.write(Data("\(line)\n".utf8)) }
+  private func tell(_ line: String) { try? FileHandle.standardOutput.write(contentsOf: Data("\(line)\n".utf8)) }
 
-  private func observersAddress(of node: Int) -> String { "127.0.0.1:\(port + 200 + node)" }
+  private func address(of node: NodeID, _ distance: Int) -> String { "127.0.0.1:\(port + distance + Int(node))" }
 
-  private func path(of node: Int) -> String { "\(directory)/\(node)" }
-
-  private func lastLine(of node: Int) -> String {
-    let text = (try? String(contentsOfFile: "\(path(of: node))/messages.txt", encoding: .utf8)) ?? ""
-    return text.split(separator: "\n").last.map(String.init) ?? "it has said nothing"
-  }
-
-  private func start(_ node: Int) throws {
-    try FileManager.default.createDirectory(atPath: path(of: node), withIntermediateDirectories: true)
-    let messages = "\(path(of: node))/messages.txt"
-    if !FileManager.default.fileExists(atPath: messages) { try Data().write(to: URL(filePath: messages)) }
-    let output = try FileHandle(forWritingTo: URL(filePath: messages))
-    try output.seekToEnd()
-    let process = Process()
-    process.executableURL = Bundle.main.executableURL
-    let members = (1...nodeCount).map { "\($0)=127.0.0.1:\(port + $0)" }.joined(separator: ",")
-    process.arguments =
-      [
-        "--id", "\(node)", "--members", members, "--data", path(of: node), "--record", recorded.rawValue, "--end-with-input",
-        "--observers", observersAddress(of: node),
-      ]
-      + (isClassic ? ["--classic"] : [])
-    (process.standardOutput, process.standardError, process.standardInput) = (output, output, Pipe())
-    process.terminationHandler = { [events] in events.continuation.yield(.ended(node, $0)) }
-    try process.run()
+  private func start(_ node: NodeID) throws {
+    let members = nodes.map { "\($0)=\(address(of: $0, 0))" }.joined(separator: ",")
+    let arguments = ["--id", "\(node)", "--members", members, "--observers", address(of: node, 200)] + options
+    let process = try NodeProcess(arguments: arguments, directory: "\(directory)/\(node)") { [events] in
+      events.continuation.yield(.ended(node, process: $0))
+    }
     processes[node] = process
+    for (link, faults) in links where link.from == node {
+      for change in faults.changes { try process.tell("\(ClusterOrder.links([link], change))") }
+    }
+    try process.tell("")
   }
 
-  /// Asks all nodes to end, one after the other, so that each hands over what it leads.
+  /// Asks all nodes to end, so that a leader hands over.
   private func end() {
-    for process in processes.values where process.isRunning { process.terminate() }
-    for process in processes.values { process.waitUntilExit() }
+    for process in processes.values {
+      process.pause(false)
+      process.send(SIGTERM)
+    }
+    for process in processes.values { process.waitForEnd() }
+  }
+}
+
+extension Supervisor {
+  private func takeOrders() async {
+    guard let door else { return }
+    do { try await door.listener(for: nodes) { try await self.obey($0) }.run() } catch {
+      events.continuation.yield(.failed(Refusal("no orders can be taken at \(door.address): \(error)")))
+    }
+  }
+
+  private func obey(_ order: ClusterOrder) throws {
+    switch order {
+    case .node(let node, let act): return try obey(act, at: node)
+    case .links(let directions, let change): for link in directions { links[link, default: LinkFaults()].apply(change) }
+    case .heal: links = [:]
+    }
+    for process in processes.values { try process.tell("\(order)") }
+  }
+
+  private func obey(_ act: ClusterOrder.Act, at node: NodeID) throws {
+    guard let process = processes[node], process.isRunning else {
+      if act == .restart { return try start(node) }
+      throw Refusal("node \(node) is down; restart \(node) starts it")
+    }
+    switch (act, process.isPaused) {
+    case (.crash, _):
+      process.isDoomed = true
+      process.send(SIGKILL)
+      process.waitForEnd()
+    case (.pause, false), (.resume, true): process.pause(act == .pause)
+    case (_, true): throw Refusal("node \(node) is paused; resume \(node) lets it continue")
+    case (.restart, false), (.resume, false): throw Refusal("node \(node) runs already")
+    case (_, false):
+      if act == .fail { process.isDoomed = true }
+      try process.tell("\(ClusterOrder.node(node, act))")
+    }
   }
 }

@@ -34,7 +34,7 @@ struct KeyValueStore: StateMachine {
     let node = try ReplicatedNode(
       config: ServerConfig(id: id, members: members), transport: TCPTransport(node: id, address: members[id] ?? ""),
       storage: WriteAheadLog(directory: arguments[3], node: id), stateMachine: KeyValueStore())
-    let door = HTTPListener(address: "127.0.0.1:\(port + 100 + id)") { request in
+    let door = HTTPListener(address: "127.0.0.1:\(port + 100 + id.value)") { request in
       let key = String(request.path.dropFirst())
       do {
         if request.method == "PUT" {

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// The program of the main package. It is built by itself; without it there is nothing to test.
-private let fastraft = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../.build/debug/fastraft").standardized
+let fastraft = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../.build/debug/fastraft").standardized
 
 @Suite("fastraft attach", .serialized, .enabled(if: FileManager.default.isExecutableFile(atPath: fastraft.path), "fastraft is not built"))
 struct AttachTests {

@@ -35,7 +35,7 @@ private struct SeededNumbers: RandomNumberGenerator {
           "it belongs to another cluster, which was founded with other members or addresses",
         "fastraft 1 fastraft 2 3 127.0.0.1:9": "it looks for node 3; this is node 1",
         "fastraft 1 fastraft 1 1 127.0.0.1:9": "it says that it is node 1, as this one", "hello": "it does not greet as a node does",
-        "fastraft 1 fastraft \(.localAppendThread) 1 127.0.0.1:9": "it does not greet as a node does",
+        "fastraft 1 fastraft \(NodeID.localAppendThread) 1 127.0.0.1:9": "it does not greet as a node does",
         "fastraft 2 fastraft 2 1 127.0.0.1:9": "it does not greet as a node does",
       ]
       for (text, reason) in refused {

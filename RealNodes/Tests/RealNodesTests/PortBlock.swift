@@ -5,7 +5,7 @@ import Synchronization
 ///
 /// They lie below those that a system gives to outgoing connections: otherwise a connection can have the port of a node that is to start.
 enum PortBlock {
-  private static let size = 200
+  private static let size = 320
   private static let firstPorts = Array(stride(from: 10_000, to: 32_000, by: size))
   private static let tried = Atomic(0)
 

@@ -24,9 +24,9 @@ import Testing
   @Test("brings in new members by a snapshot, two at once, and lets others go") func membership() async throws {
     let servers = try ServerNodes { ($0.logByteCountMax, $0.leadingEntries) = (2_000, 5) }
     let first = try await servers.start(1)
-    for id: UInt64 in 2...3 { try await servers.start(id) }
+    for id: NodeID in 2...3 { try await servers.start(id) }
     for number in 1...80 { _ = try await first.propose(command(number)) }
-    for id: UInt64 in 4...5 { try await servers.start(id, members: nil) }
+    for id: NodeID in 4...5 { try await servers.start(id, members: nil) }
     try await first.changeMembership([4, 5].map { .add($0, at: servers.address(of: $0)) })
     #expect(await first.members == ConfState(voters: [1, 2, 3, 4, 5]))
     // A snapshot would hide the answer from a node that is still empty.
@@ -55,15 +55,15 @@ import Testing
 
   @Test("stands still while its disk is full, so that others lead, and goes on when there is room") func fullDisk() async throws {
     let servers = try ServerNodes()
-    let disks = [Disk(), Disk(), Disk()]
-    for id in 1...3 { try await servers.start(UInt64(id), disk: disks[id - 1]) }
+    let disks = [DiskFaults(), DiskFaults(), DiskFaults()]
+    for id in 1...3 { try await servers.start(NodeID(id), disk: disks[id - 1]) }
     _ = try await servers.nodes[1]?.propose(command(1))
     let leader = try #require(await servers.nodes[1]?.status.softState.leader)
-    disks[Int(leader) - 1].isFull = true
-    let other = try #require(await servers.nodes[leader % 3 + 1])
+    disks[Int(leader) - 1].isStalled = true
+    let other = try #require(await servers.nodes[NodeID(leader.value % 3 + 1)])
     // What waits at the old leader may end unknown; a new one takes over.
     while await other.status.softState.leader == leader { _ = try? await other.propose(command(2)) }
-    disks[Int(leader) - 1].isFull = false
+    disks[Int(leader) - 1].isStalled = false
     let count = await other.readLocally { $0.commands.count }
     let states = try await servers.states(count: count)
     #expect(states[0] == states[1] && states[1] == states[2])
@@ -85,13 +85,13 @@ import Testing
     var options = RecorderOptions()
     options.payloads = .hashed
     let place = servers.directory.path
-    for id: UInt64 in 1...3 { try await servers.start(id, recorder: FlightRecorder(directory: place, options: options)) }
+    for id: NodeID in 1...3 { try await servers.start(id, recorder: FlightRecorder(directory: place, options: options)) }
     let node = try #require(await servers.nodes[1])
     for number in 1...50 { _ = try await node.propose(command(number)) }
-    let successor = await node.status.softState.leader % 3 + 1
+    let successor = NodeID(try #require(await node.status.softState.leader).value % 3 + 1)
     try await node.transferLeadership(to: successor)
     for number in 51...100 { _ = try await node.propose(command(number)) }
-    for id: UInt64 in 1...3 { try await servers.stop(id) }
+    for id: NodeID in 1...3 { try await servers.stop(id) }
     let report = try MergeReport(checking: [place])
     #expect(report.agrees, "\(report.problems)")
     #expect(report.nodes.map(\.id) == [1, 2, 3] && report.nodes.allSatisfy { $0.comparedCount > 3 })

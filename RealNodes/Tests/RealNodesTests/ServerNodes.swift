@@ -1,3 +1,4 @@
+import Raft
 import Foundation
 import Logging
 import RaftRecording
@@ -21,13 +22,13 @@ struct History: StateMachine {
 
 /// Servers in this process, which speak over the machine's network and write to its disk.
 actor ServerNodes {
-  typealias Node = ReplicatedNode<History, FaultyLog>
+  typealias Node = ReplicatedNode<History, FaultyStorage<WriteAheadLog>>
 
   let directory = FileManager.default.temporaryDirectory.appending(path: "real-nodes-\(UUID().uuidString)")
   private let port = PortBlock.take()
   private let configure: @Sendable (inout ServerConfig) -> Void
-  private var runs: [UInt64: Task<Void, any Error>] = [:]
-  private(set) var nodes: [UInt64: Node] = [:]
+  private var runs: [NodeID: Task<Void, any Error>] = [:]
+  private(set) var nodes: [NodeID: Node] = [:]
 
   /// - Parameter configure: changes the usual settings of each node.
   init(_ configure: @escaping @Sendable (inout ServerConfig) -> Void = { _ in }) throws {
@@ -35,12 +36,12 @@ actor ServerNodes {
     try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
   }
 
-  nonisolated func address(of node: UInt64) -> String { "127.0.0.1:\(port + Int(node))" }
+  nonisolated func address(of node: NodeID) -> String { "127.0.0.1:\(port + Int(node))" }
 
   /// Starts a node. Those of a new cluster know its members; one that joins knows none.
   @discardableResult
   func start(
-    _ id: UInt64, members: ClosedRange<UInt64>? = 1...3, disk: Disk = Disk(), security: (any ConnectionSecurity)? = nil,
+    _ id: NodeID, members: ClosedRange<NodeID>? = 1...3, disk: DiskFaults = DiskFaults(), security: (any ConnectionSecurity)? = nil,
     recorder: FlightRecorder? = nil
   ) throws -> Node {
     var options = TCPTransport.Options()
@@ -53,7 +54,7 @@ actor ServerNodes {
     logger.logLevel = ProcessInfo.processInfo.environment["FASTRAFT_LOG"].flatMap { Logger.Level(rawValue: $0) } ?? .critical
     let node = try Node(
       config: config, transport: TCPTransport(node: id, address: address(of: id), options: options, logger: logger),
-      storage: FaultyLog(log: WriteAheadLog(directory: directory.appending(path: "\(id)").path, node: id), disk: disk),
+      storage: FaultyStorage(WriteAheadLog(directory: directory.appending(path: "\(id)").path, node: id), faults: disk),
       stateMachine: History(), logger: logger, recorder: recorder)
     nodes[id] = node
     runs[id] = Task { try await node.run() }
@@ -61,7 +62,7 @@ actor ServerNodes {
   }
 
   /// Ends a node, which hands over what it leads.
-  func stop(_ id: UInt64) async throws {
+  func stop(_ id: NodeID) async throws {
     let run = runs.removeValue(forKey: id)
     run?.cancel()
     nodes[id] = nil

@@ -16,7 +16,7 @@ actor ServerProcesses {
 
   let directory: URL
   private let program: Program
-  private let port = PortBlock.take()
+  let port = PortBlock.take()
   /// Further options for every node.
   private var options: [String] = []
   private var processes: [Int: Process] = [:]

@@ -1,8 +1,9 @@
+import Raft
 import Testing
 
 @Suite("A node that somebody has mistaken for one of another cluster") struct StrayAddressTests {
   /// What a node says to one of a cluster that was founded with other addresses.
-  private func answer(to stray: String, from node: UInt64, of servers: ServerNodes) throws -> String? {
+  private func answer(to stray: String, from node: NodeID, of servers: ServerNodes) throws -> String? {
     let port = try #require(Int(servers.address(of: node).split(separator: ":")[1]))
     let peer = try #require(HostilePeer(port: port))
     defer { peer.hangUp() }

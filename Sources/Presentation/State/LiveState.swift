@@ -7,6 +7,10 @@ public struct LiveState: Hashable, Sendable {
   public var lagMilliseconds: Int
   /// How much of what has reached the nodes could not be observed.
   public var missingInputCount: UInt64
+  /// Whether the nodes take orders from this screen.
+  public var takesOrders: Bool
+  /// What this screen has ordered, and has not ended.
+  var orders = StandingOrders()
   /// Whether a person has stopped the picture.
   var isHeld = false
   /// The newest events in words, clocks and heartbeats aside: hundreds of those pass while a person reads one line.
@@ -15,8 +19,8 @@ public struct LiveState: Hashable, Sendable {
   private var lastEvent = 0
 
   /// What is known now.
-  public init(lagMilliseconds: Int, missingInputCount: UInt64) {
-    (self.lagMilliseconds, self.missingInputCount) = (lagMilliseconds, missingInputCount)
+  public init(lagMilliseconds: Int, missingInputCount: UInt64, takesOrders: Bool = false) {
+    (self.lagMilliseconds, self.missingInputCount, self.takesOrders) = (lagMilliseconds, missingInputCount, takesOrders)
   }
 
   /// How many events are looked at in one go, and how many lines are kept.
@@ -25,7 +29,7 @@ public struct LiveState: Hashable, Sendable {
   /// Takes over what the state before had of the person's side.
   mutating func keep(_ before: LiveState?, isAtHead: Bool) {
     guard let before else { return }
-    (isHeld, lines, lastEvent) = (before.isHeld && isAtHead, before.lines, before.lastEvent)
+    (isHeld, lines, lastEvent, orders) = (before.isHeld && isAtHead, before.lines, before.lastEvent, before.orders)
   }
 
   /// Reads what is new at the end of a run.
@@ -43,7 +47,9 @@ public struct LiveState: Hashable, Sendable {
   func text(isAtHead: Bool, isSimulated: Bool) -> String {
     if isSimulated { return "simulated" }
     if !isAtHead { return "past" }
-    if lagMilliseconds < Self.lagShownMilliseconds { return "live" }
+    let words = orders.words
+    if let first = words.first { return "live, \(first)" + (words.count > 1 ? " +\(words.count - 1)" : "") }
+    if lagMilliseconds < Self.lagShownMilliseconds { return takesOrders ? "live, keys act" : "live" }
     return lagMilliseconds < 10_000 ? "live, \(Double(lagMilliseconds / 100) / 10) s late" : "live, \(lagMilliseconds / 1000) s late"
   }
 }

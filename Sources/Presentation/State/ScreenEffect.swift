@@ -1,3 +1,5 @@
+import RaftRecording
+
 /// What the state asks of the world outside; the executable carries it out.
 public enum ScreenEffect: Hashable, Sendable {
   /// End the program.
@@ -17,6 +19,8 @@ public enum ScreenEffect: Hashable, Sendable {
   case keepProgress(String)
   /// Put a line where it can be taken to another program: into the clipboard, and, whole, below the prompt once the program has ended.
   case copy(String)
+  /// Give real nodes an order. The answer is ``ClusterScreen/obeyed(_:)``, or a problem.
+  case order(ClusterOrder)
   /// Read a scenario file; the answer comes through ``ClusterScreen/load(scenario:from:)``.
   case open(path: String)
 }

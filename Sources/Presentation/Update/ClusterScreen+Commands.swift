@@ -1,4 +1,5 @@
 import Raft
+import RaftRecording
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -32,6 +33,9 @@ extension ClusterScreen {
     case "explain": return explain(rest)
     case "explore": explore(rest)
     case "export": return export(rest)
+    case "fail", "pause", "resume":
+      if ClusterOrder("\(name) \(rest)") == nil && (rest != "leader" || run.leaderID == nil) { return false }
+      if !order("\(name) \(rest)") { problem("\(name) is for real nodes while you watch them: fastraft serve --nodes 3 --allow-faults") }
     case "gallery": open(GalleryOverlay())
     case "goto":
       guard let event = Int(rest) else { return false }

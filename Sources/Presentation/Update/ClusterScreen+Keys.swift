@@ -233,6 +233,7 @@ extension ClusterScreen {
   /// Gives the simulation an input, so many times, and shows the command that does the same.
   mutating func act(_ input: Input, times: Int = 1) {
     let command = Command(for: input)
+    if order("\(command)") { return }
     let (wasAtHead, wasLive) = (run.isAtHead, run.isAtLiveHead)
     var record = times > 1 ? run.act(input) : showing { $0.act(input) }
     for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.act(input) }
@@ -264,6 +265,7 @@ extension ClusterScreen {
   mutating func perform(line: String) { perform(line) { run throws(CommandFailure) in try run.perform(line: line) } }
 
   private mutating func perform(_ text: String, _ act: (inout Run) throws(CommandFailure) -> PerformResult) {
+    if order(text) { return }
     let before = run.cursor
     do {
       let (branch, end) = (run.branch, run.eventCount)

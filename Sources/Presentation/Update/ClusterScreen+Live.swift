@@ -1,3 +1,4 @@
+import RaftRecording
 import RaftSession
 import RaftSimulation
 
@@ -28,6 +29,26 @@ extension ClusterScreen {
 
   /// What became of the cluster when somebody acted in it.
   var liveBranching: String { "   only in the simulation; \(keyName(of: .end)) returns to the cluster" }
+
+  /// Asks real nodes to do what a line says, if they take orders and the screen goes with them.
+  ///
+  /// - Returns: whether the line was for them.
+  mutating func order(_ line: @autoclosure () -> String) -> Bool {
+    guard run.isAtLiveHead, let live, live.takesOrders, !live.isHeld else { return false }
+    do {
+      guard let orders = try run.orders(for: line()) else { return false }
+      effects += orders.map(ScreenEffect.order)
+    } catch { problem("\(error)") }
+    return true
+  }
+
+  /// Hears that real nodes have taken an order.
+  public mutating func obeyed(_ order: ClusterOrder) {
+    live?.orders.note(order)
+    guard let live else { return }
+    _ = follow([RecordedStep(node: order.nodes.first ?? selectedNode, time: 0, event: order.event)], live)
+    notice = Notice(text: ":\(order)   at the real nodes", kind: .command)
+  }
 
   /// Answers a key that would go on where only the cluster itself can.
   ///

@@ -28,6 +28,7 @@ package struct ScreenVerb: Sendable {
     ScreenVerb(
       name: "export", usage: "export \(exportFormats.joined(separator: "|")) [\(parts)] FILE",
       help: "Write the run in another format, or this screen or a part of it as a picture."),
+    ScreenVerb(name: "fail", usage: "fail NODE", help: "The disk of a real node fails at its next write, which ends the node."),
     ScreenVerb(name: "gallery", usage: "gallery", help: "The scenarios and lessons that come with the program."),
     ScreenVerb(name: "goto", usage: "goto EVENT", help: "Go to an event."),
     ScreenVerb(name: "help", usage: "help", help: "Every key of the focused pane."),
@@ -38,10 +39,12 @@ package struct ScreenVerb: Sendable {
     ScreenVerb(
       name: "names", usage: "names paper|etcd", help: "Name messages as the Raft paper does, or as etcd/raft does."),
     ScreenVerb(name: "open", usage: "open FILE", help: "Open a scenario file, or a built-in scenario by name."),
+    ScreenVerb(name: "pause", usage: "pause NODE", help: "Stop the process of a real node. It keeps its memory."),
     ScreenVerb(
       name: "present", usage: "present [on|off]",
       help: "Presenter mode: large words, few panes, and the keys that you press. Without on or off, it switches."),
     ScreenVerb(name: "quit", usage: "quit", help: "Quit."),
+    ScreenVerb(name: "resume", usage: "resume NODE", help: "Let the paused process of a real node continue."),
     ScreenVerb(name: "save", usage: "save FILE", help: "Save this branch as a scenario file."),
     ScreenVerb(name: "theme", usage: "theme NAME", help: "Paint with another theme."),
   ]

@@ -42,7 +42,7 @@ package struct ReadOnlyRequests: Hashable, Sendable {
   }
 
   /// The number in a heartbeat's bytes; nil for bytes that no leader wrote.
-  static func number(in context: [UInt8]) -> UInt64? {
+  package static func number(in context: [UInt8]) -> UInt64? {
     context.count == 8 ? context.reduce(0) { $0 << 8 | UInt64($1) } : nil
   }
 

@@ -57,6 +57,7 @@ extension Replica {
   }
 
   private mutating func respond(to request: Message, index: LogIndex) {
+    trace(.answerRead, in: .full, .index(index))
     record(.readIndexed(index: index, from: request.from == noNode ? id : request.from))
     if request.from == noNode || request.from == id {
       readStates.append(ReadState(index: index, requestContext: request.entries.first?.data ?? []))

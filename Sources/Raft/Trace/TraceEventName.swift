@@ -49,6 +49,8 @@ public enum TraceEventName: String, Hashable, Sendable, CaseIterable {
   case install = "Install"
   /// A leader has fixed the index of a read.
   case read = "Read"
+  /// A leader lets a read be answered.
+  case answerRead = "AnswerRead"
   /// A fast proposal is sent.
   case fastPropose = "FastPropose"
   /// A fast proposal has come, and is about to be handled.

@@ -50,7 +50,8 @@ Schedule ==
          <<"win", b, {b, c, d}>>>>
     [] Prefix = "three leaders" -> <<
          <<"insert", b, 2, x2>>, <<"insert", b, 3, x3>>, <<"insert", c, 3, x3>>, <<"insert", d, 3, y3>>, <<"campaign", b>>, <<"answer", a, b>>,
-         <<"answer", d, b>>, <<"win", b, {a, b, d}>>, <<"campaign", a>>, <<"answer", c, a>>, <<"answer", d, a>>, <<"win", a, {a, c, d}>>>>
+         <<"answer", d, b>>, <<"win", b, {a, b, d}>>, <<"campaign", a>>, <<"answer", c, a>>, <<"answer", d, a>>, <<"win", a, {a, c, d}>>,
+         <<"accept", c, 3, 2>>, <<"accept", d, 3, 2>>, <<"campaign", d>>>>
     [] Prefix = "joined" -> <<
          <<"decide", a, d>>, <<"accept", b, 1, 2>>, <<"accept", d, 1, 2>>>>
     [] Prefix = "joined, barrier" -> <<

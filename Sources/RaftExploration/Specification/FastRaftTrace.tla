@@ -79,10 +79,10 @@ SlotsAbove(last) == IF HasFastPath THEN TLCEval(F!SlotsAbove(n, last)) ELSE NoSl
 Leads == me.role.is = "leader"
 Got(type) == me.got.type = type /\ me.got.term = me.term
 
-\* A line shows the part of a state that a disk keeps.
+\* A line shows the part of a state that a disk keeps. As in etcd/raft, a vote is told before it is noted.
 Shows(state, s, whose) ==
   /\ Demand(state.term = s.term, whose \o " has another term")
-  /\ Demand(state.vote = s.vote \/ (e.name = "SendRequestVoteResponse" /\ state.vote = me.vote), whose \o " has another vote")
+  /\ Demand(state.vote = s.vote \/ (e.name = "SendRequestVoteResponse" /\ state.vote = Nobody), whose \o " has another vote")
   /\ Demand(state.commit = s.commit, whose \o " has another commit index")
   /\ Demand(state.incarnation = s.incarnation, whose \o " has another incarnation")
   /\ Demand(state.last = Len(s.log) /\ state.lastTerm = TermAt(s.log, Len(s.log)), whose \o " has another log")
@@ -179,6 +179,7 @@ Receive ==
   IN /\ Demand(m.to = n /\ m \in network, "R11, R18: a message arrives only after it was sent, and after the write that it waits for")
      /\ Only(CASE counts /\ Leads /\ m.type = "MsgAppResp" -> [s EXCEPT !.role.match[m.from] = F!Max(@, m.index)]
                [] counts /\ Leads /\ m.type = "MsgFastVote" -> [s EXCEPT !.votes = @ \cup {<<m.from>> \o p : p \in Pairs(m.entries)}]
+               [] counts /\ Leads /\ m.type = "MsgHeartbeatResp" -> [s EXCEPT !.role.confirmed[m.from] = F!Max(@, m.round)]
                [] counts /\ me.role.is = "candidate" /\ m.type = "MsgVoteResp" -> [s EXCEPT !.role.parts = @ \cup {m}]
                [] OTHER -> s)
 
@@ -221,7 +222,8 @@ BecomeLeader ==
      /\ Demand(Q \subseteq Voters /\ Quorum(Q), "R1: a classic quorum elects, in each half of a joint configuration")
      /\ Demand(HasFastPath /\ n \in Voters => n \in Q, "R10: the candidate is among those who report")
      /\ Demand(me.term \notin DOMAIN led, "a term has one leader")
-     /\ Becomes([me EXCEPT !.role = F!Leader @@ [grants |-> grants, noop |-> 0], !.votes = {}, !.barrier = 0])
+     /\ Becomes([me EXCEPT !.votes = {}, !.barrier = 0,
+          !.role = F!Leader @@ [grants |-> grants, noop |-> 0, reads |-> <<>>, answered |-> 0, confirmed |-> [s \in Server |-> 0]]])
      /\ led' = (me.term :> me.log) @@ led
      /\ UNCHANGED <<network, chosen>>
 
@@ -261,6 +263,7 @@ SendToFollower ==
   /\ Demand(Has(m.index, m.logTerm) /\ end <= Last /\ AsLog(m.entries) = SubSeq(me.log, m.index + 1, end), "a leader sends a part of its log")
   /\ Demand(m.type = "MsgHeartbeat" /\ m.frontier > 0 => m.frontier <= me.role.match[m.to], "R15: a heartbeat commits only what is known to match")
   /\ Demand(m.type = "MsgSnap" => m.index <= me.commit, "R12: a snapshot reaches up to the commit index only")
+  /\ Demand(m.round <= Len(me.role.reads), "a heartbeat confirms only reads that came before it")
   /\ SendAtOnce
 
 Commit ==
@@ -280,11 +283,22 @@ FastCommit ==
      /\ Demand(F!FastQuorum(holders, me.conf[1]), "R5: a fast quorum has voted for the value")
      /\ Only([me EXCEPT !.fast = k, !.votes = {v \in @ : v[2] > k}])
 
+IsAlone == Cardinality(me.conf[1]) = 1 /\ me.conf[2] = {}
+AsksNobody == IsAlone \/ Traces[trace][1].leases
+
 \* A lone voter of classic Raft need not wait, as in etcd/raft.
 Read ==
-  /\ Demand(IsNoopCommitted \/ (~HasFastPath /\ Cardinality(Voters) = 1), "R16: reads wait until the no-op is committed")
+  /\ Demand(IsNoopCommitted \/ (~HasFastPath /\ IsAlone), "R16: reads wait until the no-op is committed")
   /\ Demand(e.prop.index = me.fast, "R16: a read sees all that is committed on either track")
-  /\ Only(me)
+  /\ Only(IF AsksNobody THEN me ELSE [me EXCEPT !.role.reads = Append(@, me.fast)])
+
+\* Raft thesis, section 6.4. Reads are answered in the order in which they came.
+AnswerRead ==
+  LET round == me.role.answered + 1 IN
+  IF AsksNobody /\ Traces[trace][at - 1].name = "Read" THEN Demand(e.prop.index = me.fast, "a read keeps its index") /\ Only(me) ELSE
+  /\ Demand(round \in DOMAIN me.role.reads /\ e.prop.index = me.role.reads[round], "a read keeps its index")
+  /\ Demand(Quorum({n} \cup {s \in Server : me.role.confirmed[s] >= round}), "a read waits until a classic quorum has confirmed the leader")
+  /\ Only([me EXCEPT !.role.answered = round])
 
 -----------------------------------------------------------------------------
 (* What a follower does *)
@@ -315,7 +329,7 @@ Learn ==
   /\ Only([me EXCEPT !.commit = F!Max(@, Learned(me.got.commit)), !.fast = F!Max(@, Learned(me.got.frontier))])
 
 Acknowledge ==
-  IF m.type = "MsgHeartbeatResp" THEN SendAtOnce ELSE
+  IF m.type = "MsgHeartbeatResp" THEN Demand(Got("MsgHeartbeat") /\ m.round = me.got.round, "a heartbeat gets its own answer") /\ SendAtOnce ELSE
   /\ Demand(m.reject \/ m.index <= me.commit \/ (me.term \in DOMAIN led /\ Has(m.index, TermAt(led[me.term], m.index))),
             "R15: what is acknowledged is in the log, with the term that it has at the leader")
   /\ SendAfterWrite(me)
@@ -371,6 +385,7 @@ Step ==
     [] e.name = "Commit" -> AtLeader(Commit)
     [] e.name = "FastCommit" -> AtLeader(FastCommit)
     [] e.name = "Read" -> AtLeader(Read)
+    [] e.name = "AnswerRead" -> AtLeader(AnswerRead)
     [] e.name = "Insert" -> Insert
     [] e.name = "Accept" -> Accept
     [] e.name = "Install" -> Install

@@ -23,7 +23,8 @@ public struct FullTrace: Hashable, Sendable {
     var cluster = Cluster(settings: settings, traceLogger: buffer)
     for input in inputs { cluster.apply(input) }
     let heading = TraceValue([
-      "trace": Self.version, "fast": .truth(settings.fastPath), "voters": TraceValue(cluster.storedConfState.voters),
+      "trace": Self.version, "fast": .truth(settings.fastPath), "leases": .truth(settings.readsByLease),
+      "voters": TraceValue(cluster.storedConfState.voters),
     ])
     lines = [heading] + buffer.take().map(\.value)
   }

@@ -36,7 +36,8 @@ extension TraceValue {
     ])
   }
 
-  /// A snapshot is named by the index and the term of its last entry. The entries of a granted vote are its hints.
+  /// A snapshot is named by the index and the term of its last entry. The entries of a granted vote are its hints. The round of a heartbeat
+  /// counts the reads that it confirms.
   fileprivate init(_ message: Message) {
     self.init([
       "type": .word("\(message.kind)"), "from": TraceValue(message.from), "to": TraceValue(message.to),
@@ -44,7 +45,7 @@ extension TraceValue {
       "logTerm": .number((message.snapshot?.term ?? message.logTerm).value), "commit": .number(message.commit),
       "frontier": .number(max(message.commit, message.fastCommit)), "reject": .truth(message.reject),
       "entries": TraceValue(message.entries), "part": .number(UInt64(message.hintPart) + 1),
-      "parts": .number(UInt64(max(message.hintPartCount, 1))),
+      "parts": .number(UInt64(max(message.hintPartCount, 1))), "round": .number(ReadOnlyRequests.number(in: message.context) ?? 0),
     ])
   }
 

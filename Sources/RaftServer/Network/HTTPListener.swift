@@ -19,6 +19,8 @@
       public var path: String
       /// The bytes that came with it.
       public var body: [UInt8]
+      /// Its header `Authorization`, if it has one.
+      public var authorization: String?
     }
 
     /// What it gets.
@@ -82,7 +84,9 @@
         var request = Request(method: "", path: "", body: [])
         for try await part in parts {
           switch part {
-          case .head(let head): request = Request(method: head.method.rawValue, path: head.uri, body: [])
+          case .head(let head):
+            request = Request(
+              method: head.method.rawValue, path: head.uri, body: [], authorization: head.headers.first(name: "authorization"))
           case .body(let bytes):
             request.body.append(contentsOf: bytes.readableBytesView)
             if request.body.count > Self.bodyByteCountMax { return }

@@ -71,6 +71,15 @@
       throw ServerError.leadershipNotTransferred(to: successor)
     }
 
+    /// Starts an election at this node, as its timeout would. With pre-votes the others refuse while they hear from a leader.
+    ///
+    /// - Throws: ``ServerError/notRunning``; `RaftError` at a node that has stopped itself.
+    public func campaign() throws {
+      try requireRunning()
+      try node.campaign()
+      workSoon()
+    }
+
     private func requireRunning() throws {
       if phase == .leaving || phase == .ended || failure != nil { throw ServerError.notRunning }
     }

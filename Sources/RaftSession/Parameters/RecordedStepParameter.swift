@@ -45,6 +45,9 @@ extension RecordedStep {
     case .ends(let reason):
       writer.write(byte: 11)
       writer.write(text: reason)
+    case .obeys(let order, _):
+      writer.write(byte: 12)
+      writer.write(text: order)
     }
   }
 
@@ -71,6 +74,11 @@ extension RecordedStep.Event {
     case 11:
       guard let reason = reader.readText() else { return nil }
       self = .ends(reason)
+    case 12:
+      guard let order = reader.readText().flatMap(ClusterOrder.init),
+        order.namedNodes.allSatisfy({ $0 <= NodeID(ClusterSettings.nodeCountMax) })
+      else { return nil }
+      self = order.event
     default:
       guard let beginning = RecordedStep.Beginning(rawValue: code), let node = reader.readBytes().flatMap(RawNode.init(recordBytes:)),
         node.replica.id == id

@@ -13,7 +13,8 @@ extension Run {
   public func suggestedValues(count: Int) -> [String] {
     // Sentences name values, and there "a" would read as an article.
     let letters = "xyzuvwbcdefghjklmnopqrst".map(String.init)
-    let used = Set(cluster.requests.map(\.value.tag))
+    // The clients of real nodes are known by what they have got committed only.
+    let used = Set(cluster.requests.map(\.value.tag) + (settings.isRecorded ? cluster.commits.records.suffix(200).map(\.tag) : []))
     var values: [String] = []
     var round = 0
     while values.count < count {

@@ -29,8 +29,18 @@ extension Run {
       return PerformResult(eventCount: cursor - before, note: note)
     case .inputs(let meant):
       let inputs = try meant(self)
-      for input in inputs { act(input) }
+      let waitingCountMax = max(Self.waitingCountMax, cluster.waitingCount)
+      for (count, input) in inputs.enumerated() {
+        if cluster.waitingCount > waitingCountMax {
+          let reason = "\(cluster.waitingCount) messages and writes wait. play lets them arrive while the clocks tick"
+          throw CommandFailure(.unsettled, "stopped after \(counted(count, "event")): \(reason)")
+        }
+        act(input)
+      }
       return PerformResult(eventCount: inputs.count, note: inputs.count == 1 ? nil : counted(inputs.count, "event"))
     }
   }
+
+  /// No command piles up more than this. Each tick looks at all of it, so `tick 100000` would take hours.
+  private static let waitingCountMax = 10_000
 }

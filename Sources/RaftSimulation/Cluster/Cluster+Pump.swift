@@ -88,7 +88,8 @@ extension Cluster {
       if settings.readsByLease && message.kind == .readIndexResponse { noteLease(message, at: position) }
       // What a real node is said to have sent may name anybody.
       guard !message.to.isLocalThread, self.position(of: message.to) != nil, self.position(of: message.from) != nil else { continue }
-      network.send(message, at: time, cause: cause, event: eventCount)
+      network.send(
+        message, at: time, cause: cause, event: eventCount, isReal: settings.isRecorded && nodes[position].recorded?.isFollowing == true)
       if settings.recordsDecisions {
         draft.circumstances.sent.append(
           Circumstances.Sending(number: network.sentCount, kind: message.kind, link: Link(from: message.from, to: message.to)))

@@ -12,6 +12,9 @@ extension Cluster {
     return network.nextDeliverable.map { .deliver($0.number) } ?? .tick(nil)
   }
 
+  /// How many messages are on their way, and how many writes wait for slow disks.
+  package var waitingCount: Int { nodes.indices.reduce(network.messages.count) { $0 + nodes[$1].waitingWrites.count } }
+
   /// Whether two live nodes can talk to each other.
   func isConnected(_ one: NodeID, _ other: NodeID) -> Bool {
     one == other || !(network.losesEverything(on: Link(from: one, to: other)) || network.losesEverything(on: Link(from: other, to: one)))

@@ -17,6 +17,9 @@ extension Cluster {
     switch step.event {
     case .begins(let recorded, let beginning): begin(recorded.node, beginning)
     case .ends(let reason): endRecording(of: step.node, reason)
+    case .obeys(let order, let links):
+      draft.add(.recorded(step.node, .ordered(order)))
+      if let links { carryOutOrdered(links) }
     case .takes(let inputs):
       guard let position = position(of: step.node), nodes[position].isAlive, nodes[position].recorded?.isFollowing == true else {
         draft.add(.impossible(reason: "\(nodeName(step.node)) follows no recording"))
@@ -66,6 +69,13 @@ extension Cluster {
     if beginning == .afterGap { draft.mark(.heal) }
     noteLeader(nodes[position].id, of: nodes[position].observed.leaderTerm)
     judge(.started(id, applied: applied))
+  }
+
+  /// Others may have given orders too. So one that changes nothing here is not impossible.
+  private mutating func carryOutOrdered(_ input: Input) {
+    let before = draft
+    carryOut(input)
+    if case .impossible? = draft.facts.last { draft = before }
   }
 
   private mutating func endRecording(of id: NodeID, _ reason: String) {

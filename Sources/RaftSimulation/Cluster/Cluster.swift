@@ -161,7 +161,7 @@ extension Cluster {
     leaveRecordings()
   }
 
-  private mutating func carryOut(_ input: Input) {
+  mutating func carryOut(_ input: Input) {
     switch input {
     case .propose(let node, let value): propose(.record(value), at: node)
     case .put(let node, let key, let value): propose(.put(key: key, value: value), at: node)

@@ -32,6 +32,17 @@ public enum RecordedFact: Hashable, Sendable {
   case snapshotRead(LogIndex)
   /// The node's disk or application has finished what it had to do.
   case worked
+  /// The real nodes have taken an order, in these words.
+  case ordered(String)
   /// So many messages had not arrived after a while.
   case lost(count: Int, to: NodeID)
+
+  /// Whether it happens all the time. While a node is down, each heartbeat to it is reported as lost.
+  public var isRoutine: Bool {
+    switch self {
+    case .ticked, .worked, .unreachable: true
+    case .arrived(let message): message.kind == .heartbeat || message.kind == .heartbeatResponse
+    default: false
+    }
+  }
 }

@@ -10,6 +10,8 @@ public struct RecordedStep: Hashable, Sendable {
     case takes([NodeInput])
     /// Nothing is known of the node from here on, for this reason.
     case ends(String)
+    /// The nodes have taken an order, in these words. Where it changes links, the input does the same to those of the simulation.
+    indirect case obeys(String, links: Input?)
   }
 
   /// How a recording begins.

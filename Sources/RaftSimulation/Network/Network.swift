@@ -68,15 +68,17 @@ extension Network {
 }
 
 extension Network {
-  /// Takes a message from a node.
-  mutating func send(_ message: Message, at time: UInt64, cause: Cause, event: Int) {
+  /// Takes a message from a node. Whether a link loses that of a real node is not drawn here: the recordings say so.
+  mutating func send(_ message: Message, at time: UInt64, cause: Cause, event: Int, isReal: Bool = false) {
     sentCount += 1
     let link = Link(from: message.from, to: message.to)
     let due = max(time + latency.microseconds(on: link, ordinal: carried[link]), lastDue[link])
     var item = InFlightMessage(
       number: sentCount, message: message, sentAt: time, dueAt: due, sentByEvent: event, delay: cause.delay + 1, request: cause.request)
-    item.isSwallowed = latency.randomness.happens(
-      .linkLoss, subject: link.from.value << 8 | link.to.value, ordinal: carried[link], permille: UInt64(losses[link]) * 10)
+    item.isSwallowed =
+      !isReal
+      && latency.randomness.happens(
+        .linkLoss, subject: link.from.value << 8 | link.to.value, ordinal: carried[link], permille: UInt64(losses[link]) * 10)
     carried[link] += 1
     lastDue[link] = due
     insert(item)
@@ -191,13 +193,16 @@ extension Network {
 
   /// Removes the messages that could not be delivered when they should have arrived. Held ones stay.
   mutating func removeBlocked(dueBy time: UInt64) -> [InFlightMessage] {
-    func isLost(_ message: InFlightMessage) -> Bool {
-      let status = status(of: message)
-      return message.dueAt <= time && status != .inFlight && status != .held
-    }
-    let lost = messages.filter(isLost)
-    if !lost.isEmpty { messages = messages.filter { !isLost($0) } }
+    let positions = positionsOfBlocked(dueBy: time)
+    let lost = positions.map { messages[$0] }
+    if !lost.isEmpty { messages.removeSubranges(RangeSet(positions, within: messages)) }
     return lost
+  }
+
+  /// Not inlined: where it may change, the network is copied for each message that is looked at.
+  @inline(never)
+  private func positionsOfBlocked(dueBy time: UInt64) -> [Int] {
+    messages.indices.filter { messages[$0].dueAt <= time && !messages[$0].isHeld && passage(of: messages[$0]) != .inFlight }
   }
 
   /// Keeps the array ordered by arrival; a message that arrives with others comes last.

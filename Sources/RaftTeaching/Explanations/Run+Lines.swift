@@ -40,7 +40,8 @@ extension EventRecord {
     violations.isEmpty
       && facts.allSatisfy { fact in
         switch fact {
-        case .ticked, .recorded(_, .ticked), .recorded(_, .worked): true
+        case .ticked: true
+        case .recorded(_, let said): said.isRoutine
         case .delivered(let item): item.isHeartbeat
         default: false
         }

@@ -164,7 +164,7 @@ extension StepTaker {
 
 extension Cluster {
   /// Whether more is on its way than a search can try.
-  var isTooBusyToSearch: Bool { nodes.reduce(network.messages.count) { $0 + $1.waitingWrites.count } > WhyNotSearch.waitingCountMax }
+  var isTooBusyToSearch: Bool { waitingCount > WhyNotSearch.waitingCountMax }
 
   /// Whether all that is on its way leads to a goal, with what follows from it.
   func leadsToEnd(_ goal: (Cluster) -> Bool) -> Bool {

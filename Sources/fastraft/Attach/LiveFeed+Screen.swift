@@ -5,14 +5,22 @@ import UserFiles
 extension LiveFeed {
   /// Shows the cluster on the screen until a person quits.
   ///
-  /// - Parameter hint: what a person may want to do first.
-  consuming func show(title: String, _ setting: ScreenSetting, _ audience: AudienceOptions, hint: String? = nil) throws {
+  /// - Parameters:
+  ///   - orders: where the nodes take orders, if they do.
+  ///   - hint: what a person may want to do first.
+  consuming func show(title: String, _ setting: ScreenSetting, _ audience: AudienceOptions, orders: OrderSender?, hint: String? = nil)
+    throws
+  {
     var feed = self
     var model = ClusterScreen(
       run: try feed.begin(), themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse,
       keyMap: setting.keyMap, scenarioTitle: title)
     try model.begin(with: audience, setting.configuration)
     if let hint { model.report("write a value: \(hint)") }
+    try orders?.check()
+    feed.takesOrders = orders != nil
+    _ = model.follow([], feed.state)
+    if orders != nil { model.report("Keys act on the real nodes. In the past they act in a simulation.") }
     var loop = try ScreenLoop(model: model, setting: setting)
     loop.feed = { model in
       do {
@@ -22,6 +30,12 @@ extension LiveFeed {
         model.report(problem: (error as? Failure)?.message ?? "\(error)")
         return .changed
       }
+    }
+    loop.send = { order, model in
+      do {
+        try orders?.send(order)
+        model.obeyed(order)
+      } catch { model.report(problem: (error as? Failure)?.message ?? "\(error)") }
     }
     try loop.run()
   }

@@ -8,6 +8,8 @@ struct LiveFeed {
   /// How long nodes have time to appear, in microseconds.
   private static let beginningTimeMax: UInt64 = 5_000_000
 
+  /// Whether the nodes take orders from whoever watches.
+  var takesOrders = false
   private var connections: [NodeConnection]
   private var session: LiveSession
   private let start = ContinuousClock.now
@@ -80,5 +82,7 @@ struct LiveFeed {
   }
 
   /// What is known beside the events.
-  var state: LiveState { LiveState(lagMilliseconds: Int(session.lag(at: now) / 1000), missingInputCount: session.missingInputCount) }
+  var state: LiveState {
+    LiveState(lagMilliseconds: Int(session.lag(at: now) / 1000), missingInputCount: session.missingInputCount, takesOrders: takesOrders)
+  }
 }

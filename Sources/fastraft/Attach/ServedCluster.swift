@@ -41,12 +41,29 @@ struct ServedCluster {
     for _ in 0..<Self.stepsMax {
       let hasEnded = waitpid(process, nil, WNOHANG) != 0
       let lines = said.split(separator: "\n")
-      if let addresses = rest(of: lines, behind: Self.invitation) { return addresses.split(separator: " ").map(String.init) }
+      if let addresses = rest(of: lines, behind: Self.invitation) {
+        return addresses.split(separator: " ").prefix { !$0.hasPrefix("--") }.map(String.init)
+      }
       if hasEnded { throw Failure.unusable("the nodes do not run: \(lines.first.map(String.init) ?? "they have said nothing")") }
       usleep(20_000)
     }
     throw Failure.unusable("the nodes do not say where they can be observed")
   }
+
+  /// Who gives the nodes orders, once the cluster has said where it is; nil if they take none.
+  ///
+  /// - Throws: ``Failure`` where the token cannot be read.
+  func orders() throws -> OrderSender? {
+    guard let words = rest(of: said.split(separator: "\n"), behind: " --orders ")?.split(separator: " ", maxSplits: 2), words.count == 3
+    else { return nil }
+    return try OrderSender(addresses: [String(words[0])], tokenFile: String(words[2]))
+  }
+
+  /// Why the cluster has ended, if it has.
+  var failure: Failure? { rest(of: said.split(separator: "\n"), behind: "Error: ").map { .unusable("the nodes do not run: \($0)") } }
+
+  /// What the cluster has said of the first node that ended by itself.
+  var unorderedEnd: String? { said.split(separator: "\n").first { $0.hasSuffix("is started again") }.map(String.init) }
 
   /// A command that writes a value, once the cluster has said where it is.
   var commandForClients: String? {
@@ -58,7 +75,7 @@ struct ServedCluster {
   }
 
   private var said: String {
-    var bytes = [UInt8](repeating: 0, count: 1 << 16)
+    var bytes = [UInt8](repeating: 0, count: Int(max(lseek(output, 0, SEEK_CUR), 0)))
     let count = pread(output, &bytes, bytes.count, 0)
     return String(decoding: bytes.prefix(max(count, 0)), as: UTF8.self)
   }

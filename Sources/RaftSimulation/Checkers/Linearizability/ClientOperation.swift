@@ -28,7 +28,7 @@ public struct ClientOperation: Hashable, Sendable {
 
 extension ClientOperation.Action {
   /// Whether it stores a value.
-  var isWrite: Bool {
+  public var isWrite: Bool {
     if case .write = self { return true }
     return false
   }

@@ -39,6 +39,7 @@ struct TimeSpaceBuilder {
     return record.facts.allSatisfy { fact in
       switch fact {
       case .ticked, .applied, .decision(_, .frontiersLearned): true
+      case .recorded(_, let said): said.isRoutine
       case .delivered(let item), .lost(let item, _): item.isHeartbeat
       default: false
       }

@@ -1,0 +1,34 @@
+import Foundation
+import Raft
+import RaftRecording
+import RaftServer
+
+/// Where faults are ordered. It is there with `--allow-faults` only, and only this machine reaches it.
+///
+/// ```
+/// curl -H "Authorization: Bearer $(cat fastraft-data/token)" --data 'cut 1-2' 127.0.0.1:7300/orders
+/// ```
+///
+/// The answer names the nodes that the door stands for. What an order says about others is left to their doors.
+struct OrderDoor {
+  var address: String
+  var token: Token
+
+  /// Listens, and passes on what is ordered with the token.
+  func listener(for nodes: [NodeID], obey: @escaping @Sendable (ClusterOrder) async throws -> Void) -> HTTPListener {
+    HTTPListener(address: address) { request in
+      guard token.isShown(by: request.authorization) else { return .init(status: 403, text: "expected the token of these nodes") }
+      guard request.path == "/orders" else { return .init(status: 404, text: "there is /orders") }
+      if request.method != "GET" {
+        guard let order = ClusterOrder(String(decoding: request.body, as: UTF8.self).trimmingCharacters(in: .newlines)) else {
+          return .init(status: 400, text: "expected \(ClusterOrder.usage)")
+        }
+        if !order.nodes.isEmpty && !order.nodes.contains(where: nodes.contains) {
+          return .init(status: 421, text: "node \(order.nodes[0]) takes no orders here")
+        }
+        do { try await obey(order) } catch { return .init(status: 409, text: "\(error)") }
+      }
+      return .init(text: "ok " + nodes.map(\.description).joined(separator: " "))
+    }
+  }
+}

@@ -1,0 +1,29 @@
+import Foundation
+
+/// The secret that whoever gives orders has to show. It stands in a file, since everybody on a machine sees the arguments of a process.
+struct Token {
+  private static let lengthMin = 16
+
+  let path: String
+  private let header: [UInt8]
+
+  /// Reads it from a file. Where there is none, it makes one that only its owner can read.
+  init(path: String) throws {
+    self.path = path
+    let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+    if file >= 0 {
+      let digits = (0..<32).map { _ in String(Int.random(in: 0..<16), radix: 16) }.joined()
+      try FileHandle(fileDescriptor: file, closeOnDealloc: true).write(contentsOf: Data("\(digits)\n".utf8))
+    }
+    guard let text = try? String(contentsOfFile: path, encoding: .utf8).trimmingCharacters(in: .whitespacesAndNewlines),
+      text.count >= Self.lengthMin, text.allSatisfy({ $0.isASCII && !$0.isWhitespace })
+    else { throw Refusal("\(path): expected a file with a token, one word of at least \(Self.lengthMin) letters and digits") }
+    header = Array("Bearer \(text)".utf8)
+  }
+
+  /// Whether a request shows it. That takes equally long wherever the first difference is.
+  func isShown(by authorization: String?) -> Bool {
+    let shown = Array((authorization ?? "").utf8)
+    return shown.count == header.count && zip(shown, header).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
+  }
+}

@@ -1,0 +1,86 @@
+import Foundation
+import Testing
+
+#if canImport(FoundationNetworking)
+  import FoundationNetworking
+#endif
+
+@Suite("Faults on real nodes", .serialized) struct FaultTests {
+  private static let hasProgram = FileManager.default.isExecutableFile(atPath: fastraft.path)
+
+  /// - Returns: the status and the text of the answer; nil where nobody listens.
+  private func order(_ line: String, port: Int, token: String) async throws -> String? {
+    var request = URLRequest(url: try #require(URL(string: "http://127.0.0.1:\(port)/orders")))
+    (request.httpMethod, request.httpBody) = ("POST", Data(line.utf8))
+    request.setValue("Bearer \(token)", forHTTPHeaderField: "Authorization")
+    guard let (data, response) = try? await URLSession.shared.data(for: request) else { return nil }
+    return "\((response as? HTTPURLResponse)?.statusCode ?? 0) \(String(decoding: data, as: UTF8.self).prefix(24))"
+  }
+
+  @Test("A node obeys only if it was started so, only who has the token, and ends no process", .timeLimit(.minutes(2)))
+  func door() async throws {
+    let servers = try ServerProcesses(.node)
+    do {
+      try await servers.start(2)
+      await servers.use(["--allow-faults"])
+      try await servers.start(1)
+      _ = try await servers.insist(1, "keys/first", put: "value")
+      let file = servers.directory.appending(path: "1/token")
+      let token = try String(contentsOf: file, encoding: .utf8).trimmingCharacters(in: .newlines)
+      #expect(try FileManager.default.attributesOfItem(atPath: file.path)[.posixPermissions] as? Int == 0o600)
+      for (line, distance, token, answer) in [
+        ("heal", 302, token, nil), ("heal", 102, token, "403 orders have a port of th"),
+        ("heal", 301, "x" + token.dropFirst(), "403 expected the token of th"),
+        ("crash 1", 301, token, "409 only fastraft serve --no"), ("cut 2>1", 301, token, "421 node 2 takes no orders h"),
+        ("cut", 301, token, "400 expected cut|mend|hold|r"), ("cut 1>2", 301, token, "200 ok 1\n"),
+      ] { #expect(try await order(line, port: servers.port + distance, token: token) == answer) }
+      #expect(await servers.ask(1, "keys/second", put: "value") == nil)
+      _ = try await order("heal", port: servers.port + 301, token: token)
+      _ = try await servers.insist(1, "keys/third", put: "value")
+      #expect(await !servers.logs().contains(token))
+    } catch { Issue.record("\(error)\n\(await servers.logs())") }
+    await servers.end()
+  }
+
+  @Test(
+    "On the screen: a fast commit, the death of its leader and the recovery; a pause; a link cut one way", .timeLimit(.minutes(5)),
+    .enabled(if: hasProgram && Shell.has("tmux"), "fastraft is not built, or there is no tmux"))
+  func screen() async throws {
+    let screen = try await ServedScreen()
+    func leader(besides former: Int = 0) async throws -> Int {
+      try #require(Int(try await screen.see("fast track open +term \\d+ +leader S([^\(former)])")))
+    }
+    do {
+      let first = try await leader()
+      let (one, other) = (first % 3 + 1, (first + 1) % 3 + 1)
+      try await screen.see(#"(?s)(\[·.\]=.*){3}"#)
+      // Without appends only the fast track can commit, and only the leader knows of it.
+      try await screen.type(":block \(first)>\(one) \(first)>\(other) MsgApp\r:propose \(one) x\r")
+      try await screen.see(#"\[x.\]!"#)
+      try await screen.type("K")
+      let second = try await leader(besides: first)
+      try await screen.type("R")
+      try await screen.see("must be taken")
+      try await screen.type("qCX")
+      try await screen.see("S\(first) +F follower.*\\[x.\\]. +\\[·.\\]=")
+      try await screen.type(":pause \(second)\r")
+      let third = try await leader(besides: second)
+      try await screen.type(":resume \(second)\r")
+      try await screen.see("S\(second) +F follower")
+      try await screen.type(":cut \(third)>\(second)\r")
+      try await screen.see("S\(second) +\\S pre-")
+      try await screen.see("invariants hold")
+    } catch { Issue.record("\(error)") }
+    await screen.end()
+  }
+
+  @Test(
+    "Under every kind of fault the clients see one order of things, and the recordings agree", .timeLimit(.minutes(5)),
+    .enabled(if: hasProgram, "fastraft is not built"))
+  func chaos() async throws {
+    let directory = FileManager.default.temporaryDirectory.appending(path: "chaos-\(UUID().uuidString)")
+    defer { try? FileManager.default.removeItem(at: directory) }
+    let result = try await Shell.run([fastraft.path, "chaos", "--time", "66", "--port", "\(PortBlock.take())", "--data", directory.path])
+    #expect(result.status == 0 && result.output.contains("linearizable") && result.output.contains("arrived as sent"), "\(result.output)")
+  }
+}

@@ -1,0 +1,47 @@
+import Foundation
+
+/// `fastraft serve --nodes 3 --allow-faults` in a terminal.
+struct ServedScreen {
+  private struct NotSeen: Error {
+    var pattern: String
+    var screen: String
+  }
+
+  private let directory = FileManager.default.temporaryDirectory.appending(path: "served-\(UUID().uuidString)")
+  private let server = Process()
+
+  init() async throws {
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+    // In the foreground, so that nothing outlives the commands below.
+    (server.executableURL, server.arguments) = (URL(filePath: "/usr/bin/env"), tmux + ["-D"])
+    try server.run()
+    while !FileManager.default.fileExists(atPath: "\(directory.path)/tmux") { try await Task.sleep(for: .milliseconds(20)) }
+    let serve = [fastraft.path, "serve", "--nodes", "3", "--allow-faults", "--port", "\(PortBlock.take())", "--data", directory.path]
+    try await Shell.run(tmux + ["new-session", "-d", "-x", "160", "-y", "60", "env", "HOME=\(directory.path)", "LANG=C.UTF-8"] + serve)
+  }
+
+  private var tmux: [String] { ["tmux", "-u", "-f", "/dev/null", "-S", "\(directory.path)/tmux"] }
+
+  func type(_ keys: String) async throws { try await Shell.run(tmux + ["send-keys", "-l", keys]) }
+
+  /// Waits until the screen shows something.
+  ///
+  /// - Returns: what the last group of the pattern matches.
+  @discardableResult
+  func see(_ pattern: String) async throws -> String {
+    var screen = ""
+    for _ in 0..<300 {
+      screen = try await Shell.run(tmux + ["capture-pane", "-p"]).output
+      if let match = screen.firstMatch(of: try Regex(pattern)) { return String(match.output.last?.substring ?? "") }
+      try await Task.sleep(for: .milliseconds(200))
+    }
+    throw NotSeen(pattern: pattern, screen: screen)
+  }
+
+  func end() async {
+    try? await type("\u{3}")
+    for _ in 0..<100 where (try? await Shell.run(tmux + ["has-session"]).status) == 0 { try? await Task.sleep(for: .milliseconds(100)) }
+    kill(server.processIdentifier, SIGKILL)
+    try? FileManager.default.removeItem(at: directory)
+  }
+}

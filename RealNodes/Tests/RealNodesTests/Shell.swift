@@ -1,0 +1,31 @@
+import Foundation
+
+/// Runs programs as a person would.
+enum Shell {
+  static func has(_ program: String) -> Bool {
+    (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").contains {
+      FileManager.default.isExecutableFile(atPath: "\($0)/\(program)")
+    }
+  }
+
+  /// Runs a program to its end, on a thread of its own: other tests need those of the tasks.
+  @discardableResult
+  static func run(_ words: [String]) async throws -> (status: Int32, output: String) {
+    try await withCheckedThrowingContinuation { waiter in
+      Thread.detachNewThread { waiter.resume(with: Result { try runHere(words) }) }
+    }
+  }
+
+  private static func runHere(_ words: [String]) throws -> (status: Int32, output: String) {
+    // A program inherits the signals that its parent's thread blocks.
+    var none = sigset_t()
+    pthread_sigmask(SIG_SETMASK, &none, nil)
+    let (process, output) = (Process(), Pipe())
+    (process.executableURL, process.arguments) = (URL(filePath: "/usr/bin/env"), words)
+    (process.standardOutput, process.standardError) = (output, output)
+    try process.run()
+    let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+    process.waitUntilExit()
+    return (process.terminationStatus, text)
+  }
+}

@@ -1,0 +1,48 @@
+import Raft
+import RaftRecording
+import RaftSimulation
+
+extension ClusterOrder {
+  /// What does to real nodes what an input does to simulated ones; nil where nothing can.
+  init?(_ input: Input) {
+    func of(_ links: [Link], _ change: LinkChange) -> ClusterOrder { .links(links.map { Direction(from: $0.from, to: $0.to) }, change) }
+    switch input {
+    case .cut(let links): self = of(links, .cut(true))
+    case .mend(let links): self = of(links, .cut(false))
+    case .block(let links, let kind): self = of(links, .block(kind, true))
+    case .unblock(let links, let kind): self = of(links, .block(kind, false))
+    case .loseMessages(let links, let percent): self = of(links, .loss(percent: percent))
+    case .setLatency(let links, let microseconds): self = of(links, .latency(milliseconds: Int(microseconds / 1000)))
+    case .heal: self = .heal
+    case .crash(let node, .now): self = .node(node, .crash)
+    case .restart(let node): self = .node(node, .restart)
+    case .campaign(let node): self = .node(node, .campaign)
+    case .transfer(let node): self = .node(node, .transfer)
+    case .propose(let node, let value): self = .node(node, .propose(value))
+    case .put(let node, let key, let value) where !key.contains(" "): self = .node(node, .put(key: key, value: value))
+    default: return nil
+    }
+  }
+
+  /// Every node that it names.
+  var namedNodes: [NodeID] {
+    guard case .links(let directions, _) = self else { return nodes }
+    return directions.flatMap { [$0.from, $0.to] }
+  }
+
+  /// That the nodes have taken it, as an event of a run.
+  package var event: RecordedStep.Event { .obeys(description, links: linkInput) }
+
+  /// Nodes tell what happens to them, but nothing of their links.
+  private var linkInput: Input? {
+    guard case .links(let directions, let change) = self else { return self == .heal ? .heal : nil }
+    let links = directions.map { Link(from: $0.from, to: $0.to) }
+    return switch change {
+    case .cut(let isCut): isCut ? .cut(links) : .mend(links)
+    case .block(let kind, let isBlocked): isBlocked ? .block(links, kind) : .unblock(links, kind)
+    case .loss(let percent): .loseMessages(links, percent: percent)
+    case .latency(let milliseconds): .setLatency(links, microseconds: UInt64(milliseconds) * 1000)
+    case .hold: nil
+    }
+  }
+}

@@ -1,0 +1,41 @@
+import Raft
+import RaftRecording
+import RaftSimulation
+
+extension Run {
+  /// What a line of the command language asks of real nodes; nil for a line that does nothing to any node.
+  ///
+  /// - Throws: ``CommandFailure`` for a line that is no command, or that real nodes cannot obey.
+  package func orders(for line: String) throws(CommandFailure) -> [ClusterOrder]? {
+    // The nodes know better than this run whether they are down or cut off, so they are asked in any case.
+    if !line.contains(where: "\"#".contains), let order = ClusterOrder(namingLeader(in: line)) {
+      if let stranger = order.namedNodes.first(where: { cluster.node($0) == nil }) {
+        throw CommandFailure(.impossible, "there is no \(nodeName(stranger))")
+      }
+      return [order]
+    }
+    let command: Command?
+    do throws(CommandSyntaxError) { command = try Command.parse(line) } catch { throw CommandFailure(.syntax, error.description) }
+    guard let command, command.claim == nil else { return nil }
+    if Command.messages.contains(where: { $0.name == command.verb.name }) {
+      throw CommandFailure(.impossible, "a real message has left before you see it; \(Self.wayOut)")
+    }
+    guard case .inputs(let meant) = command.deed else { throw Self.refusal(command) }
+    return try meant(self).map { input throws(CommandFailure) in
+      guard let order = ClusterOrder(input) else { throw Self.refusal(command) }
+      return order
+    }
+  }
+
+  private func namingLeader(in line: String) -> String {
+    var words = line.split(separator: " ").map(String.init)
+    if words.count > 1, words[1] == "leader", let leader = cluster.leader { words[1] = "\(leader)" }
+    return words.joined(separator: " ")
+  }
+
+  private static func refusal(_ command: Command) -> CommandFailure {
+    CommandFailure(.impossible, "real nodes cannot obey \"\(command)\"; \(wayOut)")
+  }
+
+  private static let wayOut = "go back in time to do it in the simulation"
+}

@@ -1,0 +1,129 @@
+import Foundation
+import Testing
+
+/// The model checker, where it and Java are here.
+private let checker: [String: String]? = {
+  let environment = ProcessInfo.processInfo.environment
+  let jar = environment["FASTRAFT_TLC"] ?? URL(filePath: #filePath).appending(path: "../../../.build/tla2tools.jar").standardized.path
+  let path = environment["PATH"] ?? ""
+  let hasJava = path.split(separator: ":").contains { FileManager.default.isExecutableFile(atPath: "\($0)/java") }
+  return hasJava && FileManager.default.fileExists(atPath: jar) ? ["FASTRAFT_TLC": jar, "PATH": path] : nil
+}()
+
+@Suite(
+  "fastraft traces: what nodes did, against the specification", .serialized,
+  .enabled(if: checker != nil, "TLC or Java is not here: Sources/RaftExploration/Specification/check --install fetches TLC"))
+struct TracesCommandTests {
+  /// A fast commit that nobody hears of, its recovery, a read, a restart, a snapshot, and a joint change.
+  private static let story = """
+    campaign 1;settle;block 1>2 1>3 MsgApp;propose 2 x;step 12;crash 1;drop all;heal;campaign 2;settle;propose 2 y;read 2 k;settle
+    compact 2;restart 1;settle;joint add 4 remove 3;settle;propose 4 z;settle
+    """.replacing(";", with: "\n")
+
+  /// The first line with the event in which the pattern stands is changed, or left out where there is no replacement.
+  private static let damages: [(event: String, pattern: String, replacement: String?, verdict: String)] = [
+    ("Start", #""incarnation":2"#, #""incarnation":1"#, "another incarnation"),
+    ("Start", #""vote":"1""#, #""vote":"0""#, "another vote"),
+    ("Start", #""applied":2"#, #""applied":9"#, "only what was committed"),
+    ("BecomeCandidate", #""term":1"#, #""term":2"#, "another term"),
+    ("BecomeFollower", #""term":2"#, #""term":0"#, "never goes back"),
+    ("SendRequestVoteRequest", #""index":1"#, #""index":2"#, "R8"),
+    ("Persist", #""vote":"1""#, nil, "R18"),
+    ("ReceiveRequestVoteRequest", "", nil, "answers a request"),
+    ("SendRequestVoteResponse", #""entries":\[.+\]"#, #""entries":[]"#, "R9: a vote reports"),
+    ("ReceiveRequestVoteResponse", #""from":"[23]""#, nil, "R9: a vote counts"),
+    ("BecomeLeader", #""grants":\[.+\]"#, #""grants":["1"]"#, "R1:"),
+    ("Recover", #""data":"\w+""#, #""data":"other""#, "R10: a leader takes"),
+    ("Recover", "Recover", "Replicate", "R10: recovery ends"),
+    ("Decide", #""index":2,"term":1"#, #""index":2,"term":0"#, "its own term"),
+    ("FastPropose", #""incarnation":1,"sequence""#, #""incarnation":0,"sequence""#, "names a value"),
+    ("ReceiveFastProposal", "", nil, "what was proposed"),
+    ("Insert", "", nil, "R2"),
+    ("SendFastVote", #""data":"\w+""#, #""data":"other""#, "votes for what it holds"),
+    ("Persist", #""slots":\[[^\]]+\]\}\}"#, #""slots":[]}}"#, "the disk has other slots"),
+    ("ReceiveFastVote", #""from":"3""#, nil, "R5: a fast quorum"),
+    ("FastCommit", #""commit":1,"#, #""commit":2,"#, "another commit index"),
+    ("FastCommit", #""compacted":0"#, #""compacted":2"#, "R12"),
+    ("FastCommit", #""barrier":[1-9]\d*"#, #""barrier":0"#, "barrier"),
+    ("ReceiveAppendEntriesResponse", #""from":"[23]""#, nil, "R6"),
+    ("SendAppendEntriesRequest", #""commit":0,"frontier":0"#, #""commit":1,"frontier":1"#, "only of what is committed"),
+    ("ReceiveAppendEntriesRequest", #""sequence":1"#, #""sequence":7"#, "only after it was sent"),
+    ("Accept", "", nil, "what is acknowledged"),
+    ("Learn", #""frontier":1"#, #""frontier":2"#, "another fast frontier"),
+    ("Ready", #""sequence":1"#, #""sequence":7"#, "stands in the log"),
+    ("Read", #""index":\d+"#, #""index":1"#, "R16"),
+    ("ReceiveAppendEntriesResponse", #""round":1"#, nil, "confirmed the leader"),
+    ("Install", #""lastTerm":2"#, #""lastTerm":1"#, "another log"),
+    ("ApplyConfChange", #",\["1","2","3"\]\]"#, ",[]]", "other voters"),
+    ("Commit", "Commit", "Whatever", "no such event"),
+  ]
+
+  private func traces(_ arguments: [String]) throws -> Command.Result {
+    try Fastraft.run(["traces"] + arguments, environment: checker ?? [:])
+  }
+
+  private func trace(_ cluster: String, _ commands: String = story) throws -> String {
+    let result = try Fastraft.run(
+      ["run", "--trace", "-", "--trace-form", "full", "/dev/stdin"], input: "cluster \(cluster)\n\(commands)\n")
+    try #require(result.status == 0, "\(result.errors)")
+    return result.output
+  }
+
+  @Test("accepts one story on both tracks, with slow disks, learners, pre-votes and a bootstrap") func accepted() throws {
+    let files = try TemporaryFiles()
+    let clusters = ["", "slow-disks learners=1", "bootstrap", "classic bootstrap prevote checkquorum", "classic slow-disks volatile"]
+    for cluster in clusters {
+      try files.write(try trace("nodes=3 \(cluster)", Self.story.replacing("drop all\n", with: "")), to: "a\(cluster)")
+    }
+    let result = try traces(clusters.map { files.file("a\($0)").path })
+    #expect(result.status == 0 && result.output.hasPrefix("TLC accepts 5 traces"), "\(result.output)\(result.errors)")
+  }
+
+  @Test("accepts random schedules", arguments: [[], ["--classic"]]) func random(track: [String]) throws {
+    let result = try traces(["--seeds", "3"] + track)
+    #expect(result.status == 0 && result.output.contains("TLC accepts 3 traces"), "\(result.output)\(result.errors)")
+  }
+
+  @Test("refuses each damage for its own reason") func damaged() throws {
+    let files = try TemporaryFiles()
+    let whole = try trace("nodes=3").split(separator: "\n").map(String.init)
+    for (number, damage) in Self.damages.enumerated() {
+      let pattern = try Regex(damage.pattern)
+      let position = try #require(whole.firstIndex { $0.hasPrefix(#"{"name":"\#(damage.event)""#) && $0.contains(pattern) }, "\(damage)")
+      let changed = damage.replacement.map { [whole[position].replacing(pattern, with: $0)] } ?? []
+      try files.write((whole[..<position] + changed + whole[(position + 1)...].prefix(40)).joined(separator: "\n"), to: "\(number)")
+    }
+    let result = try traces(Self.damages.indices.map { files.file("\($0)").path })
+    #expect(result.status == 1, "\(result.errors)")
+    for (number, damage) in Self.damages.enumerated() {
+      let line = result.output.split(separator: "\n").first { $0.hasPrefix(files.file("\(number):").path) }
+      #expect(line?.contains(damage.verdict) == true, "\(damage): \(line ?? "accepted")")
+    }
+  }
+
+  @Test("refuses exactly the scenarios in which a rule is switched off, where the rule is missed") func scenarios() throws {
+    let list = try Fastraft.run(["run", "--list"]).output.split(separator: "\n").filter { $0.hasPrefix("  ") }
+    let names = list.map { String($0.split(separator: " ")[0]) }
+    let lines = try traces(names).output.split(separator: "\n").dropLast()
+    #expect(lines.map { String($0.prefix { $0 != ":" }) } == names.filter { $0.hasPrefix("break-") })
+    for (name, words) in [("m2", "R5"), ("m4", "Accept"), ("m5", "R9"), ("m16", "R12"), ("m23", "R16"), ("m26", "R18")] {
+      #expect(lines.contains { $0.hasPrefix("break-\(name):") && $0.contains(words) }, "\(name)")
+    }
+  }
+
+  @Test("names a line that lacks a field, and still judges the other traces") func unreadable() throws {
+    let files = try TemporaryFiles()
+    try files.write(try trace("nodes=1", "campaign 1").replacing("grants", with: "others"), to: "lacking")
+    let lines = try traces(["fast-commit", files.file("lacking").path]).output.split(separator: "\n")
+    #expect(
+      lines.first?.contains("lacking:10: cannot be judged") == true && lines.last?.hasPrefix("TLC accepts 1 trace ") == true, "\(lines)")
+  }
+
+  @Test(
+    "gives the model checker nothing that is more than a value",
+    arguments: [#"{"name":"a\" \\o"}"#, #"{"x |-> 1, y":1}"#, #"{"term":-1}"#, #"{"term":99999999999}"#, "{}", #"{"name":"#, "null"])
+  func hostile(line: String) throws {
+    let result = try Fastraft.run(["traces", "/dev/stdin"], input: "{\"trace\":\"fastraft.1\"}\r\n\(line)\r\n")
+    #expect(result.status == 2 && result.errors.hasPrefix("fastraft: /dev/stdin:2: expected an event"), "\(result.errors)")
+  }
+}

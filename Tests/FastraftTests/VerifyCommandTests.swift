@@ -1,0 +1,21 @@
+import Foundation
+import Testing
+
+@Suite("fastraft verify") struct VerifyCommandTests {
+  @Test("tells apart what was shown, what failed, and what this machine cannot show") func table() throws {
+    let files = try TemporaryFiles()
+    try files.write("add-nodes 1\n----\nsomething else\n", to: "wrong.txt")
+    let result = try Fastraft.run(["verify", "--seeds", "1", "--etcd", files.directory.path], environment: ["FASTRAFT_TLC": "/nowhere"])
+    let lines = result.output.split(separator: "\n")
+    #expect(result.status == 1)
+    #expect(lines.first?.hasPrefix("FAILED     etcd/raft's outputs") == true, "\(result.output)")
+    #expect(lines.count { $0.hasPrefix("not shown") && $0.contains("/nowhere: no such file") } == 3)
+    #expect(lines.last?.hasPrefix("6 shown, 3 not shown, 1 failed") == true, "\(result.output)")
+  }
+
+  @Test("does not take a directory without test files for a proof") func empty() throws {
+    let files = try TemporaryFiles()
+    let result = try Fastraft.run(["verify", "--etcd", files.directory.path])
+    #expect(result.status == 2 && result.errors.contains("no test file is there"))
+  }
+}
