@@ -1,0 +1,20 @@
+-- For wrk: each connection stores one value of 64 bytes after the other. SYSTEM says how, and the threads take the PORTS in turn.
+local ports, count = {}, 0
+for port in os.getenv("PORTS"):gmatch("%d+") do table.insert(ports, port) end
+
+function setup(thread)
+  thread.addr = wrk.lookup("127.0.0.1", ports[count % #ports + 1])[1]
+  count = count + 1
+end
+
+if os.getenv("SYSTEM") == "etcd" then
+  -- The same key and value, in Base64.
+  wrk.method, wrk.path, wrk.body = "POST", "/v3/kv/put", '{"key":"a2V5","value":"' .. string.rep("dnZ2", 21) .. 'dg=="}'
+else
+  wrk.method, wrk.path, wrk.body = "PUT", "/keys/key", string.rep("v", 64)
+end
+
+function done(summary, latency)
+  local stored = summary.requests - summary.errors.status
+  print(stored * 1e6 / summary.duration, latency:percentile(50) / 1e3, latency:percentile(99) / 1e3)
+end
