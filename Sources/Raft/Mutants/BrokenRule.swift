@@ -265,6 +265,8 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
 
   /// Raft thesis 6.4: a read is served without a round of heartbeats.
   case readsUnconfirmed
+  /// thesis 6.4: where there is one voter, a read is served at once, whoever that voter is and whatever is committed.
+  case loneVoterReadsAtOnce
   /// Raft thesis 6.4: a read is served before an entry of the term has committed.
   case readsBeforeFirstCommit
   /// R16: a read is served at the classic commit index.

@@ -13,7 +13,10 @@ extension Config: StateArchivable {
     archive.pass(&disableConfChangeValidation)
     archive.pass(&stepDownOnRemoval)
     archive.pass(&takesTermlessMessages)
-    archive.pass(&sendsOutgrownSnapshots)
+    // One number for both, so that what was kept before the second one existed is still read.
+    var ways: UInt64 = (sendsOutgrownSnapshots ? 1 : 0) | (answersReadsOfLoneVoterAtOnce ? 2 : 0)
+    archive.pass(&ways)
+    (sendsOutgrownSnapshots, answersReadsOfLoneVoterAtOnce) = (ways & 1 != 0, ways & 2 != 0)
     archive.pass(&seed)
     archive.pass(&recordsDecisions)
     passLimits(through: &archive)

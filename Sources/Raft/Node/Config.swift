@@ -44,6 +44,9 @@ public struct Config: Hashable, Sendable {
   /// Whether a leader sends its latest snapshot also to a member that joined after it was taken, as etcd/raft does. The member is none in it, refuses
   /// it, and is sent it again for ever. Else the application is asked for a newer one (``Ready/snapshotRequest``). For comparisons with etcd/raft.
   public var sendsOutgrownSnapshots = false
+  /// Whether a leader whose configuration has one voter answers every read at once, as etcd/raft does. The answer is of the past if a crash has lost its
+  /// commit index, or if it was removed and that voter is another node. For comparisons with etcd/raft; it has no effect with the fast track.
+  public var answersReadsOfLoneVoterAtOnce = false
   /// The fast track; the same on every node of a cluster and for the life of its storage (rule R17).
   public var enableFastPath = false
   /// Fast track: how far beyond the last leader-approved entry new self-approved entries may stand, in entries (rule L5). It bounds the

@@ -17,13 +17,19 @@ extension Replica {
       return fast.isNoopCommitted(log.committed) || broken.contains(.readsBeforeFirstCommit)
     }
     if broken.contains(.readsBeforeFirstCommit) { return true }
-    return tracker.isSingleton || log.termOrZero(at: log.committed) == term
+    // A lone voter waits too: the commit index on its disk may be behind what it has answered before a crash.
+    return (tracker.isSingleton && trustsLoneVoter) || log.termOrZero(at: log.committed) == term
   }
+
+  /// Whether nobody else can have been elected. A leader that was removed may lead on while the one voter that is left elects itself.
+  private var isOnlyVoter: Bool { tracker.isSingleton && (tracker.config.voters.contains(id) || trustsLoneVoter) }
+
+  private var trustsLoneVoter: Bool { (config.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce) }
 
   private mutating func serve(_ message: Message, _ leadership: inout Leadership) {
     let index = broken.contains(.readsAtClassicCommit) ? log.committed : log.frontier
     trace(.read, in: .full, .index(index))
-    if tracker.isSingleton || config.readOnlyOption == .leaseBased || broken.contains(.readsUnconfirmed) {
+    if isOnlyVoter || config.readOnlyOption == .leaseBased || broken.contains(.readsUnconfirmed) {
       respond(to: message, index: index)
       return
     }

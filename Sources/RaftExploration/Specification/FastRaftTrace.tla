@@ -283,12 +283,10 @@ FastCommit ==
      /\ Demand(F!FastQuorum(holders, me.conf[1]), "R5: a fast quorum has voted for the value")
      /\ Only([me EXCEPT !.fast = k, !.votes = {v \in @ : v[2] > k}])
 
-IsAlone == Cardinality(me.conf[1]) = 1 /\ me.conf[2] = {}
-AsksNobody == IsAlone \/ Traces[trace][1].leases
+AsksNobody == me.conf = <<{n}, {}>> \/ Traces[trace][1].leases
 
-\* A lone voter of classic Raft need not wait, as in etcd/raft.
 Read ==
-  /\ Demand(IsNoopCommitted \/ (~HasFastPath /\ IsAlone), "R16: reads wait until the no-op is committed")
+  /\ Demand(IsNoopCommitted, "R16: reads wait until the no-op is committed")
   /\ Demand(e.prop.index = me.fast, "R16: a read sees all that is committed on either track")
   /\ Only(IF AsksNobody THEN me ELSE [me EXCEPT !.role.reads = Append(@, me.fast)])
 

@@ -33,6 +33,9 @@ extension Mutant {
       rule: "thesis 6.4", .readsUnconfirmed, nodes: 3, "a read is served without a round of heartbeats",
       "a deposed leader serves a stale value"),
     Mutant(
+      rule: "thesis 6.4", .loneVoterReadsAtOnce, nodes: 2, "with one voter a read is served at once",
+      "a leader that was removed, or has just restarted, serves a stale value"),
+    Mutant(
       rule: "thesis 6.4", .readsBeforeFirstCommit, nodes: 3, "a read is served before an entry of the term has committed",
       "the leader does not know yet what was committed before it"),
     Mutant(

@@ -64,7 +64,8 @@ extension BrokenRules {
 
   /// A read is answered by a leader that still leads, and knows how far the log was committed.
   static let reads: BrokenRules = [
-    .readsUnconfirmed, .readsBeforeFirstCommit, .readsBeforeNoop, .readsAtClassicCommit, .oneAnswerConfirmsReads, .olderRoundsConfirmReads,
+    .readsUnconfirmed, .loneVoterReadsAtOnce, .readsBeforeFirstCommit, .readsBeforeNoop, .readsAtClassicCommit, .oneAnswerConfirmsReads,
+    .olderRoundsConfirmReads,
   ]
 
   /// A successor has the whole log before it campaigns.

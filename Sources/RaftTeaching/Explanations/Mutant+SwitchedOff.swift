@@ -46,7 +46,7 @@ extension Mutant {
     case .electionByUnion, .electionByIncomingHalf, .commitByUnion, .commitByIncomingHalf: .jointQuorums
     case .learnerCampaigns, .learnersAcknowledge: .learners
     case .confChangeDespitePending, .inheritedConfChangesForgotten, .severalVotersAtOnce, .campaignWithUnappliedConfChange: .oneChange
-    case .readsUnconfirmed, .readsBeforeFirstCommit, .oneAnswerConfirmsReads, .olderRoundsConfirmReads: .readIndex
+    case .readsUnconfirmed, .loneVoterReadsAtOnce, .readsBeforeFirstCommit, .oneAnswerConfirmsReads, .olderRoundsConfirmReads: .readIndex
     default: nil
     }
   }

@@ -9,6 +9,7 @@ extension Config {
     config.sendsVoteRequestsBeforeDurable = !fast
     config.takesTermlessMessages = !fast
     config.sendsOutgrownSnapshots = !fast
+    config.answersReadsOfLoneVoterAtOnce = !fast
     // A transcript shows the fast track from its first proposal on.
     config.yieldsUnderContention = false
     return config
