@@ -227,7 +227,7 @@ extension FlowPane {
     guard let message = message(scene.travel?.message ?? selectedMessage, scene) else { return StyledText() }
     let item = message.item
     let link =
-      "\(item.number)  \(nodeName(item.message.from)) \(glyphs.arrowRight) \(nodeName(item.message.to))  \(glyphs.show("\(item.message.kind)"))"
+      "\(item.number)  \(nodeName(item.sender)) \(glyphs.arrowRight) \(nodeName(item.message.to))  \(glyphs.show("\(item.message.kind)"))"
     let text = "  \(scene.run.text(of: item))"
     let room = max(width - link.columns, 0)
     return StyledText(link, .text, .bold) + StyledText(glyphs.show(text).cut(toColumns: room, ellipsis: glyphs.ellipsis), .text)

@@ -50,7 +50,7 @@ public enum MermaidExport {
   }
 
   private static func arrow(_ arrow: String, _ item: InFlightMessage) -> String {
-    "\(nodeName(item.message.from))\(arrow)\(nodeName(item.message.to)): \(escaped("\(item.message.kind) \(item.number)"))"
+    "\(nodeName(item.sender))\(arrow)\(nodeName(item.message.to)): \(escaped("\(item.message.kind) \(item.number)"))"
   }
 
   private static func isNoteworthy(_ line: EventLine) -> Bool {

@@ -65,7 +65,7 @@ private struct ShiVizWriter {
   /// What the sender knew when it sent.
   private mutating func merge(_ item: InFlightMessage) {
     let receiver = Int(item.message.to)
-    guard let sent = history[Int(item.message.from)].last(where: { $0.event <= item.sentByEvent })?.clock else { return }
+    guard let sent = history[Int(item.sender)].last(where: { $0.event <= item.sentByEvent })?.clock else { return }
     for host in clocks[receiver].indices where host != receiver { clocks[receiver][host] = max(clocks[receiver][host], sent[host]) }
   }
 

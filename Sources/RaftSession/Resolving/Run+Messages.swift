@@ -35,7 +35,7 @@ extension Run {
     if let selector = pattern.to { to = try known(selector) }
     return cluster.network.messages.filter { item in
       let fits =
-        (from == nil || item.message.from == from) && (to == nil || item.message.to == to)
+        (from == nil || item.sender == from) && (to == nil || item.message.to == to)
         && (pattern.kind == nil || item.message.kind == pattern.kind) && (pattern.index.map(item.message.speaks) ?? true)
       return fits != pattern.isNegated
     }
@@ -47,7 +47,7 @@ extension Run {
     let message = item.message
     let index = message.entries.first?.index ?? message.index
     let pattern = MessagePattern(
-      from: .id(message.from), to: .id(message.to), kind: message.kind, index: index > 0 && message.speaks(of: index) ? index : nil)
+      from: .id(item.sender), to: .id(message.to), kind: message.kind, index: index > 0 && message.speaks(of: index) ? index : nil)
     guard let fitting = try? messages(.all(pattern), obstacle), let position = fitting.firstIndex(of: number) else { return nil }
     return .one(pattern, nth: position + 1)
   }

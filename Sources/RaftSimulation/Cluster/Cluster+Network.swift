@@ -10,16 +10,18 @@ extension Cluster {
     let receiver = nodeName(waiting.message.to)
     // A person may deliver what is held back; a cut link or a node that is down still stops it.
     switch network.passage(of: waiting) {
-    case .cutOff: draft.add(.impossible(reason: "the link from \(nodeName(waiting.message.from)) to \(receiver) is cut"))
+    case .cutOff: draft.add(.impossible(reason: "the link from \(nodeName(waiting.sender)) to \(receiver) is cut"))
     case .receiverDown: draft.add(.impossible(reason: "\(receiver) is down"))
-    case .swallowed: draft.add(.impossible(reason: "the link from \(nodeName(waiting.message.from)) to \(receiver) has lost it"))
+    case .swallowed: draft.add(.impossible(reason: "the link from \(nodeName(waiting.sender)) to \(receiver) has lost it"))
     case .inFlight, .held:
       guard let message = network.take(number), let position = position(of: message.message.to) else { return }
       time = max(time, message.dueAt)
       draft.add(.delivered(message))
       cause = Cause(request: message.request, delay: message.delay)
       let before = arrival(of: message.message, at: position)
+      let (former, count) = (message.message.kind == .transferLeader ? successor(at: position) : nil, draft.facts.count)
       attempt(at: position, with: message.message) { node throws(RaftError) in try node.step(message.message) }
+      noteReplaced(successor: former, at: position, factCount: count)
       if let before { noteConsequence(of: message.message, before, at: position) }
       reportSnapshot(message, hasArrived: true)
     }
@@ -38,9 +40,9 @@ extension Cluster {
   /// What a transport owes the core: the sender of a snapshot hears how its transfer ended, since until then it sends the receiver nothing
   /// else. A transfer whose end the sender cannot hear of has failed for it.
   private mutating func reportSnapshot(_ item: InFlightMessage, hasArrived: Bool) {
-    guard item.message.kind == .snapshot, let sender = position(of: item.message.from), nodes[sender].isAlive else { return }
+    guard item.message.kind == .snapshot, let sender = position(of: item.sender), nodes[sender].isAlive else { return }
     let succeeded = hasArrived && !network.isCut(item.link.reversed)
-    draft.add(.snapshotReported(item.message.from, to: item.message.to, succeeded: succeeded))
+    draft.add(.snapshotReported(item.sender, to: item.message.to, succeeded: succeeded))
     attempt(at: sender) { node throws(RaftError) in node.reportSnapshot(item.message.to, succeeded: succeeded) }
   }
 
@@ -72,9 +74,9 @@ extension Cluster {
 
   private mutating func tickClock(at position: Int) {
     repeatReads(at: position)
-    let transferee = settings.recordsDecisions ? inspect(position) { $0.replica.transferee } ?? noNode : noNode
+    let transferee = successor(at: position)
     attempt(at: position) { node throws(RaftError) in node.tick() }
-    if transferee != noNode, inspect(position, { $0.replica.role == .leader && $0.replica.transferee == noNode }) == true {
+    if let transferee, inspect(position, { $0.replica.role == .leader && $0.replica.transferee == noNode }) == true {
       draft.add(.transferGivenUp(nodes[position].id, to: transferee, ticks: settings.electionTicks))
     }
   }

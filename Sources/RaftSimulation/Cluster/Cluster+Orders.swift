@@ -14,12 +14,9 @@ extension Cluster {
   mutating func transfer(to id: NodeID, from asked: NodeID? = nil) {
     guard let (leader, position) = self.asked(asked) else { return }
     draft.add(.transferAsked(from: leader, to: id))
-    let former = settings.recordsDecisions ? inspect(position) { $0.replica.transferee } ?? noNode : noNode
-    let count = draft.facts.count
+    let (former, count) = (successor(at: position), draft.facts.count)
     attempt(at: position) { node throws(RaftError) in node.transferLeader(to: id) }
-    if former != noNode, former != id, inspect(position, { $0.replica.transferee }) == id {
-      draft.insert(.transferReplaced(leader, former: former), at: count)
-    }
+    noteReplaced(successor: former, at: position, factCount: count)
     if draft.facts.count == count { deny(at: position) { $0.denialOfTransfer(to: id) } }
     if draft.facts.count == count { notePassing(of: .transferLeader, at: position) }
   }
@@ -45,6 +42,17 @@ extension Cluster {
     fastProposalsOn = isOn
     draft.add(.fastProposalsSwitched(isOn))
     for position in nodes.indices { nodes[position].raft?.fastProposalsSuspended = !isOn }
+  }
+
+  /// Whom a node is handing over to, where somebody watches.
+  mutating func successor(at position: Int) -> NodeID? {
+    settings.recordsDecisions ? inspect(position) { $0.replica.transferee }?.ifAny : nil
+  }
+
+  /// Says so when a request for a transfer has ended the one before it. One that names the leader itself does that too.
+  mutating func noteReplaced(successor former: NodeID?, at position: Int, factCount: Int) {
+    guard let former, inspect(position, { $0.replica.role == .leader && $0.replica.transferee != former }) == true else { return }
+    draft.insert(.transferReplaced(nodes[position].id, former: former), at: factCount)
   }
 
   /// Who is asked for what only a leader can do: the node that is named, or else whoever leads.

@@ -89,10 +89,11 @@ extension Cluster {
       // What a real node is said to have sent may name anybody.
       guard !message.to.isLocalThread, self.position(of: message.to) != nil, self.position(of: message.from) != nil else { continue }
       network.send(
-        message, at: time, cause: cause, event: eventCount, isReal: settings.isRecorded && nodes[position].recorded?.isFollowing == true)
+        message, from: nodes[position].id, at: time, cause: cause, event: eventCount,
+        isReal: settings.isRecorded && nodes[position].recorded?.isFollowing == true)
       if settings.recordsDecisions {
         draft.circumstances.sent.append(
-          Circumstances.Sending(number: network.sentCount, kind: message.kind, link: Link(from: message.from, to: message.to)))
+          Circumstances.Sending(number: network.sentCount, kind: message.kind, link: Link(from: nodes[position].id, to: message.to)))
       }
     }
   }

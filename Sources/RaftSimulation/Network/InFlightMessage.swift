@@ -25,9 +25,14 @@ public struct InFlightMessage: Hashable, Sendable {
   public var isSwallowed = false
   /// The message that it is a second copy of.
   public var copyOf: MessageNumber?
+  /// Who has sent it, where the message names another node. A request that is passed on names who asked first, and a transfer names the successor.
+  public var passedOnBy: NodeID?
+
+  /// The node that it has left.
+  public var sender: NodeID { passedOnBy ?? message.from }
 
   /// The direction in which it travels.
-  public var link: Link { Link(from: message.from, to: message.to) }
+  public var link: Link { Link(from: sender, to: message.to) }
 
   /// Whether it is a heartbeat or the answer to one, which a screen folds.
   public var isHeartbeat: Bool { message.kind == .heartbeat || message.kind == .heartbeatResponse }
@@ -38,6 +43,7 @@ extension InFlightMessage: StateEncodable {
     encoder.encode(message)
     encoder.encode(isHeld)
     encoder.encode(isSwallowed)
+    if let passedOnBy { encoder.encode(passedOnBy) }
     if encoder.omits(.arrivals) { return }
     encoder.encode(number)
     encoder.encode(dueAt)

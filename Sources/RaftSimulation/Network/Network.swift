@@ -69,12 +69,13 @@ extension Network {
 
 extension Network {
   /// Takes a message from a node. Whether a link loses that of a real node is not drawn here: the recordings say so.
-  mutating func send(_ message: Message, at time: UInt64, cause: Cause, event: Int, isReal: Bool = false) {
+  mutating func send(_ message: Message, from sender: NodeID, at time: UInt64, cause: Cause, event: Int, isReal: Bool = false) {
     sentCount += 1
-    let link = Link(from: message.from, to: message.to)
+    let link = Link(from: sender, to: message.to)
     let due = max(time + latency.microseconds(on: link, ordinal: carried[link]), lastDue[link])
     var item = InFlightMessage(
       number: sentCount, message: message, sentAt: time, dueAt: due, sentByEvent: event, delay: cause.delay + 1, request: cause.request)
+    if sender != message.from { item.passedOnBy = sender }
     item.isSwallowed =
       !isReal
       && latency.randomness.happens(

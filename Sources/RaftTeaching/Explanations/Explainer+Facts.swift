@@ -10,7 +10,7 @@ extension Explainer {
   private func message(_ fact: Fact) -> Sentence? {
     switch fact {
     case .delivered(let item):
-      return Sentence(item.message.to, "gets \(name(item)) from \(nodeName(item.message.from)): \(text(of: item.message))")
+      return Sentence(item.message.to, "gets \(name(item)) from \(nodeName(item.sender)): \(text(of: item.message))")
     case .dropped(let item): return Sentence(nil, "\(name(item)) \(item.link) is dropped: \(text(of: item.message))", .fault)
     case .duplicated(let item):
       return Sentence(nil, "\(item.message.kind) \(item.copyOf ?? 0) \(item.link) is doubled; the copy is \(item.number)", .fault)

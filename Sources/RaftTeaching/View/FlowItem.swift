@@ -15,7 +15,7 @@ public struct FlowItem: Hashable, Sendable {
   /// Its number in the run.
   public var number: MessageNumber { item.number }
   /// The sender.
-  public var from: NodeID { item.message.from }
+  public var from: NodeID { item.sender }
   /// The receiver.
   public var to: NodeID { item.message.to }
   /// Its kind.

@@ -33,7 +33,7 @@ struct CauseFinder {
     guard case .delivered(let item)? = record.facts.first else { return nil }
     let copy = item.copyOf.map { "\($0), which the network has doubled: \(item.number) is the copy" }
     return Why.Cause(
-      text: "\(nodeName(item.message.from)) sent \(item.message.kind) \(copy ?? "\(item.number)")", event: item.sentByEvent,
+      text: "\(nodeName(item.sender)) sent \(item.message.kind) \(copy ?? "\(item.number)")", event: item.sentByEvent,
       message: item.number)
   }
 
@@ -92,10 +92,10 @@ extension CauseFinder {
     var causes: [Why.Cause] = []
     search { record in
       if case .delivered(let item)? = record.facts.first, item.message.kind == .appendResponse, item.message.to == leader,
-        !item.message.reject, item.message.index >= index, let position = missing.firstIndex(of: item.message.from)
+        !item.message.reject, item.message.index >= index, let position = missing.firstIndex(of: item.sender)
       {
         missing.remove(at: position)
-        let text = "\(nodeName(item.message.from)) acknowledged all up to \(item.message.index)"
+        let text = "\(nodeName(item.sender)) acknowledged all up to \(item.message.index)"
         causes.append(Why.Cause(text: text, event: record.number, message: item.number))
       }
       return !missing.isEmpty && !Self.hasRoleChange(record, of: leader)

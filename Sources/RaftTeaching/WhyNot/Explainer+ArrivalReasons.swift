@@ -9,12 +9,19 @@ extension Explainer {
     switch fact {
     case .delivered(let item):
       if let words = unheeded(item.message) { return Reason(words) }
-      return Reason(meaning(of: item.message, isAll: isAll) + (isAll ? " " + end(of: item.message) : ""))
+      return Reason((passing(item) ?? meaning(of: item.message, isAll: isAll)) + (isAll ? " " + end(of: item.message) : ""))
     case .ticked(let node):
       let whose = node.map { "\(nodeName($0))'s clock moves" } ?? "All clocks move"
       return Reason("\(whose) on by one tick.\(sent(byTick: isAll))")
     default: return nil
     }
+  }
+
+  /// What a request means that names another node than its sender.
+  private func passing(_ item: InFlightMessage) -> String? {
+    let (sender, named) = (nodeName(item.sender), nodeName(item.message.from))
+    if item.message.kind == .transferLeader { return "\(sender) passes on the wish that \(named) shall lead: only a leader hands over." }
+    return item.passedOnBy.map { _ in "\(sender) does not lead, and passes on what the client at \(named) has asked for." }
   }
 
   /// What a tick has let nodes send, where no other line tells of it.
@@ -78,7 +85,8 @@ extension Explainer {
     case .timeoutNow: return "\(from) hands leadership over, and tells \(to) to start an election at once."
     case .propose: return "\(from) passes on what its client proposes: only a leader appends."
     case .readIndex: return "\(from) asks at which index its client may read."
-    case .readIndexResponse: return "\(from) led when the read began. \(to) may answer it once \(message.index) is applied."
+    case .readIndexResponse:
+      return "\(from) has fixed the index of the read as a leader. \(to) may answer it once \(message.index) is applied."
     case .fastProposal: return "\(from) proposes straight to all nodes."
     case .fastVote: return "\(from) says what it holds."
     default: return "\(from) sent it to \(to)."

@@ -4,14 +4,14 @@ import RaftSimulation
 /// Why messages are lost, and what makes up for them.
 extension Explainer {
   func lost(_ item: InFlightMessage, _ status: MessageStatus) -> String {
-    let (sender, receiver) = (nodeName(item.message.from), nodeName(item.message.to))
+    let (sender, receiver) = (nodeName(item.sender), nodeName(item.message.to))
     let why =
       switch status {
       case .receiverDown: "\(receiver) is down, and a message that reaches nobody is lost."
       case .cutOff: "No message passes this link now."
       default: "Networks may lose any message."
       }
-    let isReported = happened.contains { if case .snapshotReported(item.message.from, item.message.to, _) = $0 { true } else { false } }
+    let isReported = happened.contains { if case .snapshotReported(item.sender, item.message.to, _) = $0 { true } else { false } }
     let report = isReported ? "A snapshot is large, so its transport tells \(sender) how the transfer has ended." : "\(sender) is not told."
     return "\(why) \(report) \(remedy(for: item.message, sender, receiver))"
   }

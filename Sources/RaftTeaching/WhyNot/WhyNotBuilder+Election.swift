@@ -49,7 +49,7 @@ extension WhyNotBuilder {
     guard let newer = cluster.leader, newer != id, let term = cluster.node(newer)?.raft?.replica.term, term > replica.term else {
       return cluster.deposal(of: id).map { ", but can commit nothing new any more: \($0)" } ?? ""
     }
-    return ", and has not heard yet that \(nodeName(newer)) leads term \(term): it can commit nothing any more"
+    return ", and has not heard yet that \(nodeName(newer)) leads term \(term): it can commit nothing new any more"
   }
 
   /// For a node that stands for no election when it is told to.

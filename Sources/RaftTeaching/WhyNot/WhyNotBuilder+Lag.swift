@@ -112,8 +112,9 @@ extension WhyNotBuilder {
       WhyNot.Obstacle(
         node: id,
         text:
-          "is not sent that again, since Raft relies on disks that keep what they have acknowledged; it has to leave the cluster and join "
-          + "anew: remove \(id), then add \(id). If a vote is lost too, a scenario needs the line ‘expect violation one-vote’ to go on"))
+          "is not sent that again by this leader, since Raft relies on disks that keep what they have acknowledged. The safe way is to leave the "
+          + "cluster and join anew: remove \(id), then add \(id). If a vote is lost too, a scenario needs the line ‘expect violation one-vote’ to go on"
+      ))
     answer.rule = .durability
     return answer
   }
@@ -137,6 +138,9 @@ extension WhyNotBuilder {
   /// What keeps the node where it is, or what would move it.
   private func movement(of id: NodeID, _ leader: NodeID, _ progress: PeerProgress, last: LogIndex) -> String {
     if let obstruction = obstruction(of: id, to: leader) { return obstruction }
+    if let own = cluster.node(id)?.raft?.replica.term, let term = cluster.node(leader)?.raft?.replica.term, own > term {
+      return "is in term \(own), and takes nothing from a leader of term \(term): it needs a leader of term \(own) or later"
+    }
     if let writes = waitingWrites(of: id) { return writes }
     if progress.match < last, let stall = stalledDisk(of: id) { return stall }
     if progress.match == last, let hold = applicationHold(of: id) { return hold }

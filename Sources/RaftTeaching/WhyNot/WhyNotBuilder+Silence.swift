@@ -57,7 +57,7 @@ extension WhyNotBuilder {
   /// That a node's answer is on its way, or what keeps it from arriving; nil where the whole link is cut, which is said of the node.
   private func arrival(of answer: InFlightMessage) -> String? {
     if cluster.network.passage(of: answer) == .inFlight { return travels(answer) + (answer.message.reject ? ", and refuses" : "") }
-    if cluster.network.isCut(answer.link), cluster.node(answer.message.from)?.isAlive == true { return nil }
+    if cluster.network.isCut(answer.link), cluster.node(answer.sender)?.isAlive == true { return nil }
     return "has answered, but \(answer.number) \(answer.message.kind) \(answer.link) cannot arrive, \(hindrance(of: answer))"
   }
 

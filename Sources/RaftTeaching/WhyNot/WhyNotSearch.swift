@@ -191,7 +191,7 @@ extension Cluster: StepTaker {
   /// What a node has sent another from an event on.
   func answers(to receiver: NodeID, from sender: NodeID, since event: Int) -> [MessageNumber] {
     network.messages.filter { item in
-      item.sentByEvent >= event && item.message.from == sender && item.message.to == receiver && network.status(of: item) == .inFlight
+      item.sentByEvent >= event && item.sender == sender && item.message.to == receiver && network.status(of: item) == .inFlight
     }.map(\.number)
   }
 }

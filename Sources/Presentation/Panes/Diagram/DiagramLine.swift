@@ -12,7 +12,7 @@ struct DiagramLine: Hashable, Sendable {
 
   /// - Parameter travelled: how much of its way a message has gone that is seen to travel, from 0 to 1.
   init?(_ message: TimedMessage, _ lanes: DiagramLanes, _ axis: DiagramAxis, travelled: Double? = nil) {
-    let (from, to) = (lanes.virtualRow(of: message.item.message.from), lanes.virtualRow(of: message.item.message.to))
+    let (from, to) = (lanes.virtualRow(of: message.item.sender), lanes.virtualRow(of: message.item.message.to))
     guard from != to else { return nil }
     let isDown = to > from
     let (columns, rows) = (StrokeField.columnsInCell, StrokeField.rowsInCell)

@@ -224,7 +224,7 @@ extension TimeSpaceDiagram {
     for message in messages where message.item.message.to == node {
       if case .lost(_, _, let status) = message.fate, status != .receiverDown { continue }
       if case .onItsWay(nil, _) = message.fate { continue }
-      let isAbove = lanes.position(of: message.item.message.from) < lanes.position(of: node)
+      let isAbove = lanes.position(of: message.item.sender) < lanes.position(of: node)
       let isSelected = message.number == selected
       let role = isSelected ? .text : DiagramText.role(of: message.item.message.kind)
       var sign = StyledText(isAbove ? glyphs.arrivalFromAbove : glyphs.arrivalFromBelow, role, isSelected ? .bold : [])

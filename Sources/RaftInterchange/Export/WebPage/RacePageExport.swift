@@ -61,7 +61,7 @@ public enum RacePageExport {
       case .onItsWay: item.dueAt
       }
     return JSONText.array([
-      JSONText.string(nodeName(item.message.from)), JSONText.string(nodeName(item.message.to)),
+      JSONText.string(nodeName(item.sender)), JSONText.string(nodeName(item.message.to)),
       JSONText.string(WebPageData.style(item.message.kind)), "\(item.sentAt - story.lowerBound)",
       "\(max(end, item.sentAt) - story.lowerBound)", JSONText.string(WebPageData.word(for: message.fate)),
       JSONText.string("\(item.message.kind) \(item.number): \(run.text(of: item))"),

@@ -78,7 +78,7 @@ extension WebPageData {
   private static func message(_ message: TimedMessage, in run: Run) -> String {
     let item = message.item
     return JSONText.array([
-      JSONText.string(nodeName(item.message.from)), JSONText.string(nodeName(item.message.to)), JSONText.string(style(item.message.kind)),
+      JSONText.string(nodeName(item.sender)), JSONText.string(nodeName(item.message.to)), JSONText.string(style(item.message.kind)),
       "\(item.sentByEvent)", message.endEvent.map { "\($0)" } ?? "null", JSONText.string(word(for: message.fate)),
       JSONText.string("\(item.message.kind) \(item.number): \(run.text(of: item))"),
     ])
