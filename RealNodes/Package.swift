@@ -14,6 +14,7 @@ let package = Package(
   dependencies: [
     .package(name: "fastraft", path: "..", traits: ["RealNodes"]),
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
+    .package(url: "https://github.com/apple/swift-log", from: "1.6.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.8.0"),
   ],
   targets: [
@@ -23,7 +24,7 @@ let package = Package(
       name: "fastraft-node",
       dependencies: server + [
         .product(name: "ArgumentParser", package: "swift-argument-parser"), .product(name: "RaftTLS", package: "fastraft"),
-        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+        .product(name: "Logging", package: "swift-log"), .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
       ],
       swiftSettings: strict),
     .executableTarget(name: "key-value-server", dependencies: server, swiftSettings: strict),

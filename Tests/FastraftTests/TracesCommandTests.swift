@@ -48,6 +48,8 @@ struct TracesCommandTests {
     ("ReceiveAppendEntriesResponse", #""from":"[23]""#, nil, "R6"),
     ("SendAppendEntriesRequest", #""commit":0,"frontier":0"#, #""commit":1,"frontier":1"#, "only of what is committed"),
     ("ReceiveAppendEntriesRequest", #""sequence":1"#, #""sequence":7"#, "only after it was sent"),
+    ("SendAppendEntriesRequest", #""frontier":1,"reject""#, #""frontier":0,"reject""#, "only of what is committed"),
+    ("SendRequestVoteResponse", #"\}\],"part":1"#, #"}],"part":2"#, "numbered"),
     ("Accept", "", nil, "what is acknowledged"),
     ("Learn", #""frontier":1"#, #""frontier":2"#, "another fast frontier"),
     ("Ready", #""sequence":1"#, #""sequence":7"#, "stands in the log"),
@@ -121,7 +123,10 @@ struct TracesCommandTests {
 
   @Test(
     "gives the model checker nothing that is more than a value",
-    arguments: [#"{"name":"a\" \\o"}"#, #"{"x |-> 1, y":1}"#, #"{"term":-1}"#, #"{"term":99999999999}"#, "{}", #"{"name":"#, "null"])
+    arguments: [
+      #"{"name":"a\" \\o"}"#, #"{"x |-> 1, y":1}"#, #"{"term":-1}"#, #"{"term":99999999999}"#, #"{"index":900000}"#, "{}", #"{"name":"#,
+      "null",
+    ])
   func hostile(line: String) throws {
     let result = try Fastraft.run(["traces", "/dev/stdin"], input: "{\"trace\":\"fastraft.1\"}\r\n\(line)\r\n")
     #expect(result.status == 2 && result.errors.hasPrefix("fastraft: /dev/stdin:2: expected an event"), "\(result.errors)")

@@ -44,7 +44,8 @@ import Testing
     arguments: [
       (":deliver 1>2", "has left before you see it"), (".", "cannot obey \"tick"), (":settle", "cannot obey"),
       (":cut 1-77", "there is no S77"),
-      (":pause", "usage: pause NODE"),
+      (":pause", "usage: pause NODE"), (":open fast-commit", "in another terminal"), (":lesson reads", "in another terminal"),
+      ("F", "ran only once"), ("u", "cannot be undone"),
     ])
   func refused(keys: String, reason: String) {
     #expect(orders(after: keys).isEmpty && stage.shows(reason), "\(stage.picture(120, 36))")
@@ -65,9 +66,9 @@ import Testing
 
   @Test("A node that is paused says nothing, so the first line says it") func paused() {
     stage.application.obeyed(.node(3, .pause))
-    #expect(stage.shows("live, S3 paused"))
+    #expect(stage.picture(80, 24).contains("live, S3 paused"))
     stage.application.obeyed(.node(3, .crash))
-    #expect(stage.shows("live, keys act"))
+    #expect(stage.picture(80, 24).contains("live, keys act"))
   }
 
   @Test(

@@ -77,7 +77,9 @@ import RaftTLS
   func run() async throws {
     if endWithInput && id == nil { ParentInput.follow() }
     if let observe { return try await ObserverRelay(address: observe, security: security()).run() }
-    try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true)
+    do { try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true) } catch {
+      throw Refusal("\(data): cannot be made; expected a directory for --data")
+    }
     if let nodes {
       let options = ["--record", record.rawValue] + (classic ? ["--classic"] : []) + (logBytes.map { ["--log-bytes", "\($0)"] } ?? [])
       return try await Supervisor(nodeCount: nodes, port: port, directory: data, options: options, door: door(beside: ":\(port)")).run()

@@ -1,3 +1,4 @@
+import Logging
 import Raft
 import RaftRecording
 import RaftServer
@@ -40,7 +41,10 @@ struct NodeTask {
     var services: [any Service] = [
       node, HTTPListener(address: clients ?? Self.address(beside: address, by: 100), security: security) { await clientDoor.answer($0) },
     ]
-    if let door, let obedient { services.append(door.listener(for: [id]) { try obedient.obey($0) }) }
+    if let door, let obedient {
+      Logger(label: "raft.orders").notice("takes orders at \(door.address), from whoever has the token in \(door.token.path)")
+      services.append(door.listener(for: [id]) { try obedient.obey($0) })
+    }
     if let observers, let recorder {
       var observation = ObservationPort.Options()
       observation.security = security

@@ -19,7 +19,8 @@ struct OrderDoor {
     HTTPListener(address: address) { request in
       guard token.isShown(by: request.authorization) else { return .init(status: 403, text: "expected the token of these nodes") }
       guard request.path == "/orders" else { return .init(status: 404, text: "there is /orders") }
-      if request.method != "GET" {
+      guard ["GET", "POST"].contains(request.method) else { return .init(status: 405, text: "orders come by POST") }
+      if request.method == "POST" {
         guard let order = ClusterOrder(String(decoding: request.body, as: UTF8.self).trimmingCharacters(in: .newlines)) else {
           return .init(status: 400, text: "expected \(ClusterOrder.usage)")
         }

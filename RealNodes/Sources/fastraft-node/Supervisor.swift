@@ -18,6 +18,7 @@ actor Supervisor {
   private let options: [String]
   private let door: OrderDoor?
   private var processes: [NodeID: NodeProcess] = [:]
+  private var restarted: Set<NodeID> = []
   /// The faults of the network, which outlast a process.
   private var links: [ClusterOrder.Direction: LinkFaults] = [:]
   private let events = AsyncStream.makeStream(of: Event.self)
@@ -64,7 +65,13 @@ actor Supervisor {
 
   private func noteEnd(of node: NodeID, _ process: NodeProcess) throws {
     if process.isDoomed { return tell("node \(node) has ended \(process.ending), and waits for the order restart \(node)") }
-    if process.hasGivenUpAtOnce { throw Refusal("node \(node) has ended \(process.ending): \(process.lastLine)") }
+    if process.hasGivenUpAtOnce {
+      let ports = [0, 100, 200].map { "\(port + $0 + Int(node))" }.joined(separator: ", ")
+      let words = "node \(node), with the ports \(ports), has ended \(process.ending): \(process.lastLine)"
+      // A cluster that has run goes on without it.
+      if restarted.contains(node) { return tell("\(words). It stays down") }
+      throw Refusal(words)
+    }
     tell("node \(node) has ended \(process.ending), and is started again")
     try start(node)
   }
@@ -80,7 +87,7 @@ actor Supervisor {
     let process = try NodeProcess(arguments: arguments, directory: "\(directory)/\(node)") { [events] in
       events.continuation.yield(.ended(node, process: $0))
     }
-    processes[node] = process
+    if processes.updateValue(process, forKey: node) != nil { restarted.insert(node) }
     for (link, faults) in links where link.from == node {
       for change in faults.changes { try process.tell("\(ClusterOrder.links([link], change))") }
     }
@@ -108,7 +115,9 @@ extension Supervisor {
   private func obey(_ order: ClusterOrder) throws {
     switch order {
     case .node(let node, let act): return try obey(act, at: node)
-    case .links(let directions, let change): for link in directions { links[link, default: LinkFaults()].apply(change) }
+    case .links(let directions, let change):
+      if let stranger = order.namedNodes.first(where: { !nodes.contains($0) }) { throw Refusal("there is no node \(stranger)") }
+      for link in directions { links[link, default: LinkFaults()].apply(change) }
     case .heal: links = [:]
     }
     for process in processes.values { try process.tell("\(order)") }

@@ -18,6 +18,10 @@ struct Token {
     guard let text = try? String(contentsOfFile: path, encoding: .utf8).trimmingCharacters(in: .whitespacesAndNewlines),
       text.count >= Self.lengthMin, text.allSatisfy({ $0.isASCII && !$0.isWhitespace })
     else { throw Refusal("\(path): expected a file with a token, one word of at least \(Self.lengthMin) letters and digits") }
+    var status = stat()
+    guard stat(path, &status) == 0, status.st_mode & 0o077 == 0, [0, geteuid()].contains(status.st_uid) else {
+      throw Refusal("\(path): others can read or change the token; expected a file of your own, after chmod 600")
+    }
     header = Array("Bearer \(text)".utf8)
   }
 

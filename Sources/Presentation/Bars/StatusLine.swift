@@ -48,7 +48,8 @@ struct StatusLine {
     var column = 1 + " fastraft".columns
     for (position, part) in statusParts(isNarrow: canvas.isNarrow).enumerated() {
       column += gap
-      if position == Self.modePosition {
+      // The play mode.
+      if position == (isCrowded(canvas.isNarrow) ? 3 : 4) {
         canvas.hit(rect.columns(column, count: part.columns), .action(.playPause))
       }
       column += part.columns
@@ -61,8 +62,8 @@ struct StatusLine {
     }
   }
 
-  /// Where the play mode stands among the parts.
-  private static let modePosition = 4
+  /// Whether the track and the number of all events give way: that keys act on real nodes must never be cut off.
+  private func isCrowded(_ isNarrow: Bool) -> Bool { isNarrow && isFollowing }
 
   private func statusParts(isNarrow: Bool) -> [StyledText] {
     var parts = [
@@ -71,6 +72,7 @@ struct StatusLine {
       StyledText(leaderText, .statusBar, view.leader == nil ? .bold : []),
       StyledText("event \(view.event)/\(view.eventCount)", .statusBar),
     ]
+    if isCrowded(isNarrow) { parts = [parts[1], parts[2], StyledText("event \(view.event)", .statusBar)] }
     let isPlaying = play.isPlaying || autoplay.isRunning || isFollowing
     let mode = play.isPlaying ? "playing \(play.text)" : autoplay.isOn ? (autoplay.isPaused ? "paused" : "autoplay") : live ?? "manual"
     parts.append(StyledText(mode, .statusBar, isPlaying ? .bold : []))

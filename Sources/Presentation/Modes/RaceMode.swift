@@ -33,6 +33,7 @@ struct RaceMode: Component {
     hintRank: 10
   ) { scene in
     guard scene.run.settings.fastPath else { return [.problem("a race needs the fast track; start without --classic")] }
+    if scene.run.settings.isRecorded { return [.problem("a race runs the same cluster twice, and real nodes ran only once")] }
     return [.pause, .open(RaceMode(scene))]
   }
 

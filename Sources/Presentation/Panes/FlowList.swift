@@ -33,7 +33,7 @@ struct FlowList {
   }
 
   private func drawRows(in room: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    let deliver = scene.keys.name(of: .deliver)
+    let deliver = scene.run.isAtLiveHead ? "" : "   \(scene.keys.name(of: .deliver)) delivers them all"
     for (line, position) in cursor.window(count: rows.count, height: room.height).enumerated() {
       let area = room.row(line)
       canvas.write(Self.text(of: rows[position], width: room.width, canvas.glyphs, deliver: deliver), row: line, in: room)
@@ -57,7 +57,7 @@ struct FlowList {
   private static func text(of row: FlowRow, width: Int, _ glyphs: GlyphSet, deliver: String) -> StyledText {
     switch row {
     case .heartbeats(let items):
-      return StyledText("\("".padded(toColumns: 4))\(items.count) heartbeats and answers   \(deliver) delivers them all", .dim)
+      return StyledText("\("".padded(toColumns: 4))\(items.count) heartbeats and answers\(deliver)", .dim)
     case .write(let write):
       let text = "      \(nodeName(write.node)) writes  \(write.text)"
       return StyledText(text.cut(toColumns: width, ellipsis: glyphs.ellipsis), .text)

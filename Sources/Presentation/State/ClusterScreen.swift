@@ -196,6 +196,7 @@ public struct ClusterScreen: Sendable {
   ///
   /// - Throws: ``ScenarioError`` with the file, the line and what was expected; the running one stays.
   public mutating func load(scenario text: String, from file: String) throws {
+    if keepsToCluster() { return }
     let scenario = try Scenario.parse(text, file: file)
     var runner = ScenarioRunner(scenario: scenario, file: file)
     let outcome = runner.runToEnd()

@@ -80,6 +80,7 @@ extension ClusterScreen {
     do {
       let playback = try LessonPlayback(try lesson.lesson(), file: name)
       let before = self
+      if keepsToCluster() { return true }
       self = ClusterScreen(lesson: playback, themeName: themeName, themeNames: themeNames, isMouseOn: isMouseOn, keyMap: keyMap)
       keepChoices(of: before)
       if before.autoplay.isOn { autoplay(true) }

@@ -50,6 +50,14 @@ extension ClusterScreen {
     notice = Notice(text: ":\(order)   at the real nodes", kind: .command)
   }
 
+  /// Refuses to put another run in the place of a cluster that runs: its events would go there, and keys meant for that run would reach its nodes.
+  ///
+  /// - Returns: whether there is such a cluster.
+  mutating func keepsToCluster() -> Bool {
+    if run.isLive { problem("This screen watches real nodes. Open scenarios and lessons in another terminal.") }
+    return run.isLive
+  }
+
   /// Answers a key that would go on where only the cluster itself can.
   ///
   /// - Returns: whether the cursor is there.

@@ -91,6 +91,7 @@ extension ClusterScreen {
     var event = run.cursor
     while event > 0, run.input(of: event)?.isIntervention != true { event -= 1 }
     guard event > 0, let input = run.input(of: event) else {
+      if run.settings.isRecorded { return problem("what real nodes did cannot be undone; \(keyName(of: .back)) looks back at it") }
       problem("nothing to undo: nobody has intervened before this event")
       return
     }
@@ -161,7 +162,7 @@ extension Input {
   /// Whether a person chose this, rather than time or the network going their way.
   var isIntervention: Bool {
     switch self {
-    case .deliver, .tick: false
+    case .deliver, .tick, .recorded: false
     default: true
     }
   }

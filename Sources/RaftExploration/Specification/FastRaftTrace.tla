@@ -138,6 +138,7 @@ ApplyConfChange ==
 Bootstrap ==
   LET log == AsLog(e.prop.entries) IN
   /\ Demand(Last = 0 /\ me.term = 0, "only a new server is bootstrapped")
+  /\ Demand(\A x \in Range(log) : x.term = 1 /\ IsChange(x.value), "a bootstrap only names the members")
   /\ Only([me EXCEPT !.term = 1, !.log = log, !.commit = Len(log), !.fast = Len(log), !.conf = ConfAt(log, Len(log))])
 
 -----------------------------------------------------------------------------
@@ -209,6 +210,7 @@ AnswerCandidate ==
   /\ Demand(me.vote \in {Nobody, m.to}, "a server votes for one candidate in a term")
   /\ Demand(F!Reaches(me.got.logTerm, me.got.index, n), "R8: the log of the candidate is up to date")
   /\ Demand(HasFastPath => me.got.index >= me.compacted, "R12: the log of the candidate reaches what the voter has compacted")
+  /\ Demand(m.part \in 1..m.parts /\ {<<h.part, h.parts>> : h \in parts} = (1..m.part) \X {m.parts}, "R9: the parts of a vote are numbered")
   /\ Demand(m.part = m.parts => Reports(parts) = IF HasFastPath THEN Filled(F!Hints(n, me.got.index)) ELSE {},
             "R9: a vote reports all that the voter holds above the log of the candidate")
   /\ SendAfterWrite([me EXCEPT !.vote = m.to])
@@ -259,10 +261,11 @@ Replicate ==
 
 SendToFollower ==
   LET end == m.index + Len(m.entries) IN
-  /\ Demand(m.commit <= me.commit /\ m.frontier <= me.fast, "a leader tells only of what is committed")
-  /\ Demand(Has(m.index, m.logTerm) /\ end <= Last /\ AsLog(m.entries) = SubSeq(me.log, m.index + 1, end), "a leader sends a part of its log")
+  /\ Demand(m.commit <= me.commit /\ m.frontier \in m.commit..me.fast, "a leader tells only of what is committed")
+  /\ Demand(Has(m.index, m.logTerm) /\ end <= Last /\ Follows(m.entries, m.index) /\ AsLog(m.entries) = SubSeq(me.log, m.index + 1, end),
+            "a leader sends a part of its log")
   /\ Demand(m.type = "MsgHeartbeat" /\ m.frontier > 0 => m.frontier <= me.role.match[m.to], "R15: a heartbeat commits only what is known to match")
-  /\ Demand(m.type = "MsgSnap" => m.index <= me.commit, "R12: a snapshot reaches up to the commit index only")
+  /\ Demand(m.type = "MsgSnap" => end <= me.commit, "R12: a snapshot reaches up to the commit index only")
   /\ Demand(m.round <= Len(me.role.reads), "a heartbeat confirms only reads that came before it")
   /\ SendAtOnce
 
@@ -402,10 +405,14 @@ OnePayload ==
   LET named == {value \in UNION {{x.value : x \in Range(message.entries)} : message \in network} : value.node # Nobody}
   IN Cardinality({<<value.node, value.incarnation, value.sequence>> : value \in named}) = Cardinality(named)
 
+\* Also what nobody has applied yet.
+CommittedAgree == \A a, b \in Server : \A k \in 1..F!Min(node[a].commit, node[b].commit) : node[a].log[k] = node[b].log[k]
+
 \* What takes long to judge is judged at the end.
 End ==
   /\ Demand(F!LogMatching, "LogMatching is violated")
   /\ Demand(F!SlotsAreAboveTheLog, "SlotsAreAboveTheLog is violated")
+  /\ Demand(CommittedAgree, "CommittedAgree is violated")
   /\ Demand(OnePayload, "OnePayload is violated")
   /\ PrintT("accepted " \o ToString(trace))
   /\ UNCHANGED <<node, network, led, chosen>>

@@ -43,6 +43,8 @@ public enum TraceValue: Hashable, Sendable {
 extension TraceValue: Decodable {
   /// How deep the values of a trace lie in each other, with room to spare.
   private static let depthMax = 12
+  /// The highest index that is read. The model checker keeps a slot for each.
+  public static let indexMax: Int32 = 10_000
 
   /// Reads a value. It becomes part of a program for the model checker, so nothing is taken that could mean something there.
   public init(from decoder: any Decoder) throws {
@@ -50,6 +52,7 @@ extension TraceValue: Decodable {
     func refusal(_ expected: String) -> DecodingError { .dataCorruptedError(in: one, debugDescription: expected) }
     if decoder.codingPath.count > Self.depthMax { throw refusal("values at most \(Self.depthMax) deep") }
     if let number = try? one.decode(Int32.self), number >= 0 {
+      if decoder.codingPath.last?.stringValue == "index" && number > Self.indexMax { throw refusal("a lower index") }
       self = .number(UInt64(number))
     } else if let word = try? one.decode(String.self) {
       guard word.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") }) else { throw refusal("letters, digits and dots") }

@@ -56,6 +56,12 @@ public enum ClusterOrder: Hashable, Sendable {
   /// Something about one node.
   case node(NodeID, Act)
 
+  /// Every node that it names.
+  public var namedNodes: [NodeID] {
+    guard case .links(let directions, _) = self else { return nodes }
+    return directions.flatMap { [$0.from, $0.to] }
+  }
+
   /// The nodes that have to carry it out, ascending; none for what all do.
   public var nodes: [NodeID] {
     switch self {

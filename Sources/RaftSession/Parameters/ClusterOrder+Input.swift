@@ -24,12 +24,6 @@ extension ClusterOrder {
     }
   }
 
-  /// Every node that it names.
-  var namedNodes: [NodeID] {
-    guard case .links(let directions, _) = self else { return nodes }
-    return directions.flatMap { [$0.from, $0.to] }
-  }
-
   /// That the nodes have taken it, as an event of a run.
   package var event: RecordedStep.Event { .obeys(description, links: linkInput) }
 

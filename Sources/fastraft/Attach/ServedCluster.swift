@@ -59,8 +59,8 @@ struct ServedCluster {
     return try OrderSender(addresses: [String(words[0])], tokenFile: String(words[2]))
   }
 
-  /// Why the cluster has ended, if it has.
-  var failure: Failure? { rest(of: said.split(separator: "\n"), behind: "Error: ").map { .unusable("the nodes do not run: \($0)") } }
+  /// Why the cluster or one of its nodes cannot run, if that is so.
+  var failure: Failure? { said.split(separator: "\n").first { $0.contains("Error: ") }.map { .unusable("the nodes do not run: \($0)") } }
 
   /// What the cluster has said of the first node that ended by itself.
   var unorderedEnd: String? { said.split(separator: "\n").first { $0.hasSuffix("is started again") }.map(String.init) }

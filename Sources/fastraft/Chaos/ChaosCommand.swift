@@ -59,7 +59,7 @@ struct ChaosCommand: ParsableCommand {
 
   private func disturb(_ program: String) throws -> (ChaosRun, states: [[String: String]]) {
     // A short log, so that nodes that were away get snapshots.
-    let options = ["--nodes", "\(nodes)", "--port", "\(port)", "--data", data, "--allow-faults", "--log-bytes", "16384"]
+    let options = ["--nodes", "\(nodes)", "--port", "\(port)", "--data=\(data)", "--allow-faults", "--log-bytes", "16384"]
     let cluster = try ServedCluster(program: program, options: options + (classic ? ["--classic"] : []))
     defer { cluster.end() }
     _ = try cluster.addresses()

@@ -15,7 +15,10 @@ extension FullTrace {
       do { runner = ScenarioRunner(scenario: try Scenario.parse(text, file: name), file: name) } catch {
         throw Failure.unusable("\(error)")
       }
-      if case .failed(let failure) = runner.runToEnd() { Output.error("fastraft: the trace ends at \(failure.description)") }
+      if case .failed(let failure) = runner.runToEnd() {
+        // Nothing behind that line has run, so a verdict would be about another scenario. A violation is what TLC is asked to explain.
+        if runner.run.cluster.violations.isEmpty { throw Failure.failed(failure.description) }
+      }
       do { try self.init(of: runner.run) } catch { throw Failure.unusable("\(name): \(error)") }
     }
   }
@@ -28,8 +31,10 @@ extension FullTrace {
     guard values[0]?["trace"] == Self.version else {
       throw Failure.unusable("\(file):1: expected \"trace\":\(Self.version.json), as fastraft run --trace-form full writes it")
     }
-    if let position = values.firstIndex(of: nil) {
-      throw Failure.unusable("\(file):\(position + 1): expected an event in JSON, of names, natural numbers and truth values")
+    if let position = values.count == 1 ? 1 : values.firstIndex(of: nil) {
+      throw Failure.unusable(
+        "\(file):\(position + 1): expected an event in JSON, of names, natural numbers and truth values, with indexes up to \(TraceValue.indexMax)"
+      )
     }
     self.init(lines: values.compactMap(\.self))
   }
