@@ -5,7 +5,7 @@ import PackageDescription
 /// Every target of ours is held to the same bar: a warning fails the build.
 let strict: [SwiftSetting] = [.treatAllWarnings(as: .error)]
 
-/// Tests spend most of their time in the state machine and in the simulated cluster. A variable has both optimized in debug builds too, which takes
+/// Tests spend most of their time in the state machine, the simulated cluster and the grid of cells. A variable has them optimized in debug builds too, which takes
 /// longer to build; see README. Whoever looks for a fault step by step leaves it out.
 let optimized: [SwiftSetting] =
   Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))] : []
@@ -208,7 +208,7 @@ let package = Package(
     .testTarget(
       name: "RaftSimulationTests", dependencies: ["Raft", "RaftSession", "RaftSimulation", "RaftTeaching"], exclude: ["Transcripts"],
       swiftSettings: strict),
-    .target(name: "TerminalUI", swiftSettings: strict),
+    .target(name: "TerminalUI", swiftSettings: strict + optimized),
     .target(
       name: "UserFiles",
       dependencies: ["Platform", "TerminalUI", tomlKit],

@@ -12,7 +12,7 @@ extension ScreenPart: ExpressibleByArgument {}
 struct ExportCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "export",
-    abstract: "Write a scenario's run as JSON Lines, for ShiViz, Mermaid or asciinema, or a screen of it as SVG or text.",
+    abstract: "Write a scenario's run as a web page or JSON Lines, for ShiViz, Mermaid or asciinema, or a screen of it as SVG or text.",
     usage:
       "fastraft export <file> --format <format> [--part <part>] [--output <path>] [--from <event>] [--to <event>] [--width <columns>] [--height <rows>] [--theme <name|path>] [--ascii] [--names <paper|etcd>]",
     discussion: Format.allCases.map { "\($0): \($0.help)." }.joined(separator: "\n"))

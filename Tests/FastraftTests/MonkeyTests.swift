@@ -10,10 +10,10 @@ struct MonkeyTests {
     .appendingPathComponent("RaftInterchangeTests/Transcripts/interaction").path
   private static let actsPerSeed = 300
   /// What a seed comes to.
-  private static let eventsPerSeed = 1200
+  private static let eventsPerSeed = 1300
 
   /// How many events: `FASTRAFT_MONKEY=10000000` for a long run, from the seed `FASTRAFT_MONKEY_FIRST` on.
-  private static let eventCount = number("FASTRAFT_MONKEY") ?? 30_000
+  private static let eventCount = number("FASTRAFT_MONKEY") ?? 200_000
   private static let firstSeed = number("FASTRAFT_MONKEY_FIRST") ?? 1
 
   private static func number(_ name: String) -> Int? { ProcessInfo.processInfo.environment[name].flatMap { Int($0) } }

@@ -182,7 +182,7 @@ import Testing
     stage.type("EE")
     #expect(stage.application.focus == .lesson)
     stage.press(.tab)
-    #expect(stage.shows("gives the keys back to the lesson"))
+    #expect(stage.shows("leads through the panes back to the lesson"))
   }
 
   @Test("q in a lesson asks first, and leads to the other lessons as well")

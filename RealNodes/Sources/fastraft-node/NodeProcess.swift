@@ -25,7 +25,7 @@ final class NodeProcess {
     defer { try? output.close() }
     try output.seekToEnd()
     process.executableURL = Bundle.main.executableURL
-    process.arguments = arguments + ["--data", directory, "--end-with-input"]
+    process.arguments = arguments + ["--data=\(directory)", "--end-with-input"]
     (process.standardOutput, process.standardError, process.standardInput) = (output, output, input)
     process.terminationHandler = { ended($0.processIdentifier) }
     try process.run()

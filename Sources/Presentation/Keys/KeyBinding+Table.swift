@@ -121,7 +121,7 @@ extension KeyBinding {
     KeyBinding([.character("y")], .share, .program, "share", "A token that opens this very state in another terminal: fastraft TOKEN."),
     KeyBinding(
       [.character("e")], .export, .program, "export",
-      "Write the run as JSON lines, ShiViz, Mermaid or asciicast, the screen as SVG or text."),
+      "Write the run as a web page, JSON lines, ShiViz, Mermaid or asciicast, the screen as SVG or text."),
     KeyBinding(
       [.character(":")], .command, .program, "command", "The command palette. Tab completes a word, and Up brings back earlier commands.",
       hintRank: 13),

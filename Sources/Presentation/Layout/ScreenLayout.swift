@@ -53,7 +53,7 @@ struct ScreenLayout: Hashable, Sendable {
     } else {
       kind = .tiny
     }
-    if kind == .wide { cellGaps = 1...3 }
+    if size.width >= 150 { cellGaps = 1...3 }
     let whole = Rect(size)
     status = whole.row(0)
     switch kind {

@@ -24,7 +24,7 @@ struct RaceBars {
 
   /// The lines, as many of the last proposals as there is room for.
   func lines(width: Int, height: Int) -> [StyledText] {
-    let badge = width >= 100 ? Self.badgeColumns.upperBound : Self.badgeColumns.lowerBound
+    let badge = width >= 90 ? Self.badgeColumns.upperBound : Self.badgeColumns.lowerBound
     let room = max(width - Self.nameColumns - Self.valueColumns - badge, 4)
     var shown: [[StyledText]] = []
     let longest = max(rows.suffix(height / 2).map { max(value($0.fastProgress), value($0.classicProgress)) }.max() ?? 1, 1)
@@ -56,8 +56,9 @@ struct RaceBars {
     ] + Array(repeating: margin + classic, count: thickness - 1)
   }
 
-  /// A bar that is full once its proposal is committed; until then it grows.
+  /// A bar that is full once its proposal is committed; until then it grows. One that has waited goes beyond any number of delays.
   private func bar(_ progress: RaceProgress, _ role: StyleRole, _ longest: Int, _ columns: Int) -> StyledText {
+    if unit == .delays && progress.delays == nil { return StyledText(String(repeating: glyphs.barHalf, count: columns), role) }
     let count = min(max(value(progress) * columns / longest, 1), columns)
     let text = String(repeating: progress.isCommitted ? glyphs.barFull : glyphs.barHalf, count: count)
     return StyledText(text, role).padded(toColumns: columns)
@@ -67,7 +68,7 @@ struct RaceBars {
     var text = " "
     switch unit {
     case .time: text += "\(progress.microseconds / 1000) ms"
-    case .delays: text += progress.delays.map { "\($0) delay\($0 == 1 ? "" : "s")" } ?? "no path"
+    case .delays: text += progress.delays.map { "\($0) delay\($0 == 1 ? "" : "s")" } ?? "waited"
     }
     let mark = result.track.map { $0 == .fast ? "!" : "=" } ?? glyphs.ellipsis
     return StyledText(
@@ -76,17 +77,12 @@ struct RaceBars {
 
   /// Who won, and by how much: `FAST by 12 ms`.
   private func badge(for row: RaceRow, columns: Int) -> StyledText {
-    guard row.fast.isCommitted && row.classic.isCommitted else {
+    guard let lead = RaceLead([row], unit: unit) else {
       let first = row.fast.isCommitted ? "FAST first" : row.classic.isCommitted ? "CLASSIC first" : ""
       return StyledText(first, row.fast.isCommitted ? .selfApproved : .leaderApproved, .bold)
     }
-    let ahead = unit == .time ? (row.microsecondsAhead.map { Int($0 / 1000) } ?? 0) : (row.delaysAhead ?? 0)
-    if ahead == 0 { return StyledText("level", .dim) }
-    let amount = unit == .time ? "\(abs(ahead)) ms" : "\(abs(ahead)) delay\(abs(ahead) == 1 ? "" : "s")"
-    if ahead > 0 { return StyledText("FAST by \(amount)", .selfApproved, .bold) }
-    let text = "CLASSIC by \(amount)"
     let reason = row.fast.fallBacks.first.map { ": \(Self.word(for: $0.kind))" } ?? ""
-    return StyledText(text + (text.columns + reason.columns <= columns ? reason : ""), .leaderApproved, .bold)
+    return StyledText(lead.text + (lead.track == .classic && lead.text.columns + reason.columns <= columns ? reason : ""), lead.style)
   }
 
   /// Why the fast track lost, in a word or two; the line below has the numbers.

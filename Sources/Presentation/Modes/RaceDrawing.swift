@@ -26,23 +26,23 @@ struct RaceDrawing {
   mutating func drawRace(in below: Rect) {
     let laneRows = mode.race.fast.settings.nodeCount
     // The logs of both lanes, their messages, or both: what there is height for beside the bars.
-    let logRows = below.height >= laneRows + 9 && (below.height < 28 || below.height >= 46) ? laneRows + 3 : 0
-    let diagramRows = below.height >= 28 ? min(4 * laneRows, below.height - logRows - 12) : 0
+    let hasBoth = below.height >= 46
+    let diagramRowsLeast = 2 * laneRows + 1
+    let hasDiagrams = hasBoth || (below.height >= diagramRowsLeast + 12) != mode.isSwapped
+    let logRows = below.height >= laneRows + 9 && (hasBoth || !hasDiagrams) ? laneRows + 3 : 0
+    let diagramRows = hasDiagrams ? min(4 * laneRows, max(below.height - logRows - 12, diagramRowsLeast), max(below.height - 6, 0)) : 0
     drawBars(in: below.rows(0, count: below.height - logRows - diagramRows))
     drawLogs(in: below.rows(below.height - logRows - diagramRows, count: logRows))
     drawDiagrams(in: below.rows(below.height - diagramRows, count: diagramRows))
   }
 
-  /// Before an audience, who has won the last proposal, in large letters.
+  /// Before an audience, who is ahead in all, in large letters.
   ///
   /// - Returns: the room below.
   private mutating func drawHeadline(in rect: Rect) -> Rect {
     guard mode.isPresented, rect.height >= 20 else { return rect }
-    let last = mode.race.rows.last { $0.fast.isCommitted && $0.classic.isCommitted }
-    // In whole milliseconds, as the bars say it: nobody wins by 0 ms.
-    let ahead = (last?.microsecondsAhead ?? 0) / 1000
-    let text = last == nil ? "fast or classic" : ahead == 0 ? "level" : "\(ahead > 0 ? "fast" : "classic") by \(abs(ahead)) ms"
-    BlockLetters(text, Style(last == nil ? .text : ahead < 0 ? .leaderApproved : .selfApproved, .bold)).draw(
+    let lead = RaceLead(mode.race.rows, unit: mode.unit)
+    BlockLetters(lead?.text ?? "fast or classic", lead?.style ?? Style(.text, .bold)).draw(
       in: rect.rows(0, count: 3).columns(1, count: rect.width - 2), glyphs: glyphs, on: &canvas.buffer)
     return rect.rows(4)
   }
@@ -90,11 +90,8 @@ struct RaceDrawing {
     let standing = mode.race.standing
     guard standing.proposalCount > 0 else { return standing.text }
     let counts = "committed: fast \(standing.fastCommitCount), classic \(standing.classicCommitCount) of \(standing.proposalCount)"
-    let isTime = mode.unit == .time
-    let ahead = isTime ? Int(standing.microsecondsAhead / 1000) : standing.delaysAhead
-    if ahead == 0 { return counts }
-    let amount = isTime ? "\(abs(ahead)) ms" : "\(abs(ahead)) message delay\(abs(ahead) == 1 ? "" : "s")"
-    return "\(counts)   in all \(ahead > 0 ? "fast" : "classic") is ahead by \(amount)"
+    guard let lead = RaceLead(mode.race.rows, unit: mode.unit), let track = lead.track else { return counts }
+    return "\(counts)   in all \(track == .fast ? "fast" : "classic") is ahead by \(lead.amount)"
   }
 
   private var stateText: String {

@@ -20,10 +20,12 @@ struct RaceMode: Component {
     KeyOffer(.restart, label: "restart", help: "Restart it."),
     KeyOffer(.campaign, label: "elect", help: "Let it time out: it starts an election."), KeyOffer.rows("node"),
     KeyOffer(.changeLook, label: "ms/delays", help: "Count milliseconds or message delays."),
+    KeyOffer(.enlarge, label: "logs/messages", help: "Show the logs or the messages, where there is no room for both."),
     KeyOffer(.start, label: "again", help: "Run the same race again from the start."),
-    KeyOffer(.heal, label: "heal", help: "Mend every link."), KeyOffer(.slower, .faster, label: "speed"),
+    KeyOffer(.heal, label: "heal", help: "Mend every link."),
+    KeyOffer(.slower, .faster, label: "speed", help: "Play more slowly, or faster."),
     KeyOffer(.export, label: "export", help: "Write the race as it stands: a web page, a picture or text."),
-    KeyOffer(.race, label: "back", place: .help), KeyOffer(.help, label: "help"),
+    KeyOffer(.race, label: "back", help: "Back to the run.", place: .help), KeyOffer(.help, label: "help"),
   ]
   static let bindings = [
     KeyBinding(onTop: [.character("d")], .loseMore, "In a race: the same race again, on a network that loses more messages.")
@@ -55,6 +57,8 @@ struct RaceMode: Component {
   private(set) var unit = RaceBars.Unit.time
   /// Whether a room watches.
   private(set) var isPresented = false
+  /// Whether the logs stand in the place of the messages, or these in theirs.
+  private(set) var isSwapped = false
   /// Play mode.
   private(set) var play = PlayState()
 
@@ -121,6 +125,7 @@ struct RaceMode: Component {
       proposeFirst()
       settle()
     case .changeLook: unit = unit == .time ? .delays : .time
+    case .enlarge: isSwapped.toggle()
     case .start: runAgain(scene.keys)
     case .playPause:
       proposeFirst()

@@ -25,7 +25,7 @@ struct EventText {
 
   /// A line with its number and its node.
   func text(of line: EventLine) -> StyledText {
-    var text = StyledText(line.label.padded(toColumns: 7), .dim)
+    var text = StyledText((line.label + " ").padded(toColumns: 7), .dim)
     text.append((line.node.map(nodeName) ?? "").padded(toColumns: 4), .text, line.part == 0 ? .bold : [])
     text.append(line.text, paint(of: line.kind), line.kind.isCommit ? .bold : [])
     return text
@@ -100,6 +100,12 @@ extension Run {
   func tellingLine(of event: Int) -> EventLine? {
     let lines = lines(of: event)
     let weight = lines.map(\.kind.weight).max()
+    // That a node is elected tells more than the no-op that it appends then.
+    if weight == LineKind.election.weight, record(of: event)?.milestones.contains(.election) == true,
+      let elected = lines.last(where: { $0.kind == .election })
+    {
+      return elected
+    }
     return lines.last { $0.kind.weight == weight }
   }
 }

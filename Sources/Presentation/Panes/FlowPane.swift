@@ -194,6 +194,8 @@ extension FlowPane {
     let writes = view.rows.reduce(0) { $0 + $1.waitingWrites.count }
     if writes > 0 { title += ", \(writes) write\(writes == 1 ? " waits" : "s wait")" }
     let parts = parts(of: rect.height - 2, rows: rows.count, scene)
+    let hidden = view.rows.count - DiagramLanes(view.rows.map(\.id), height: parts.diagram, selected: nil).nodes.count
+    if parts.diagram > 0 && hidden > 0 { title += ", \(scene.keys.name(of: .enlarge)) shows \(counted(hidden, "more lane"))" }
     let note = parts.diagram > 0 ? noteText(width: rect.width - 8, canvas.glyphs, scene) : StyledText()
     let room = canvas.panel(.flow, StyledText(title, .title, .bold), note: note, isFocused: scene.isFocused, in: rect)
     if parts.diagram > 0 {

@@ -28,6 +28,8 @@ struct MatrixPane: Component, Hashable {
 
   mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
     switch target {
+    // Who points at the answer to a question is still in the lesson.
+    case .node(let node) where scene.isQuestionOpen, .cell(let node, _) where scene.isQuestionOpen: return [.select(node)]
     case .node(let node): return [.select(node), .focus(.matrix)]
     case .cell(let node, let index):
       return [.select(node), .focus(.matrix), .say(Notice(text: CellText.text(node, index, in: scene.run), kind: .information))]

@@ -63,6 +63,7 @@ extension ClusterScreen {
       prompt.prepare(history: commandHistory, palette: Palette(themeNames: themeNames))
       component = prompt
     }
+    if component.isWhole { notice = nil }
     stack.append(component)
   }
 

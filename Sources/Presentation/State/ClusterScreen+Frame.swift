@@ -23,6 +23,10 @@ extension ClusterScreen {
     if lowest == nil { scene = drawMain(on: &canvas) }
     scene.glyphs = glyphs
     for position in (lowest ?? 0)..<max(stack.count, lowest ?? 0) { drawOnTop(position, scene, on: &canvas) }
+    if stack.last?.isWhole == true, let notice {
+      // What became of an export, say. The main screen, which would tell it, is hidden.
+      canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: size.width), row: size.height - 2, in: canvas.bounds)
+    }
     drawKeyBar(scene, on: &canvas)
     hits = canvas.hits
     return canvas.buffer

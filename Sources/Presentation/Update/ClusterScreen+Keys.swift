@@ -62,6 +62,7 @@ extension ClusterScreen {
   /// Gives a key to what lies on top; what it does not know is help.
   private mutating func handleOnTop(_ key: KeyEvent) {
     let top = stack.count - 1
+    if stack[top].isWhole { notice = nil }
     if stack[top].takesCounts && addDigit(key) { return }
     let action = keyMap.action(for: key, among: stack[top].offers)
     let press = Press(key: key, action: action, count: count)

@@ -24,6 +24,12 @@ public struct RaceRow: Hashable, Sendable {
     return Int64(other) - Int64(one)
   }
 
+  /// The same as the difference of whole milliseconds, so that the numbers on a screen add up.
+  public var millisecondsAhead: Int? {
+    guard let one = fast.microseconds, let other = classic.microseconds else { return nil }
+    return Int(other / 1000) - Int(one / 1000)
+  }
+
   /// How many message delays the fast lane needed less until somebody knew the commit; negative when it needed more, nil when either lane
   /// has not committed it, or by no single path of messages.
   public var delaysAhead: Int? {

@@ -1,6 +1,7 @@
 import Platform
 import RaftInterchange
 import RaftSession
+import RaftSimulation
 
 extension FullTrace {
   /// The trace in a file, or that of a scenario.

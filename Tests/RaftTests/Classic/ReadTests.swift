@@ -11,6 +11,18 @@ import Testing
     #expect(cluster.readStates[0] == [ReadState(index: 2, requestContext: [7])])
   }
 
+  @Test("a removed leader asks the one voter that is left, unless it is to do as etcd/raft does", arguments: [false, true])
+  func removed(asEtcd: Bool) throws {
+    var cluster = try Classic.led(2) { $0.answersReadsOfLoneVoterAtOnce = asEtcd }
+    try cluster[1].proposeConfChange(.v1(ConfChange(kind: .removeNode, node: 1)))
+    try cluster.settle()
+    cluster[1].readIndex(context: [7])
+    try cluster.drain()
+    #expect(cluster.readStates[0].count == (asEtcd ? 1 : 0))
+    try cluster.settle()
+    #expect(cluster.readStates[0].count == 1)
+  }
+
   @Test("a follower asks the leader; without one it forgets the request") func forwarded() throws {
     var cluster = try Classic.led(3)
     cluster[3].readIndex(context: [8])

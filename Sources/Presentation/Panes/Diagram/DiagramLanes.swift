@@ -13,17 +13,17 @@ struct DiagramLanes: Hashable, Sendable {
 
   init(_ all: [NodeID], height: Int, selected: NodeID?) {
     self.all = all
-    // Without a row between them lanes show no message; rather fewer lanes, around the one that counts.
-    let room = max((height + 1) / 2, 1)
+    // Lanes without a row between them are hard to read, but better than a node that is missing. Else those around the one that counts.
+    let room = all.count <= height ? all.count : max((height + 1) / 2, 1)
     let center = selected.flatMap { all.firstIndex(of: $0) } ?? 0
     let first = max(0, min(center - room / 2, all.count - room))
     nodes = Array(all.dropFirst(first).prefix(room))
     let gaps = max(nodes.count - 1, 1)
-    step = max(min((height - 2) / gaps, 4), 2)
+    step = max(min((height - 2) / gaps, 10), 2 * gaps < height ? 2 : 1)
     top = gaps * step + 2 <= height ? 1 : 0
   }
 
-  /// Whether there is one row between lanes only.
+  /// Whether there is at most one row between lanes.
   var isTight: Bool { step < 3 }
 
   /// The rows that lanes stand in.

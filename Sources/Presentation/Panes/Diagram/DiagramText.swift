@@ -17,6 +17,15 @@ struct DiagramText {
     }
   }
 
+  /// The end of a message. Where its label has no room, the shape still tells the fast track and elections from the rest.
+  func arrival(of kind: MessageKind, isFromAbove: Bool) -> String {
+    switch Self.role(of: kind) {
+    case .selfApproved: glyphs.show("○")
+    case .candidate: glyphs.show("◆")
+    default: isFromAbove ? glyphs.arrivalFromAbove : glyphs.arrivalFromBelow
+    }
+  }
+
   /// A mark as the timeline and the logs write it, with the index or the term: `!3`, `=4`, `X`.
   func text(of kind: LaneMark.Kind) -> StyledText {
     switch kind {

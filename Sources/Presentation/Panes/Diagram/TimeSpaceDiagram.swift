@@ -55,7 +55,7 @@ struct TimeSpaceDiagram {
 
   /// The rows that the diagram takes of so many, when something else shall stand below it; all of them where there is no room for both.
   static func rows(nodeCount: Int, of height: Int) -> Int {
-    let sizes = [4, 3, 2].map { $0 * (nodeCount - 1) + 2 }
+    let sizes = ((height >= 36 ? [10, 8, 6] : []) + [4, 3, 2]).map { $0 * (nodeCount - 1) + 2 }
     return sizes.first { $0 + rowsBelow <= height } ?? height
   }
 
@@ -227,7 +227,7 @@ extension TimeSpaceDiagram {
       let isAbove = lanes.position(of: message.item.sender) < lanes.position(of: node)
       let isSelected = message.number == selected
       let role = isSelected ? .text : DiagramText.role(of: message.item.message.kind)
-      var sign = StyledText(isAbove ? glyphs.arrivalFromAbove : glyphs.arrivalFromBelow, role, isSelected ? .bold : [])
+      var sign = StyledText(text.arrival(of: message.item.message.kind, isFromAbove: isAbove), role, isSelected ? .bold : [])
       let style = Style(message.endEvent == nil && !isSelected ? .dim : role, isSelected ? .bold : [])
       let marks = message.endEvent.map { self.marks(at: node, $0).map(text.text) } ?? []
       for (position, mark) in marks.enumerated() { sign += (position > 0 ? StyledText(" ") : StyledText()) + mark }

@@ -39,8 +39,11 @@ extension CountView {
     }
   }
 
-  /// Whether all its entries are committed by what was decided last.
+  /// Whether all its entries are committed by what was decided last, or are what a leader appends as it is elected.
   fileprivate func follows(_ decided: CountView) -> Bool {
+    if case .election = decided.subject, decided.outcome == .reached, case .entries(_, let tags) = subject {
+      return tags.last == EntryValue(Entry()).tag
+    }
     guard case .entries(let own, _) = subject, case .entries(let committed, _) = decided.subject else { return false }
     return own.upperBound <= committed.upperBound
   }

@@ -100,7 +100,12 @@ extension TimeSpaceBuilder {
     }
   }
 
-  private static func ends(of links: [Link]) -> [NodeID] { Set(links.flatMap { [$0.from, $0.to] }).sorted() }
+  /// The nodes of links; the one alone that they all lead to or from, if there is one.
+  private static func ends(of links: [Link]) -> [NodeID] {
+    let all = Set(links.flatMap { [$0.from, $0.to] }).sorted()
+    let common = all.filter { node in links.allSatisfy { $0.from == node || $0.to == node } }
+    return common.isEmpty ? all : common
+  }
 
   /// What was committed first in the stretch, by the history of commits: a node may commit what another one had committed before.
   private var commits: [LaneMark] {
