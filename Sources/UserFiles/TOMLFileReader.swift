@@ -9,8 +9,8 @@ protocol TOMLFileReader {
 extension TOMLFileReader {
   /// The document as a table.
   func parse() throws(UserFileError) -> TOMLTable {
-    if let line = source.lineOfBrokenHeader {
-      throw UserFileError(file: source.file, line: line, problem: "this is not TOML: behind [ there is no name; expected is [name]")
+    if let (line, problem) = FatalMistakes.first(in: source.text) {
+      throw UserFileError(file: source.file, line: line, problem: "this is not TOML: \(problem)")
     }
     do {
       return try TOMLTable(string: source.text)

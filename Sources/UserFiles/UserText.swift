@@ -30,23 +30,6 @@ struct UserText {
     return best?.line
   }
 
-  /// The first line that begins a section whose name cannot be one. The parser of TOML does not refuse such a line, it ends the program.
-  var lineOfBrokenHeader: Int? {
-    let lines = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-    return lines.firstIndex(where: Self.isBrokenHeader).map { $0 + 1 }
-  }
-
-  private static func isBrokenHeader(_ line: Substring.UTF8View) -> Bool {
-    func isBlank(_ byte: UInt8) -> Bool { byte == UInt8(ascii: " ") || byte == UInt8(ascii: "\t") }
-    var rest = line.drop(while: isBlank)
-    guard rest.popFirst() == UInt8(ascii: "[") else { return false }
-    rest = rest.drop(while: isBlank)
-    if rest.first == UInt8(ascii: "[") { rest = rest.dropFirst().drop(while: isBlank) }
-    // A name in letters, digits, _ and -, or in quotation marks. Where there is none at all, the parser says so.
-    guard let first = rest.first.map({ Character(Unicode.Scalar($0)) }) else { return true }
-    return !(first.isASCII && (first.isLetter || first.isNumber)) && !"_-\"']".contains(first)
-  }
-
   private static func header(in line: Substring) -> [String]? {
     let trimmed = line.drop { $0 == " " || $0 == "\t" }
     guard trimmed.hasPrefix("["), let end = trimmed.firstIndex(of: "]") else { return nil }

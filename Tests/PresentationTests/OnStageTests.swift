@@ -17,7 +17,7 @@ import Testing
   @Test("A race on a projector has its messages, or its logs") func raceDiagrams() throws {
     let stage = try Stage()
     stage.type("vFL")
-    #expect(stage.picture(100, 30).contains("○") && !stage.picture(100, 30).contains("[x₁]"))
+    #expect(stage.picture(100, 30).contains("»") && !stage.picture(100, 30).contains("[x₁]"))
     stage.type("E")
     #expect(stage.picture(100, 30).contains("[x₁]!"))
   }

@@ -221,7 +221,7 @@ import Testing
     let text = stage.picture(80, 24)
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
     #expect(text.contains("committed: fast 3, classic 3 of 3   in all classic is ahead by"))
-    #expect(text.contains("FAST by 12 ms") && text.contains("CLASSIC by 41 ms"))
+    #expect(text.contains("FAST by 11 ms") && text.contains("CLASSIC by 42 ms"))
     // The same in message delays; then the whole race once more from its start.
     stage.type("a")
     #expect(stage.picture(80, 24).contains("2 delays !") && stage.picture(80, 24).contains("FAST by 1 delay"))

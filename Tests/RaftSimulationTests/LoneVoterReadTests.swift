@@ -18,6 +18,16 @@ import Testing
     #expect(try Story("\(cluster) break=loneVoterReadsAtOnce", lines).run.cluster.violations.map(\.checker) == ["linearizable"])
   }
 
+  @Test("are met by random schedules of one and two nodes, which the soak takes only when asked") func random() {
+    func failure(seed: UInt64, mutants: [Mutant] = []) -> ScheduleFailure? {
+      var schedule = RandomSchedule(seed: seed, nodeCount: 1 + Int(seed % 2), fastPath: seed % 4 > 1, mutants: mutants)
+      schedule.run(eventCount: 1000)
+      return schedule.failure
+    }
+    #expect(failure(seed: 296, mutants: Mutant.all.filter { $0.name == "loneVoterReadsAtOnce" }) != nil)
+    for seed in [296] + Seeds.range(usual: 20) { #expect(failure(seed: seed) == nil, "seed \(seed)") }
+  }
+
   @Test(
     "are still answered",
     arguments: [

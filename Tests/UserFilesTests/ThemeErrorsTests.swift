@@ -71,6 +71,11 @@ struct ThemeErrorsTests {
       #expect(problem("name = \"x\"\n\(header)\n") == "my.toml:2: this is not TOML: behind [ there is no name; expected is [name]")
     }
     #expect(problem("[ colors ]\n[\"roles\"]") == nil)
+    #expect(problem("\u{FEFF}[\n") == "my.toml:1: this is not TOML: behind [ there is no name; expected is [name]")
+    for list in ["[}", #"["a", }"#, #"{ b = ["]\"", ']\', }"#, #"["""a"]"""", {}, }"#] {
+      #expect(problem("# it's\na = \(list)") == "my.toml:2: this is not TOML: a [ is closed by }; expected is ]")
+    }
+    #expect(problem("name = \"[}\" # [}\nsummary = '''it's [}'''") == nil)
   }
 
   @Test("files that are none")

@@ -54,6 +54,9 @@ import Testing
       let first = try await leader()
       let (one, other) = (first % 3 + 1, (first + 1) % 3 + 1)
       try await screen.see(#"(?s)(\[·.\]=.*){3}"#)
+      // A node's first proposal goes through the leader, which shows it that nobody else proposes.
+      try await screen.type(":propose \(one) w\r")
+      try await screen.see(#"(?s)(\[w.\]=.*){3}"#)
       // Without appends only the fast track can commit, and only the leader knows of it.
       try await screen.type(":block \(first)>\(one) \(first)>\(other) MsgApp\r:propose \(one) x\r")
       try await screen.see(#"\[x.\]!"#)

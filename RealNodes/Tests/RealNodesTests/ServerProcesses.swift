@@ -96,7 +96,9 @@ actor ServerProcesses {
       request.httpMethod = "PUT"
       request.httpBody = Data(value.utf8)
     }
-    guard let (data, response) = try? await URLSession.shared.data(for: request), (response as? HTTPURLResponse)?.statusCode == 200 else {
+    // In a task of its own: on Linux, a request that is cancelled while its answer comes blocks both threads for ever.
+    let exchange = Task { [request] in try await URLSession.shared.data(for: request) }
+    guard let (data, response) = try? await exchange.value, (response as? HTTPURLResponse)?.statusCode == 200 else {
       return nil
     }
     return String(decoding: data, as: UTF8.self).trimmingCharacters(in: .newlines)

@@ -79,7 +79,7 @@ package enum Legend {
     LegendEntry("━━━", "thick line: the node leads, thin line: it follows, no line: it is down", .leader, .bold),
     LegendEntry("···", "time in which clocks ticked and heartbeats travelled, and nothing else happened", .dim),
     LegendEntry("▼ ▲", "a message arrives, from above or below, with a label that says what it is", .message),
-    LegendEntry("○ ◆", "a message of the fast track arrives, or one of an election", .message),
+    LegendEntry("» ◆", "a message of the fast track arrives, or one of an election", .message),
     LegendEntry("●", "how far a message has come, with dots to the place where it will arrive", .message, .bold),
     LegendEntry("■", "a message that is held back", .messageHeld, .bold), LegendEntry("×", "a message was lost", .conflict, .bold),
     LegendEntry("/", "a message cannot arrive: its link is cut, or its receiver is down", .linkCut, .bold),

@@ -21,7 +21,7 @@ struct JournalReader {
       if reader.isAtEnd { return nil }
       guard let code = reader.readByte() else { return Read(input: nil) }
       guard let steps = CountedSteps(rawValue: code) else { return Read(input: read(code, run.cluster.network)) }
-      guard let count = reader.readNumber(), count > 0 else { return Read(input: nil) }
+      guard let count = reader.readNumber(), count > 0, count <= ShareToken.eventCountMax - run.eventCount else { return Read(input: nil) }
       pending = (steps, count)
     }
     return Read(input: nextCounted(run))

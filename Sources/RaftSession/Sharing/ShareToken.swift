@@ -20,7 +20,8 @@ public struct ShareToken: Hashable, Sendable {
   /// Raised whenever the same inputs come to give another state, or the same state another fingerprint.
   static let behaviourVersion: UInt64 = 2
   private static let prefix = "fastraft1."
-  private static let eventCountMax = 1_000_000
+  /// The most events of a run that is made from a token.
+  static let eventCountMax = 1_000_000
 
   /// The token.
   public let text: String

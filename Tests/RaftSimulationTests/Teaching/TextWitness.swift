@@ -59,10 +59,11 @@ struct TextWitness {
 
   /// `COMMITS 5 = x: 2 of 3 matched, quorum is … = 2`, once for each half.
   private mutating func commit(_ text: String, _ leader: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
-    let counts = text.matches(of: /(\d+) of (\d+) matched, (?:classic )?quorum is [^=;]*?(?:= )?(\d+)(?:;|$)/).map { match in
+    let counts = text.matches(of: Patterns.once(/(\d+) of (\d+) matched, (?:classic )?quorum is [^=;]*?(?:= )?(\d+)(?:;|$)/)).map { match in
       (agreeing: Int(match.1) ?? 0, voters: Int(match.2) ?? 0, needed: Int(match.3) ?? 0)
     }
-    guard !counts.isEmpty, let index = text.firstMatch(of: #/(?:COMMITS )?(?:\d+–)?(\d+) = /#).flatMap({ LogIndex($0.1) }) else {
+    guard !counts.isEmpty, let index = text.firstMatch(of: Patterns.once(#/(?:COMMITS )?(?:\d+–)?(\d+) = /#)).flatMap({ LogIndex($0.1) })
+    else {
       return nil
     }
     let halves = [before, after].map { Self.halves(of: leader, in: $0) }
@@ -78,7 +79,7 @@ struct TextWitness {
   /// `counts S3's vote: 2 for, 0 against, 2 needed`, once for each half.
   private mutating func ballots(_ text: String, _ candidate: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
     guard text.hasPrefix("counts ") else { return nil }
-    let counts = text.matches(of: /(\d+) for, (\d+) against, (\d+) needed/).map { match in
+    let counts = text.matches(of: Patterns.once(/(\d+) for, (\d+) against, (\d+) needed/)).map { match in
       (granted: Int(match.1) ?? 0, refused: Int(match.2) ?? 0, needed: Int(match.3) ?? 0)
     }
     // A crash in the same event takes the configuration from memory.
@@ -103,13 +104,14 @@ struct TextWitness {
   /// `hears from 1 of 3 only and steps down`.
   private mutating func quorumLost(_ text: String) -> String? {
     guard text.hasSuffix("and steps down") else { return nil }
-    let counts = text.matches(of: /(\d+) of (\d+)/).map { (Int($0.1) ?? 0, Int($0.2) ?? 0) }
+    let counts = text.matches(of: Patterns.once(/(\d+) of (\d+)/)).map { (Int($0.1) ?? 0, Int($0.2) ?? 0) }
     return hold("quorum lost", (counts.contains { $0.0 < $0.1 / 2 + 1 }, "a quorum was heard"))
   }
 
   /// `leads no more, after term 1: it has heard of term 2`.
   private mutating func deposed(_ text: String, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
-    guard let match = text.firstMatch(of: /^leads no more, after term (\d+)(?:: (?:it has heard of|S\d+ leads) term (\d+))?/) else {
+    guard let match = text.firstMatch(of: Patterns.once(/^leads no more, after term (\d+)(?:: (?:it has heard of|S\d+ leads) term (\d+))?/))
+    else {
       return nil
     }
     let (old, new) = (Term(UInt64(match.1) ?? 0), match.2.flatMap { UInt64($0) }.map { Term($0) })
@@ -134,7 +136,9 @@ struct TextWitness {
 
   /// `nobody can win term 1 any more: …`: tries every node with every vote that is left.
   private mutating func split(_ text: String, _ after: Cluster) -> String? {
-    guard let term = text.firstMatch(of: /^nobody can win term (\d+)/).flatMap({ UInt64($0.1) }).map({ Term($0) }) else { return nil }
+    guard let term = text.firstMatch(of: Patterns.once(/^nobody can win term (\d+)/)).flatMap({ UInt64($0.1) }).map({ Term($0) }) else {
+      return nil
+    }
     let winner = after.nodes.first { node in
       Self.halves(of: node.id, in: after).allSatisfy { half in
         let votes = half.count { voter in

@@ -20,7 +20,7 @@ struct DiagramText {
   /// The end of a message. Where its label has no room, the shape still tells the fast track and elections from the rest.
   func arrival(of kind: MessageKind, isFromAbove: Bool) -> String {
     switch Self.role(of: kind) {
-    case .selfApproved: glyphs.show("○")
+    case .selfApproved: glyphs.show("»")
     case .candidate: glyphs.show("◆")
     default: isFromAbove ? glyphs.arrivalFromAbove : glyphs.arrivalFromBelow
     }

@@ -1,0 +1,13 @@
+import Foundation
+
+/// A literal of a regular expression is parsed each time that it is reached. That took three quarters of the witness's time.
+enum Patterns {
+  /// The pattern of a line of code, parsed once for each thread.
+  static func once<Output>(_ pattern: @autoclosure () -> Regex<Output>, file: String = #fileID, line: Int = #line) -> Regex<Output> {
+    let (known, key) = (Thread.current.threadDictionary, "\(file):\(line)")
+    if let parsed = known[key] as? Regex<Output> { return parsed }
+    let parsed = pattern()
+    known[key] = parsed
+    return parsed
+  }
+}
