@@ -65,7 +65,7 @@ package struct RecordingMerge: Sendable {
 
   /// The node to which something happens next: the earliest that need not wait for a message.
   private var nextPosition: Int? {
-    let isWaiting = tracks.contains(where: isQuiet)
+    let isWaiting = tracks.indices.contains(where: isQuiet)
     var (best, waiting): ((position: Int, time: UInt64)?, (position: Int, time: UInt64)?) = (nil, nil)
     for position in tracks.indices {
       guard let time = tracks[position].nextTime else { continue }
@@ -77,17 +77,19 @@ package struct RecordingMerge: Sendable {
     }
     guard isWaiting else { return (best ?? waiting)?.position }
     // What a node tells next may have happened before.
-    return best.flatMap { best in tracks.contains { isQuiet($0) && $0.report.times.upperBound < best.time } ? nil : best.position }
+    return best.flatMap { best in
+      tracks.indices.contains { isQuiet($0) && tracks[$0].report.times.upperBound < best.time } ? nil : best.position
+    }
   }
 
-  /// Whether a node runs that has told nothing new yet, and soon will.
-  private func isQuiet(_ track: Track) -> Bool { track.isDrained && !silent.contains(track.id) }
+  /// Whether a node runs that has told nothing new yet, and soon will. Tracks are named by position here: each holds whole nodes, and a copy is dear.
+  private func isQuiet(_ position: Int) -> Bool { tracks[position].isDrained && !silent.contains(tracks[position].id) }
 
   /// Whether something is the arrival of a message that its sender may still send.
   private func waits(_ position: Int, _ time: UInt64) -> Bool {
     guard let (sender, key) = tracks[position].nextArrival, !mail.holds(key) else { return false }
-    guard let track = tracks.first(where: { $0.id == sender }) else { return false }
-    guard let senderTime = track.nextTime else { return isQuiet(track) }
+    guard let source = tracks.indices.first(where: { tracks[$0].id == sender }) else { return false }
+    guard let senderTime = tracks[source].nextTime else { return isQuiet(source) }
     return senderTime <= time + Self.clockDifferenceMax
   }
 

@@ -186,7 +186,7 @@ extension Track {
   var name: String { (files.last ?? current)?.name ?? "" }
 
   /// Whether everything that has come was taken, and more is to come.
-  var isDrained: Bool { next == nil && current?.isOpen == true }
+  var isDrained: Bool { nextTime == nil && current?.isOpen == true }
 }
 
 extension NodeInput {

@@ -131,6 +131,7 @@ extension Cluster {
   /// Takes out what has been on its way for too long. Whoever has a recording would have said that it arrived.
   private mutating func giveUpMessages() {
     let late = network.messages.filter { $0.sentAt + Self.patience < time }
+    if late.isEmpty { return }
     for item in late { _ = network.take(item.number) }
     for id in nodes.map(\.id) {
       let count = late.count { $0.message.to == id && !$0.isHeartbeat }
