@@ -6,7 +6,7 @@ final class NodeProcess {
   /// Whether an order has ended it, or is going to. Then it stays down until another one starts it.
   var isDoomed = false
   private(set) var isPaused = false
-  private let process = Process()
+  private let process: ChildProcess
   private let input = Pipe()
   private let messages: String
   private let start = ContinuousClock.now
@@ -24,25 +24,32 @@ final class NodeProcess {
     let output = try FileHandle(forWritingTo: URL(filePath: messages))
     defer { try? output.close() }
     try output.seekToEnd()
-    process.executableURL = Bundle.main.executableURL
-    process.arguments = arguments + ["--data=\(directory)", "--end-with-input"]
-    (process.standardOutput, process.standardError, process.standardInput) = (output, output, input)
-    process.terminationHandler = { ended($0.processIdentifier) }
-    try process.run()
+    let command = [Bundle.main.executablePath ?? CommandLine.arguments[0]] + arguments + ["--data=\(directory)", "--end-with-input"]
+    process = try ChildProcess(command, files: [input.fileHandleForReading, output, output].map(\.fileDescriptor), ended: ended)
+    try input.fileHandleForReading.close()
     // A node that is paused reads nothing, and must not hold its supervisor up.
     _ = fcntl(input.fileHandleForWriting.fileDescriptor, F_SETFL, O_NONBLOCK)
   }
 
   deinit { try? input.fileHandleForWriting.close() }
 
-  var number: Int32 { process.processIdentifier }
-  var isRunning: Bool { process.isRunning }
+  var number: Int32 { process.number }
+  var isRunning: Bool { process.ending == nil }
 
   /// How it has ended.
-  var ending: String { "\(process.terminationReason == .uncaughtSignal ? "by signal" : "with status") \(process.terminationStatus)" }
+  var ending: String {
+    switch process.ending {
+    case .signal(let number): "by signal \(number)"
+    case .status(let number): "with status \(number)"
+    case nil: "not yet"
+    }
+  }
 
   /// Whether it has given up so soon that it will not do better the next time.
-  var hasGivenUpAtOnce: Bool { process.terminationReason == .exit && ContinuousClock.now - start < .seconds(2) }
+  var hasGivenUpAtOnce: Bool {
+    guard case .status = process.ending else { return false }
+    return ContinuousClock.now - start < .seconds(2)
+  }
 
   var lastLine: String {
     (try? String(contentsOfFile: messages, encoding: .utf8))?.split(separator: "\n").last.map(String.init) ?? "it has said nothing"
