@@ -1,7 +1,7 @@
 import Foundation
 
-/// A process that this one has started, and of which it asks the kernel alone. Foundation's `Process` can miss the end of a child on Linux, and says for
-/// ever that it runs.
+/// A process that this one has started, and of which it asks the kernel alone. On Linux, Foundation's `Process` says that a child runs for as long as
+/// anything lives that the child has started, such as the backtracer of a crash.
 final class ChildProcess {
   /// How a process has ended.
   enum Ending {

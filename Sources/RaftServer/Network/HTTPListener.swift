@@ -37,7 +37,7 @@
       public init(status: Int = 200, text: String) { self.init(status: status, body: Array("\(text)\n".utf8)) }
     }
 
-    private typealias Connection = NIOAsyncChannel<HTTPServerRequestPart, HTTPServerResponsePart>
+    private typealias Connection = PendingConnection<HTTPServerRequestPart, HTTPServerResponsePart>
 
     private static let bodyByteCountMax = 16 << 20
 
@@ -67,7 +67,7 @@
           channel.eventLoop.makeCompletedFuture {
             try security?.protect(channel, isServer: true)
             try channel.pipeline.syncOperations.configureHTTPServerPipeline(withErrorHandling: true)
-            return try Connection(wrappingChannelSynchronously: channel)
+            return try Connection(channel)
           }
         }
       await cancelWhenGracefulShutdown {
@@ -80,7 +80,7 @@
     }
 
     private func serve(_ connection: Connection) async throws {
-      try await connection.executeThenClose { parts, answers in
+      try await connection.take().executeThenClose { parts, answers in
         var request = Request(method: "", path: "", body: [])
         for try await part in parts {
           switch part {

@@ -21,10 +21,10 @@
         .connect(host: target.host, port: target.port) { channel in
           channel.eventLoop.makeCompletedFuture {
             try security?.protect(channel, isServer: false)
-            return try NIOAsyncChannel<ByteBuffer, ByteBuffer>(wrappingChannelSynchronously: channel)
+            return try PendingConnection<ByteBuffer, ByteBuffer>(channel)
           }
         }
-      try await connection.executeThenClose { parts, greeting in
+      try await connection.take().executeThenClose { parts, greeting in
         try await greeting.write(ByteBuffer(bytes: ObserverGreeting.line))
         for try await part in parts { try await take(Array(part.readableBytesView)) }
       }
