@@ -66,6 +66,8 @@ struct AttachTests {
       try await observer.see("third=value", behind: death)
       try await servers.start(leader)
       try await observer.see("S\(leader) is recorded again", behind: death)
+      // It may have caught up before the observer was back. It can apply a further value only behind all that it has missed.
+      _ = try await servers.insist(leader, "keys/fourth", put: "value")
       try await observer.see("S\(leader) applies", behind: "S\(leader) is recorded again")
       #expect(!observer.text.contains("violated"))
     } catch { Issue.record("\(error)\n\(await servers.logs())") }
