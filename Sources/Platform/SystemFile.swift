@@ -30,8 +30,11 @@ public enum SystemFile {
   /// Writes all of a text, however many pieces the system takes it in.
   ///
   /// - Returns: whether everything was taken.
-  public static func write(_ text: String, to descriptor: Int32) -> Bool {
-    var bytes = Array(text.utf8)[...]
+  public static func write(_ text: String, to descriptor: Int32) -> Bool { write(Array(text.utf8), to: descriptor) }
+
+  /// The same for bytes.
+  public static func write(_ bytes: [UInt8], to descriptor: Int32) -> Bool {
+    var bytes = bytes[...]
     while !bytes.isEmpty {
       let count = bytes.withUnsafeBytes { taken(by: descriptor, $0) }
       if count > 0 { bytes = bytes.dropFirst(count) } else if errno != EINTR { return false }

@@ -58,9 +58,7 @@ struct OpenCommand: ParsableCommand {
       var session = PlainSession(start: start, names: try audience.naming.with(setting.configuration) ?? .etcd)
       return try session.play()
     }
-    var model = ClusterScreen(
-      run: start.run, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse,
-      keyMap: setting.keyMap, scenarioTitle: start.title)
+    var model = ClusterScreen(run: start.run, title: start.title, setting: setting)
     try model.begin(with: audience, setting.configuration)
     var loop = try ScreenLoop(model: model, setting: setting)
     try loop.run()

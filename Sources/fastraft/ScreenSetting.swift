@@ -1,5 +1,6 @@
 import Platform
 import Presentation
+import RaftSession
 import TerminalUI
 import UserFiles
 
@@ -37,5 +38,14 @@ struct ScreenSetting {
       }
     }
     do { return try map.checked() } catch { throw Failure.unusable(configuration.error(of: "keys", error.description).description) }
+  }
+}
+
+extension ClusterScreen {
+  /// A run on a screen with a person's theme and keys.
+  init(run: Run, title: String?, setting: ScreenSetting) {
+    self.init(
+      run: run, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse, keyMap: setting.keyMap,
+      scenarioTitle: title)
   }
 }

@@ -44,9 +44,7 @@ struct Show: ParsableCommand {
       try session.play()
       return
     }
-    var model = ClusterScreen(
-      run: start.run, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse,
-      keyMap: setting.keyMap, scenarioTitle: start.title)
+    var model = ClusterScreen(run: start.run, title: start.title, setting: setting)
     if let problem = start.problem { model.report(problem: problem) }
     try model.begin(with: options.audience, setting.configuration)
     var loop = try ScreenLoop(model: model, setting: setting)

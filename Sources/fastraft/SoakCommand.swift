@@ -69,7 +69,7 @@ struct Soak: ParsableCommand {
     if events < 1 { throw ValidationError("--events \(events): expected a number from 1 on") }
     if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number from 1 on") }
     if let nodes, !(1...9).contains(nodes) { throw ValidationError("--nodes \(nodes): expected a number from 1 to 9") }
-    if SoakShard(shard) == nil { throw ValidationError("--shard \(shard): expected i/n with 1 ≤ i ≤ n, such as 2/8") }
+    if Shard(shard) == nil { throw ValidationError("--shard \(shard): expected i/n with 1 ≤ i ≤ n, such as 2/8") }
     for name in `break` where Mutant.named(name) == nil {
       throw ValidationError("--break \(name): expected one of \(Mutant.all.map(\.name).joined(separator: " "))")
     }
@@ -82,7 +82,7 @@ struct Soak: ParsableCommand {
   private static let properties = Invariants.catalogue.map(\.name)
 
   func run() throws {
-    guard let shard = SoakShard(shard) else { return }
+    guard let shard = Shard(shard) else { return }
     let count = shard.seedCount(of: seeds)
     let state = SoakState(seedCount: count, secondsMax: time, isQuiet: quiet)
     let mutants = `break`.compactMap(Mutant.named)

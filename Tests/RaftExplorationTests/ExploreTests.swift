@@ -18,7 +18,7 @@ struct ExploreTests {
     #expect(report.isExhausted)
     #expect(report.counterexample == nil)
     #expect(report.statesFastAhead > 0)
-    for kind in StepKind.allCases where ![.proposeAndCrash, .join, .deliver, .campaignAgain, .persist, .apply].contains(kind) {
+    for kind in StepKind.allCases where ![.proposeAndCrash, .change, .deliver, .campaignAgain, .persist, .apply].contains(kind) {
       #expect(report.stepsByKind[kind.rawValue] > 0, "\(kind)")
     }
   }
@@ -45,12 +45,12 @@ struct ExploreTests {
   @Test("An application lags while a node joins: exhausted and safe, and not by doing nothing")
   func slowApplication() {
     var bounds = ExplorationBounds(
-      userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, crashesMax: 1, compactionsMax: 0, lastJoins: true)
+      userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, crashesMax: 1, compactionsMax: 0, change: .promote)
     let quick = explore(bounds)
     bounds.hasSlowApplication = true
     let slow = explore(bounds)
     #expect(slow.isExhausted && slow.counterexample == nil && slow.states > quick.states)
-    for kind in [StepKind.apply, .join, .restart, .win] { #expect(slow.stepsByKind[kind.rawValue] > 0, "\(kind)") }
+    for kind in [StepKind.apply, .change, .restart, .win] { #expect(slow.stepsByKind[kind.rawValue] > 0, "\(kind)") }
   }
 
   @Test("The same search meets the same states")
@@ -74,17 +74,17 @@ struct ExploreTests {
   @Test("A node joins: what a barrier is for is found missing (M18), by a schedule that is harmless with it")
   func joining() throws {
     let bounds = ExplorationBounds(
-      nodeCount: 4, userIndexMax: 3, indexMax: 4, termMax: 2, valuesPerIndex: 2, crashesMax: 0, compactionsMax: 0, lastJoins: true)
+      nodeCount: 4, userIndexMax: 3, indexMax: 4, termMax: 2, valuesPerIndex: 2, crashesMax: 0, compactionsMax: 0, change: .promote)
     let mutant = try #require(Mutant.named("M18"))
     // From the start it takes hundreds of thousands of states: see the table of what was searched.
-    let prefix = [MacroStep.join(leader: 1), .propose(2, index: 3, value: 0), .replicate(term: 1, behind: 1, through: 2, to: 2)].map {
+    let prefix = [MacroStep.change(leader: 1), .propose(2, index: 3, value: 0), .replicate(term: 1, behind: 1, through: 2, to: 2)].map {
       ScheduleStep($0)
     }
     var explorer = Explorer(bounds: bounds, mutants: [mutant], prefix: prefix)
     explorer.explore(states: 100_000)
     let found = try #require(explorer.report.counterexample)
     #expect(found.violation.property == .leaderCompleteness)
-    #expect(found.schedule.contains { if case .join = $0.step { true } else { false } })
+    #expect(found.schedule.contains { if case .change = $0.step { true } else { false } })
     #expect(found.schedule.count <= 14)
     #expect(Explorer(bounds: bounds, prefix: found.schedule).report.counterexample == nil)
     let scenario = try #require(found.scenario(bounds: bounds, mutants: [mutant], title: "M18", searchingStates: 100_000, behind: prefix))

@@ -67,10 +67,10 @@ struct SoakTests {
 
   @Test("Shards part the seeds")
   func shardsPartSeeds() throws {
-    let shards = try (1...3).map { try #require(SoakShard("\($0)/3")) }
+    let shards = try (1...3).map { try #require(Shard("\($0)/3")) }
     #expect(shards.map { $0.seedCount(of: 10) } == [4, 3, 3])
     let seeds = shards.flatMap { shard in (0..<shard.seedCount(of: 10)).map { shard.seed(at: $0, first: 5) } }
     #expect(seeds.sorted() == Array(5...14))
-    for text in ["", "0/3", "4/3", "1", "1/0", "a/b", "1/2/3"] { #expect(SoakShard(text) == nil) }
+    for text in ["", "0/3", "4/3", "1", "1/0", "a/b", "1/2/3"] { #expect(Shard(text) == nil) }
   }
 }

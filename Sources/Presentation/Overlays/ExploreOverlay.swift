@@ -75,7 +75,7 @@ struct ExploreOverlay: Component {
 
   private static let rules =
     "Each message may arrive at any time, in any order, or never; nodes campaign, propose, crash and start again. Acknowledgements and votes "
-    + "follow at once. Clocks stand still, and what is cut, held or down stays so."
+    + "follow at once. Clocks move only within the bounds. What is cut, held or down stays so."
 
   private var lines: [StyledText] {
     let report = search.report

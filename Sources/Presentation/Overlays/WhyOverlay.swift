@@ -26,7 +26,7 @@ struct WhyOverlay: Component {
     selected = whys.firstIndex { $0.part == telling } ?? whys.count - 1
   }
 
-  private static func open(at event: Int, _ run: Run, _ keys: KeyMap) -> [Order] {
+  static func open(at event: Int, _ run: Run, _ keys: KeyMap) -> [Order] {
     guard let overlay = WhyOverlay(event: event, of: run) else {
       return [.problem("this is the start of the run; \(keys.name(of: .forward)) goes on")]
     }

@@ -30,6 +30,13 @@ extension ClusterScreen {
     notice = Notice(text: "violated: \(found.violation.checker): \(found.violation.explanation)" + branch, kind: .problem)
   }
 
+  /// Goes to the event that has broken a safety property, and says why.
+  public mutating func explainViolation() {
+    guard let event = run.cluster.violations.first?.event else { return }
+    carryOut([.seek(event)])
+    carryOut(WhyOverlay.open(at: event, run, keyMap))
+  }
+
   /// Compares two events of this branch, or this branch with another, by number or name.
   ///
   /// - Returns: whether the words were understood.

@@ -6,7 +6,7 @@ package struct BrokenRules: Hashable, Sendable {
   private var first: UInt64 = 0
   private var second: UInt64 = 0
   private var third: UInt64 = 0
-  private var highestTies: UInt64 = 0
+  private var ties: UInt64 = 0
 
   /// Switches nothing off.
   package init() {}
@@ -24,7 +24,7 @@ package struct BrokenRules: Hashable, Sendable {
 
   /// Whether no guard is switched off, and no tie ends otherwise than usual.
   @inline(__always)
-  package var isEmpty: Bool { first | second | third | highestTies == 0 }
+  package var isEmpty: Bool { first | second | third | ties == 0 }
 
   /// Whether no guard is switched off. How ties end is free.
   package var isSound: Bool { first | second | third == 0 }
@@ -44,7 +44,7 @@ package struct BrokenRules: Hashable, Sendable {
     first |= other.first
     second |= other.second
     third |= other.third
-    highestTies |= other.highestTies
+    ties |= other.ties
   }
 
   /// What either switches off.
@@ -56,7 +56,7 @@ package struct BrokenRules: Hashable, Sendable {
 
   /// Whether nothing is switched off that `other` switches off.
   package func isDisjoint(with other: BrokenRules) -> Bool {
-    first & other.first | second & other.second | third & other.third | highestTies & other.highestTies == 0
+    first & other.first | second & other.second | third & other.third | ties & other.ties == 0
   }
 }
 
@@ -86,15 +86,27 @@ extension BrokenRules {
   /// The highest identifier wins at one index. Those from 23 on are taken together.
   package static func tiesToHighest(at index: LogIndex) -> BrokenRules {
     var rules = BrokenRules()
-    rules.highestTies = 1 << min(index, tiedIndexMax)
+    rules.ties = 1 << min(index, tiedIndexMax)
     return rules
   }
 
   /// Whether the highest identifier wins at this index.
   @inline(__always)
   package func highestWins(at index: LogIndex) -> Bool {
-    highestTies != 0 && highestTies >> min(index, Self.tiedIndexMax) & 1 != 0
+    ties != 0 && ties >> min(index, Self.tiedIndexMax) & 1 != 0
   }
 
+  /// The second lowest identifier wins at one index, where three or more tie.
+  package static func tiesToMiddle(at index: LogIndex) -> BrokenRules {
+    var rules = BrokenRules()
+    rules.ties = 1 << (middleBit + min(index, tiedIndexMax))
+    return rules
+  }
+
+  /// Whether the second lowest identifier wins at this index.
+  @inline(__always)
+  func middleWins(at index: LogIndex) -> Bool { ties >> (Self.middleBit + min(index, Self.tiedIndexMax)) & 1 != 0 }
+
+  private static let middleBit: UInt64 = 32
   private static let tiedIndexMax: LogIndex = 23
 }

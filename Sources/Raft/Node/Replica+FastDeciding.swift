@@ -153,7 +153,7 @@ extension Replica {
     let voters = tracker.config.voters.voters
     var values = tally.values
     if let own, !values.contains(where: { $0.content == own.content }) { values.append(own) }
-    let best = Plurality(of: values, highestWinsTies: broken.highestWins(at: index)) { content in
+    let best = Plurality(of: values, at: index, liberties: broken) { content in
       tally.voteCount(for: content, among: voters) + (own?.content == content ? 1 : 0)
     }
     guard let best else { return (Entry(), 0, 0, .none) }

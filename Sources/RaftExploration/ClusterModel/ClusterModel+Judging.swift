@@ -16,7 +16,7 @@ extension ClusterModel {
   }
 
   func code(_ entry: Entry) -> UInt32 {
-    entry.kind.isConfChange ? Content.joinCode : Content.code(of: entry, nodeCount: bounds.nodeCount)
+    entry.kind.isConfChange ? Content.changeCode : Content.code(of: entry, nodeCount: bounds.nodeCount)
   }
 
   /// One value at an index, for ever.
@@ -97,7 +97,9 @@ extension ClusterModel {
   private mutating func judgeLogs(_ column: Int, _ state: SystemState) {
     guard properties.contains(.logMatching) else { return }
     let own = table.log(summary(state, column).log)
-    for other in 0..<bounds.nodeCount where other != column { judgeMatch(own, table.log(summary(state, other).log), column, other) }
+    for other in 0..<bounds.nodeCount where summary(state, other).log != summary(state, column).log {
+      judgeMatch(own, table.log(summary(state, other).log), column, other)
+    }
   }
 
   private mutating func judgeMatch(_ own: LogRecord, _ other: LogRecord, _ column: Int, _ otherColumn: Int) {
@@ -114,10 +116,11 @@ extension ClusterModel {
   }
 
   /// Whoever acknowledges a term's log up to an index holds it.
-  mutating func judgeAcknowledgement(_ message: Message, _ state: SystemState) {
+  mutating func judgeAcknowledgement(_ message: Envelope, _ state: SystemState) {
     guard properties.contains(.trueAcknowledgement), message.to != message.from, state.logs[Int(message.term.value)] > 0 else { return }
-    let sent = table.log(state.logs[Int(message.term.value)] - 1)
-    let held = table.log(summary(state, Int(message.from) - 1).durableLog)
+    let logs = (sent: state.logs[Int(message.term.value)] - 1, held: summary(state, Int(message.from) - 1).durableLog)
+    if logs.sent == logs.held { return }
+    let (sent, held) = (table.log(logs.sent), table.log(logs.held))
     var index = max(sent.first, held.first)
     while index <= Int(message.index) {
       if held.entry(at: index)?.term != sent.entry(at: index)?.term || held.entry(at: index)?.content != sent.entry(at: index)?.content

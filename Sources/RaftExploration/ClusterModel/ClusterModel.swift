@@ -6,7 +6,7 @@ struct ClusterModel<Grain: StepGrain>: Sendable {
   let bounds: ExplorationBounds
   let broken: BrokenRules
   /// The properties that are checked.
-  let properties: Set<ExplorationViolation.Property>
+  let properties: [ExplorationViolation.Property]
   var table: NodeTable
   /// What the last step broke.
   private(set) var violation: ExplorationViolation?
@@ -15,11 +15,11 @@ struct ClusterModel<Grain: StepGrain>: Sendable {
   /// The steps that come before the search.
   private(set) var prefix: [ScheduleStep]
 
-  private var chosenTies: HighestTies = []
+  private var chosenTies: TieWinners = []
   /// The indexes at which a tie could have ended differently in the last action, in any of the ways that were taken.
-  private var openTies: HighestTies = []
+  private var openTies: TieWinners = []
   /// The ways that were taken beside the core's own.
-  private var takenTies: [HighestTies] = []
+  private var takenTies: [TieWinners] = []
   /// The numbers of the other cores' tables in this one.
   private var known: [KnownNumbers] = []
   /// The node states that were counted.
@@ -33,12 +33,12 @@ struct ClusterModel<Grain: StepGrain>: Sendable {
     self.bounds = bounds
     self.prefix = prefix
     broken = mutants.broken
-    self.properties = properties
-    // Of three values that tie the middle one never wins, so a third one in the prefix is not like the others.
+    self.properties = ExplorationViolation.Property.allCases.filter(properties.contains)
+    // Only two values trade their names.
     let areAlike = bounds.valuesPerIndex == 2 && !prefix.contains { $0.step.value ?? 0 >= 2 }
     let isTrading = tradesValues && triesBothTies && areAlike && Grain.grain == .macroSteps
     table = NodeTable(
-      nodeCount: bounds.nodeCount, voterCount: bounds.voterCount, broken: mutants.broken,
+      nodeCount: bounds.nodeCount, change: bounds.change, broken: mutants.broken,
       exchangeCount: isTrading ? ValueExchange.count(userIndexMax: bounds.userIndexMax) : 1, grain: Grain.grain)
   }
 
@@ -71,7 +71,7 @@ extension ClusterModel {
     case .compact(let node):
       state.compactions += 1
       apply(.compact, to: node, &state)
-    case .campaign, .campaignAgain, .answer, .win, .replicate, .snapshot, .join, .deliver: Grain.carryOut(step, &state, &self)
+    case .campaign, .campaignAgain, .answer, .win, .replicate, .snapshot, .change, .deliver: Grain.carryOut(step, &state, &self)
     }
   }
 
@@ -85,7 +85,7 @@ extension ClusterModel {
       state.nodes[column] = outcome.node
       observe(column, before, &state)
     }
-    for message in outcome.messages { Grain.send(message, &state, &self) }
+    for position in outcome.messages { Grain.send(table.sent[Int(position)], &state, &self) }
   }
 
   /// A node loses its memory, and every write that waits for its disk. Each write might have become durable before, so this leaves any prefix.
@@ -124,6 +124,7 @@ extension ClusterModel: SearchModel {
       prefix.removeSubrange((number + 1)...)
       break
     }
+    state.asleep = 0
     return state
   }
 
@@ -138,7 +139,9 @@ extension ClusterModel: SearchModel {
     carryOut(action.step, &next)
     Grain.normalize(&next, self)
     let isSame = next.nodes == state.nodes && next.grants == state.grants && next.inFlight == state.inFlight
-    return isSame && violation == nil ? nil : next
+    if isSame && violation == nil { return nil }
+    if !bounds.triesEveryOrder { next.asleep = Grain.asleep(in: next, after: action.step, from: state, self) }
+    return next
   }
 
   /// R4 and R10 leave open how ties end, so every way is taken; that also makes competing values and nodes alike.
@@ -195,7 +198,7 @@ extension ClusterModel {
     return schedule.map { step in
       defer { state = next(after: step, from: state) ?? state }
       guard case .deliver(let delivery) = step.step else { return step }
-      let id = state.inFlight.first { table.deliveryFingerprint($0) == delivery.fingerprint }
+      let id = table.message(delivery, in: state)
       return ScheduleStep(id.map { .deliver(table.delivery($0)) } ?? step.step, ties: step.ties)
     }
   }

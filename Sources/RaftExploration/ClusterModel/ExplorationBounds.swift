@@ -7,10 +7,10 @@ public struct ExplorationBounds: Hashable, Sendable {
   /// The highest index and term that a search takes.
   public static let numberMax = 7
 
-  /// How many nodes there are, all of them voters but for a ``lastJoins`` one.
+  /// How many nodes there are, all of them voters but for those that the ``change`` adds.
   public var nodeCount: Int
-  /// Whether the last node begins as a learner, whom leaders may make a voter.
-  public var lastJoins: Bool
+  /// The change of the membership that leaders may make.
+  public var change: PlannedChange?
   /// The highest index at which anything is proposed. Index 1 is the first leader's no-op.
   public var userIndexMax: Int
   /// The highest index of any log.
@@ -36,13 +36,14 @@ public struct ExplorationBounds: Hashable, Sendable {
   public var repeatsRequests = false
   /// Whether writes wait for every disk, also where a late write is no more than a late message: to check that it is not.
   package var delaysEveryWrite = false
+  /// Whether single messages to different nodes are tried in both orders: to check that one is enough.
+  package var triesEveryOrder = false
 
-  /// Makes bounds.
   public init(
     nodeCount: Int = 3, userIndexMax: Int = 3, indexMax: Int = 5, termMax: Int = 3, valuesPerIndex: Int = 2, crashesMax: Int = 1,
-    compactionsMax: Int = 1, stepsMax: Int? = nil, lastJoins: Bool = false
+    compactionsMax: Int = 1, stepsMax: Int? = nil, change: PlannedChange? = nil
   ) {
-    self.lastJoins = lastJoins
+    self.change = change
     self.nodeCount = nodeCount
     self.userIndexMax = userIndexMax
     self.indexMax = indexMax
@@ -57,14 +58,20 @@ public struct ExplorationBounds: Hashable, Sendable {
   var keepsRequests: Bool { hasSlowDisks || repeatsRequests }
 
   /// How many nodes are voters at the start.
-  var voterCount: Int { lastJoins ? nodeCount - 1 : nodeCount }
+  var voterCount: Int { nodeCount - (change?.learnerCount ?? 0) }
+
+  /// How many voters there are, before and after a change: `3`, `4→3` or `3→joint→5`.
+  public var votersText: String {
+    guard let parts = change?.parts(nodeCount: nodeCount) else { return "\(nodeCount)" }
+    return "\(voterCount)→\(parts.count > 1 ? "joint→" : "")\(nodeCount - parts.count { $0.kind == .remove })"
+  }
 
   /// What is wrong with them, nil if nothing is.
   public var objection: String? {
     func outside(_ name: String, _ value: Int, _ range: ClosedRange<Int>) -> String? {
       range.contains(value) ? nil : "\(name) \(value): expected a number from \(range.lowerBound) to \(range.upperBound)"
     }
-    return outside("nodes", nodeCount, (lastJoins ? 2 : 1)...Self.nodeCountMax)
+    return outside("nodes", nodeCount, (change.map { max($0.learnerCount, 1) + 1 } ?? 1)...Self.nodeCountMax)
       ?? outside("user-indexes", userIndexMax, 1...Self.numberMax) ?? outside("log", indexMax, 1...Self.numberMax)
       ?? outside("terms", termMax, 1...Self.numberMax) ?? outside("values", valuesPerIndex, 1...3)
       ?? outside("crashes", crashesMax, 0...15) ?? outside("compactions", compactionsMax, 0...15)

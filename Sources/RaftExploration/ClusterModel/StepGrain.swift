@@ -13,6 +13,8 @@ protocol StepGrain: Sendable {
   static func send(_ message: MessageID, _ state: inout SystemState, _ model: inout ClusterModel<Self>)
   /// Drops what can have no effect any more, so that states that differ in nothing else are one.
   static func normalize(_ state: inout SystemState, _ model: ClusterModel<Self>)
+  /// The messages in flight that need not be tried behind a step (``SystemState/asleep``).
+  static func asleep(in next: SystemState, after step: MacroStep, from state: SystemState, _ model: ClusterModel<Self>) -> UInt64
   /// Tells states apart.
   static func fingerprint(of state: SystemState, _ model: ClusterModel<Self>) -> Fingerprint
 }

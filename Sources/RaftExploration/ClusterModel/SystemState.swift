@@ -43,6 +43,8 @@ struct SystemState: Sendable {
   var inFlight: [MessageID] = []
   /// Votes of the fast track that were sent, where a rule that is switched off makes old ones count.
   var votes: [MessageID] = []
+  /// The positions of the messages in flight that need not arrive next, as bits. It tells of the way here, and is no part of the state.
+  var asleep: UInt64 = 0
 }
 
 extension SystemState {
@@ -54,11 +56,11 @@ extension SystemState {
     grants.reversed().filter { Int($0.term) == term && NodeID($0.voter) == voter }
   }
 
-  /// How many voters granted their votes in a term.
-  func granterCount(inTerm term: Int) -> Int {
+  /// The voters that granted their votes in a term, as bits.
+  func granters(inTerm term: Int) -> UInt8 {
     var voters: UInt8 = 0
     for grant in grants where Int(grant.term) == term { voters |= 1 << grant.voter }
-    return voters.nonzeroBitCount
+    return voters
   }
 
   /// How many values of an index were used.
@@ -73,13 +75,13 @@ extension SystemState {
 }
 
 extension SystemState {
-  mutating func addGrant(_ message: Message, _ id: MessageID) {
+  mutating func addGrant(_ message: Envelope, _ id: MessageID) {
     let grant = Grant(term: UInt8(message.term.value), voter: UInt8(message.from.value), message: id)
     if message.to != message.from && !grants.contains(where: { $0.term == grant.term && $0.voter == grant.voter }) { grants.append(grant) }
   }
 
   /// The same where a voter may have answered several lives of a candidate.
-  mutating func addAnotherGrant(_ message: Message, _ id: MessageID) {
+  mutating func addAnotherGrant(_ message: Envelope, _ id: MessageID) {
     let grant = Grant(term: UInt8(message.term.value), voter: UInt8(message.from.value), message: id)
     if message.to != message.from && !grants.contains(grant) { grants.append(grant) }
   }

@@ -4,11 +4,11 @@ import Raft
 extension ClusterModel where Grain == MacroSteps {
   /// Delivers a message at once where that is all that can happen to it, and keeps what a later step may deliver.
   mutating func route(_ id: MessageID, _ state: inout SystemState) {
-    let message = table.message(id)
+    let message = table.envelope(id)
     switch message.kind {
     case .voteResponse: if bounds.keepsRequests { state.addAnotherGrant(message, id) } else { state.addGrant(message, id) }
     case .vote:
-      if bounds.keepsRequests { return keepRequest(message, &state) }
+      if bounds.keepsRequests { return keepRequest(table.message(id), &state) }
       // A node on its way to a term that nobody has used passes terms of others.
       if message.term == Term(state.termLast) { state.requests[Int(message.term.value)] = id + 1 }
     case .appendResponse:
@@ -21,7 +21,7 @@ extension ClusterModel where Grain == MacroSteps {
     }
   }
 
-  private mutating func deliverToLeader(_ message: Message, _ id: MessageID, _ state: inout SystemState) {
+  private mutating func deliverToLeader(_ message: Envelope, _ id: MessageID, _ state: inout SystemState) {
     let leader = summary(state, Int(message.to) - 1)
     guard leader.role == .leader, leader.term == Int(message.term.value) || broken.contains(.votesOfOlderTermsCount) else { return }
     apply(.message(id), to: message.to, &state)
@@ -47,7 +47,7 @@ extension ClusterModel where Grain == MacroSteps {
     guard grants.count == voters.count else { return }
     apply(.grants(grants), to: node, &state)
     guard broken.contains(.votesOfOlderTermsCount) else { return }
-    for vote in state.votes where table.message(vote).to == node { deliverToLeader(table.message(vote), vote, &state) }
+    for vote in state.votes where table.envelope(vote).to == node { deliverToLeader(table.envelope(vote), vote, &state) }
   }
 
   mutating func replicate(_ term: Int, _ behind: Int, _ through: Int, _ node: NodeID, _ state: inout SystemState) {

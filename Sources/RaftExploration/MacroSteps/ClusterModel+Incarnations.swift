@@ -30,15 +30,8 @@ extension ClusterModel where Grain == MacroSteps {
   private func addWins(
     byAnyOf node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]
   ) {
-    let needed = grantsNeeded(by: summary)
-    let term = summary.term
-    let voters = (1...NodeID(bounds.nodeCount)).filter { !state.grants(of: $0, inTerm: term).isEmpty }
-    guard voters.count >= needed, needed > 0 else { return }
-    for bits in 0..<(1 << voters.count) {
-      let count = bits.nonzeroBitCount
-      guard count == needed || (count > needed && !summary.hasOwnVote && !bounds.isClassic) else { continue }
-      let chosen = voters.indices.filter { bits >> $0 & 1 == 1 }.map { voters[$0] }
-      addWins(node, chosen, ago: 0, position: 0, state, term, &steps)
+    for voters in winningSets(node, summary, state, hearsMore: !summary.hasOwnVote && !bounds.isClassic) {
+      addWins(node, voters, ago: 0, position: 0, state, summary.term, &steps)
     }
   }
 

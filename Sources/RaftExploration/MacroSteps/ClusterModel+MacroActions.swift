@@ -8,29 +8,45 @@ extension ClusterModel where Grain == MacroSteps {
       if !bounds.isClassic { steps.add(.decide(node)) }
       addAppends(node, summary, state, &steps)
       addSnapshots(node, summary, state, &steps)
-      addJoin(node, summary, state, &steps)
+      addChange(node, summary, &steps)
     } else if Int(state.termLast) < bounds.termMax && summary.isVoter(node) {
       steps.add(.campaign(node))
     }
     if bounds.keepsRequests { return addLives(node, summary, state, &steps) }
     if summary.role == .candidate {
       addAnswers(node, summary, state, &steps)
-      addWins(node, summary, state, &steps)
+      for voters in winningSets(node, summary, state) { steps.add(.win(node, grants: voters)) }
     }
   }
 
-  /// How many grants a candidate needs beside its own.
-  func grantsNeeded(by candidate: NodeSummary) -> Int {
-    let count = candidate.voterBits.nonzeroBitCount
-    return (broken.contains(.halfIsClassicQuorum) ? (count + 1) / 2 : QuorumSize.classic(voters: count)) - (candidate.hasOwnVote ? 1 : 0)
+  /// Whether a candidate wins with its own grant, if that is durable, and with these, as bits.
+  func wins(_ node: NodeID, _ candidate: NodeSummary, with granters: UInt8) -> Bool {
+    let granters = granters | (candidate.hasOwnVote ? 1 << node.value : 0)
+    func agrees(_ half: UInt8) -> Bool {
+      let count = half.nonzeroBitCount
+      let needed = broken.contains(.halfIsClassicQuorum) ? (count + 1) / 2 : QuorumSize.classic(voters: count)
+      return (granters & half).nonzeroBitCount >= needed
+    }
+    return agrees(candidate.incomingBits) && (candidate.outgoingBits == 0 || agrees(candidate.outgoingBits))
   }
 
-  private func addJoin(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
-    guard bounds.lastJoins, summary.lastIndex < bounds.userIndexMax else { return }
-    if summary.isVoter(NodeID(bounds.nodeCount)) || table.log(summary.log).entries.contains(where: \.kind.isConfChange) {
-      return
+  /// Every set of granters whose last grant can be the one that decides: with others, the candidate had won before.
+  ///
+  /// - Parameter hearsMore: whether the candidate goes on listening when it has enough.
+  func winningSets(_ node: NodeID, _ candidate: NodeSummary, _ state: SystemState, hearsMore: Bool = false) -> [[NodeID]] {
+    let granters = state.granters(inTerm: candidate.term)
+    guard wins(node, candidate, with: granters), !wins(node, candidate, with: 0) else { return [] }
+    return (1...granters).compactMap { bits in
+      guard bits & ~granters == 0, wins(node, candidate, with: bits) else { return nil }
+      let voters = (1...NodeID(bounds.nodeCount)).filter { bits >> $0.value & 1 == 1 }
+      return hearsMore || voters.contains { !wins(node, candidate, with: bits & ~(1 << $0.value)) } ? voters : nil
     }
-    steps.add(.join(leader: node))
+  }
+
+  private func addChange(_ node: NodeID, _ summary: NodeSummary, _ steps: inout [ScheduleStep]) {
+    guard summary.stage != .after, summary.lastIndex < bounds.userIndexMax else { return }
+    let appliedCount = summary.stage == .joint ? 1 : 0
+    if table.log(summary.log).entries.count(where: \.kind.isConfChange) <= appliedCount { steps.add(.change(leader: node)) }
   }
 
   private func addSnapshots(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
@@ -50,16 +66,6 @@ extension ClusterModel where Grain == MacroSteps {
       if voter.term < summary.term || (voter.term == summary.term && voter.vote == noNode) {
         steps.add(.answer(NodeID(column + 1), candidate: node))
       }
-    }
-  }
-
-  /// Every set of granters that is just large enough: with more, the candidate had won before.
-  private func addWins(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
-    let needed = grantsNeeded(by: summary)
-    let voters = state.grants.filter { Int($0.term) == summary.term }.map { NodeID($0.voter) }.sorted()
-    guard voters.count >= needed, needed > 0 else { return }
-    for bits in 0..<(1 << voters.count) where bits.nonzeroBitCount == needed {
-      steps.add(.win(node, grants: voters.indices.filter { bits >> $0 & 1 == 1 }.map { voters[$0] }))
     }
   }
 

@@ -16,7 +16,7 @@ extension ClusterModel where Grain == MacroSteps {
     }
     if !state.inFlight.isEmpty {
       let electing = state.electing
-      state.inFlight.removeAll { electing >> UInt8(table.message($0).term.value) & 1 == 0 }
+      state.inFlight.removeAll { electing >> table.envelope($0).term.value & 1 == 0 }
     }
     if !state.grants.isEmpty { state.grants.removeAll { state.electing >> $0.term & 1 == 0 } }
     for index in 1...ExplorationBounds.numberMax where state.committedTerms[index] > 0 {
@@ -30,7 +30,7 @@ extension ClusterModel where Grain == MacroSteps {
     for column in 0..<bounds.nodeCount {
       let candidate = table[state.nodes[column]]
       guard candidate.role == .candidate else { continue }
-      if state.granterCount(inTerm: candidate.term) >= grantsNeeded(by: candidate)
+      if wins(NodeID(column + 1), candidate, with: state.granters(inTerm: candidate.term))
         || isAnyoneToAnswer(candidate, column, state)
       {
         terms |= 1 << UInt8(candidate.term)

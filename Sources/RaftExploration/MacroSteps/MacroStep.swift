@@ -34,8 +34,8 @@ public enum MacroStep: Hashable, Sendable {
   case apply(NodeID)
   /// A node takes a snapshot and drops as much of its log as it may.
   case compact(NodeID)
-  /// A leader appends the change that makes the last node a voter.
-  case join(leader: NodeID)
+  /// A leader appends the ``PlannedChange``, or leaves its joint configuration.
+  case change(leader: NodeID)
   /// One message arrives, in a search by single messages.
   case deliver(Delivery)
 }
@@ -66,7 +66,7 @@ extension MacroStep: CustomStringConvertible {
     case .persist(let node): return "persist \(nodeName(node))"
     case .apply(let node): return "\(nodeName(node)) applies"
     case .compact(let node): return "compact \(nodeName(node))"
-    case .join(let leader): return "\(nodeName(leader)) adds the learner"
+    case .change(let leader): return "\(nodeName(leader)) changes the members"
     case .deliver(let delivery): return "\(delivery)"
     }
   }

@@ -19,7 +19,7 @@ enum MacroSteps: StepGrain {
     case .win(let node, let voters, let ago): model.win(node, voters, ago, &state)
     case .replicate(let term, let behind, let through, let node): model.replicate(term, behind, through, node, &state)
     case .snapshot(let from, let node): model.sendSnapshot(from, node, &state)
-    case .join(let leader): model.apply(.join(NodeID(model.bounds.nodeCount)), to: leader, &state)
+    case .change(let leader): model.apply(.change, to: leader, &state)
     case .propose, .proposeAndCrash, .append, .decide, .restart, .persist, .apply, .compact, .deliver: break
     }
   }
@@ -29,6 +29,11 @@ enum MacroSteps: StepGrain {
   }
 
   static func normalize(_ state: inout SystemState, _ model: ClusterModel<MacroSteps>) { model.normalize(&state) }
+
+  /// None: nearly every macro step reaches the leader, so that few commute.
+  static func asleep(in next: SystemState, after step: MacroStep, from state: SystemState, _ model: ClusterModel<MacroSteps>) -> UInt64 {
+    0
+  }
 
   static func fingerprint(of state: SystemState, _ model: ClusterModel<MacroSteps>) -> Fingerprint { model.symmetricFingerprint(of: state) }
 }

@@ -5,7 +5,7 @@ extension ScheduleStep {
   /// Reads a step in the notation of ``description``, such as `P(S2,2x)` or `win S1{S1 S3} (ties: highest at 2)`; nil if it is none.
   public init?(_ text: String) {
     var text = Substring(text)
-    guard let ties = HighestTies.cut(from: &text), let step = MacroStep(String(text)) else { return nil }
+    guard let ties = TieWinners.cut(from: &text), let step = MacroStep(String(text)) else { return nil }
     self.init(step, ties: ties)
   }
 
@@ -48,7 +48,7 @@ extension MacroStep {
     case ("compact", 1): return .compact(nodes[0])
     case (_, 1) where words.last == "decides": return .decide(nodes[0])
     case (_, 1) where words.last == "applies": return .apply(nodes[0])
-    case (_, 1) where words.last == "learner": return .join(leader: nodes[0])
+    case (_, 1) where words.last == "members": return .change(leader: nodes[0])
     case (_, 1) where words.last == "campaigns": return .campaign(nodes[0])
     case (_, 1) where text.contains("+"):
       return value(words[words.count - 1]).map { .append(nodes[0], index: $0.index, value: $0.value) }

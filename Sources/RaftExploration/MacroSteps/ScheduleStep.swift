@@ -4,10 +4,10 @@ import Raft
 public struct ScheduleStep: Hashable, Sendable, CustomStringConvertible {
   /// What happens.
   public var step: MacroStep
-  /// Where the highest content identifier wins a tie.
-  public var ties: HighestTies
+  /// Where another than the lowest content identifier wins a tie.
+  public var ties: TieWinners
 
-  public init(_ step: MacroStep, ties: HighestTies = []) {
+  public init(_ step: MacroStep, ties: TieWinners = []) {
     self.step = step
     self.ties = ties
   }
@@ -21,7 +21,7 @@ typealias PackedStep = UInt64
 
 extension ScheduleStep {
   /// The step in 64 bits: ties, kind, node, and three numbers.
-  var packed: PackedStep { UInt64(ties.rawValue) << 56 | packedStep }
+  var packed: PackedStep { UInt64(ties.rawValue) << 53 | packedStep }
 
   private var packedStep: UInt64 {
     switch step {
@@ -39,7 +39,7 @@ extension ScheduleStep {
     case .snapshot(let from, let to): return Self.pack(9, from, Int(to))
     case .restart(let node): return Self.pack(10, node)
     case .compact(let node): return Self.pack(11, node)
-    case .join(let leader): return Self.pack(13, leader)
+    case .change(let leader): return Self.pack(13, leader)
     case .deliver(let delivery): return 12 << 48 | delivery.fingerprint
     }
   }
@@ -55,7 +55,7 @@ extension ScheduleStep {
     let second = Int(packed >> 12 & 0xFFF)
     let third = Int(packed & 0xFFF)
     let step: MacroStep
-    switch packed >> 48 & 0xFF {
+    switch packed >> 48 & 0x1F {
     case 1: step = .propose(NodeID(node), index: first, value: second)
     case 2: step = .proposeAndCrash(NodeID(node), index: first, value: second)
     case 3: step = .append(NodeID(node), index: first, value: second)
@@ -70,9 +70,9 @@ extension ScheduleStep {
     case 9: step = .snapshot(from: NodeID(node), to: NodeID(first))
     case 10: step = .restart(NodeID(node))
     case 11: step = .compact(NodeID(node))
-    case 13: step = .join(leader: NodeID(node))
+    case 13: step = .change(leader: NodeID(node))
     default: step = .deliver(Delivery(fingerprint: packed & 0xFFFF_FFFF_FFFF))
     }
-    self.init(step, ties: HighestTies(rawValue: UInt8(packed >> 56)))
+    self.init(step, ties: TieWinners(rawValue: UInt16(packed >> 53)))
   }
 }

@@ -1,7 +1,7 @@
 /// The kinds of macro steps, to count them.
 public enum StepKind: Int, Hashable, Sendable, CaseIterable {
   /// What ``MacroStep`` has under the same name.
-  case propose, proposeAndCrash, append, decide, campaign, answer, win, replicate, snapshot, restart, compact, join, deliver,
+  case propose, proposeAndCrash, append, decide, campaign, answer, win, replicate, snapshot, restart, compact, change, deliver,
     campaignAgain, persist, apply
 }
 
@@ -23,7 +23,7 @@ extension MacroStep {
     case .snapshot: .snapshot
     case .restart: .restart
     case .compact: .compact
-    case .join: .join
+    case .change: .change
     case .deliver: .deliver
     }
   }

@@ -5,15 +5,14 @@ import Raft
 /// **Why states that differ in that only are one.** Let π trade the names of x and y at some indexes, in a whole state: logs, slots,
 /// tallies, hints, what was committed. Then whatever a step makes of s, the step with its own value traded makes, traded, of π(s):
 /// - The rules look at contents in two ways only: whether two are the same, which π keeps, and which is lower, to end a tie.
-/// - Where a tie could end otherwise, a search takes every way, for each index by itself (``HighestTies``). So what is reached from s by
+/// - Where a tie could end otherwise, a search takes every way, for each index by itself (``TieWinners``). So what is reached from s by
 ///   letting the highest win at k is reached, traded, from π(s) by letting the lowest win there.
 /// - Properties compare contents for equality too, so s breaks one where π(s) does.
 ///
 /// A client's value is only ever held at the index that it was proposed for, so each index trades by itself. A step with a value that was
 /// never used is left out where another such value is tried (``ClusterModel/listActions(in:into:)``): trading these two leaves the state as it is.
 ///
-/// It does not hold, and nothing is traded, where a search ends ties as the core does (`triesBothTies` is false), and where three values
-/// compete: of three that tie, the middle one never wins.
+/// It does not hold, and nothing is traded, where a search ends ties as the core does (`triesBothTies` is false). Three values keep their names too.
 struct ValueExchange: Hashable, Sendable {
   /// A bit for each index.
   let bits: UInt8

@@ -40,12 +40,12 @@ enum Content {
     return exchange.applied(toCode: UInt32(letter - UInt8(ascii: "x") + 1) << 16 | UInt32(entry.index))
   }
 
-  /// The code of the change that makes the last node a voter. It has no name of its own, and there is no other change.
-  static let joinCode: UInt32 = 1 << 30
+  /// The code of a change of the membership. It has no name of its own: the entries before it tell which one it is.
+  static let changeCode: UInt32 = 1 << 30
 
   /// The text of a code, such as `2x`, or `N3` for the no-op of term 3.
   static func name(ofCode code: UInt32) -> String {
-    if code == 0 || code == joinCode { return "the conf change" }
+    if code == 0 || code == changeCode { return "the conf change" }
     if code >> 31 == 1 { return "N\(UInt64(code & 0x7FFF_FFFF) / termStride)" }
     return "\(code & 0xFFFF)\(MacroStep.name(ofValue: Int(code >> 16) - 1))"
   }

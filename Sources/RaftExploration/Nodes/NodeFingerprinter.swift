@@ -1,4 +1,5 @@
 import Raft
+import RaftSimulation
 
 /// Tells the states of a node apart, by everything that can influence what it does next.
 ///
@@ -10,7 +11,7 @@ import Raft
 struct NodeFingerprinter {
   let node: NodeState
   let nodeCount: Int
-  let voterCount: Int
+  let change: PlannedChange?
   let broken: BrokenRules
   let grain: Grain
   /// Where the competing values trade their names.
@@ -73,10 +74,10 @@ struct NodeFingerprinter {
     for entry in replica.slots.formerEntries { combine(entry, into: &fingerprint, term: entry.term) }
     fingerprint.combine(.max)
     fingerprint.combine(replica.haltReason == nil ? 0 : 1)
-    if voterCount < nodeCount {
-      // Who joins is no node like the others, and it matters who knows of it.
-      fingerprint.combine(replica.id > NodeID(voterCount) ? 1 : 0)
-      fingerprint.combine(UInt64(replica.tracker.config.voters.incoming.voters.count))
+    if let change {
+      // Who comes or goes is no node like the others, and it matters who knows of it.
+      fingerprint.combine(change.parts(nodeCount: nodeCount).first { $0.node == replica.id }.map { $0.kind == .add ? 1 : 2 } ?? 0)
+      fingerprint.combine(UInt64(change.stage(of: replica, nodeCount: nodeCount).rawValue))
     }
     if let leadership = replica.leadership {
       fingerprint.combine(leadership.fast.noop > log.committed ? leadership.fast.noop : 0)
@@ -127,6 +128,8 @@ struct NodeFingerprinter {
     return values
   }
 
+  private func bits(of half: MajorityConfig) -> UInt8 { half.voters.ids.reduce(0) { $0 | 1 << $1.value } }
+
   /// The state with what a search asks of it.
   func summary(log: LogID, durableLog: LogID) -> NodeSummary {
     let replica = replica
@@ -139,7 +142,8 @@ struct NodeFingerprinter {
       lastIndex: Int(replica.log.lastIndex), commit: Int(replica.log.committed), fast: Int(replica.log.fast),
       slotBits: replica.slots.entries.reduce(0) { $0 | 1 << UInt32($1.index) }, values: values,
       snapshotIndex: Int((try? replica.log.storage.snapshot())?.index ?? 0), compactionIndexMax: Int(node.compactionIndexMax),
-      voterBits: replica.tracker.config.voters.incoming.voters.ids.reduce(0) { $0 | 1 << UInt32($1.value) },
+      incomingBits: bits(of: replica.tracker.config.voters.incoming), outgoingBits: bits(of: replica.tracker.config.voters.outgoing),
+      stage: change?.stage(of: replica, nodeCount: nodeCount) ?? .after,
       durableTerm: Int32(disk.term.value))
   }
 }

@@ -42,9 +42,10 @@ struct NodeRunner {
     case .persist: persist()
     case .apply: applyWaiting()
     case .quicken: node.isDiskSlow = false
-    case .join(let id):
+    case .change:
+      guard let change = table.change?.request(to: raft.replica, nodeCount: nodeCount).change else { return }
       nameNext()
-      _ = try? raft.proposeConfChange(.v1(ConfChange(kind: .addNode, node: id)))
+      _ = try? raft.proposeConfChange(change)
       settle()
     }
   }

@@ -36,12 +36,16 @@ struct NodeSummary: Sendable {
   /// Up to where it may drop its log.
   let compactionIndexMax: Int
   /// The voters of the configuration that it has applied, as bits.
-  let voterBits: UInt32
+  let incomingBits: UInt8
+  /// The same for the old half of a joint configuration.
+  let outgoingBits: UInt8
+  /// How far it has applied the planned change.
+  let stage: PlannedChange.Stage
   /// The term on its disk. It starts there after a crash.
   let durableTerm: Int32
 
   /// Whether it takes a node for a voter.
-  func isVoter(_ id: NodeID) -> Bool { voterBits >> UInt32(id.value) & 1 == 1 }
+  func isVoter(_ id: NodeID) -> Bool { (incomingBits | outgoingBits) >> id.value & 1 == 1 }
 
   /// The lowest term that it may be in, now or after a crash.
   var termAfterCrash: Int { isDiskSlow ? min(term, Int(durableTerm)) : term }

@@ -6,8 +6,7 @@ import Raft
 /// outcome is the real core's.
 struct NodeTable: Sendable {
   let nodeCount: Int
-  /// How many of the nodes are voters at the start.
-  let voterCount: Int
+  let change: PlannedChange?
   let broken: BrokenRules
   /// How much happens in a step.
   let grain: Grain
@@ -32,7 +31,11 @@ struct NodeTable: Sendable {
   /// Everything in the messages, the names of nodes included.
   private(set) var exactMessageFingerprints: [Fingerprint] = []
   private(set) var messageValues: [ValuesHeld] = []
+  /// The messages of all outcomes, one outcome behind the other.
+  private(set) var sent: [MessageID] = []
 
+  private var envelopes: [Envelope] = []
+  private var recent = RecentOutcomes()
   private var stateIDs: [Fingerprint: NodeStateID] = [:]
   private var logIDs: [LogRecord: LogID] = [:]
   private var messageIDs: [Message: MessageID] = [:]
@@ -41,7 +44,7 @@ struct NodeTable: Sendable {
   /// How a stimulus ends when the lowest wins every tie, and when it does not, by the indexes at which it does not.
   private struct Outcomes {
     var usual: Outcome
-    var others: [HighestTies: Outcome] = [:]
+    var others: [TieWinners: Outcome] = [:]
   }
 
   private struct Transition: Hashable {
@@ -49,10 +52,10 @@ struct NodeTable: Sendable {
     var stimulus: Stimulus
   }
 
-  init(nodeCount: Int, voterCount: Int, broken: BrokenRules, exchangeCount: Int, grain: Grain) {
+  init(nodeCount: Int, change: PlannedChange?, broken: BrokenRules, exchangeCount: Int, grain: Grain) {
     self.grain = grain
     self.nodeCount = nodeCount
-    self.voterCount = voterCount
+    self.change = change
     self.broken = broken
     self.exchangeCount = exchangeCount
   }
@@ -63,11 +66,21 @@ struct NodeTable: Sendable {
 
   func log(_ id: LogID) -> LogRecord { logs[Int(id)] }
   func message(_ id: MessageID) -> Message { messages[Int(id)] }
+  func envelope(_ id: MessageID) -> Envelope { envelopes[Int(id)] }
 }
 
 extension NodeTable {
   /// What the stimulus makes of the node. Complexity: a lookup, where it is known.
-  mutating func outcome(of node: NodeStateID, _ stimulus: Stimulus, ties: HighestTies) -> Outcome {
+  mutating func outcome(of node: NodeStateID, _ stimulus: Stimulus, ties: TieWinners) -> Outcome {
+    guard ties.isEmpty, let code = stimulus.code else { return lookUp(node, stimulus, ties) }
+    if let known = recent.outcome(of: node, code) { return known }
+    let outcome = lookUp(node, stimulus, ties)
+    recent.note(outcome, of: node, code)
+    return outcome
+  }
+
+  @inline(never)
+  private mutating func lookUp(_ node: NodeStateID, _ stimulus: Stimulus, _ ties: TieWinners) -> Outcome {
     let transition = Transition(node: node, stimulus: stimulus)
     if let known = outcomes[transition] { return Self.outcome(known, ties) }
     var outcomes = Outcomes(usual: compute(node, stimulus, ties: []))
@@ -76,7 +89,7 @@ extension NodeTable {
     return Self.outcome(outcomes, ties)
   }
 
-  private static func outcome(_ outcomes: Outcomes, _ ties: HighestTies) -> Outcome {
+  private static func outcome(_ outcomes: Outcomes, _ ties: TieWinners) -> Outcome {
     outcomes.usual.ties.isDisjoint(with: ties) ? outcomes.usual : outcomes.others[ties.intersection(outcomes.usual.ties)] ?? outcomes.usual
   }
 
@@ -85,8 +98,9 @@ extension NodeTable {
   private mutating func computeOthers(_ node: NodeStateID, _ stimulus: Stimulus, _ outcomes: inout Outcomes) {
     let usual = outcomes.usual.node
     if compute(node, stimulus, ties: .everywhere).node == usual { return }
-    let indexes = (1...ExplorationBounds.numberMax).filter { compute(node, stimulus, ties: .at($0)).node != usual }
-    outcomes.usual.ties = indexes.reduce(into: []) { $0.formUnion(.at($1)) }
+    let indexes = (1...ExplorationBounds.numberMax).filter { compute(node, stimulus, ties: .highest(at: $0)).node != usual }
+    let triples = indexes.filter { TieWinners.middleIndexes.contains($0) && compute(node, stimulus, ties: .middle(at: $0)).node != usual }
+    outcomes.usual.ties = TieWinners(indexes.map { TieWinners.highest(at: $0) } + triples.map { TieWinners.middle(at: $0) })
     for ties in outcomes.usual.ties.subsets {
       var other = compute(node, stimulus, ties: ties)
       other.ties = outcomes.usual.ties
@@ -94,13 +108,14 @@ extension NodeTable {
     }
   }
 
-  private mutating func compute(_ node: NodeStateID, _ stimulus: Stimulus, ties: HighestTies) -> Outcome {
+  private mutating func compute(_ node: NodeStateID, _ stimulus: Stimulus, ties: TieWinners) -> Outcome {
     var runner = NodeRunner(states[Int(node)], nodeCount: nodeCount, grain: grain)
     runner.raft.replica.broken = broken.union(ties.rules)
     runner.carryOut(stimulus, table: self)
     runner.raft.replica.broken = broken
-    let messages = runner.sent.map { intern($0) }
-    return Outcome(node: intern(runner.node), messages: messages)
+    let start = Int32(sent.count)
+    for message in runner.sent { sent.append(intern(message)) }
+    return Outcome(node: intern(runner.node), messages: start..<Int32(sent.count))
   }
 }
 
@@ -110,6 +125,7 @@ extension NodeTable {
     if let known = messageIDs[message] { return known }
     let id = MessageID(messages.count)
     messages.append(message)
+    envelopes.append(Envelope(message))
     exactMessageFingerprints.append(exactFingerprint(message))
     messageValues.append(values(of: message.entries))
     for number in 0..<exchangeCount { messageFingerprints.append(fingerprint(message, ValueExchange(number: number))) }
@@ -155,7 +171,7 @@ extension NodeTable {
 
   /// Takes a node's state into the collection.
   mutating func intern(_ node: NodeState) -> NodeStateID {
-    var fingerprinter = NodeFingerprinter(node: node, nodeCount: nodeCount, voterCount: voterCount, broken: broken, grain: grain)
+    var fingerprinter = NodeFingerprinter(node: node, nodeCount: nodeCount, change: change, broken: broken, grain: grain)
     let exact = fingerprinter.exactFingerprint()
     if let known = stateIDs[exact] { return known }
     let id = NodeStateID(summaries.count)

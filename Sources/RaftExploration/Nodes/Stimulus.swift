@@ -28,8 +28,27 @@ enum Stimulus: Hashable, Sendable {
   case apply
   /// From now on the node's disk is as quick as others are. Nothing waits for it.
   case quicken
-  /// The leader is asked to make a node a voter.
-  case join(NodeID)
+  /// The leader is asked for the next part of the planned change.
+  case change
+
+  /// A number that no other stimulus has; nil for rare ones.
+  var code: UInt64? {
+    switch self {
+    case .decide: return 0
+    case .restart: return 1
+    case .compact: return 2
+    case .persist: return 3
+    case .campaign(let term): return UInt64(term) << 4 | 4
+    case .message(let id): return UInt64(id) << 4 | 5
+    case .proposal(let index, let value): return UInt64(index * 4 + value) << 4 | 6
+    case .append(let index, let value): return UInt64(index * 4 + value) << 4 | 7
+    case .entries(let log, let term, let from, let behind, let through, let commit, let fast):
+      if term | behind | through | commit | fast > 15 { return nil }
+      let numbers = SIMD8(8, term, Int(from), behind, through, commit, fast, Int(log))
+      return UInt64((numbers &<< SIMD8(0, 4, 8, 12, 16, 20, 24, 28)).wrappedSum())
+    case .proposalBeforeCrash, .grants, .apply, .quicken, .change: return nil
+    }
+  }
 }
 
 /// A message of the growing set, interned.
@@ -43,8 +62,8 @@ typealias NodeStateID = UInt32
 struct Outcome: Sendable {
   /// The node's new state.
   var node: NodeStateID
-  /// The messages that matter: votes, grants, acknowledgements, in the order of sending.
-  var messages: [MessageID]
+  /// Where the messages that matter stand in ``NodeTable/sent``: votes, grants, acknowledgements, in the order of sending.
+  var messages: Range<Int32>
   /// The indexes at which a tie could have ended in another way.
-  var ties: HighestTies = []
+  var ties: TieWinners = []
 }

@@ -10,12 +10,14 @@ public struct OnwardBounds: Hashable, Sendable {
   public var crashesMax = 1
   /// How often nodes that are down start again.
   public var restartsMax = 0
-  /// The most heartbeats that leaders send: ticks of a leader's clock. No other clock moves.
+  /// The most heartbeats that leaders send: ticks of a leader's clock.
   public var heartbeatsMax = 0
   /// The most linearizable reads that clients ask for.
   public var readsMax = 0
   /// The most changes of the membership, single ones and swaps through a joint configuration.
   public var changesMax = 0
+  /// The most ticks of any node's clock, by which timers and leases run out.
+  public var ticksMax = 0
 
   /// Bounds that suit a few minutes of searching from most states.
   public init() {}
@@ -48,6 +50,8 @@ extension OnwardBounds {
     case reads
     /// ``OnwardBounds/changesMax``.
     case changes
+    /// ``OnwardBounds/ticksMax``.
+    case ticks
 
     /// What may be asked for. Beyond it a search would not end.
     public var range: ClosedRange<Int> { self == .steps ? 1...64 : 0...15 }
@@ -63,6 +67,7 @@ extension OnwardBounds {
       case .heartbeats: "the most rounds of heartbeats"
       case .reads: "the most linearizable reads"
       case .changes: "the most changes of the membership"
+      case .ticks: "the most ticks of single clocks"
       }
     }
   }
@@ -79,6 +84,7 @@ extension OnwardBounds {
       case .heartbeats: heartbeatsMax
       case .reads: readsMax
       case .changes: changesMax
+      case .ticks: ticksMax
       }
     }
     set {
@@ -91,6 +97,7 @@ extension OnwardBounds {
       case .heartbeats: heartbeatsMax = newValue
       case .reads: readsMax = newValue
       case .changes: changesMax = newValue
+      case .ticks: ticksMax = newValue
       }
     }
   }

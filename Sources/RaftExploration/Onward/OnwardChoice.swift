@@ -23,6 +23,8 @@ public struct OnwardChoice: Hashable, Sendable {
     case read
     /// The membership is to change.
     case change
+    /// The clock of any node ticks.
+    case tick
   }
 
   /// What it is.
@@ -61,6 +63,7 @@ extension OnwardChoice {
       if spent.crashes < bounds.crashesMax {
         choices.append(OnwardChoice(kind: .crash, inputs: [.crash(node.id, .now), .restart(node.id)], node: node.id))
       }
+      if spent.ticks < bounds.ticksMax { choices.append(OnwardChoice(kind: .tick, inputs: [.tick(node.id)], node: node.id)) }
       if isLeader && spent.heartbeats < bounds.heartbeatsMax {
         choices.append(OnwardChoice(kind: .heartbeat, inputs: [.tick(node.id)], node: node.id))
       }

@@ -6,6 +6,7 @@ struct OnwardSpent: Hashable, Sendable {
   private(set) var heartbeats = 0
   private(set) var reads = 0
   private(set) var changes = 0
+  private(set) var ticks = 0
 
   mutating func note(_ kind: OnwardChoice.Kind) {
     switch kind {
@@ -15,12 +16,13 @@ struct OnwardSpent: Hashable, Sendable {
     case .heartbeat: heartbeats += 1
     case .read: reads += 1
     case .change: changes += 1
+    case .tick: ticks += 1
     case .deliver, .persist, .campaign: break
     }
   }
 
   /// All of it in one number: no bound is above 15 (``OnwardBounds/Setting/range``).
   var packed: UInt64 {
-    [proposals, crashes, restarts, heartbeats, reads, changes].reduce(0) { $0 << 8 | UInt64($1) }
+    [proposals, crashes, restarts, heartbeats, reads, changes, ticks].reduce(0) { $0 << 8 | UInt64($1) }
   }
 }

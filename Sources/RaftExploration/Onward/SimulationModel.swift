@@ -24,7 +24,7 @@ struct SimulationModel: SearchModel {
     self.bounds = bounds
     termMax = run.cluster.nodes.reduce(Term(0)) { max($0, $1.disk.hardState.term) } + UInt64(bounds.termsMax)
     values = run.suggestedValues(count: bounds.proposalsMax)
-    start = SimulationState(run.cluster, mayRead: bounds.readsMax > 0)
+    start = SimulationState(run.cluster, bounds: bounds)
     origin = start
   }
 
@@ -42,7 +42,11 @@ struct SimulationModel: SearchModel {
     return next
   }
 
-  func isWithinBoundary(_ state: SimulationState) -> Bool { true }
+  /// A timer that runs out does not ask how many terms there may be.
+  func isWithinBoundary(_ state: SimulationState) -> Bool {
+    bounds.ticksMax == 0 || state.cluster.nodes.allSatisfy { $0.disk.hardState.term <= termMax }
+  }
+
   func kind(of choice: OnwardChoice) -> Int { choice.kind.rawValue }
   func step(to state: SimulationState, by choice: OnwardChoice) -> OnwardStep { OnwardStep(kind: choice.kind, inputs: state.inputs) }
   func fingerprint(of state: SimulationState) -> Fingerprint { state.fingerprint }

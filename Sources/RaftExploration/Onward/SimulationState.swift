@@ -11,14 +11,17 @@ struct SimulationState: Sendable {
   private(set) var inputs: [Input] = []
 
   /// Of each node, in order, so that a step needs only those of the nodes that it touches.
-  private var nodeFingerprints: [Fingerprint]
+  private var nodeFingerprints: [Fingerprint] = []
   /// Whether clients may read: then what they did before counts.
   private let mayRead: Bool
+  /// What nodes are not told apart by. Their clocks count where they may tick.
+  private let nodeOmissions: StateOmissions
 
-  init(_ cluster: Cluster, mayRead: Bool) {
+  init(_ cluster: Cluster, bounds: OnwardBounds) {
     self.cluster = cluster
-    self.mayRead = mayRead || cluster.nodes.contains { !$0.reads.isEmpty }
-    nodeFingerprints = cluster.nodes.map { $0.fingerprint(omitting: OnwardSearch.omissions) }
+    mayRead = bounds.readsMax > 0 || cluster.nodes.contains { !$0.reads.isEmpty }
+    nodeOmissions = OnwardSearch.omissions.subtracting(bounds.ticksMax > 0 ? .clocks : [])
+    updateFingerprints()
   }
 
   /// Tells it from other states, by the cluster's, by what is left of the bounds, and by what the safety properties remember: which values
@@ -48,7 +51,7 @@ struct SimulationState: Sendable {
   }
 
   /// Brings ``fingerprint`` up to date after steps that were done again.
-  mutating func updateFingerprints() { nodeFingerprints = cluster.nodes.map { $0.fingerprint(omitting: OnwardSearch.omissions) } }
+  mutating func updateFingerprints() { nodeFingerprints = cluster.nodes.map { $0.fingerprint(omitting: nodeOmissions) } }
 
   /// Does what a choice says, and lets what follows at once follow.
   mutating func carryOut(_ choice: OnwardChoice) {
@@ -63,7 +66,7 @@ struct SimulationState: Sendable {
     }
     spent.note(choice.kind)
     for position in cluster.nodes.indices where touched.contains(cluster.nodes[position].id) {
-      nodeFingerprints[position] = cluster.nodes[position].fingerprint(omitting: OnwardSearch.omissions)
+      nodeFingerprints[position] = cluster.nodes[position].fingerprint(omitting: nodeOmissions)
     }
   }
 }

@@ -114,8 +114,10 @@ struct ScenarioWriter {
       return true
     case .compact(let id): return perform(.compact(.id(id), nil))
     case .deliver: return false
-    case .join(let leader):
-      return run.cluster.leader == leader && perform(.add(NodeID(nodeCount), nil))
+    case .change(let leader):
+      guard run.cluster.leader == leader, let replica = node(leader)?.replica, let change = bounds.change else { return false }
+      act(change.request(to: replica, nodeCount: nodeCount).input)
+      return true
     }
   }
 }

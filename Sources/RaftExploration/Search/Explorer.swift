@@ -30,6 +30,9 @@ public struct Explorer: Sendable {
     tradesValues: Bool = true, grain: Grain = .macroSteps, prefix: [ScheduleStep] = [], coreCount: Int = 1
   ) {
     self.bounds = bounds
+    var bounds = bounds
+    // That one order is enough rests on nearer states coming first.
+    if order == .depthFirst { bounds.triesEveryOrder = true }
     func search<Steps: StepGrain>(_ steps: Steps.Type) -> Search<ClusterModel<Steps>> {
       let model = ClusterModel<Steps>(
         bounds: bounds, mutants: mutants, properties: properties, triesBothTies: triesBothTies, tradesValues: tradesValues, prefix: prefix)
@@ -56,6 +59,13 @@ public struct Explorer: Sendable {
       ?? singleMessages?.search(states: count, statesMax: statesMax ?? .max) ?? false
   }
 
+  /// A share of the same search, from its beginning.
+  public func shard(_ place: ShardPlace) -> any SearchShard<ExplorationReport.Counterexample> {
+    if let macroSteps { return macroSteps.shard(place) }
+    guard let singleMessages else { preconditionFailure("an explorer has one of the two searches") }
+    return singleMessages.shard(place)
+  }
+
   /// The values in the log of a node where the search starts, such as `N1` and `2x`.
   package func startLog(of node: NodeID) -> [String] {
     macroSteps?.beginning.model.log(of: node, macroSteps!.beginning.start) ?? []
@@ -70,7 +80,7 @@ public struct Explorer: Sendable {
   package func fingerprint(of node: NodeState) -> Fingerprint? {
     guard let table else { return nil }
     return NodeFingerprinter(
-      node: node, nodeCount: table.nodeCount, voterCount: table.voterCount, broken: table.broken, grain: table.grain
+      node: node, nodeCount: table.nodeCount, change: table.change, broken: table.broken, grain: table.grain
     ).exactFingerprint()
   }
 }

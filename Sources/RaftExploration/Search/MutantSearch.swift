@@ -25,7 +25,7 @@ public struct MutantSearch: Hashable, Sendable {
     self.prefix = prefix
     var bounds = ExplorationBounds(
       nodeCount: nodes, userIndexMax: indexes, indexMax: log, termMax: terms, crashesMax: crashes, compactionsMax: compactions,
-      lastJoins: joining)
+      change: joining ? .promote : nil)
     bounds.hasSlowDisks = slowDisks
     bounds.isClassic = classic
     self.bounds = bounds

@@ -64,6 +64,9 @@ struct Search<Model: SearchModel>: Sendable {
 
   /// The model, and the state that the search begins in first.
   var beginning: (model: Model, start: Model.Waiting) { (expanders[0].model, starts[0]) }
+
+  /// A share of the same search, from its beginning.
+  func shard(_ place: ShardPlace) -> ModelShard<Model> { ModelShard(expanders[0].model, stepsMax: stepsMax, place: place) }
 }
 
 extension Search {

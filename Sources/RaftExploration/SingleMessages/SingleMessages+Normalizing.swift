@@ -9,13 +9,13 @@ extension SingleMessages {
     // Whether a value was committed in an earlier term is asked of new leaders only, and nobody can win in a term that all have left.
     for index in 1...ExplorationBounds.numberMax where state.committedTerms[index] < termMin { state.committedTerms[index] = 0 }
     state.inFlight.removeAll {
-      let message = model.table.message($0)
+      let message = model.table.envelope($0)
       return isIgnored(message, model.table[nodes[Int(message.to) - 1]], model.broken)
     }
   }
 
   /// Whether its receiver ignores the message now and for ever.
-  private static func isIgnored(_ message: Message, _ receiver: NodeSummary, _ broken: BrokenRules) -> Bool {
+  private static func isIgnored(_ message: Envelope, _ receiver: NodeSummary, _ broken: BrokenRules) -> Bool {
     let term = Int(message.term.value)
     if broken.contains(.votesOfOlderTermsCount) && message.kind == .fastVote { return false }
     if term != receiver.term { return term < receiver.termAfterCrash }

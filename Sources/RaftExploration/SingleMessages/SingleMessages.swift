@@ -12,7 +12,25 @@ enum SingleMessages: StepGrain {
     } else if summary.term < model.bounds.termMax {
       steps.add(.campaign(node))
     }
-    for id in state.inFlight where model.table.message(id).to == node { steps.add(.deliver(model.table.delivery(id))) }
+    for (position, id) in state.inFlight.enumerated() where model.table.envelope(id).to == node && state.asleep >> position & 1 == 0 {
+      steps.add(.deliver(Delivery(fingerprint: model.table.deliveryFingerprint(id))))
+    }
+  }
+
+  /// Partial-order reduction: behind a delivery, none is tried to a node with a lower name that was possible before.
+  ///
+  /// Deliveries to different nodes commute, since each changes its receiver and only adds messages. The delivery to the lower name stands first in
+  /// the list, so the search has come to the same state in the other order before. It leaves out steps, and no state (Bošnački, Elkind, Genest,
+  /// Peled: On Commutativity Based Edge Lean Search, 2007).
+  static func asleep(in next: SystemState, after step: MacroStep, from state: SystemState, _ model: ClusterModel<SingleMessages>) -> UInt64
+  {
+    guard case .deliver(let delivery) = step, let delivered = model.table.message(delivery, in: state) else { return 0 }
+    let receiver = model.table.envelope(delivered).to
+    var asleep: UInt64 = 0
+    for (position, id) in next.inFlight.enumerated() where model.table.envelope(id).to < receiver && state.inFlight.contains(id) {
+      asleep |= 1 << position
+    }
+    return asleep
   }
 
   static func carryOut(_ step: MacroStep, _ state: inout SystemState, _ model: inout ClusterModel<SingleMessages>) {
@@ -23,15 +41,15 @@ enum SingleMessages: StepGrain {
       model.apply(.campaign(term: term), to: node, &state)
     case .deliver(let delivery):
       // It stays among the messages that were sent, since it may arrive again.
-      guard let id = state.inFlight.first(where: { model.table.deliveryFingerprint($0) == delivery.fingerprint }) else { return }
-      model.apply(.message(id), to: model.table.message(id).to, &state)
+      guard let id = model.table.message(delivery, in: state) else { return }
+      model.apply(.message(id), to: model.table.envelope(id).to, &state)
     default: preconditionFailure("\(step) is a macro step; expected one that a single message or node takes")
     }
   }
 
   /// Adds a message to those that may arrive, in an order that does not depend on when it was sent.
   static func send(_ id: MessageID, _ state: inout SystemState, _ model: inout ClusterModel<SingleMessages>) {
-    let message = model.table.message(id)
+    let message = model.table.envelope(id)
     if message.kind == .appendResponse && !message.reject { model.judgeAcknowledgement(message, state) }
     let fingerprint = model.table.deliveryFingerprint(id)
     let position = state.inFlight.firstIndex { model.table.deliveryFingerprint($0) >= fingerprint } ?? state.inFlight.count

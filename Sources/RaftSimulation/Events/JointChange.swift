@@ -13,7 +13,7 @@ public struct JointChange: Hashable, Sendable {
   }
 
   /// The change as the core understands it.
-  var confChange: AnyConfChange {
+  package var confChange: AnyConfChange {
     .v2(ConfChangeV2(transition: transition, changes: changes.map { ConfChangeSingle(kind: $0.kind.confChangeKind, node: $0.node) }))
   }
 

@@ -23,7 +23,7 @@ public struct MemberChange: Hashable, Sendable {
   }
 
   /// The change as the core understands it.
-  var confChange: AnyConfChange { .v1(ConfChange(kind: kind.confChangeKind, node: node)) }
+  package var confChange: AnyConfChange { .v1(ConfChange(kind: kind.confChangeKind, node: node)) }
 
   /// The change in words: `make S6 a voter`.
   package var words: String {

@@ -14,7 +14,7 @@ extension Run {
     guard let record = record(of: event) else { return nil }
     let explainer = Explainer(cluster).telling(record)
     let located = explainer.located()
-    guard located.indices.contains(part) else { return explainer.whyViolated(record, part: part - located.count) }
+    guard located.indices.contains(part) else { return explainer.whyViolated(record, part: part - located.count).map(contrasted) }
     let (sentence, range) = located[part]
     let facts = record.facts[range]
     let reason =
@@ -30,6 +30,19 @@ extension Run {
 }
 
 extension Run {
+  /// Why the first safety property broke that is broken at the cursor, and what would have kept it.
+  public func explainViolation() -> Why? {
+    cluster.violations.first.flatMap { explainWhy(event: $0.event, part: sentences(of: $0.event).count) }
+  }
+
+  private func contrasted(_ why: Why) -> Why {
+    guard let contrast = Contrast(self, brokenAt: why.event) else { return why }
+    var why = why
+    why.paragraph += " " + contrast.text
+    if let parting = contrast.parting { why.causes.append(parting) }
+    return why
+  }
+
   /// What an event's lines say, and the reasons that are more than the line; without causes, which are lines themselves.
   func sentences(of event: Int) -> [(line: String, reason: String?)] {
     guard let record = record(of: event) else { return [] }

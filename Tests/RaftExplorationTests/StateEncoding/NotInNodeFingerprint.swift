@@ -24,7 +24,7 @@ enum NotInNodeFingerprint {
     "raft.replica.slots.keepsFormer": setting, "raft.replica.slots.formerEntries": "only a mutant keeps them",
     "waitingApplies": "follows from the log, and from how much of it was handed out and applied",
     // The members.
-    "raft.replica.tracker.config": "changes only where a node joins; the number of voters is in the fingerprint there",
+    "raft.replica.tracker.config": "changes only where a change is planned; its stage is in the fingerprint there",
     "raft.replica.tracker.inflightMessagesMax": setting, "raft.replica.tracker.inflightBytesMax": setting,
     // Proposals of the node's own.
     "raft.replica.proposer.node": "the node's own name, which its settings have too",

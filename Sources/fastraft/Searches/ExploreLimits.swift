@@ -29,7 +29,14 @@ struct ExploreLimits: ParsableArguments {
   @Option(name: .long, help: ArgumentHelp("The most steps in a schedule. (default: any number)", valueName: "count"))
   var steps: Int?
 
-  @Flag(name: .long, help: "The last node starts as a learner, and leaders may promote it.")
+  @Option(
+    name: .long,
+    help: ArgumentHelp(
+      "Leaders may change the members. " + PlannedChange.allCases.map { "\($0.rawValue): \($0.words)." }.joined(separator: " "),
+      valueName: "kind"))
+  var change: PlannedChange?
+
+  @Flag(name: .long, help: "The same as --change promote.")
   var joining = false
 
   @Flag(name: .long, help: "Search classic Raft, without the fast track.")
@@ -51,19 +58,18 @@ struct ExploreLimits: ParsableArguments {
 
   /// The option that a search needs in order to show that a rule is off, with a comma; nothing where none helps.
   func needed(by mutant: Mutant) -> String {
-    for (option, name) in [(\ExplorationBounds.lastJoins, "--joining, "), (\.hasSlowDisks, "--slow-disks, ")] {
-      var bounds = bounds
-      bounds[keyPath: option] = true
-      if mutant.beyondSearch(bounds: bounds) == nil { return name }
-    }
-    return ""
+    var (changing, slow) = (bounds, bounds)
+    (changing.change, slow.hasSlowDisks) = (.promote, true)
+    if mutant.beyondSearch(bounds: changing) == nil { return "--joining, " }
+    if mutant.beyondSearch(bounds: slow) == nil { return "--slow-disks, " }
+    return mutant.beyondSearch(bounds: bounds, hasReads: true) == nil ? "--reads 1, " : ""
   }
 
   /// The bounds of the search.
   var bounds: ExplorationBounds {
     var bounds = ExplorationBounds(
       nodeCount: nodes ?? 3, userIndexMax: userIndexes, indexMax: log ?? userIndexes + terms - 1, termMax: terms, valuesPerIndex: values,
-      crashesMax: crashes, compactionsMax: compactions, stepsMax: steps, lastJoins: joining)
+      crashesMax: crashes, compactionsMax: compactions, stepsMax: steps, change: change ?? (joining ? .promote : nil))
     bounds.isClassic = classic
     bounds.hasSlowDisks = slowDisks
     bounds.hasSlowApplication = slowApplication
@@ -71,3 +77,5 @@ struct ExploreLimits: ParsableArguments {
     return bounds
   }
 }
+
+extension PlannedChange: ExpressibleByArgument {}

@@ -1,5 +1,5 @@
-/// A part of the seeds of a soak, so that several machines can split the work.
-public struct SoakShard: Hashable, Sendable {
+/// A part of the seeds of a soak, or of the states of a search, so that several machines can split the work.
+public struct Shard: Hashable, Sendable {
   /// Which part, counted from 1.
   public let number: Int
   /// How many parts there are.

@@ -11,7 +11,7 @@ struct OnwardCommand: ParsableCommand {
     discussion: """
       This is what :explore does on the screen. Each message in flight may arrive at any time, in any order, or never. Nodes may start \
       elections, propose, crash and restart, clients may read, members may come and go, and slow disks may write. Acknowledgements and votes \
-      follow at once. Clocks move only for heartbeats. Links that are cut, messages that are held and nodes that are down stay so. The search \
+      follow at once. Clocks move only with --heartbeats or --ticks. Links that are cut, messages that are held and nodes that are down stay so. The search \
       looks at the nearest states first, so it finds a shortest schedule.
 
       fastraft explore searches all states of a small cluster. This command takes any cluster, with its members and settings, and searches a \
@@ -39,14 +39,11 @@ struct OnwardCommand: ParsableCommand {
     name: .long, help: ArgumentHelp("Where to write the whole schedule as a scenario file.", valueName: "path"), completion: .file())
   var output: String?
 
-  @Flag(name: .shortAndLong, help: "Print the result only.")
-  var quiet = false
+  @OptionGroup var options: SearchOptions
 
   func validate() throws {
-    if let objection = limits.bounds.objection {
-      throw ValidationError("--\(objection.split(separator: "=", maxSplits: 1).joined(separator: " "))")
-    }
-    if limits.states < 1 { throw ValidationError("--states \(limits.states): expected a number from 1 on") }
+    try limits.bounds.validate()
+    if let states = limits.states, states < 1 { throw ValidationError("--states \(states): expected a number from 1 on") }
     for name in `break` where Mutant.named(name) == nil {
       throw ValidationError("--break \(name): expected one of \(Mutant.all.map(\.name).joined(separator: " "))")
     }
@@ -55,20 +52,10 @@ struct OnwardCommand: ParsableCommand {
   func run() throws {
     try TextFile.checkNew(output)
     let run = try start()
-    try Output.line("from event \(run.cursor) of \(file)")
-    var search = OnwardSearch(from: run, bounds: limits.bounds)
-    let progress = ExploreProgress(isQuiet: quiet)
-    while search.search(transitions: 50_000, statesMax: limits.states) { progress.show(search.report) }
-    try progress.finish(search.report, bounds: limits.bounds, statesMax: limits.states)
-    guard let found = search.report.counterexample else {
-      if !search.report.isExhausted { throw ExitCode(3) }
-      return
-    }
-    for (number, step) in found.stepTexts(behind: run).enumerated() {
-      try Output.line("  \(number + 1). \(step.command)\(step.followers)")
-    }
-    try write(found, run)
-    throw ExitCode(1)
+    try OnwardRun(
+      start: run, origin: "event \(run.cursor) of \(file)", bounds: limits.bounds,
+      statesMax: limits.states ?? (options.checkpoints == nil ? 200_000 : nil), options: options, output: output
+    ).run()
   }
 
   /// The run at the event to go on from.
@@ -94,14 +81,5 @@ struct OnwardCommand: ParsableCommand {
         status: 64)
     }
     return run
-  }
-
-  private func write(_ found: OnwardReport.Counterexample, _ start: Run) throws {
-    guard let output else { return }
-    var run = start
-    for input in found.inputs { run.act(input) }
-    let text = run.journalText(title: "From event \(start.cursor) of \(file): \(found.violation)")
-    let path = try TextFile.writeFound(output, text + "expect violation \(found.violation.checker)\n")
-    try Output.line("written to \(path); see it with: fastraft \(path)")
   }
 }

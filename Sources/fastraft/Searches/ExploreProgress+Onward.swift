@@ -7,12 +7,11 @@ extension ExploreProgress {
   }
 
   /// The result, on standard output.
-  func finish(_ report: OnwardReport, bounds: OnwardBounds, statesMax: Int) throws {
-    try Output.line("\(bounds), states ≤ \(statesMax)")
-    try Output.line(
-      "\(report.states) distinct states, \(report.transitions) transitions, depth \(report.depth), frontier \(report.frontier), "
-        + "\(Tenths.text(processorSeconds)) s of processor time: \(perSecond(report.states)) states/s")
-    try Output.line("covered: \(report.coverage)")
+  func finish(_ report: OnwardReport, bounds: OnwardBounds, statesMax: Int?) throws {
+    try Output.line("\(bounds)" + (statesMax.map { ", states ≤ \($0)" } ?? ""))
+    let rate = isWhole ? ": \(perSecond(report.states)) states/s" : ""
+    try Output.line("\(report.progress.text), \(Tenths.text(processorSeconds)) s of processor time\(rate)")
+    if isWhole { try Output.line("covered: \(report.coverage)") }
     if let found = report.counterexample {
       try Output.line("VIOLATION after \(found.steps.count) steps: \(found.violation)")
     } else {

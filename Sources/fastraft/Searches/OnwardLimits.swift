@@ -6,8 +6,10 @@ struct OnwardLimits: ParsableArguments {
   @Option(name: .long, help: ArgumentHelp("The most steps in a schedule.", valueName: "count"))
   var steps = OnwardBounds().stepsMax
 
-  @Option(name: .long, help: ArgumentHelp("Stop after this many different states.", valueName: "count"))
-  var states = 200_000
+  @Option(
+    name: .long,
+    help: ArgumentHelp("Stop after this many different states. (default: 200000, and any number with --checkpoints)", valueName: "count"))
+  var states: Int?
 
   @Option(name: .long, help: ArgumentHelp("How many more terms there may be.", valueName: "count"))
   var terms = OnwardBounds().termsMax
@@ -30,6 +32,9 @@ struct OnwardLimits: ParsableArguments {
   @Option(name: .long, help: ArgumentHelp("The most changes of the membership. A swap of two nodes counts as one.", valueName: "count"))
   var changes = OnwardBounds().changesMax
 
+  @Option(name: .long, help: ArgumentHelp("The most ticks of single clocks, by which timers and leases run out.", valueName: "count"))
+  var ticks = OnwardBounds().ticksMax
+
   /// The bounds of the search.
   var bounds: OnwardBounds {
     var bounds = OnwardBounds()
@@ -41,6 +46,14 @@ struct OnwardLimits: ParsableArguments {
     bounds.heartbeatsMax = heartbeats
     bounds.readsMax = reads
     bounds.changesMax = changes
+    bounds.ticksMax = ticks
     return bounds
+  }
+}
+
+extension OnwardBounds {
+  /// Objects in the words of options.
+  func validate() throws {
+    if let objection { throw ValidationError("--\(objection.split(separator: "=", maxSplits: 1).joined(separator: " "))") }
   }
 }

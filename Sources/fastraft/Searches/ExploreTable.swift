@@ -35,7 +35,7 @@ struct ExploreTable {
     let limits = [bounds.userIndexMax, bounds.indexMax, bounds.termMax].map { "≤ \($0)" }
     let spent = [bounds.crashesMax, bounds.compactionsMax].map { "≤ \($0)" }
     let rates = [report.states, report.transitions].map { Int(Double($0) / max(seconds, 0.001)) }
-    return ["\(bounds.nodeCount)"] + limits + ["\(bounds.valuesPerIndex)"] + spent + [
+    return [bounds.votersText] + limits + ["\(bounds.valuesPerIndex)"] + spent + [
       (bounds.stepsMax.map { "≤ \($0)" } ?? "any") + (isFine ? ", single messages" : "") + bounds.modeText, Grouped.text(report.states),
       Grouped.text(report.transitions), "\(report.depth)",
       Tenths.text(seconds), Grouped.text(rates[0]), Grouped.text(rates[1]), Self.result(report),
@@ -52,6 +52,14 @@ struct ExploreTable {
 }
 
 extension ExplorationBounds {
+  /// All of them in one line.
+  func text(isFine: Bool) -> String {
+    (isFine ? "single messages, " : "")
+      + "nodes \(nodeCount), user indexes ≤ \(userIndexMax), log ≤ \(indexMax), terms ≤ \(termMax), "
+      + "values \(valuesPerIndex), crashes ≤ \(crashesMax), compactions ≤ \(compactionsMax)"
+      + (stepsMax.map { ", steps ≤ \($0)" } ?? "") + (change.map { ", \($0.words)" } ?? "") + modeText
+  }
+
   /// What is unlike the usual: `, classic, slow disks`, or nothing.
   var modeText: String {
     (isClassic ? ", classic" : "") + (hasSlowDisks ? ", slow disks" : "")

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Platform
 import RaftExploration
 import RaftSession
 import RaftSimulation
@@ -17,7 +16,10 @@ struct Explore: ParsableCommand {
       With --from the search starts at the end of a scenario. Its commands are read as such steps. In its cluster the fast track is on, and \
       S1 leads term 1. The scenario must not use what a search has no step for: membership changes, transfers, pre-votes, and slow disks.
 
-      With --joining the last node starts as a learner, and leaders may promote it.
+      With --change leaders may change the members once. Nodes that join start as learners, and --nodes counts them.
+
+      With --reads, --ticks, --pre-vote, --check-quorum or --leases the search takes the steps of fastraft onward, from the same start. Clients \
+      propose one value for each user index. No node cuts its log there.
 
       With --slow-disks writes wait for the disk while the node goes on (asynchronous storage writes). Each write may become durable at any \
       time, in order, and only then the messages leave that depend on it. A crash loses the waiting writes. Messages from before the crash \
@@ -35,6 +37,8 @@ struct Explore: ParsableCommand {
       """)
 
   @OptionGroup var limits: ExploreLimits
+
+  @OptionGroup var clocks: ClockLimits
 
   @Option(
     name: .long,
@@ -74,15 +78,8 @@ struct Explore: ParsableCommand {
       """)
   var fine = false
 
-  @Option(
-    name: .long, help: ArgumentHelp("How many cores search together. The result does not depend on it. (default: all)", valueName: "count"))
-  var jobs: Int?
-
   @Option(name: .long, help: ArgumentHelp("Stop after this many different states.", valueName: "count"))
   var states: Int?
-
-  @Option(name: .long, help: ArgumentHelp("Stop after this many seconds.", valueName: "seconds"))
-  var time: Int?
 
   @Option(name: .long, help: ArgumentHelp("Check these properties only, separated by commas.", valueName: "names"))
   var properties: String?
@@ -94,8 +91,7 @@ struct Explore: ParsableCommand {
       valueName: "row|table"))
   var markdown: ExploreTable.Extent?
 
-  @Flag(name: .shortAndLong, help: "Print the result only.")
-  var quiet = false
+  @OptionGroup var options: SearchOptions
 
   func validate() throws {
     if let objection = limits.bounds.objection { throw ValidationError("--\(objection)") }
@@ -103,14 +99,13 @@ struct Explore: ParsableCommand {
       throw ValidationError("--break \(name): expected one of \(Mutant.all.map(\.name).joined(separator: " "))")
     }
     for mutant in eachMutant ? [] : `break`.compactMap(Mutant.named) {
-      guard let reason = mutant.beyondSearch(bounds: limits.bounds) else { continue }
+      guard let reason = mutant.beyondSearch(bounds: limits.bounds, hasReads: clocks.reads > 0) else { continue }
       throw ValidationError(
         "--break \(mutant.name): it shows itself by \(reason), which this search has none of; expected \(limits.needed(by: mutant))another "
           + "rule, or: "
           + "fastraft run \(mutant.scenarioName)")
     }
-    if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number from 1 on") }
-    if let jobs, jobs > 1, depthFirst { throw ValidationError("--jobs \(jobs): expected 1, or none, with --depth-first") }
+    if let jobs = options.jobs, jobs > 1, depthFirst { throw ValidationError("--jobs \(jobs): expected 1, or none, with --depth-first") }
     if fine && (from != nil || eachMutant) {
       throw ValidationError("--fine: expected without \(from != nil ? "--from" : "--each-mutant"), which is for macro steps")
     }
@@ -122,18 +117,35 @@ struct Explore: ParsableCommand {
       throw ValidationError(
         "--each-mutant: expected without \(limits.classic ? "--classic" : "--slow-disks"), since its searches set it themselves")
     }
-    if limits.joining && (fine || from != nil) {
+    if limits.bounds.change != nil && (fine || from != nil) {
       throw ValidationError(
-        "--joining: expected without \(fine ? "--fine" : "--from"), which has no configuration changes")
+        "\(limits.joining ? "--joining" : "--change"): expected without \(fine ? "--fine" : "--from"), which has no configuration changes")
     }
     if from != nil && (mutants || eachMutant) {
       throw ValidationError("--from: expected without \(mutants ? "--mutants" : "--each-mutant"), whose searches have starts of their own")
     }
     _ = try chosenProperties()
+    try validateCombinations()
+  }
+
+  private func validateCombinations() throws {
+    var others = [("--depth-first", depthFirst), ("--each-mutant", eachMutant), ("--markdown", markdown != nil)]
+    if options.checkpoints != nil, let (name, _) = others.first(where: \.1) {
+      throw ValidationError("--checkpoints: expected without \(name)")
+    }
+    guard clocks.areGiven else { return }
+    others += [
+      ("--fine", fine), ("--from", from != nil), ("--change", limits.bounds.change != nil), ("--properties", properties != nil),
+      ("--slow-application", limits.slowApplication), ("--repeated-requests", limits.repeatedRequests),
+    ]
+    if let (name, _) = others.first(where: \.1) {
+      throw ValidationError("\(name): expected without reads, ticks, pre-votes and leases; fastraft onward takes any cluster")
+    }
+    try clocks.bounds(limits).validate()
   }
 
   /// The machine's cores, unless told otherwise. Nothing but time depends on it.
-  private var coreCount: Int { depthFirst ? 1 : jobs ?? ProcessInfo.processInfo.activeProcessorCount }
+  private var coreCount: Int { depthFirst ? 1 : options.coreCount }
 
   private func chosenProperties() throws -> Set<ExplorationViolation.Property> {
     guard let properties else { return Set(ExplorationViolation.Property.allCases) }
@@ -152,40 +164,60 @@ struct Explore: ParsableCommand {
     if mutants { return try MutantList.print() }
     if eachMutant {
       let table = MutantTable(
-        statesMax: states, secondsMax: time, directory: output, mutants: `break`.compactMap(Mutant.named), coreCount: coreCount)
+        statesMax: states, secondsMax: options.time, directory: output, mutants: `break`.compactMap(Mutant.named), coreCount: coreCount)
       return try table.print(markdown ?? .table)
     }
     try TextFile.checkNew(output)
+    guard clocks.areGiven else { return try explore() }
+    let start = try clocks.start(limits, mutants: `break`.compactMap(Mutant.named))
+    try OnwardRun(
+      start: start, origin: "the first leader of \(limits.bounds.nodeCount) nodes", bounds: clocks.bounds(limits), statesMax: states,
+      options: options, output: output
+    ).run()
+  }
+
+  private func explore() throws {
     let start = try ExploreStart(from: from, limits: limits, mutants: `break`.compactMap(Mutant.named))
     if let violation = start.violation {
       try Output.line("VIOLATION by the scenario itself, before any search: \(violation)")
       throw ExitCode(1)
     }
     if let from, markdown == nil { try Output.line("from the end of \(from), behind \(start.prefix.count) macro steps") }
+    let progress = ExploreProgress(isQuiet: options.quiet, isWhole: options.checkpoints == nil)
+    let report = try search(start, progress)
+    if let markdown {
+      try ExploreTable(bounds: start.bounds, isFine: fine).print(report, seconds: progress.processorSeconds, extent: markdown)
+    } else {
+      try progress.finish(report, bounds: start.bounds, isFine: fine)
+    }
+    if let found = report.counterexample {
+      if output != nil || options.open { try show(found, start) }
+      throw ExitCode(1)
+    }
+    if !report.isExhausted { throw ExitCode(3) }
+  }
+
+  private func search(_ start: ExploreStart, _ progress: ExploreProgress) throws -> ExplorationReport {
     var explorer = Explorer(
       bounds: start.bounds, order: depthFirst ? .depthFirst : .breadthFirst, mutants: start.mutants, properties: try chosenProperties(),
       grain: fine ? .singleMessages : .macroSteps, prefix: start.prefix, coreCount: coreCount)
-    let progress = ExploreProgress(isQuiet: quiet)
+    var report = explorer.report
+    if let path = options.checkpoints, report.counterexample == nil {
+      let title =
+        [start.bounds.text(isFine: fine), properties ?? "all properties"] + start.mutants.map(\.name) + start.prefix.map(\.description)
+      var shards = try ShardedSearch(in: path, title: title.joined(separator: ", "), options: options, shard: explorer.shard)
+      (report.progress, report.counterexample) = try shards.run(statesMax: states, progress)
+      return report
+    }
     while explorer.explore(states: 20_000, statesMax: states) {
       progress.show(explorer.report)
-      if let states, explorer.report.states >= states { break }
-      if let time, progress.seconds >= Double(time) { break }
+      if explorer.report.states >= states ?? .max || options.isOverdue(progress) { break }
     }
-    if let markdown {
-      try ExploreTable(bounds: start.bounds, isFine: fine).print(explorer.report, seconds: progress.processorSeconds, extent: markdown)
-    } else {
-      try progress.finish(explorer.report, bounds: start.bounds, isFine: fine)
-    }
-    if let found = explorer.report.counterexample {
-      try write(found, start)
-      throw ExitCode(1)
-    }
-    if !explorer.report.isExhausted { throw ExitCode(3) }
+    return explorer.report
   }
 
-  /// Writes a counterexample as a scenario file, if that was asked for.
-  private func write(_ found: ExplorationReport.Counterexample, _ start: ExploreStart) throws {
-    guard let output else { return }
+  /// Brings a counterexample about in the simulation, for a file or the screen.
+  private func show(_ found: ExplorationReport.Counterexample, _ start: ExploreStart) throws {
     let mutants = start.mutants
     let title = mutants.isEmpty ? "\(found.violation)" : "Without \(mutants.map(\.rule).joined(separator: ", ")): \(found.violation)"
     let scenario =
@@ -193,9 +225,12 @@ struct Explore: ParsableCommand {
       ? found.messageScenario(bounds: start.bounds, mutants: mutants, title: title, searchingStates: 3_000_000)
       : found.scenario(bounds: start.bounds, mutants: mutants, title: title, searchingStates: 3_000_000, behind: start.prefix)
     guard let scenario else {
-      throw Failure.unusable("\(output) is not written: the simulation's messages cannot bring this schedule about")
+      throw Failure.unusable("\(output ?? "the scenario") is not written: the simulation's messages cannot bring this schedule about")
     }
-    let path = try TextFile.writeFound(output, scenario.text)
-    if markdown == nil { try Output.line("written to \(path); see it with: fastraft \(path)") }
+    var runner = ScenarioRunner(scenario: scenario, file: "counterexample")
+    _ = runner.runToEnd()
+    let find = Find(run: runner.run, text: scenario.text)
+    try find.tell(output: output, isSilent: markdown != nil)
+    if options.open { try find.open() }
   }
 }

@@ -55,7 +55,7 @@ struct MutantTable {
     let limits = [bounds.userIndexMax, bounds.indexMax, bounds.termMax, bounds.crashesMax, bounds.compactionsMax]
     return [
       search.mutant.name, search.mutant.rule,
-      (bounds.lastJoins ? "\(bounds.nodeCount - 1)→" : "") + "\(bounds.nodeCount)" + bounds.modeText,
+      bounds.votersText + bounds.modeText,
       limits.map(String.init).joined(separator: ", "), result, steps,
       found?.violation.property.rawValue ?? "–", Grouped.text(report.states), Tenths.text(seconds),
     ]

@@ -5,11 +5,14 @@ import RaftSimulation
 /// Tells how a search gets on, and what came of it.
 struct ExploreProgress {
   let isQuiet: Bool
+  /// Whether this process does all of the search, so that it knows the rates and what was covered.
+  let isWhole: Bool
   private let start = ContinuousClock.now
   private let processorStart = Self.processorNanoseconds
 
-  init(isQuiet: Bool) {
+  init(isQuiet: Bool, isWhole: Bool = true) {
     self.isQuiet = isQuiet
+    self.isWhole = isWhole
   }
 
   /// How long it has taken.
@@ -39,16 +42,23 @@ struct ExploreProgress {
         + "depth \(depth), frontier \(frontier)")
   }
 
+  /// One line on a shared search, on standard error.
+  func show(_ all: SearchProgress, _ status: ShardStatus) {
+    if isQuiet { return }
+    var line = "\(Int(seconds)) s: \(all.text)"
+    if case .waiting(let late) = status { line += "; waiting for shard \(late.map(String.init).joined(separator: ", "))" }
+    Output.error(line)
+  }
+
   /// The result, on standard output.
   func finish(_ report: ExplorationReport, bounds: ExplorationBounds, isFine: Bool) throws {
-    try Output.line(
-      (isFine ? "single messages, " : "")
-        + "nodes \(bounds.nodeCount), user indexes ≤ \(bounds.userIndexMax), log ≤ \(bounds.indexMax), terms ≤ \(bounds.termMax), "
-        + "values \(bounds.valuesPerIndex), crashes ≤ \(bounds.crashesMax), compactions ≤ \(bounds.compactionsMax)"
-        + (bounds.stepsMax.map { ", steps ≤ \($0)" } ?? "") + (bounds.lastJoins ? ", the last node joins" : "") + bounds.modeText)
-    try Output.line(
-      "\(report.states) distinct states, \(report.transitions) transitions, depth \(report.depth), frontier \(report.frontier), "
-        + "\(Tenths.text(seconds)) s")
+    try Output.line(bounds.text(isFine: isFine))
+    try Output.line("\(report.progress.text), \(Tenths.text(seconds)) s")
+    if isWhole { try tellCoverage(report) }
+    try tellVerdict(report)
+  }
+
+  private func tellCoverage(_ report: ExplorationReport) throws {
     try Output.line(
       "\(Tenths.text(processorSeconds)) s of processor time: \(perSecond(report.states)) states/s and "
         + "\(perSecond(report.transitions)) transitions/s a core")
@@ -57,6 +67,9 @@ struct ExploreProgress {
     try Output.line(
       "covered: " + kinds.map { "\($0) \(report.stepsByKind[$0.rawValue])" }.joined(separator: ", ")
         + "; fast frontier ahead in \(report.statesFastAhead) states")
+  }
+
+  private func tellVerdict(_ report: ExplorationReport) throws {
     guard let found = report.counterexample else {
       if report.statesCut > 0 { try Output.line("\(report.statesCut) states are at the last step and were not looked into") }
       try Output.line(report.isExhausted ? "exhausted: no violation" : "not exhausted: no violation so far")
@@ -65,6 +78,10 @@ struct ExploreProgress {
     try Output.line("VIOLATION after \(found.schedule.count) steps: \(found.violation)")
     for (number, step) in found.schedule.enumerated() { try Output.line("  \(number + 1). \(step)") }
   }
+}
+
+extension SearchProgress {
+  var text: String { "\(states) distinct states, \(transitions) transitions, depth \(depth), frontier \(frontier)" }
 }
 
 /// The list of rules that can be switched off.

@@ -1,0 +1,36 @@
+/// Writes a shard's new states of one depth in pieces: their ways, which go when they were looked into, and their hashes, which stay.
+struct LevelWriter {
+  private let place: ShardPlace
+  private let depth: Int
+  private var level = ShardLedger.Level()
+  private var states: StateFile
+  private var hashes: ShardFile
+
+  init(depth: Int, place: ShardPlace) {
+    (self.depth, self.place) = (depth, place)
+    (states, hashes) = Self.emptyPiece(0, depth, place)
+  }
+
+  mutating func add(_ hash: StateHash, _ way: Way) throws {
+    states.add(hash, way)
+    hash.write(to: &hashes)
+    if states.count == place.statesPerPiece { try writePiece() }
+  }
+
+  mutating func finish() throws -> ShardLedger.Level {
+    if states.count > 0 { try writePiece() }
+    return level
+  }
+
+  private mutating func writePiece() throws {
+    try states.file.write(to: place.files)
+    try hashes.write(to: place.files)
+    level.stateCount += states.count
+    level.pieceCount += 1
+    (states, hashes) = Self.emptyPiece(level.pieceCount, depth, place)
+  }
+
+  private static func emptyPiece(_ piece: Int, _ depth: Int, _ place: ShardPlace) -> (StateFile, ShardFile) {
+    (StateFile(ShardFile(place.statesName(depth, piece))), ShardFile(place.hashesName(depth, piece)))
+  }
+}

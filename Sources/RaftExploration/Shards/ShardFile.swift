@@ -1,0 +1,71 @@
+import Raft
+
+/// Numbers in a file of a shared search, seven bits to a byte, with a check sum behind them.
+struct ShardFile: Sendable {
+  let name: String
+  private var bytes: [UInt8] = []
+  private var position = 0
+
+  /// An empty one, to be written.
+  init(_ name: String) { self.name = name }
+
+  /// Reads one; nil where there is none.
+  init?(_ name: String, ifIn files: any SearchFiles) throws {
+    guard let whole = try files.read(name) else { return nil }
+    self.name = name
+    bytes = whole.dropLast(8)
+    guard whole.suffix(8).elementsEqual(checkSum) else { throw damaged }
+  }
+
+  /// Reads one that must be there.
+  init(_ name: String, in files: any SearchFiles) throws {
+    guard let file = try ShardFile(name, ifIn: files) else { throw ShardError(name, "is missing") }
+    self = file
+  }
+
+  func write(to files: any SearchFiles) throws { try files.write(name, bytes + checkSum) }
+
+  var isAtEnd: Bool { position == bytes.count }
+  var damaged: ShardError { ShardError(name, "is damaged") }
+
+  /// The name is in it, so that no file can stand for another.
+  private var checkSum: [UInt8] {
+    func add(_ sum: UInt64, _ byte: UInt8) -> UInt64 { (sum ^ UInt64(byte)) &* 0x100_0000_01B3 }
+    return withUnsafeBytes(of: bytes.reduce(name.utf8.reduce(1, add), add).mixed.littleEndian, Array.init)
+  }
+}
+
+extension ShardFile {
+  mutating func add(_ number: some BinaryInteger) {
+    var rest = UInt64(number)
+    while rest > 0x7F {
+      bytes.append(UInt8(rest & 0x7F) | 0x80)
+      rest >>= 7
+    }
+    bytes.append(UInt8(rest))
+  }
+
+  mutating func add(all numbers: some Collection<some BinaryInteger>) {
+    add(numbers.count)
+    for number in numbers { add(number) }
+  }
+
+  mutating func next<Number: BinaryInteger>(_ type: Number.Type = Number.self) throws -> Number {
+    var (value, shift): (UInt64, Int) = (0, 0)
+    while position < bytes.count {
+      let byte = bytes[position]
+      position += 1
+      value |= UInt64(byte & 0x7F) << shift
+      shift += 7
+      if byte > 0x7F { continue }
+      guard let number = Number(exactly: value) else { break }
+      return number
+    }
+    throw damaged
+  }
+
+  /// Reads what ``add(all:)`` has written, and appends it.
+  mutating func next(into numbers: inout [some BinaryInteger]) throws {
+    for _ in 0..<(try next(Int.self)) { numbers.append(try next()) }
+  }
+}

@@ -1,0 +1,40 @@
+/// The states that a shard has met, in 14 to 27 bytes each. It is all that a shard keeps of them in memory.
+struct StateHashes: Sendable {
+  // Apart, since together they would be padded to sixteen bytes.
+  private var keys: [UInt64]
+  private var spent: [Spent]
+  private var count = 0
+
+  init(capacity: Int = 1 << 10) {
+    keys = Array(repeating: 0, count: capacity)
+    spent = Array(repeating: StateHash().spent, count: capacity)
+  }
+
+  /// Whether the state was met, having used up no more.
+  func covers(_ hash: StateHash) -> Bool { freePlace(for: hash) == nil }
+
+  /// - Returns: whether the state is new.
+  @discardableResult
+  mutating func insert(_ hash: StateHash) -> Bool {
+    if count * 4 >= keys.count * 3 { grow() }
+    guard let place = freePlace(for: hash) else { return false }
+    (keys[place], spent[place]) = (hash.key, hash.spent)
+    count += 1
+    return true
+  }
+
+  private func freePlace(for hash: StateHash) -> Int? {
+    var place = hash.place(among: keys.count)
+    while keys[place] != 0 {
+      if keys[place] == hash.key && hash.spent.isCovered(by: spent[place]) { return nil }
+      place = (place + 1) & (keys.count - 1)
+    }
+    return place
+  }
+
+  private mutating func grow() {
+    var larger = StateHashes(capacity: keys.count * 2)
+    for place in keys.indices where keys[place] != 0 { larger.insert(StateHash(key: keys[place], spent: spent[place])) }
+    self = larger
+  }
+}

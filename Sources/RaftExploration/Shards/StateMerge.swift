@@ -1,0 +1,30 @@
+/// Reads what several shards have found, in the order of the ways. It holds one file of each in memory.
+struct StateMerge {
+  private struct Source {
+    var names: ArraySlice<String>
+    var states = StateFile(ShardFile(""))
+
+    mutating func advance(_ files: any SearchFiles) throws -> Bool {
+      while try !states.advance() {
+        guard let name = names.popFirst() else { return false }
+        states = StateFile(try ShardFile(name, in: files))
+      }
+      return true
+    }
+  }
+
+  /// The files of each shard, in their order.
+  let names: [[String]]
+  let files: any SearchFiles
+
+  func read(into take: (StateHash, Way) throws -> Void) throws {
+    var sources = try names.compactMap { names in
+      var source = Source(names: names[...])
+      return try source.advance(files) ? source : nil
+    }
+    while let first = sources.indices.min(by: { sources[$0].states.way.lexicographicallyPrecedes(sources[$1].states.way) }) {
+      try take(sources[first].states.hash, sources[first].states.way)
+      if try !sources[first].advance(files) { sources.remove(at: first) }
+    }
+  }
+}

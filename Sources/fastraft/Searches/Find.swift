@@ -1,0 +1,31 @@
+import ArgumentParser
+import Presentation
+import RaftSession
+import RaftTeaching
+import TerminalUI
+import UserFiles
+
+/// A counterexample as a run, at the event that breaks a property.
+struct Find {
+  let run: Run
+  /// The scenario that leads there.
+  let text: String
+
+  /// Writes it where that was asked for, and says which rule it rests on and what would have kept the property.
+  func tell(output: String?, isSilent: Bool = false) throws {
+    let path = try output.map { try TextFile.writeFound($0, text) }
+    if isSilent { return }
+    if let why = run.explainViolation() { try Output.line(why.paragraph) }
+    if let path { try Output.line("written to \(path); see it with: fastraft \(path)") }
+  }
+
+  /// Opens the screen with the same reason in front.
+  func open() throws {
+    let setting = try ScreenSetting(LookOptions.parse([]))
+    var model = ClusterScreen(run: run, title: "a counterexample", setting: setting)
+    try model.begin(with: AudienceOptions.parse([]), setting.configuration)
+    model.explainViolation()
+    var loop = try ScreenLoop(model: model, setting: setting)
+    try loop.run()
+  }
+}

@@ -1,0 +1,54 @@
+import ArgumentParser
+import RaftExploration
+import RaftSession
+import RaftSimulation
+
+/// A search by the simulation's own steps, from the command line to its exit status.
+struct OnwardRun {
+  let start: Run
+  /// Where it begins, in words: `event 41 of FILE`.
+  let origin: String
+  let bounds: OnwardBounds
+  let statesMax: Int?
+  let options: SearchOptions
+  let output: String?
+
+  func run() throws {
+    try Output.line("from \(origin)")
+    let progress = ExploreProgress(isQuiet: options.quiet, isWhole: options.checkpoints == nil)
+    let report = try search(progress)
+    try progress.finish(report, bounds: bounds, statesMax: statesMax)
+    if let found = report.counterexample {
+      try show(found)
+      throw ExitCode(1)
+    }
+    if !report.isExhausted { throw ExitCode(3) }
+  }
+
+  private func search(_ progress: ExploreProgress) throws -> OnwardReport {
+    var search = OnwardSearch(from: start, bounds: bounds, coreCount: options.coreCount)
+    guard let path = options.checkpoints else {
+      while !options.isOverdue(progress), search.search(transitions: 50_000, statesMax: statesMax) { progress.show(search.report) }
+      return search.report
+    }
+    let title = (["state \(String(start.stateDigest(), radix: 16))", "\(bounds)"] + start.settings.mutants.map(\.name)).joined(
+      separator: ", ")
+    var shards = try ShardedSearch(in: path, title: title, options: options, shard: search.shard)
+    var report = OnwardReport()
+    (report.progress, report.counterexample) = try shards.run(statesMax: statesMax, progress)
+    return report
+  }
+
+  private func show(_ found: OnwardReport.Counterexample) throws {
+    for (number, step) in found.stepTexts(behind: start).enumerated() {
+      try Output.line("  \(number + 1). \(step.command)\(step.followers)")
+    }
+    var run = start
+    for input in found.inputs { run.act(input) }
+    let text = run.journalText(title: "From \(origin): \(found.violation)") + "expect violation \(found.violation.checker)\n"
+    run.seek(to: found.violation.event)
+    let find = Find(run: run, text: text)
+    try find.tell(output: output)
+    if options.open { try find.open() }
+  }
+}

@@ -1,0 +1,56 @@
+import Platform
+import RaftExploration
+
+/// The directory in which the shards of a search meet.
+struct SearchDirectory: SearchFiles {
+  /// An empty file that tells such a directory from one with a person's files.
+  private static let mark = "fastraft-search"
+
+  let path: String
+
+  /// Makes the directory where there is none.
+  ///
+  /// - Throws: ``Failure`` for one that holds other things.
+  init(_ path: String) throws {
+    self.path = path
+    mkdir(path, 0o777)
+    let names = try? FileManager.default.contentsOfDirectory(atPath: path)
+    guard let names, names.isEmpty || names.contains(Self.mark) else {
+      throw Failure.unusable("\(path): cannot hold checkpoints; expected a new or empty directory, or one of an earlier search")
+    }
+    close(try create(Self.mark))
+  }
+
+  /// Keeps other processes from working as the same shard, as long as this one lives.
+  func claim(_ shard: Shard) throws {
+    guard flock(try create("lock-\(shard.number)"), LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK else { return }
+    throw Failure.unusable("\(path): shard \(shard.number) is at work already; expected one process for each shard")
+  }
+
+  func read(_ name: String) throws -> [UInt8]? {
+    if SystemFile.isDirectory("\(path)/\(name)") == nil { return nil }
+    guard let bytes = SystemFile.bytes(of: "\(path)/\(name)", countMax: .max) else { throw failure(name) }
+    return bytes
+  }
+
+  func write(_ name: String, _ bytes: [UInt8]) throws {
+    let (file, directory) = (try create(name + ".new"), open(path, O_RDONLY | O_CLOEXEC))
+    defer { for descriptor in [file, directory] { close(descriptor) } }
+    guard SystemFile.write(bytes, to: file), fsync(file) == 0, rename("\(path)/\(name).new", "\(path)/\(name)") == 0 else {
+      throw failure(name)
+    }
+    fsync(directory)
+  }
+
+  func remove(_ name: String) { unlink("\(path)/\(name)") }
+
+  private func create(_ name: String) throws -> Int32 {
+    let descriptor = open("\(path)/\(name)", O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0o666)
+    guard descriptor >= 0 else { throw failure(name) }
+    return descriptor
+  }
+
+  private func failure(_ name: String) -> Failure {
+    .unusable("\(path)/\(name): \(String(cString: strerror(errno))); expected a file that can be read and written")
+  }
+}

@@ -1,0 +1,54 @@
+import ArgumentParser
+import Platform
+import RaftExploration
+
+/// The options that say who searches, for how long, and how a find is shown.
+struct SearchOptions: ParsableArguments {
+  @Option(
+    name: .long, help: ArgumentHelp("How many cores search together. The result does not depend on it. (default: all)", valueName: "count"))
+  var jobs: Int?
+
+  @Option(name: .long, help: ArgumentHelp("Stop after this many seconds.", valueName: "seconds"))
+  var time: Int?
+
+  @Option(
+    name: .long,
+    help: ArgumentHelp(
+      "Keep the work in this directory instead of in memory. The same command goes on where it was stopped or killed.",
+      valueName: "directory"),
+    completion: .directory)
+  var checkpoints: String?
+
+  @Option(
+    name: .long,
+    help: ArgumentHelp(
+      "Search one part of the states, on one core. All parts share the directory of --checkpoints, and each prints the whole result.",
+      valueName: "i/n"))
+  var shard: String?
+
+  @Flag(name: .long, help: "Open a counterexample on the screen, at the event that breaks the property.")
+  var open = false
+
+  @Flag(name: .shortAndLong, help: "Print the result only.")
+  var quiet = false
+
+  private static let countMax = 1024
+
+  func validate() throws {
+    if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number from 1 on") }
+    guard let shard else { return }
+    guard let part = Shard(shard), part.count <= Self.countMax else {
+      throw ValidationError("--shard \(shard): expected a part such as 2/8, of at most \(Self.countMax)")
+    }
+    if checkpoints == nil { throw ValidationError("--shard: expected --checkpoints too, with a directory that all shards share") }
+    if jobs ?? 1 > 1 { throw ValidationError("--shard: a shard takes one core; expected more shards instead of --jobs") }
+  }
+
+  /// The machine's cores, unless told otherwise. Nothing but time depends on it.
+  var coreCount: Int { min(jobs ?? ProcessInfo.processInfo.activeProcessorCount, Self.countMax) }
+
+  /// The shards that this process works as.
+  var shards: [Shard] { shard.flatMap(Shard.init).map { [$0] } ?? (1...coreCount).compactMap { Shard(number: $0, count: coreCount) } }
+
+  func isOverdue(_ progress: ExploreProgress) -> Bool { time.map { progress.seconds >= Double($0) } ?? false }
+}

@@ -1,0 +1,51 @@
+import Dispatch
+import Platform
+import RaftExploration
+
+/// Drives the shards of a search that this process works as, each on a core.
+struct ShardedSearch<Counterexample: Sendable> {
+  private static var pauseMicroseconds: UInt32 { 50_000 }
+
+  private let options: SearchOptions
+  private let directory: SearchDirectory
+  private var shards: [(shard: any SearchShard<Counterexample>, status: Result<ShardStatus, any Error>)]
+
+  /// - Parameter title: everything that the states depend on.
+  init(in path: String, title: String, options: SearchOptions, shard: (ShardPlace) -> any SearchShard<Counterexample>) throws {
+    let directory = try SearchDirectory(path)
+    (self.options, self.directory) = (options, directory)
+    // Without time it only reports, which it may do beside those that work.
+    for part in options.shards where options.time != 0 { try directory.claim(part) }
+    shards = options.shards.map {
+      (shard(ShardPlace($0, files: directory, title: "version \(programVersion), \(title)")), .success(.worked))
+    }
+  }
+
+  /// Searches until the end, or until a limit is reached.
+  mutating func run(statesMax: Int?, _ progress: ExploreProgress) throws -> (progress: SearchProgress, counterexample: Counterexample?) {
+    var told: ShardStatus?
+    do {
+      while true {
+        let report = try shards[0].shard.report()
+        if told == .finished || options.isOverdue(progress) || report.progress.states >= statesMax ?? .max { return report }
+        let status = try advance()
+        if status == .worked || status != told { progress.show(report.progress, status) }
+        if case .waiting = status { usleep(Self.pauseMicroseconds) }
+        told = status
+      }
+    } catch let error as ShardError {
+      throw Failure.unusable("\(directory.path)/\(error)")
+    }
+  }
+
+  private mutating func advance() throws -> ShardStatus {
+    shards.withUnsafeMutableBufferPointer { buffer in
+      // Each core has a shard of its own.
+      nonisolated(unsafe) let shards = buffer
+      DispatchQueue.concurrentPerform(iterations: shards.count) { core in shards[core].status = Result { try shards[core].shard.advance() }
+      }
+    }
+    let statuses = try shards.map { try $0.status.get() }
+    return statuses.contains(.worked) ? .worked : statuses[0]
+  }
+}
