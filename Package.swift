@@ -129,7 +129,8 @@ let package = Package(
     .executableTarget(
       name: "fastraft-bench",
       dependencies: [
-        "CAllocationCounter", "CPseudoTerminal", "NcursesTerminal", "Presentation", "Raft", "RaftCoding", "RaftSession", "RaftSimulation",
+        "CAllocationCounter", "CPseudoTerminal", "NcursesTerminal", "Presentation", "Raft", "RaftCoding", "RaftRecording", "RaftSession",
+        "RaftSimulation",
         "TerminalUI", "UserFiles",
         argumentParser,
       ],

@@ -6,5 +6,5 @@ struct Benchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "fastraft-bench",
     abstract: "What the core and the screen cost.",
-    subcommands: [CodingBenchmark.self, CoreBenchmark.self, FrameBenchmark.self, JournalBenchmark.self])
+    subcommands: [CodingBenchmark.self, CoreBenchmark.self, FrameBenchmark.self, JournalBenchmark.self, RecordingBenchmark.self])
 }

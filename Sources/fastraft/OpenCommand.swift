@@ -49,9 +49,14 @@ struct OpenCommand: ParsableCommand {
     let recordings: [Recording]
     do throws(UnusableRecordings) { recordings = try Recording.load(paths) } catch { throw Failure.unusable(error.description) }
     if check { return try RecordingCheck(recordings: recordings).run(json: json) }
-    let recorded: RecordedSession
-    do { recorded = try RecordedSession(recordings) } catch { throw Failure.unusable("\(error)") }
-    for problem in recorded.report.nodes.flatMap(\.problems) { Output.error("fastraft: \(problem)") }
+    var recorded: RecordedSession
+    do { recorded = try plain ? RecordedSession(recordings) : RecordedSession(opening: recordings) } catch {
+      throw Failure.unusable("\(error)")
+    }
+    var problems: [String] { recorded.report.nodes.flatMap(\.problems) }
+    let known = problems
+    for problem in known { Output.error("fastraft: \(problem)") }
+    defer { for problem in problems where !known.contains(problem) { Output.error("fastraft: \(problem)") } }
     let start = Start(recorded, title: paths.joined(separator: " "))
     let setting = try ScreenSetting(look)
     if plain {
@@ -60,7 +65,14 @@ struct OpenCommand: ParsableCommand {
     }
     var model = ClusterScreen(run: start.run, title: start.title, setting: setting)
     try model.begin(with: audience, setting.configuration)
+    if !recorded.isAtEnd { model.report("The recordings are long. You can look at their beginning while the rest is read.") }
     var loop = try ScreenLoop(model: model, setting: setting)
+    if !recorded.isAtEnd {
+      loop.feed = { model in
+        model.readOn(recorded.readOn(), isAtEnd: recorded.isAtEnd)
+        return recorded.isAtEnd ? .last : .changesOn
+      }
+    }
     try loop.run()
   }
 }

@@ -21,6 +21,8 @@ struct ScreenLoop<Model: ScreenModel> {
     case same, changed
     /// More is waiting.
     case changesOn
+    /// It has changed for the last time.
+    case last
   }
 
   /// Brings the model what happens elsewhere; nil where nothing does.
@@ -87,6 +89,7 @@ struct ScreenLoop<Model: ScreenModel> {
       let hasMoved = application.elapse(milliseconds: elapsed)
       news = feed?(&application) ?? .same
       if news != .same { isDirty = true }
+      if news == .last { feed = nil }
       switch event {
       case .key(.control("l")):
         session.redraw()

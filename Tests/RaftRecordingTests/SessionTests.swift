@@ -9,6 +9,21 @@ import Testing
     try RecordedSession(run.files.map { try Recording(path: $0) })
   }
 
+  @Test("Read in pieces, while a person looks at the past, it has the events that it has when it is read at once") func inPieces() throws {
+    let recorded = try RecordedRun(seed: 3, fastPath: true)
+    let whole = try Self.session(recorded).run
+    var session = try RecordedSession(opening: recorded.files.map { try Recording(path: $0) }, inputCount: 200)
+    var run = session.run
+    #expect(run.eventCount < whole.eventCount / 2)
+    run.seek(to: 1)
+    while !session.isAtEnd {
+      for step in session.readOn(inputCount: 7) { run.follow(step) }
+    }
+    run.stopFollowing()
+    #expect(run.cursor == 1 && !run.isLive && run.milestones == whole.milestones)
+    #expect((1...whole.eventCount + 1).allSatisfy { run.input(of: $0) == whole.input(of: $0) })
+  }
+
   @Test("Its nodes end as the real ones did, and no safety property breaks", arguments: [true, false])
   func sameEnd(fastPath: Bool) throws {
     for seed in UInt64(1)...5 {

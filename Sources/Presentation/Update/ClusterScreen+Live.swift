@@ -25,7 +25,19 @@ extension ClusterScreen {
   }
 
   /// What the status line says of a cluster that runs; nil for a simulated one.
-  var liveText: String? { live?.text(isAtHead: run.isAtLiveHead, isSimulated: run.branch != 0) }
+  var liveText: String? { isReadingRecordings ? "reading" : live?.text(isAtHead: run.isAtLiveHead, isSimulated: run.branch != 0) }
+
+  private var isReadingRecordings: Bool { run.isLive && live == nil }
+
+  /// Adds the next events of long recordings. Meanwhile a person may look at those before.
+  public mutating func readOn(_ steps: [RecordedStep], isAtEnd: Bool) {
+    for step in steps { run.follow(step) }
+    if isAtEnd {
+      run.stopFollowing()
+      notice = Notice(text: "All \(run.branches[0].eventCount) events of the recordings are read.", kind: .information)
+    }
+    settle()
+  }
 
   /// What became of the cluster when somebody acted in it.
   var liveBranching: String { "   only in the simulation; \(keyName(of: .end)) returns to the cluster" }
@@ -54,7 +66,8 @@ extension ClusterScreen {
   ///
   /// - Returns: whether there is such a cluster.
   mutating func keepsToCluster() -> Bool {
-    if run.isLive { problem("This screen watches real nodes. Open scenarios and lessons in another terminal.") }
+    let doing = isReadingRecordings ? "still reads recordings" : "watches real nodes"
+    if run.isLive { problem("This screen \(doing). Open scenarios and lessons in another terminal.") }
     return run.isLive
   }
 

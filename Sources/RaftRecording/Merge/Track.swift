@@ -26,6 +26,8 @@ struct Track: Sendable {
   private(set) var report: MergeReport.NodeReport
   /// Whether the node is known now.
   private(set) var isKnown = false
+  /// Whether everything that has come was taken, and more is to come. It is stored, since to compute it would copy the track.
+  private(set) var isDrained = false
 
   private var files: ArraySlice<Recording>
   private var current: Recording?
@@ -57,7 +59,7 @@ struct Track: Sendable {
     case .ends: isKnown = false
     case nil: return []
     }
-    if next == nil { fetch(mail) }
+    if nextTime == nil { fetch(mail) }
     return messages
   }
 
@@ -78,7 +80,8 @@ struct Track: Sendable {
 
   /// Looks for what comes next, and compares the node with what was noted on the way.
   private mutating func fetch(_ mail: Mail) {
-    while next == nil {
+    isDrained = false
+    while nextTime == nil {
       guard current != nil else { return openNext() }
       let item: RecordedItem?
       do throws(RecordingError) { item = try current?.next() } catch {
@@ -94,7 +97,7 @@ struct Track: Sendable {
       case .mark(let mark):
         report.comparedCount += 1
         if let difference = replay?.difference(from: mark) { lose("\(current?.name ?? ""): \(difference)") }
-      case nil where current?.isOpen == true: return
+      case nil where current?.isOpen == true: return isDrained = true
       case nil: end(at: time)
       }
     }
@@ -165,7 +168,7 @@ extension Track {
   mutating func add(_ recording: Recording, _ mail: Mail) {
     files.append(recording)
     report.fileCount += 1
-    if next == nil { fetch(mail) }
+    if nextTime == nil { fetch(mail) }
   }
 
   /// Changes the stream that was added last: it has brought more, or has ended.
@@ -176,7 +179,7 @@ extension Track {
     } else {
       change(&files[files.endIndex - 1])
     }
-    if next == nil { fetch(mail) }
+    if nextTime == nil { fetch(mail) }
   }
 
   /// Whether more is to come.
@@ -185,8 +188,6 @@ extension Track {
   /// Where its latest recording comes from.
   var name: String { (files.last ?? current)?.name ?? "" }
 
-  /// Whether everything that has come was taken, and more is to come.
-  var isDrained: Bool { nextTime == nil && current?.isOpen == true }
 }
 
 extension NodeInput {

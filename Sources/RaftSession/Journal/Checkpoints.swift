@@ -10,7 +10,7 @@ struct Checkpoints: Sendable {
   /// How many events apart they are: computing a state in between costs at most that many.
   static let eventsApart = 256
   /// How many are kept on a branch before every other one is dropped.
-  static let countMax = 64
+  private let countMax: Int
 
   /// How many events apart the states are that are kept close to the place sought last.
   static let eventsApartNear = 32
@@ -23,6 +23,8 @@ struct Checkpoints: Sendable {
   private var near: (branch: Branch.ID, kept: [Checkpoint]) = (0, [])
 
   init(start: Cluster) {
+    // Recordings are ten times as long as anything that a person does.
+    countMax = start.settings.isRecorded ? 640 : 64
     byBranch[0] = [Checkpoint(event: 0, cluster: start)]
   }
 
@@ -47,7 +49,7 @@ struct Checkpoints: Sendable {
     let place = kept.firstIndex { $0.event >= event } ?? kept.count
     if place < kept.count && kept[place].event == event { return }
     kept.insert(Checkpoint(event: event, cluster: cluster), at: place)
-    if kept.count > Self.countMax {
+    if kept.count > countMax {
       eventsApart[branch] = apart * 2
       kept = kept.filter { $0.event % (apart * 2) == 0 }
     }

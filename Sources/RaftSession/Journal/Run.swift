@@ -140,6 +140,9 @@ extension Run {
     return record
   }
 
+  /// Hears that nothing more will follow: the main branch is like any other again.
+  package mutating func stopFollowing() { (isLive, live) = (false, nil) }
+
   private var mainEnd: Cluster {
     var other = self
     other.checkout(0)

@@ -53,19 +53,19 @@ struct RecordedSteps {
   /// The events, with their times since the first.
   mutating func finish() -> [RecordedStep] {
     for node in ticks.keys.sorted() { flushTicks(of: node) }
-    let end = groups.last?.time ?? 0
-    // All recordings end some time, and none at the same moment: that nothing follows is no news.
-    groups.removeAll { group in
-      if case .ends(MergedStep.endOfRecording) = group.event { return group.time + Self.endTimeMax >= end }
-      return false
-    }
-    return groups.map(step)
+    return groups.filter { !isLastEnd($0) }.map(step)
   }
 
-  /// Takes out the events that nothing more can belong to, of nodes that run.
+  /// All recordings end some time, and none at the same moment: that nothing follows is no news.
+  private func isLastEnd(_ group: Group) -> Bool {
+    if case .ends(MergedStep.endOfRecording) = group.event { group.time + Self.endTimeMax >= newestTime } else { false }
+  }
+
+  /// Takes out the events that nothing more can belong to.
   mutating func takeSettled() -> [RecordedStep] {
     let count = groups.indices.first { position in
-      last[groups[position].node] == settledCount + position && newestTime - groups[position].time <= Self.followUpTimeMax
+      isLastEnd(groups[position])
+        || last[groups[position].node] == settledCount + position && newestTime - groups[position].time <= Self.followUpTimeMax
     }
     let settled = groups.prefix(count ?? groups.count).map(step)
     groups.removeFirst(settled.count)

@@ -30,7 +30,7 @@ struct LogMatching: Checker {
       known[entry.position] = Known(entry: entry, previousTerm: previousTerm)
       return nil
     }
-    let place = "\(nodeName(node)) holds \(EntryValue(entry).quoted) at \(entry.index) of term \(entry.term)"
+    var place: String { "\(nodeName(node)) holds \(EntryValue(entry).quoted) at \(entry.index) of term \(entry.term)" }
     if !entry.hasSameValue(as: before.entry) {
       return "\(nodeName(node)) holds \(entry.tag(beside: before.entry)) at \(entry.index) of term \(entry.term), "
         + "where another log holds \(before.entry.tag(beside: entry))"

@@ -115,9 +115,11 @@ extension Cluster {
 
   /// Looks at whether a node has become leader.
   mutating func noteRole(at position: Int) {
-    guard let isLeader = inspect(position, { $0.replica.role == .leader }), isLeader, let raft = nodes[position].raft else { return }
+    let known = nodes[position].observed.leaderTerm
+    guard inspect(position, { $0.replica.role == .leader && $0.replica.term != known }) == true, let raft = nodes[position].raft else {
+      return
+    }
     let status = raft.basicStatus
-    guard status.hardState.term != nodes[position].observed.leaderTerm else { return }
     nodes[position].observed.leaderTerm = status.hardState.term
     noteLeader(nodes[position].id, of: status.hardState.term)
     draft.mark(.election)

@@ -12,9 +12,7 @@ extension LiveFeed {
     throws
   {
     var feed = self
-    var model = ClusterScreen(
-      run: try feed.begin(), themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse,
-      keyMap: setting.keyMap, scenarioTitle: title)
+    var model = ClusterScreen(run: try feed.begin(), title: title, setting: setting)
     try model.begin(with: audience, setting.configuration)
     if let hint { model.report("write a value: \(hint)") }
     try orders?.check()

@@ -1,0 +1,38 @@
+import ArgumentParser
+import Presentation
+import RaftRecording
+import RaftSession
+import TerminalUI
+
+/// `fastraft-bench recordings`: how long a person waits for long recordings.
+struct RecordingBenchmark: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "recordings",
+    abstract: "Time until the first picture of recordings, until all is read, and of jumps; fails over 5 s and 50 ms.")
+
+  @Argument(help: "Recordings, or directories with recordings. Half an hour of fastraft chaos --data DIR leaves a million inputs.")
+  var paths: [String]
+
+  private static let jumpCount = 200
+
+  func run() throws {
+    let start = ContinuousClock.now
+    var session = try RecordedSession(opening: Recording.load(paths))
+    var screen = ClusterScreen(run: session.run)
+    _ = screen.frame(size: Size(width: 120, height: 36), glyphs: .unicode)
+    let first = start.duration(to: .now) / .seconds(1)
+    while !session.isAtEnd { screen.readOn(session.readOn(), isAtEnd: session.isAtEnd) }
+    let whole = start.duration(to: .now) / .seconds(1)
+    var run = screen.run
+    // 77 has no divisor in common with the count, so that each place comes once, far from the last.
+    let jumps = (0..<Self.jumpCount).map { number in
+      ContinuousClock().measure { run.seek(to: number * 77 % Self.jumpCount * run.eventCount / Self.jumpCount) } / .milliseconds(1)
+    }.sorted()
+    print(
+      "\(session.report.nodes.reduce(0) { $0 + $1.inputCount }) inputs, \(run.eventCount) events, all read in \(format(whole, 0, digits: 1)) s"
+    )
+    print("a jump takes \(format(jumps[Self.jumpCount / 2], 0, digits: 1)) ms at the median")
+    let verdicts = [verdict("the first picture", first, 5, "s"), verdict("the longest jump", jumps[Self.jumpCount - 1], 50, "ms")]
+    if verdicts.contains(false) { throw ExitCode(1) }
+  }
+}
