@@ -124,7 +124,7 @@ struct FrameBenchmark: ParsableCommand {
     var holds = verdict(
       "a key press that scrolls is painted, p99 of the processor time", scrolling.processor.percentile(99), Self.millisecondsMax, "ms")
     holds =
-      verdict("whatever the key, the frame is drawn and painted, p99", all.painting.percentile(99), Self.millisecondsMax, "ms") && holds
+      verdict("after any key the frame is drawn and painted, p99", all.painting.percentile(99), Self.millisecondsMax, "ms") && holds
     return verdict(
       "a jump and its frame, p99", jumps.processor.percentile(99), Self.replayMillisecondsMax + Self.millisecondsMax, "ms") && holds
   }
@@ -143,12 +143,6 @@ struct FrameBenchmark: ParsableCommand {
       holds = verdict("a step writes, median", steps.stepBytes.median, Self.bytesMax.median, "bytes") && holds
       holds = verdict("a step writes, p99", steps.stepBytes.percentile(99), Self.bytesMax.p99, "bytes") && holds
     }
-    return holds
-  }
-
-  private func verdict(_ what: String, _ value: Double, _ limit: Double, _ unit: String) -> Bool {
-    let holds = value <= limit
-    print("\(holds ? "holds " : "FAILS ") \(what): \(format(value, 0)) \(unit), limit \(format(limit, 0, digits: 0)) \(unit)")
     return holds
   }
 }

@@ -57,10 +57,4 @@ struct JournalBenchmark: ParsableCommand {
       verdict("changes of the old end by a branch in the middle", Double(changed), 0, ""),
     ].allSatisfy { $0 }
   }
-
-  private func verdict(_ what: String, _ value: Double, _ limit: Double, _ unit: String) -> Bool {
-    let holds = value <= limit
-    print("  \(holds ? "holds" : "FAILS") \(what): \(format(value, 0)) \(unit), limit \(format(limit, 0, digits: 0)) \(unit)")
-    return holds
-  }
 }

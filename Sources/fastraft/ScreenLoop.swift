@@ -146,7 +146,11 @@ struct ScreenLoop<Model: ScreenModel> {
       case .replace(let path, let text): save(path, text, isReplacing: true)
       case .picture(let path, let format, let part):
         if let text = application.picture(format, of: part, size: session.size, glyphs: session.glyphs, theme: theme) { save(path, text) }
-      case .keepProgress(let text): StateFile.lessons.write(text)
+      case .keepProgress(let text):
+        // Another window may have read on meanwhile.
+        var progress = LessonProgress(text: text)
+        progress.add(LessonProgress(text: StateFile.lessons.read()))
+        StateFile.lessons.write(progress.text)
       case .copy(let text):
         session.copy(base64: Data(text.utf8).base64EncodedString())
         copied = text

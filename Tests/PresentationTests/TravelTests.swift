@@ -20,7 +20,7 @@ import Testing
     let stage = try branched()
     stage.type("Bk=")
     #expect(stage.shows("event 29 of branch 1  against  event 29 of main"))
-    #expect(stage.shows("they part at event 29: branch 1 goes on with :crash 4, main goes on with :deliver 29"))
+    #expect(stage.shows("they part at event 29: branch 1 continues with :crash 4, main continues with :deliver 29"))
     #expect(stage.shows("first difference  S1 votes counted: 2: x by S1 against 2: x by S1 and S2"))
     stage.press(.enter)
     #expect(stage.application.run.cursor == 29 && stage.application.run.branch == 1)

@@ -62,7 +62,7 @@ import Testing
     var explorer = Explorer(bounds: bounds, mutants: [try #require(Mutant.named(name))], grain: grain)
     let shared = try search(count: 3, explorer.shard)
     explorer.explore(states: .max)
-    #expect(shared.counterexample == (try #require(explorer.report.counterexample)))
+    #expect(shared.counterexample != nil && shared.counterexample == explorer.report.counterexample)
     #expect(!shared.progress.isExhausted)
   }
 

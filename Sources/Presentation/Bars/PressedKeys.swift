@@ -25,7 +25,7 @@ struct PressedKeys {
 
   private func state(_ keys: KeyMap) -> String {
     if let seconds = autoplay.secondsLeft { return "next in \(seconds) s   \(keys.name(of: .playPause)) pauses" }
-    if autoplay.isOn { return "\(keys.name(of: .playPause)) \(autoplay.isPaused ? "goes on" : "pauses")" }
+    if autoplay.isOn { return "\(keys.name(of: .playPause)) \(autoplay.isPaused ? "continues" : "pauses")" }
     return "\(keys.name(of: .present)) leaves presenter mode"
   }
 }

@@ -8,7 +8,7 @@ struct StatusLine {
   let view: ClusterView
   let play: PlayState
   let autoplay: Autoplay
-  /// What is to be said of a cluster that runs.
+  /// What is to be said of a cluster that runs, or of a lesson that plays.
   let live: String?
   /// Whether the picture goes with it.
   let isFollowing: Bool

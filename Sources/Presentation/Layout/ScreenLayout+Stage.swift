@@ -5,11 +5,12 @@ extension ScreenLayout {
   mutating func layStage(_ whole: Rect, _ nodeCount: Int, hasLesson: Bool, hasMembership: Bool, isASCII: Bool) {
     let isHigh = whole.height >= 32
     // Where rows are few, what a lesson says goes before the banner.
-    let hasBanner = isHigh || !hasLesson
+    let hasBanner = whole.height >= 30 || !hasLesson
+    let isCrowded = hasBanner && hasLesson && !isHigh
     let air = isHigh ? 1 : 0
     // ASCII has no half blocks: its letters take all five rows.
     if hasBanner { banner = whole.rows(1 + air, count: whole.height >= 48 || (isASCII && isHigh) ? 5 : 3) }
-    explanation = whole.rows((hasBanner ? banner.maxY : 1) + (hasBanner ? 1 : 0), count: isHigh ? 3 : 2)
+    explanation = whole.rows((hasBanner ? banner.maxY : 1) + (hasBanner && !isCrowded ? 1 : 0), count: isHigh ? 3 : isCrowded ? 1 : 2)
     hints = whole.row(whole.height - 1)
     notice = whole.row(whole.height - 2)
     timeline = whole.row(whole.height - 3)
@@ -18,7 +19,7 @@ extension ScreenLayout {
     let room = timeline.y - air - top
     // A lane for each node goes before air between the logs.
     rowStep = room >= 4 * nodes + (hasLesson ? 10 : 2) ? 2 : 1
-    cellGaps = whole.width >= 100 ? 3...3 : 2...2
+    cellGaps = whole.width >= 100 ? 3...7 : 2...5
     matrix = whole.rows(top, count: min(1 + nodes * rowStep, max(room - 4, 2)))
     let below = timeline.y - air - matrix.maxY
     // A pane of fewer rows would say less than the line about the members.
@@ -32,7 +33,7 @@ extension ScreenLayout {
     if columns.count > 1 { sequence = columns[1] }
     // In a lesson the votes stand above the messages, where the lanes leave room for them.
     let votes = sequence.height - 2 * nodes - 1
-    if hasLesson && votes >= 5 {
+    if hasLesson && votes >= 4 {
       tally = sequence.rows(0, count: min(votes, 7))
       sequence = sequence.rows(tally.height)
     }

@@ -22,8 +22,8 @@ struct RaceBars {
   private static let valueColumns = 12
   private static let badgeColumns = 18...32
 
-  /// The lines, as many of the last proposals as there is room for.
-  func lines(width: Int, height: Int) -> [StyledText] {
+  /// The lines of as many of the last proposals as there is room for.
+  func pairs(width: Int, height: Int) -> [[StyledText]] {
     let badge = width >= 90 ? Self.badgeColumns.upperBound : Self.badgeColumns.lowerBound
     let room = max(width - Self.nameColumns - Self.valueColumns - badge, 4)
     var shown: [[StyledText]] = []
@@ -37,7 +37,7 @@ struct RaceBars {
       if shown.reduce(lines.count, { $0 + $1.count }) > height { break }
       shown.insert(lines, at: 0)
     }
-    return shown.flatMap { $0 }
+    return shown
   }
 
   private func value(_ progress: RaceProgress) -> Int { unit == .time ? Int(progress.microseconds) : progress.delays ?? 0 }

@@ -36,15 +36,39 @@ struct RaceDrawing {
     drawDiagrams(in: below.rows(below.height - diagramRows, count: diagramRows))
   }
 
-  /// Before an audience, who is ahead in all, in large letters.
+  /// Before an audience, what has just happened, in large letters.
   ///
   /// - Returns: the room below.
   private mutating func drawHeadline(in rect: Rect) -> Rect {
     guard mode.isPresented, rect.height >= 20 else { return rect }
-    let lead = RaceLead(mode.race.rows, unit: mode.unit)
-    BlockLetters(lead?.text ?? "fast or classic", lead?.style ?? Style(.text, .bold)).draw(
+    headline.draw(
       in: rect.rows(0, count: 3).columns(1, count: rect.width - 2), glyphs: glyphs, on: &canvas.buffer)
     return rect.rows(4)
+  }
+
+  private var headline: BlockLetters {
+    guard let row = mode.race.rows.last else { return BlockLetters("fast or classic", Style(.text, .bold)) }
+    if hasNews {
+      let leaders = [mode.race.fast.leaderID, mode.race.classic.leaderID].compactMap { $0 }
+      let text =
+        leaders.isEmpty
+        ? "no leader" : leaders.count == 1 ? "an election" : leaders[0] == leaders[1] ? "\(nodeName(leaders[0])) leads" : "new leaders"
+      return BlockLetters(text, Style(leaders.count == 2 ? .leader : .candidate, .bold))
+    }
+    guard let lead = RaceLead.latest(mode.race.rows, unit: mode.unit) else {
+      return BlockLetters("\(row.tag.prefix(6)) proposed", Style(.text, .bold))
+    }
+    return BlockLetters(lead.text, lead.style)
+  }
+
+  /// Whether the leader has gone or changed since the last proposal was committed: then that is what there is to see.
+  private var hasNews: Bool {
+    guard let row = mode.race.rows.last, row.classic.isCommitted, let taken = row.fast.microseconds else { return false }
+    let run = mode.race.fast
+    let elected = run.milestones.last { $0.kind == .election }.flatMap {
+      $0.event > row.fast.proposedByEvent ? run.record(of: $0.event) : nil
+    }
+    return run.leaderID == nil || elected?.time ?? 0 > row.proposedAt + taken
   }
 
   private mutating func drawLogs(in rect: Rect) {
@@ -54,12 +78,13 @@ struct RaceDrawing {
     drawLane("Classic Raft", mode.race.classic, in: halves[1])
   }
 
-  /// The messages of both lanes since the last proposal, beside each other: what stands in the same column happened at the same time.
+  /// The messages of both lanes since the last proposal, beside each other: what stands in the same column happened equally long after it.
   private mutating func drawDiagrams(in rect: Rect) {
     guard !rect.isEmpty else { return }
     var scale = DiagramScale()
-    scale.unit = mode.unit == .time ? .time : .events
-    scale.window = mode.race.lastStory
+    let story = hasNews ? nil : mode.race.lastStory
+    scale.unit = mode.unit == .time && !hasNews ? .time : .events
+    if hasNews { scale.zoom(by: -2) }
     let last = mode.race.rows.last
     let halves = rect.splitColumns([.share(1), .share(1)], gap: 1)
     for (title, run, start, place) in [
@@ -68,8 +93,10 @@ struct RaceDrawing {
     ] {
       let room = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
       let first = start.map { max($0, run.cursor - Self.eventCountMax) }
+      // The clock of a lane stands at its last event, so the same proposal was made at another time in each.
+      if let story, let time = start.flatMap(run.record)?.time { scale.window = time...time + story.upperBound - story.lowerBound }
       TimeSpaceDiagram(
-        run: run, view: run.view(indexes: 1...1), scale: scale, mode.unit == .time ? first.map(run.timeSpace) : nil,
+        run: run, view: run.view(indexes: 1...1), scale: scale, scale.unit == .time ? first.map(run.timeSpace) : nil,
         selectedNode: mode.selectedNode
       ).draw(in: room, on: &canvas)
     }
@@ -139,8 +166,9 @@ struct RaceDrawing {
 
   private mutating func drawBars(in rect: Rect) {
     guard rect.height > 2 else { return }
-    let unit = mode.unit == .time ? "until the first node knows the commit" : "message delays until the first node knows the commit"
-    let room = Panel("Proposals", note: unit).draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
+    let unit = mode.unit == .time ? "time until the first node knows the commit" : "message delays until the first node knows the commit"
+    let room = Panel("Proposals", note: "\(unit), \(canvas.keys.name(of: .changeLook)) switches").draw(
+      in: rect, glyphs: glyphs, on: &canvas.buffer)
     var lines: [StyledText] = []
     if !hasStandingInStatus { lines += glyphs.show(StyledText(standingText, .title, .bold)).wrapped(toColumns: room.width) }
     if mode.race.rows.isEmpty {
@@ -148,8 +176,14 @@ struct RaceDrawing {
       lines.append(StyledText("\(start) or \(step) starts the race: \(nodeName(mode.selectedNode)) proposes a value in both lanes.", .text))
     } else {
       let traffic = mode.race.traffic
-      lines.append(StyledText("fast: \(traffic.fast.text)   classic: \(traffic.classic.text)", .dim))
-      lines += RaceBars(rows: mode.race.rows, unit: mode.unit, glyphs: glyphs).lines(width: room.width, height: room.height - lines.count)
+      lines.append(StyledText("fast: \(traffic.fast.text)   classic: \(traffic.classic.text)   with elections", .dim))
+      let pairs = RaceBars(rows: mode.race.rows, unit: mode.unit, glyphs: glyphs).pairs(
+        width: room.width, height: room.height - lines.count)
+      lines += pairs.joined()
+      if pairs.count < mode.race.rows.count {
+        canvas.write(
+          StyledText("Proposals: the last \(pairs.count) of \(mode.race.rows.count) ", .title, .bold), row: 0, column: 3, in: rect)
+      }
     }
     for (row, line) in lines.prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
   }

@@ -16,6 +16,13 @@ struct RaceLead {
     ahead = (self.unit == .time ? times : delays).reduce(0, +)
   }
 
+  /// The largest lead among the proposals that were made last, at one time; nil until both tracks have committed all of them.
+  static func latest(_ rows: [RaceRow], unit: RaceBars.Unit) -> RaceLead? {
+    let last = rows.filter { $0.proposedAt == rows.last?.proposedAt }
+    guard last.allSatisfy({ $0.millisecondsAhead != nil }) else { return nil }
+    return last.max { abs($0.millisecondsAhead ?? 0) < abs($1.millisecondsAhead ?? 0) }.flatMap { RaceLead([$0], unit: unit) }
+  }
+
   /// Who is ahead; nil where they are level.
   var track: CommitTrack? { ahead == 0 ? nil : ahead > 0 ? .fast : .classic }
 

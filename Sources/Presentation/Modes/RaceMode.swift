@@ -142,8 +142,10 @@ struct RaceMode: Component {
     case .campaign: perform(.campaign(node))
     case .heal: perform(.heal())
     case .loseMore: loseMore(scene.keys)
-    case .export: return [.open(PromptOverlay(.command, text: "export html "))]
+    case .export: return [.open(PromptOverlay(.command, text: "export html race.html"))]
     case .help: return nil
+    // Elsewhere a proposal asks for its value, and fingers remember that.
+    case nil where press.key == .enter: break
     default: notice = "\(KeyName.text(press.key)) does nothing in a race; \(scene.keys.name(of: .help)) shows what does"
     }
     return []

@@ -62,8 +62,8 @@ package enum Legend {
 
   private static let votes = [
     LegendEntry("█", "a vote that the leader has counted", .tallyFilled), LegendEntry("▒", "a vote on its way", .tallyPending),
-    LegendEntry("S4●41", "the answer of S4 is on its way in message 41"),
-    LegendEntry("S4?40", "S4 is being asked by message 40", .dim),
+    LegendEntry("S4●yes", "the answer of S4 is on its way"),
+    LegendEntry("S4 asked", "the request to S4 is on its way", .dim),
     LegendEntry("░", "a vote that is missing", .tallyEmpty),
     LegendEntry("✓", "the threshold is reached", .reached, .bold),
   ]

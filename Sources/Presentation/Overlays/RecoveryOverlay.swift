@@ -114,7 +114,7 @@ struct RecoveryOverlay: Component {
       lines += report.lateReports.filter { $0.index == slot.index }.map { line(of: $0, isLate: true) }
       let verdict = slot.isByMajority ? "must be taken" : "may be taken"
       var choice = StyledText("  \(glyphs.arrowRight) ", .dim)
-      choice.append("\(slot.choice.tag)", .leaderApproved, .bold)
+      choice.append(EntryValue.quoted(tag: slot.choice.tag), .leaderApproved, .bold)
       choice.append("  \(slot.choice.voters.count) of \(report.grantCount) reports, \(verdict); stamped with term \(slot.newTerm)", .text)
       lines += [choice, StyledText()]
     }
@@ -132,11 +132,14 @@ struct RecoveryOverlay: Component {
 
   private static func line(of report: RecoveryReport.Report, isLate: Bool = false) -> StyledText {
     var line = StyledText("  \(nodeName(report.voter))  ", .text)
+    let entry = (report.tag ?? "?") + report.term.lowDigits
     switch report.holding {
     case .nothing: line.append("nothing", .missing)
-    case .selfApproved: line.append("(\(report.tag ?? "?")\(report.term))", .selfApproved); line.append("  self-approved", .dim)
+    case .selfApproved:
+      line.append("(\(entry))", .selfApproved)
+      line.append("  self-approved", .dim)
     case .leaderApproved:
-      line.append("[\(report.tag ?? "?")\(report.term)]", .leaderApproved)
+      line.append("[\(entry)]", .leaderApproved)
       line.append("  stale leader-approved, of term \(report.term)", .dim)
     }
     let event = report.event.map { ", event \($0)" } ?? ""

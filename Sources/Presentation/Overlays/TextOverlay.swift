@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// A text to read: a word of the glossary, a token.
+/// A text to read, such as a rule.
 struct TextOverlay: ReadingComponent {
   static let place = "a text"
   static let allOffers = KeyOffer.reading()

@@ -28,7 +28,7 @@ struct WhyOverlay: Component {
 
   static func open(at event: Int, _ run: Run, _ keys: KeyMap) -> [Order] {
     guard let overlay = WhyOverlay(event: event, of: run) else {
-      return [.problem("this is the start of the run; \(keys.name(of: .forward)) goes on")]
+      return [.problem("this is the start of the run; \(keys.name(of: .forward)) continues")]
     }
     return [.open(overlay)]
   }

@@ -9,7 +9,7 @@ enum CellText {
       return "\(nodeName(node)) holds nothing at \(index)"
     }
     let approval = entry.approval == .selfApproved ? "self-approved" : "leader-approved"
-    var text = "\(nodeName(node)) holds \(entry.tag) at \(index), \(approval), term \(entry.term)"
+    var text = "\(nodeName(node)) holds \(entry.value.quoted) at \(index), \(approval), term \(entry.term)"
     if entry.isCommitted, let track = entry.track { text += ", committed \(track == .fast ? "fast" : "classic") first" }
     if entry.differsFromLeader { text += "; the leader holds something else" }
     return text

@@ -20,7 +20,7 @@ struct EventText {
   /// What stands where nothing has happened yet: the scenario's own title, whole, and how to go on.
   func startLines(width: Int) -> [StyledText] {
     let title = title.map { glyphs.show(StyledText($0, .text, .bold)).wrapped(toColumns: max(width, 1)) } ?? []
-    return title + [StyledText("the start of the run; \(keys.name(of: .forward)) goes on", .dim)]
+    return title + [StyledText("the start of the run; \(keys.name(of: .forward)) continues", .dim)]
   }
 
   /// A line with its number and its node.
@@ -86,7 +86,7 @@ struct EventText {
     var lines = [StyledText("the start of the run", .text, .bold)]
     if let line = telling {
       let text = StyledText(line.node.map { "\(nodeName($0)) " } ?? "", .text, .bold) + StyledText(line.text, paint(of: line.kind), .bold)
-      lines = glyphs.show(text).wrapped(toColumns: room.width - 2)
+      lines = room.height == 1 ? [text] : glyphs.show(text).wrapped(toColumns: room.width - 2)
     }
     if lines.count < room.height, rule != nil {
       lines += citationLines(width: room.width - 2, linesMax: room.height - lines.count)
@@ -106,6 +106,8 @@ extension Run {
     {
       return elected
     }
+    // A recovery ends with where it found nothing; what it found comes first.
+    if weight == LineKind.recovery.weight, !lines.contains(where: \.kind.isCommit) { return lines.first { $0.kind == .recovery } }
     return lines.last { $0.kind.weight == weight }
   }
 }

@@ -20,6 +20,7 @@ struct FlowList {
 
   /// What a person may do while nothing is on its way.
   private func drawNextSteps(in room: Rect, on canvas: inout Canvas, _ scene: Scene) {
+    if scene.run.isAtLiveHead { return canvas.write(StyledText("Nothing is in flight.", .dim), row: 0, in: room) }
     canvas.write(StyledText("nothing is in flight; \(scene.keys.name(of: .tick)) lets all nodes tick", .dim), row: 0, in: room)
     let steps = NextStep.steps(scene, scene.view)
     let first = room.height > steps.count + 1 ? 2 : 1
@@ -65,6 +66,17 @@ struct FlowList {
     }
   }
 
+  /// What a message says in so many columns. An index never loses its term: `3 of term 1` becomes `3₁`, as in the logs, before anything is cut.
+  static func cut(_ text: String, toColumns width: Int, _ glyphs: GlyphSet) -> String {
+    if text.columns <= width { return text }
+    let parts = text.split(separator: " of term ")
+    let short = parts.dropFirst().reduce(String(parts.first ?? "")) { before, part in
+      let digits = part.prefix(while: \.isNumber)
+      return before + (UInt64(digits).map(glyphs.low) ?? " of term ") + part.dropFirst(digits.count)
+    }
+    return short.cut(toColumns: width, ellipsis: glyphs.ellipsis)
+  }
+
   private static func text(of item: FlowItem, width: Int, _ glyphs: GlyphSet) -> StyledText {
     let role: StyleRole =
       switch item.status {
@@ -82,7 +94,7 @@ struct FlowList {
     let room = width - head.columns - trailing.columns - 2
     var line = StyledText(head, role)
     if room >= 8 {
-      line.append(item.text.cut(toColumns: room, ellipsis: glyphs.ellipsis).padded(toColumns: room) + "  ", role)
+      line.append(cut(item.text, toColumns: room, glyphs).padded(toColumns: room) + "  ", role)
       line.append(trailing, item.statusText == nil ? .dim : role)
     } else {
       line.append(item.text, role)

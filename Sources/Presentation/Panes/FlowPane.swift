@@ -232,6 +232,6 @@ extension FlowPane {
       "\(item.number)  \(nodeName(item.sender)) \(glyphs.arrowRight) \(nodeName(item.message.to))  \(glyphs.show("\(item.message.kind)"))"
     let text = "  \(scene.run.text(of: item))"
     let room = max(width - link.columns, 0)
-    return StyledText(link, .text, .bold) + StyledText(glyphs.show(text).cut(toColumns: room, ellipsis: glyphs.ellipsis), .text)
+    return StyledText(link, .text, .bold) + StyledText(FlowList.cut(glyphs.show(text), toColumns: room, glyphs), .text)
   }
 }

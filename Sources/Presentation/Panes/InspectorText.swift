@@ -16,6 +16,7 @@ struct InspectorText {
 
   func lines(width: Int) -> [StyledText] {
     var lines: [StyledText] = []
+    if let past = pastMessage { lines += messageLines(past) + [StyledText()] }
     if let row = view.rows.first(where: { $0.id == scene.selectedNode }) { lines += nodeLines(row) }
     if let item = view.flow.first(where: { $0.number == scene.selectedMessage }) {
       lines.append(StyledText())
@@ -24,6 +25,12 @@ struct InspectorText {
     lines.append(StyledText())
     lines += memberLines
     return lines.flatMap { $0.isEmpty ? [$0] : glyphs.show($0).wrapped(toColumns: max(width, 1), hangingIndent: 2) }
+  }
+
+  /// A message that has ended its way is selected only where a person has pointed at it, so it comes first.
+  private var pastMessage: FlowItem? {
+    guard let number = scene.selectedMessage, !view.flow.contains(where: { $0.number == number }) else { return nil }
+    return scene.messages.messages.first { $0.number == number }.map(scene.run.listed)
   }
 
   /// Draws as much as there is room for beside the panes of a wide screen.
@@ -53,7 +60,9 @@ struct InspectorText {
     }
     for case .entry(let entry) in row.cells where entry.changedByEvent {
       lines.append(
-        field("entry \(entry.index)", "\(entry.tag), term \(entry.term), \(entry.approval == .selfApproved ? "self" : "leader")-approved"))
+        field(
+          "entry \(entry.index)",
+          "\(entry.value.quoted), term \(entry.term), \(entry.approval == .selfApproved ? "self" : "leader")-approved"))
     }
     return lines
   }

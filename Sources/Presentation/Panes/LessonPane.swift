@@ -40,6 +40,9 @@ struct LessonPane: Component, Hashable {
   /// The stop that is shown.
   var stop: LessonStop? { stops.indices.contains(position) ? stops[position] : nil }
 
+  /// Whether the text was longer than the pane. Otherwise the keys that would scroll it select a node.
+  private var scrolls: Bool { nextPage != nil || scrolling.line > 0 }
+
   /// The stop behind it, nil at the last one.
   var nextStop: LessonStop? { stops.indices.contains(position + 1) ? stops[position + 1] : nil }
 
@@ -75,6 +78,7 @@ struct LessonPane: Component, Hashable {
   var offers: [KeyOffer] {
     if isAway { return [KeyOffer(.choose, label: "back to the lesson. What you did stays as a branch")] }
     var offers = Self.allOffers
+    if !scrolls, let rows = offers.firstIndex(where: { $0.actions.contains(.rowDown) }) { offers[rows].label = "node" }
     if let question = stop?.question {
       let way = question.isPointedAt ? KeyOffer.rows("select a node") : KeyOffer(fixed: Self.letters(of: question), label: "answers")
       if question.isPointedAt {
@@ -106,6 +110,11 @@ struct LessonPane: Component, Hashable {
       return [.read(.playOn)]
     }
     if press.key == .backspace { return [.turn(toStop: position - 1)] }
+    if press.action == nil, let revealed, press.digit == nil, Self.option(press, revealed.question, scene) != nil,
+      scene.keys.action(for: press.key, in: .lesson) == nil
+    {
+      return [.say(Notice(text: "The answer is shown already. \(scene.keys.name(of: .choose)) plays on.", kind: .information))]
+    }
     switch press.action {
     case .playPause where scene.isPlayingByItself: return nil
     case .choose where nextPage != nil:
@@ -122,6 +131,7 @@ struct LessonPane: Component, Hashable {
     case .start: return [.turn(toStop: 0)]
     case .end: return [.turn(toStop: stops.count - 1)]
     case .rowDown where stop?.question?.isPointedAt == true, .rowUp where stop?.question?.isPointedAt == true: return nil
+    case .rowDown where !scrolls, .rowUp where !scrolls: return nil
     case .rowDown, .rowUp: return scrolling.handle(press.action) ? [] : nil
     default: return nil
     }

@@ -11,7 +11,9 @@ struct MatrixDrawing {
   let layout: ScreenLayout
 
   private var fieldsWidth: Int { MatrixColumns.fieldsWidth(layout.kind) }
-  private var fields: NodeFields { NodeFields(view: view, kind: layout.kind, glyphs: scene.glyphs) }
+  private var fields: NodeFields {
+    NodeFields(view: view, kind: layout.kind, isTaught: layout.kind == .stage || !layout.lesson.isEmpty, glyphs: scene.glyphs)
+  }
   private var isRoomy: Bool { layout.kind == .medium || layout.kind == .wide }
   /// Whether each node has a second line, for how it is replicated to and how far it has applied.
   private var isTall: Bool { isRoomy && layout.rowStep > 1 }
@@ -50,7 +52,7 @@ struct MatrixDrawing {
       let number = "\(index)\(index == barrier ? "B" : "")".padded(
         toColumns: columns.cellWidth(at: position) - columns.gap, .center)
       let style = Style(isHot ? .heading : isApplied ? .applied : .dim, isHot ? .bold : [])
-      canvas.write(StyledText(number, style.role, style.attributes), row: 0, column: column, in: rect)
+      canvas.write(StyledText(number, style.role, style.attributes), row: 0, column: column + inset(columns), in: rect)
       column += columns.cellWidth(at: position)
       (index, position) = (index + 1, position + 1)
     }
@@ -81,6 +83,17 @@ struct MatrixDrawing {
     drawReach(of: row, at: line, columns, on: &canvas)
   }
 
+  /// The columns between the edge of a tile and its text.
+  private func inset(_ columns: MatrixColumns) -> Int { layout.kind == .stage ? columns.gap / 2 : 0 }
+
+  /// On a stage an entry is a block of its colour, which is seen from further away than any letter.
+  private func drawTile(_ style: Style, in tile: Rect, on canvas: inout Canvas) {
+    canvas.buffer.restyle(tile.row(0)) {
+      $0 = Style(style.role, $0.attributes.union(style.attributes.subtracting(.underline)).union(.reverse))
+    }
+    if glyphs.hasHalfBlocks { canvas.write(StyledText(String(repeating: "▀", count: tile.width), style.role), row: 1, in: tile) }
+  }
+
   private func drawRow(_ row: NodeRow, at line: Int, _ columns: MatrixColumns, on canvas: inout Canvas) {
     let isSelected = row.id == scene.selectedNode
     canvas.hit(rect.row(line), .node(row.id))
@@ -89,7 +102,11 @@ struct MatrixDrawing {
     for (position, cell) in row.cells.dropFirst(columns.skipped).enumerated() {
       let column = fieldsWidth + columns.start(of: position)
       let text = MatrixText(valueWidth: columns.valueWidth(at: position), glyphs: glyphs)
-      canvas.write(text.text(of: cell, isDown: !row.isAlive), row: line, column: column, in: rect)
+        .text(of: cell, isDown: !row.isAlive)
+      canvas.write(text, row: line, column: column + inset(columns), in: rect)
+      if layout.kind == .stage, row.isAlive, case .entry = cell, let style = text.spans.first?.style {
+        drawTile(style, in: rect.rows(line, count: layout.rowStep).columns(column, count: columns.cellWidth(at: position) - 1), on: &canvas)
+      }
       if let first = view.indexes?.lowerBound {
         let area = rect.row(line).columns(column, count: columns.cellWidth(at: position))
         canvas.hit(area, .cell(row.id, first + LogIndex(columns.skipped + position)))

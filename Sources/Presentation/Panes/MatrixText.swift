@@ -24,7 +24,7 @@ struct MatrixText {
   private func text(of entry: EntryView, isDown: Bool) -> StyledText {
     let term = Self.term(entry.term, glyphs)
     let room = valueWidth - term.columns
-    let tag = Self.tag(of: entry).cut(toColumns: room, ellipsis: room > 2 ? glyphs.ellipsis : "")
+    let tag = entry.value.cellTag.cut(toColumns: room, ellipsis: room > 2 ? glyphs.ellipsis : "")
     var suffix = ""
     if entry.isCommitted, let track = entry.track { suffix = track == .fast ? "!" : "=" }
     if entry.differsFromLeader { suffix = "~" }
@@ -48,16 +48,10 @@ struct MatrixText {
   }
 
   /// The whole value with its term.
-  static func value(of entry: EntryView, _ glyphs: GlyphSet) -> String { glyphs.show(tag(of: entry)) + term(entry.term, glyphs) }
+  static func value(of entry: EntryView, _ glyphs: GlyphSet) -> String { glyphs.show(entry.value.cellTag) + term(entry.term, glyphs) }
 
   /// A term in low digits, so that it never runs into the value: `₃`; `:3` where there are none.
   static func term(_ term: Term, _ glyphs: GlyphSet) -> String { glyphs.low(term.value) }
-
-  /// The entry's tag; membership changes are written shorter, `+6-2` for `+S6,-S2`, so that they fit.
-  static func tag(of entry: EntryView) -> String {
-    guard case .membership(let words) = entry.value else { return entry.tag }
-    return words.filter { $0 != "S" && $0 != "," }
-  }
 
   private func paint(of entry: EntryView) -> StyleRole {
     if entry.differsFromLeader { return .conflict }

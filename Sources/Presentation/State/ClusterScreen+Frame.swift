@@ -48,7 +48,8 @@ extension ClusterScreen {
     scene.layout = layout
     scene.travel = motion.map { Travel(message: $0.message, part: $0.part) }
     StatusLine(
-      view: view, play: play, autoplay: autoplay, live: liveText, isFollowing: run.isAtLiveHead, themeName: themeName, count: count,
+      view: view, play: play, autoplay: autoplay, live: passage == nil ? liveText : "playing", isFollowing: run.isAtLiveHead,
+      themeName: themeName, count: count,
       keys: keyMap
     ).draw(in: layout.status, on: &canvas)
     draw(.matrix, in: layout.matrix, scene, on: &canvas)

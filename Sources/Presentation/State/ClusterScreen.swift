@@ -114,7 +114,7 @@ public struct ClusterScreen: Sendable {
 
   var welcome: String {
     if run.isLive {
-      return "\(keyName(of: .back)) goes back in time while the cluster goes on, \(keyName(of: .end)) returns to it   "
+      return "\(keyName(of: .back)) goes back in time while the cluster runs, \(keyName(of: .end)) returns to it   "
         + "\(keyName(of: .help)) every key"
     }
     if scenarioTitle != nil {

@@ -32,7 +32,7 @@ public struct LessonProgress: Hashable, Sendable {
   subscript(name: String) -> Mark? { marks[name] }
 
   /// Takes in what was read at another time; the furthest counts.
-  mutating func add(_ other: LessonProgress) {
+  public mutating func add(_ other: LessonProgress) {
     marks.merge(other.marks) { own, other in own.count == other.count && own.stop < other.stop ? other : own }
   }
 

@@ -30,7 +30,7 @@ extension ClusterScreen {
   mutating func toggleAutoplayPause() {
     autoplay.isPaused.toggle()
     notice = Notice(
-      text: autoplay.isPaused ? "paused; \(keyName(of: .playPause)) goes on" : autoplayText, kind: .information)
+      text: autoplay.isPaused ? "paused; \(keyName(of: .playPause)) continues" : autoplayText, kind: .information)
     if !autoplay.isPaused { waitForAutoplay() }
   }
 

@@ -96,7 +96,7 @@ extension ClusterScreen {
     let commands = stop.commands.map { ":\($0)" }.joined(separator: "  ")
     notice = Notice(
       text: commands.isEmpty
-        ? "\(keyName(of: .choose)) plays on to the next text. Any other key acts on the cluster; \(keyName(of: .choose)) then leads back."
+        ? "\(keyName(of: .choose)) plays on to the next text. Any other key acts on the cluster; \(keyName(of: .choose)) then returns to the lesson."
         : commands, kind: .command)
     showNewest()
   }

@@ -90,7 +90,7 @@ extension ClusterScreen {
     let text =
       isHeld
       ? "goes with the cluster again"
-      : "stands still while the cluster goes on; \(keyName(of: .end)) goes with it again, \(keyName(of: .playPause)) plays on from here"
+      : "stands still while the cluster runs; \(keyName(of: .end)) goes with it again, \(keyName(of: .playPause)) plays on from here"
     notice = Notice(text: text, kind: .information)
     return true
   }

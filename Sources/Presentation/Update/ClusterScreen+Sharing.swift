@@ -10,13 +10,9 @@ extension ClusterScreen {
     do {
       let line = "fastraft \(try ShareToken(run).text)"
       effects.append(.copy(line))
-      open(TextOverlay(title: "Share", text: "\(line)\n\n\(Self.sharingHelp)"))
+      open(ShareOverlay(line: line))
     } catch { problem("\(error)") }
   }
-
-  private static let sharingHelp =
-    "This line opens the same state in another terminal. It is now in the clipboard, unless your terminal does not let programs write there. "
-    + "When you quit, the line is also printed in one piece."
 
   /// Explains a word of the vocabulary or a rule.
   mutating func explain(_ word: String) -> Bool {

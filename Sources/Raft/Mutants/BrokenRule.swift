@@ -99,7 +99,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case preVoteRaisesTerm
   /// Raft thesis 4.2.3, 6.4.1: a follower of a live leader votes for another node.
   case leaseNotHonoured
-  /// Raft thesis 6.2, 6.4.1: a leader without a quorum goes on leading.
+  /// Raft thesis 6.2, 6.4.1: a leader without a quorum still leads.
   case lostQuorumIgnored
   /// Raft thesis 4.2.1: a learner campaigns.
   case learnerCampaigns
@@ -115,7 +115,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
 
   // MARK: Replication, storage and snapshots
 
-  /// Raft thesis 3.5: an append is taken whatever stands before it.
+  /// Raft thesis 3.5: an append is taken without a look at the entry before it.
   case previousEntryUnchecked
   /// Raft thesis 3.5: an append cuts what follows it, though it matches.
   case matchingTailCut
@@ -205,7 +205,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case acknowledgementsCountAsVotes
   /// R5: an entry of an older term commits fast.
   case fastCommitOfOlderTerm
-  /// R2: a node votes for what is proposed, whatever its slot holds.
+  /// R2: a node votes for what is proposed, even if its slot holds another value.
   case votesForWhatIsProposed
   /// R2: a slot is filled although a leader-approved entry covers its index.
   case coveredSlotFilled

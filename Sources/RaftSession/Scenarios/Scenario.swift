@@ -55,7 +55,7 @@ extension Scenario {
     }
     if let open = blocks.last {
       throw ScenarioError(
-        file: file, line: open.line, problem: CommandSyntaxError("what is to be repeated has no end", expected: "a line that says end"))
+        file: file, line: open.line, problem: CommandSyntaxError("the repeated block has no end", expected: "a line that says end"))
     }
     return scenario
   }

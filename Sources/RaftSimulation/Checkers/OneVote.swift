@@ -4,7 +4,7 @@ import Raft
 struct OneVote: Checker {
   static let name = "one-vote"
   static let rule = "R11"
-  static let claim = "A node votes for at most one candidate in a term, restarts included, and its durable term never goes back."
+  static let claim = "A node votes for at most one candidate in a term, restarts included, and its durable term never decreases."
 
   private var states: [NodeID: HardState] = [:]
 

@@ -25,6 +25,8 @@ public struct Cluster: Sendable {
   package internal(set) var requests = PagedArray<Request>()
   /// The answers to reads, in order.
   package internal(set) var readAnswers = PagedArray<ReadAnswer>()
+  /// The round that has confirmed a read last.
+  package internal(set) var lastReadRound: ReadRound?
   /// The safety properties that were broken, in order.
   public internal(set) var violations: [Violation] = []
   /// What disks did that no disk may, in order.
@@ -148,6 +150,7 @@ extension Cluster {
     let record = EventRecord(number: eventCount, input: input, time: time, draft: draft)
     draft = EventDraft()
     elections.note(record)
+    noteReadRound(record)
     let nodes = nodes
     commits.noteCounts(of: record) { id in
       nodes.first { $0.id == id }?.raft?.replica.tracker.config.voters.incoming.voters.ids ?? []

@@ -76,7 +76,7 @@ extension Mutant {
   private static let membership = [
     Mutant(
       "M18", "R14.3", .barrierMissing, nodes: 3, "no barrier follows a configuration change",
-      "the fast track goes on before the new configuration knows what it rests on"),
+      "the fast track continues before the new configuration knows what it rests on"),
     Mutant(
       "M19", "R14.5", .campaignWithUnappliedConfChange, nodes: 3, "nodes campaign with unapplied configuration changes",
       "a leader is elected by an old quorum"),

@@ -34,7 +34,7 @@ extension Mutant {
       rule: "thesis 4.2.3, 6.4.1", .leaseNotHonoured, nodes: 3, "a follower of a live leader votes for another node",
       "reads by lease are answered by a leader that is deposed already"),
     Mutant(
-      rule: "thesis 6.2, 6.4.1", .lostQuorumIgnored, nodes: 3, "a leader without a quorum goes on leading",
+      rule: "thesis 6.2, 6.4.1", .lostQuorumIgnored, nodes: 3, "a leader without a quorum still leads",
       "reads by lease are answered by a leader that is deposed already"),
     Mutant(
       rule: "thesis 4.2.1", .learnerCampaigns, nodes: 3, verdict: .livenessOnly, "a learner campaigns",

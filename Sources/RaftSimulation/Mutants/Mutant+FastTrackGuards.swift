@@ -10,12 +10,12 @@ extension Mutant {
       "the voters elect a leader that does not hear of the fast commit"),
     Mutant(
       rule: "R5", .acknowledgementsCountAsVotes, nodes: 3, verdict: .safeWhereSearched, "acknowledgements count as fast votes",
-      "nothing where searched: who has acknowledged an entry reports it as well; the rule keeps two meanings apart"),
+      "nothing where searched: a node that has acknowledged an entry reports it as well; the rule keeps two meanings apart"),
     Mutant(
       rule: "R5", .fastCommitOfOlderTerm, nodes: 3, verdict: .safeWhereSearched, "an entry of an older term commits fast",
       "nothing where searched: no vote of the new term can be for its index (R2)"),
     Mutant(
-      rule: "R2", .votesForWhatIsProposed, nodes: 3, "a node votes for what is proposed, whatever its slot holds",
+      rule: "R2", .votesForWhatIsProposed, nodes: 3, "a node votes for what is proposed, even if its slot holds another value",
       "too few hold what commits fast"),
     Mutant(
       rule: "R2", .coveredSlotFilled, nodes: 3, "a slot is filled although an entry covers its index",

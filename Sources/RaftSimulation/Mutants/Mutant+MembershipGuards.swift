@@ -25,7 +25,7 @@ extension Mutant {
       "an election under the other configuration hears of a fast commit from too few"),
     Mutant(
       rule: "R14.3", .barrierUnheeded, nodes: 3, "the fast track opens before the barrier has committed",
-      "the fast track goes on before the new configuration knows what it rests on"),
+      "the fast track continues before the new configuration knows what it rests on"),
   ]
 
   static let readGuards = [

@@ -1,7 +1,7 @@
 extension Mutant {
   static let replicationGuards = [
     Mutant(
-      rule: "thesis 3.5", .previousEntryUnchecked, nodes: 3, "an append is taken whatever stands before it",
+      rule: "thesis 3.5", .previousEntryUnchecked, nodes: 3, "an append is taken without a look at the entry before it",
       "two logs differ below an equal entry"),
     Mutant(
       rule: "thesis 3.5", .matchingTailCut, nodes: 3, "an append cuts what follows it, though it matches",
@@ -74,7 +74,7 @@ extension Mutant {
       "nothing with correct peers; a broken one makes a node trap"),
     Mutant(
       rule: "etcd/raft", .strangersHeard, nodes: 3, verdict: .safeWhereSearched, "answers of nodes that are no members are heard",
-      "nothing: whatever counts them asks for the configuration again"),
+      "nothing: each rule that counts them asks for the configuration again"),
     Mutant(
       rule: "etcd/raft", .uncommittedTailUnlimited, nodes: 3, verdict: .robustnessOnly, "the uncommitted tail has no limit",
       "nothing but memory"),

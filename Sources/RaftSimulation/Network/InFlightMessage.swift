@@ -35,7 +35,8 @@ public struct InFlightMessage: Hashable, Sendable {
   public var link: Link { Link(from: sender, to: message.to) }
 
   /// Whether it is a heartbeat or the answer to one, which a screen folds.
-  public var isHeartbeat: Bool { message.kind == .heartbeat || message.kind == .heartbeatResponse }
+  /// One that a read waits for is no routine, and does not count.
+  public var isHeartbeat: Bool { (message.kind == .heartbeat || message.kind == .heartbeatResponse) && message.context.isEmpty }
 }
 
 extension InFlightMessage: StateEncodable {

@@ -42,6 +42,11 @@ extension EntryValue {
     }
   }
 
+  /// The same in a cell of a log. Membership changes are shorter there, `+6-2` for `+S6,-S2`, so that they fit.
+  public var cellTag: String {
+    if case .membership(let words) = self { words.filter { $0 != "S" && $0 != "," } } else { tag }
+  }
+
   /// The value as a sentence names it: in quotation marks, since values often look like English words.
   public var quoted: String {
     switch self {
@@ -51,6 +56,9 @@ extension EntryValue {
     case .text, .put, .bytes: "‘\(tag)’"
     }
   }
+
+  /// The same where only its ``tag`` is known.
+  public static func quoted(tag: String) -> String { tag == noop.tag ? noop.quoted : "‘\(tag)’" }
 
   /// A change of one member as a sentence names it: `+S4`, `‘S3 as a learner’`.
   private static func long(_ change: Substring) -> String {

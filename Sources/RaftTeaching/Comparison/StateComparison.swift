@@ -38,7 +38,7 @@ public struct StateComparison: Hashable, Sendable {
     /// The whole in words.
     public func text(_ comparison: StateComparison) -> String {
       func words(_ place: Place, _ command: String?) -> String {
-        "\(place.branchName) \(command.map { "goes on with :\($0)" } ?? "ends before")"
+        "\(place.branchName) \(command.map { "continues with :\($0)" } ?? "ends before")"
       }
       return "they part at event \(event): \(words(comparison.one, one)), \(words(comparison.other, other))"
     }

@@ -67,7 +67,7 @@ extension LessonPlayback {
         try judgePending()
         try check(paragraph)
         try drawSets(of: &paragraph, line: page.line)
-        stop.paragraphs.append(paragraph)
+        stop.paragraphs.append(run.typeset(paragraph))
         try checkNumbers(in: paragraph.text, line: paragraph.spans.first?.line ?? page.line, of: stop)
       case .step(let step):
         if step.command.claim != nil {

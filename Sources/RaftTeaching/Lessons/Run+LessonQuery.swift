@@ -137,3 +137,16 @@ extension MembershipView {
     }
   }
 }
+
+extension Run {
+  /// A paragraph whose logs are written as the matrix draws them. Authors type `[x1]`, and readers see `[x₁]`.
+  func typeset(_ paragraph: Lesson.Paragraph) -> Lesson.Paragraph {
+    var paragraph = paragraph
+    for (position, span) in paragraph.spans.enumerated() {
+      guard case .log(let selector) = span.claim, let node = try? lessonNode(selector) else { continue }
+      let text = cluster.logText(of: node) { EntryValue($0).cellTag + $0.term.lowDigits }
+      if !text.isEmpty { paragraph.spans[position].text = text }
+    }
+    return paragraph
+  }
+}

@@ -124,7 +124,7 @@ extension RaceLane {
 
   private mutating func noteLost(_ content: ContentID, _ from: LogIndex, _ to: LogIndex, _ event: Int) {
     guard let position = position(of: content) else { return }
-    let winner = run.cluster.commits[from]?.tag ?? "another value"
+    let winner = run.cluster.commits[from]?.value.quoted ?? "another value"
     add(.lostIndex, "index \(from) went to \(winner); proposed again at \(to)", to: position, event)
   }
 

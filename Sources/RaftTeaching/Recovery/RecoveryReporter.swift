@@ -118,12 +118,13 @@ extension RecoveryReporter {
     of recovery: Election.Recovery, _ choice: RecoveryReport.Candidate, _ reports: [RecoveryReport.Report], _ election: Election
   ) -> String {
     let majority = QuorumSize.reports(grants: reports.count)
-    let share = "\(choice.voters.count) of \(counted(reports.count, "report")) for \(choice.tag), a strict majority is \(majority)"
+    let share =
+      "\(choice.voters.count) of \(counted(reports.count, "report")) for \(EntryValue.quoted(tag: choice.tag)), a strict majority is \(majority)"
     let verb = election.isRunning ? "would be taken" : "taken"
     let why =
       recovery.isByMajority
-      ? "\(choice.tag) may be committed and must be \(election.isRunning ? "taken" : "kept")"
-      : "nothing can be committed there, \(choice.tag) has most reports and is \(verb)"
+      ? "\(EntryValue.quoted(tag: choice.tag)) may be committed and must be \(election.isRunning ? "taken" : "kept")"
+      : "nothing can be committed there, \(EntryValue.quoted(tag: choice.tag)) has most reports and is \(verb)"
     return "\(recovery.index): \(share): \(why), with term \(election.term)"
   }
 

@@ -11,7 +11,8 @@ extension Explainer {
     case .unneeded(let node, .refusal(let index, let follower, let progress)): return unheeded(node, index, follower, progress)
     case .unneeded(let node, .acknowledgement):
       return Reason(
-        "A leader counts such answers to learn who is up and who has what. \(nodeName(node)) leads no more, so the answer changes nothing.")
+        "A leader counts such answers to learn which nodes are up and what they hold. \(nodeName(node)) leads no more, so the answer changes nothing."
+      )
     case .forgot(let node, let leader, leaseTicks: nil): return Reason(forgot(node, leader))
     case .transferGivenUp(let node, let successor, _):
       return Reason(
@@ -89,7 +90,7 @@ extension Explainer {
         "A lease is kept in memory only. \(nodeNames(voters)) had been restarted, did not know of it any more, and voted for \(leader) in term "
           + "\(overrun.term)."
       case .transfer:
-        "But a node that is told to take over may be elected at once, whatever lease runs, and so \(leader) was in term \(overrun.term)."
+        "But a node that is told to take over may be elected at once, even while a lease runs, and so \(leader) was in term \(overrun.term)."
       case .time:
         "That rests on clocks and on messages that arrive in time: \(leader) was elected in term \(overrun.term) all the same."
       }

@@ -116,7 +116,7 @@ extension WhyNotBuilder {
     guard content == nil || record.entry.content == content else {
       return WhyNot(
         subject: subject, hasHappened: false, isOutOfQuestion: true,
-        headline: "\(record.index) is committed with \(record.tag), \(how): no other value can ever be committed there", rule: .r4)
+        headline: "\(record.index) is committed with \(record.value.quoted), \(how): no other value can ever be committed there", rule: .r4)
     }
     return WhyNot(
       subject: subject, hasHappened: true, headline: "\(record.index) = \(record.tag) is committed \(how)",

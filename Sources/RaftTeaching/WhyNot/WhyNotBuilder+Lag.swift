@@ -13,7 +13,7 @@ extension WhyNotBuilder {
     }
     guard let leader = cluster.actingLeader, let replica = cluster.node(leader)?.raft?.replica else {
       if isRemoved(id) {
-        answer.headline = "\(name) is no member, and is sent nothing, whoever leads (add \(id) makes it one)"
+        answer.headline = "\(name) is no member, and no leader sends it anything (add \(id) makes it one)"
         answer.rule = .oneChange
         answer.isOutOfQuestion = true
         return answer

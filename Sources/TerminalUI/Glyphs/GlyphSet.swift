@@ -102,18 +102,31 @@ public struct GlyphSet: Hashable, Sendable {
   /// Text as this set can show it: unchanged in Unicode; in ASCII with stand-ins (`⌈3·5/4⌉` becomes `ceil(3*5/4)`) and `?` where there is none.
   /// Whatever text comes from elsewhere goes through here.
   public func show(_ text: String) -> String {
-    let text = spellings.spell(text)
+    var text = spellings.spell(text)
     guard isASCII || isConsole, !text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) else { return text }
+    text = Self.withoutLowDigits(text)
     if isConsole { return text.map { Self.missingOnConsoles.contains($0) ? Self.standIns[$0] ?? "?" : String($0) }.joined() }
     let characters = Array(text)
     return characters.indices.map { standIn(for: characters, at: $0) }.joined()
   }
 
-  /// Styled text as this set can show it.
+  /// Styled text as this set can show it. Values get their colour here, while their quotation marks can still be told from apostrophes.
   public func show(_ text: StyledText) -> StyledText {
+    let text = text.markingValues
     guard isASCII || isConsole || spellings != .none else { return text }
     var result = StyledText()
     for span in text.spans { result.append(show(span.text), span.style) }
+    return result
+  }
+
+  /// `x₁₂` as `x:12`, as ``low(_:)`` writes it where there are none.
+  private static func withoutLowDigits(_ text: String) -> String {
+    var (result, wasLow) = ("", false)
+    for scalar in text.unicodeScalars {
+      let isLow = (0x2080...0x2089).contains(scalar.value)
+      result += isLow ? "\(wasLow ? "" : ":")\(scalar.value - 0x2080)" : String(scalar)
+      wasLow = isLow
+    }
     return result
   }
 

@@ -101,6 +101,8 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
   case suggestion
   /// What a search found.
   case match
+  /// A value that a sentence names.
+  case value
   /// A notice that all is well.
   case success
   /// Something to be careful with.

@@ -11,3 +11,10 @@ extension String {
   /// The text with spaces behind it, at least one.
   func padding(_ width: Int) -> String { self + String(repeating: " ", count: max(width - count, 1)) }
 }
+
+/// Prints whether a figure keeps its limit, and returns that.
+func verdict(_ what: String, _ value: Double, _ limit: Double, _ unit: String) -> Bool {
+  let holds = value <= limit
+  print("\(holds ? "holds " : "FAILS ") \(what): \(format(value, 0)) \(unit), limit \(format(limit, 0, digits: 0)) \(unit)")
+  return holds
+}

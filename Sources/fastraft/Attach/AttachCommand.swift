@@ -12,7 +12,7 @@ struct AttachCommand: ParsableCommand {
       "fastraft attach <host:port> ... [--plain] [--orders <host:port> --token-file <path>] [--certificate <path> --key <path> --authority <path>]",
     discussion: """
       An address is a node's port for observers. fastraft serve --nodes 3 opens one for each of its nodes and prints this command. \
-      The screen goes with the cluster. You can go back while the cluster goes on. As soon as you act, you are in a simulation \
+      The screen goes with the cluster. You can go back while the cluster runs. As soon as you act, you are in a simulation \
       that begins there; the cluster itself does not notice. Nodes on other machines ask for a certificate, or are reached with \
       ssh -L 7201:127.0.0.1:7201 HOST.
 

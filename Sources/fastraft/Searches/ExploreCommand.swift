@@ -21,7 +21,7 @@ struct Explore: ParsableCommand {
       With --reads, --ticks, --pre-vote, --check-quorum or --leases the search takes the steps of fastraft onward, from the same start. Clients \
       propose one value for each user index. No node cuts its log there.
 
-      With --slow-disks writes wait for the disk while the node goes on (asynchronous storage writes). Each write may become durable at any \
+      With --slow-disks writes wait for the disk while the node continues (asynchronous storage writes). Each write may become durable at any \
       time, in order, and only then the messages leave that depend on it. A crash loses the waiting writes. Messages from before the crash \
       may still arrive. A node that has forgotten its term may start an election in it again. "S3→S2′" answers the last request but one of \
       S2.

@@ -14,7 +14,7 @@ struct SearchOptions: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Keep the work in this directory instead of in memory. The same command goes on where it was stopped or killed.",
+      "Keep the work in this directory instead of in memory. The same command continues where it was stopped or killed.",
       valueName: "directory"),
     completion: .directory)
   var checkpoints: String?

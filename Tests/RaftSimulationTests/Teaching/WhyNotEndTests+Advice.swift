@@ -144,7 +144,7 @@ extension WhyNotEndTests {
       said: ["after deliver 13 and campaign 2", "2 = a commits"], unsaid: ["too many"]),
     Case(
       lines: "campaign 1; settle; remove 1; deliver all; deliver all; deliver all; deliver all", subject: .lag(1), isPossible: false,
-      said: ["S1 is no member, and is sent nothing, whoever leads"]),
+      said: ["S1 is no member, and no leader sends it anything"]),
   ]
 
   private static let fastTracks = [

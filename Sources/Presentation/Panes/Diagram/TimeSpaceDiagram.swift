@@ -190,6 +190,8 @@ extension TimeSpaceDiagram {
     var forms: [StyledText]
     var message: MessageNumber?
     var event: Int?
+    /// The columns that its first mark needs, and what that is worth; nil for a message alone.
+    var mark: (columns: Int, rank: Int)?
   }
 
   private func drawNotes(
@@ -222,7 +224,7 @@ extension TimeSpaceDiagram {
     let text = DiagramText(glyphs: glyphs)
     var notes: [Note] = []
     for message in messages where message.item.message.to == node {
-      if case .lost(_, _, let status) = message.fate, status != .receiverDown { continue }
+      if case .lost = message.fate { continue }
       if case .onItsWay(nil, _) = message.fate { continue }
       let isAbove = lanes.position(of: message.item.sender) < lanes.position(of: node)
       let isSelected = message.number == selected
@@ -234,7 +236,10 @@ extension TimeSpaceDiagram {
       let kind = message.item.label.split(separator: " ").first.map(String.init) ?? ""
       let gap = marks.isEmpty ? "" : " "
       let forms = [gap + message.item.label, gap + kind, ""].map { sign + StyledText($0, style) }
-      notes.append(Note(column: axis.end(of: message), forms: forms, message: message.number, event: message.endEvent))
+      let mark = message.endEvent.flatMap { self.marks(at: node, $0).first }.map {
+        (1 + text.text(of: $0).columns, DiagramText.rank(of: $0))
+      }
+      notes.append(Note(column: axis.end(of: message), forms: forms, message: message.number, event: message.endEvent, mark: mark))
     }
     let arrivals = Set(notes.compactMap(\.event))
     for event in Set(picture.marks.filter { $0.node == node && !arrivals.contains($0.event) }.map(\.event)) {
@@ -242,7 +247,20 @@ extension TimeSpaceDiagram {
       let all = marks.dropFirst().reduce(marks.first ?? StyledText()) { $0 + StyledText(" ") + $1 }
       notes.append(Note(column: axis.column(ofEvent: event), forms: [all] + marks.prefix(1), event: event))
     }
-    return notes.filter { $0.column >= 0 }.sorted { $0.column < $1.column }
+    notes = notes.filter { $0.column >= 0 }.sorted { ($0.column, $0.event ?? .max) < ($1.column, $1.event ?? .max) }
+    return scale.unit == .time ? Self.thinned(notes) : notes
+  }
+
+  /// In time, arrivals crowd. Those give way that would cover a mark which is worth more.
+  private static func thinned(_ notes: [Note]) -> [Note] {
+    notes.reduce(into: []) { kept, note in
+      if let last = kept.last, let mark = last.mark, note.column <= last.column + mark.columns, note.message != nil,
+        mark.rank <= note.mark?.rank ?? .max
+      {
+        return
+      }
+      kept.append(note)
+    }
   }
 
   private func marks(at node: NodeID, _ event: Int) -> [LaneMark.Kind] {

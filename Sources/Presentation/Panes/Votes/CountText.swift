@@ -11,20 +11,20 @@ struct CountText {
 
   var matter: Matter {
     var lines = count.count.halves.enumerated().map { gauge($0.element, name: name(ofHalf: $0.offset)) }
-    lines += glyphs.show(ballots).wrapped(toColumns: width)
+    lines += ballots
     if let note = count.note { lines += glyphs.show(StyledText(note, .warning)).wrapped(toColumns: width) }
-    return Matter(title: subject + outcome, lines: lines)
+    return Matter(title: subject + outcome, lines: lines, rivalLines: count.isElection ? Array(lines.prefix(count.count.halves.count)) : [])
   }
 
   private var subject: StyledText {
     switch count.subject {
     case .preVote(let node, let term): StyledText("\(nodeName(node)) asks: would it win term \(term)?", .heading, .bold)
     case .election(let node, let term): StyledText("\(nodeName(node)) stands in term \(term)", .heading, .bold)
-    case .read(let request): StyledText("read of \(request.key) at \(nodeName(request.node))", .heading, .bold)
+    case .read(let request): StyledText("read of ‘\(request.key)’ at \(nodeName(request.node))", .heading, .bold)
     case .entries(let indexes, let tags):
       StyledText(
         (indexes.count == 1 ? "index \(indexes.lowerBound) " : "indexes \(indexes.lowerBound)-\(indexes.upperBound) ")
-          + tags.map { $0 == EntryValue.noop.tag ? "no-op" : $0 }.map { $0.cut(toColumns: 8, ellipsis: glyphs.ellipsis) }.joined(
+          + tags.map { EntryValue.quoted(tag: $0.cut(toColumns: 8, ellipsis: glyphs.ellipsis)) }.joined(
             separator: " \(glyphs.ellipsis) "), .heading, .bold)
     }
   }
@@ -35,6 +35,7 @@ struct CountText {
     case (.open, _): StyledText()
     case (.reached, .entries):
       count.track == .fast ? StyledText("  COMMITTED FAST", .committedFast, .bold) : StyledText("  COMMITTED", .committedClassic, .bold)
+    case (.reached, .read): StyledText("  CONFIRMED", .reached, .bold)
     case (.reached, _): StyledText("  ELECTED", .reached, .bold)
     case (.failed(let reason), _): StyledText("  not elected: \(reason)", .dim)
     }
@@ -64,25 +65,29 @@ struct CountText {
     return line
   }
 
-  private var ballots: StyledText {
-    var line = StyledText()
-    for ballot in count.ballots {
-      if !line.isEmpty { line.append("  ") }
-      line += text(of: ballot)
+  /// A line ends between two voters, never within what is said of one.
+  private var ballots: [StyledText] {
+    var lines: [StyledText] = []
+    for text in count.ballots.map({ glyphs.show(text(of: $0)) }) {
+      if let last = lines.last, last.columns + 2 + text.columns <= width {
+        lines[lines.count - 1] += "  " + text
+      } else {
+        lines.append(text)
+      }
     }
-    return line
+    return lines
   }
 
-  /// `S1 ✓`, `S3 ✗ voted for S1`, `S4 ●41`, `S5 disk`, with spaces that do not break.
+  /// `S1✓`, `S3✗ voted for S1`, `S4●yes`, `S5 writes`.
   private func text(of ballot: Ballot) -> StyledText {
     let name = nodeName(ballot.voter)
     switch ballot.state {
     case .agrees: return StyledText("\(name)\(glyphs.check)", .text, .bold)
     case .refuses(let reason): return StyledText("\(name)\(glyphs.crossMark)" + (reason.map { " \($0)" } ?? ""), .conflict)
-    case .answers(let message, let agrees):
-      return StyledText("\(name)\(glyphs.traveller)\(message)" + (agrees ? "" : " no"), agrees ? .text : .conflict)
+    case .answers(_, let agrees):
+      return StyledText("\(name)\(glyphs.traveller)" + (agrees ? "yes" : "no"), agrees ? .text : .conflict)
     case .writes: return StyledText("\(name) writes", .warning)
-    case .asked(let message): return StyledText("\(name)?\(message)", .dim)
+    case .asked: return StyledText("\(name) asked", .dim)
     case .silent(let reason): return StyledText(reason == "not needed" ? "\(name) -" : "\(name) \(reason)", .dim)
     }
   }

@@ -9,6 +9,8 @@ struct Matter {
   var title: StyledText
   /// The counts, in lines that fit.
   var lines: [StyledText]
+  /// The bars alone, of an election: where several run, they have to be seen side by side.
+  var rivalLines: [StyledText] = []
 
   /// What is being counted, the most urgent first, with what was decided last where nothing newer has begun.
   static func all(_ view: ClusterView, width: Int, _ glyphs: GlyphSet) -> [Matter] {

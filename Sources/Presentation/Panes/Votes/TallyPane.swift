@@ -23,10 +23,23 @@ struct TallyPane: Component, Hashable {
     let title =
       StyledText("Votes", .title, .bold) + (matters.first.map { StyledText(" \(glyphs.middleDot) ", .title) + $0.title } ?? StyledText())
     let room = canvas.panel(.tally, title.cut(toColumns: rect.width - 6, glyphs), isFocused: scene.isFocused, in: rect)
-    let lines = Self.lines(matters, scene, width: width, glyphs)
+    var lines = Self.lines(matters, scene, width: width, glyphs)
+    if lines.count > room.height { lines = Self.shortened(lines, matters, height: room.height, glyphs) }
     for (row, line) in lines.prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
     // Where to read on, when there is room for it.
     if lines.count + 1 < room.height { canvas.writeHints(offers, row: room.height - 1, in: room) }
+  }
+
+  /// What has no room loses its air first, then the single voters of rivals, then its end. A sign says that there is more.
+  private static func shortened(_ lines: [StyledText], _ matters: [Matter], height: Int, _ glyphs: GlyphSet) -> [StyledText] {
+    var lines = lines.filter { !$0.isEmpty }
+    if lines.count <= height { return lines }
+    let rivals = matters.filter { !$0.rivalLines.isEmpty }
+    if rivals.count > 1 { lines = Array(rivals.flatMap { [$0.title] + $0.rivalLines }.dropFirst()) }
+    lines = Array(lines.prefix(height))
+    if lines.count > 1, matters.contains(where: { $0.title == lines.last }) { lines[lines.count - 1] = StyledText() }
+    if let last = lines.popLast() { lines.append(last + StyledText((last.isEmpty ? "" : " ") + glyphs.ellipsis, .dim)) }
+    return lines
   }
 
   /// The counts would answer a lesson's question.

@@ -11,7 +11,7 @@ struct TallyText {
   var matter: Matter {
     var title = StyledText("index \(tally.index)", .heading, .bold)
     if let decided = tally.decidedTag {
-      title.append("  decided: \(decided.cut(toColumns: 8, ellipsis: glyphs.ellipsis))", .leaderApproved, .bold)
+      title.append("  decided: \(EntryValue.quoted(tag: decided.cut(toColumns: 8, ellipsis: glyphs.ellipsis)))", .leaderApproved, .bold)
     }
     let tagWidth = min(max(tally.candidates.map(\.tag.columns).max() ?? 1, 1), 8)
     var lines = tally.candidates.map { line(of: $0, tagWidth: tagWidth) }
@@ -20,7 +20,7 @@ struct TallyText {
     return Matter(title: title, lines: lines.flatMap { glyphs.show($0).wrapped(toColumns: width, hangingIndent: 2) })
   }
 
-  /// `e ██▒░░ 2 of 5  S1 S2  S5●14`
+  /// `e ██▒░░ 2 of 5  S1 S2  S5●`
   private func line(of candidate: TallyView.Candidate, tagWidth: Int) -> StyledText {
     let role: StyleRole = tally.decidedTag == candidate.tag ? .leaderApproved : .selfApproved
     let tag = candidate.tag.cut(toColumns: tagWidth, ellipsis: glyphs.ellipsis).padded(toColumns: tagWidth)
@@ -29,7 +29,7 @@ struct TallyText {
       glyphs: glyphs)
     line.append(" \(candidate.voters.count) of \(tally.voterCount) ", .text, .bold)
     for voter in candidate.voters { line.append(" \(nodeName(voter))\(glyphs.check)", .text) }
-    for vote in candidate.incoming { line.append(" \(nodeName(vote.voter))\(glyphs.traveller)\(vote.message)", .text) }
+    for vote in candidate.incoming { line.append(" \(nodeName(vote.voter))\(glyphs.traveller)", .text) }
     return line
   }
 

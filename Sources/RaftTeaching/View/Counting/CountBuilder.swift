@@ -10,12 +10,15 @@ struct CountBuilder {
   /// Everything that waits for more answers, the newest first: elections, reads, entries.
   var open: [CountView] { elections + reads + entries }
 
-  /// What was decided last, with the count that decided it: an election or a commit.
+  /// What was decided last, with the count that decided it: an election, a commit or a read.
   var decided: CountView? {
     let election = cluster.elections.elections.last { !$0.isRunning }.flatMap(view)
-    let commit = lastCommit
-    guard let one = election, let other = commit else { return election ?? commit }
-    return one.event > other.event ? one : other
+    let read = cluster.lastReadRound.map {
+      CountView(
+        subject: .read($0.request), event: $0.event, count: $0.count, ballots: ballots($0.count) { _ in .silent("not needed") },
+        outcome: .reached)
+    }
+    return [lastCommit, election, read].compactMap { $0 }.max { $0.event < $1.event }
   }
 }
 
@@ -103,7 +106,7 @@ extension CountBuilder {
     case .higherTerm(let term): "term \(term) has begun"
     case .otherLeader(let node): "\(nodeName(node)) leads"
     case .refused: "too many refusals"
-    case .campaignedAgain: "it stands again"
+    case .campaignedAgain: "it tries again"
     case .crashed: "it crashed"
     }
   }

@@ -18,6 +18,8 @@ extension InFlightMessage {
     case .fastVote: message.reject ? "taken" : "vote \(value ?? index)"
     case .readIndex: "read?"
     case .readIndexResponse: "read \(message.index)"
+    case .heartbeat: "Beat"
+    case .heartbeatResponse: "ack beat"
     case .timeoutNow: "TimeoutNow"
     default: String("\(message.kind)".dropFirst(3))
     }

@@ -1,0 +1,30 @@
+import TerminalUI
+
+/// A token that opens the same state elsewhere. It stands from edge to edge, so that the mouse selects nothing else with it.
+struct ShareOverlay: Component {
+  static let place = "a token"
+  static let allOffers = KeyOffer.reading()
+
+  private static let help =
+    "This line opens the same state in another terminal. It is now in the clipboard, unless your terminal does not let programs write there. "
+    + "When you quit, the line is also printed in one piece."
+
+  let line: String
+  var scrolling = Scrolling()
+
+  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? { scrolling.handle(press.action) ? [] : press.closing }
+
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+    let (width, bytes) = (max(rect.width, 1), Array(line.utf8))
+    let token = stride(from: 0, to: bytes.count, by: width).map { StyledText(String(decoding: bytes[$0...].prefix(width), as: UTF8.self)) }
+    let lines = StyledText(Self.help, .explanation).wrapped(toColumns: width) + [StyledText()] + token
+    let inside = canvas.box("Share", offers, width: rect.width, height: min(lines.count + 2, rect.height - 2))
+    let room = Rect(x: rect.x, y: inside.y, width: rect.width, height: inside.height)
+    canvas.buffer.fill(room)
+    scrolling.line = min(scrolling.line, max(lines.count - room.height, 0))
+    for (row, line) in lines.dropFirst(scrolling.line).prefix(room.height).enumerated() { canvas.buffer.write(line, row: row, in: room) }
+    if scrolling.line + room.height < lines.count {
+      canvas.write(StyledText(" \(canvas.glyphs.arrowDown) more ", .borderFocused, .bold), row: room.maxY - rect.y, column: 2, in: rect)
+    }
+  }
+}

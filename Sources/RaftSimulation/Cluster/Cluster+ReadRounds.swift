@@ -1,0 +1,31 @@
+import Raft
+
+/// A round of heartbeats that has confirmed a read. The leader forgets it at once, and a screen goes on showing it.
+package struct ReadRound: Sendable {
+  package let request: ReadRequest
+  package let event: Int
+  /// Who had answered then.
+  package let count: QuorumCount
+}
+
+extension Cluster {
+  /// Keeps the count where the answer to a heartbeat has confirmed a read.
+  mutating func noteReadRound(_ record: EventRecord) {
+    guard readCount > 0, case .delivered(let item)? = record.facts.first, item.message.kind == .heartbeatResponse else { return }
+    for case .decision(let leader, .readIndexed(_, let asker)) in record.facts {
+      guard let replica = node(leader)?.raft?.replica, let rounds = replica.leadership?.readOnly,
+        let request = confirmedRead(of: asker, by: leader)
+      else { continue }
+      let confirmed = replica.tracker.config.voters.committedIndex { $0 == leader ? .max : rounds.acknowledged(by: $0) }
+      let count = replica.count { $0 == leader || rounds.acknowledged(by: $0) >= max(confirmed, 1) ? true : nil }
+      lastReadRound = ReadRound(request: request, event: record.number, count: count)
+    }
+  }
+
+  private func confirmedRead(of asker: NodeID, by leader: NodeID) -> ReadRequest? {
+    let waiting = node(asker)?.reads ?? []
+    if asker == leader { return waiting.last { $0.index != nil } ?? readAnswers.last.flatMap { $0.event == eventCount ? $0.request : nil } }
+    let answer = network.messages.last { $0.sentByEvent == eventCount && $0.message.kind == .readIndexResponse && $0.message.to == asker }
+    return waiting.first { $0.context == answer?.message.entries.first?.data }
+  }
+}
