@@ -38,10 +38,10 @@ extension Entry {
   /// Plain entries do not name their kind there, and an empty payload is left out.
   @inlinable
   public var sizeInBytes: UInt64 {
-    var size = 2 + variableLengthSize(term.value) + variableLengthSize(index)
+    var size = 2 &+ variableLengthSize(term.value) &+ variableLengthSize(index)
     if kind != .normal || namesNormalKind { size += 2 }
     if !data.isEmpty {
-      size += 1 + UInt64(data.count) + variableLengthSize(UInt64(data.count))
+      size &+= 1 &+ UInt64(data.count) &+ variableLengthSize(UInt64(data.count))
     }
     return size
   }
@@ -49,12 +49,16 @@ extension Entry {
   /// The size in bytes of the payload alone, which is what in-flight and uncommitted limits count.
   @inlinable
   public var payloadSizeInBytes: UInt64 { UInt64(data.count) }
+
+  /// The most that ``sizeInBytes`` exceeds the payload by: three numbers of ten bytes with their tags, and the kind.
+  fileprivate static let overheadBytesMax: UInt64 = 35
 }
 
 /// The length in bytes of a number in protobuf's variable-length encoding.
 @inlinable
 func variableLengthSize(_ value: UInt64) -> UInt64 {
-  UInt64((64 - (value | 1).leadingZeroBitCount + 6) / 7)
+  // For up to 64 bits, 9/64 is as good as a seventh, and needs no division.
+  UInt64(truncatingIfNeeded: (640 &- 9 &* (value | 1).leadingZeroBitCount) &>> 6)
 }
 
 extension Array where Element == Entry {
@@ -62,7 +66,8 @@ extension Array where Element == Entry {
   ///
   /// Complexity: linear in the length of the prefix.
   package func prefix(sizeInBytesMax sizeMax: UInt64) -> [Entry] {
-    guard count > 1 else { return self }
+    // Most limits are far away, and need no exact sizes.
+    guard count > 1, sizeMax < .max, payloadSizeInBytes + UInt64(count) * Entry.overheadBytesMax > sizeMax else { return self }
     var size = self[0].sizeInBytes
     for position in 1..<count {
       size += self[position].sizeInBytes

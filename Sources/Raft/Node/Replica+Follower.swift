@@ -161,7 +161,7 @@ extension Replica {
     }
     let isConflict = conflict <= log.lastIndex
     let known = Int(conflict - entries[0].index)
-    if fastPath { try requireSamePayloads(entries[known...]) }
+    if fastPath && (isConflict || !slots.isEmpty) { try requireSamePayloads(entries[known...]) }
     let cut = try entriesToDemote(above: lastNew)
     if isConflict && config.recordsDecisions { recordCut(from: conflict, by: leader, keeping: cut, taking: entries[known...]) }
     logTruncation(before: conflict)
