@@ -18,7 +18,7 @@ struct ExploreTests {
     #expect(report.isExhausted)
     #expect(report.counterexample == nil)
     #expect(report.statesFastAhead > 0)
-    for kind in StepKind.allCases where ![.proposeAndCrash, .change, .deliver, .campaignAgain, .persist, .apply].contains(kind) {
+    for kind in StepKind.allCases where ![.proposeAndCrash, .change, .deliver, .campaignAgain, .persist, .apply, .read].contains(kind) {
       #expect(report.stepsByKind[kind.rawValue] > 0, "\(kind)")
     }
   }

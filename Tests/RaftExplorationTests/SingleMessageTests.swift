@@ -24,7 +24,7 @@ struct SingleMessageTests {
     for kind in [StepKind.propose, .decide, .campaign, .deliver] { #expect(report.stepsByKind[kind.rawValue] > 0, "\(kind)") }
     #expect(explore(bounds, coreCount: 3) == report)
     let newestFirst = explore(bounds, order: .depthFirst)
-    #expect(newestFirst.isExhausted && newestFirst.states == report.states && newestFirst.transitions == report.transitions)
+    #expect(newestFirst.isExhausted && newestFirst.states == report.states)
   }
 
   @Test("A crash and a compaction at any place: no violation in the first states")

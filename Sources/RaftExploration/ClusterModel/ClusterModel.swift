@@ -71,7 +71,7 @@ extension ClusterModel {
     case .compact(let node):
       state.compactions += 1
       apply(.compact, to: node, &state)
-    case .campaign, .campaignAgain, .answer, .win, .replicate, .snapshot, .change, .deliver: Grain.carryOut(step, &state, &self)
+    case .campaign, .campaignAgain, .answer, .win, .replicate, .snapshot, .change, .read, .deliver: Grain.carryOut(step, &state, &self)
     }
   }
 

@@ -32,6 +32,8 @@ public struct ExplorationBounds: Hashable, Sendable {
   public var hasSlowDisks = false
   /// Whether the application of one node lags: what is committed there waits for a step.
   public var hasSlowApplication = false
+  /// Whether clients read at leaders, at any time.
+  public var hasReads = false
   /// Whether voters may answer a request again that they have granted.
   public var repeatsRequests = false
   /// Whether writes wait for every disk, also where a late write is no more than a late message: to check that it is not.

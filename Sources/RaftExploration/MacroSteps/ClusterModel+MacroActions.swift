@@ -9,6 +9,7 @@ extension ClusterModel where Grain == MacroSteps {
       addAppends(node, summary, state, &steps)
       addSnapshots(node, summary, state, &steps)
       addChange(node, summary, &steps)
+      if bounds.hasReads { steps.add(.read(node)) }
     } else if Int(state.termLast) < bounds.termMax && summary.isVoter(node) {
       steps.add(.campaign(node))
     }

@@ -36,6 +36,8 @@ public enum MacroStep: Hashable, Sendable {
   case compact(NodeID)
   /// A leader appends the ``PlannedChange``, or leaves its joint configuration.
   case change(leader: NodeID)
+  /// A client reads at a leader, and every node that has not left the leader's term confirms it.
+  case read(NodeID)
   /// One message arrives, in a search by single messages.
   case deliver(Delivery)
 }
@@ -65,6 +67,7 @@ extension MacroStep: CustomStringConvertible {
     case .restart(let node): return "crash \(nodeName(node))"
     case .persist(let node): return "persist \(nodeName(node))"
     case .apply(let node): return "\(nodeName(node)) applies"
+    case .read(let node): return "\(nodeName(node)) reads"
     case .compact(let node): return "compact \(nodeName(node))"
     case .change(let leader): return "\(nodeName(leader)) changes the members"
     case .deliver(let delivery): return "\(delivery)"

@@ -19,6 +19,7 @@ enum MacroSteps: StepGrain {
     case .win(let node, let voters, let ago): model.win(node, voters, ago, &state)
     case .replicate(let term, let behind, let through, let node): model.replicate(term, behind, through, node, &state)
     case .snapshot(let from, let node): model.sendSnapshot(from, node, &state)
+    case .read(let leader): model.read(at: leader, state)
     case .change(let leader): model.apply(.change, to: leader, &state)
     case .propose, .proposeAndCrash, .append, .decide, .restart, .persist, .apply, .compact, .deliver: break
     }

@@ -47,6 +47,7 @@ extension MacroStep {
     case ("crash", 1): return .restart(nodes[0])
     case ("compact", 1): return .compact(nodes[0])
     case (_, 1) where words.last == "decides": return .decide(nodes[0])
+    case (_, 1) where words.last == "reads": return .read(nodes[0])
     case (_, 1) where words.last == "applies": return .apply(nodes[0])
     case (_, 1) where words.last == "members": return .change(leader: nodes[0])
     case (_, 1) where words.last == "campaigns": return .campaign(nodes[0])

@@ -2,7 +2,7 @@
 public enum StepKind: Int, Hashable, Sendable, CaseIterable {
   /// What ``MacroStep`` has under the same name.
   case propose, proposeAndCrash, append, decide, campaign, answer, win, replicate, snapshot, restart, compact, change, deliver,
-    campaignAgain, persist, apply
+    campaignAgain, persist, apply, read
 }
 
 extension MacroStep {
@@ -17,6 +17,7 @@ extension MacroStep {
     case .campaignAgain: .campaignAgain
     case .persist: .persist
     case .apply: .apply
+    case .read: .read
     case .answer: .answer
     case .win: .win
     case .replicate: .replicate

@@ -54,7 +54,8 @@ public enum MutantTrial {
   /// - Parameter statesMax: how many distinct states each search meets at most.
   public static func search(_ mutant: Mutant, statesMax: Int) -> String? {
     let known = MutantSearch.all.filter { $0.mutant == mutant }.map { ($0.bounds, $0.prefix) }
-    let general = ExplorationBounds(nodeCount: mutant.nodeCountMin, userIndexMax: 2, indexMax: 4)
+    var general = ExplorationBounds(nodeCount: mutant.nodeCountMin, userIndexMax: 2, indexMax: 4)
+    general.hasReads = true
     for (bounds, prefix) in known.isEmpty ? [(general, [])] : known {
       var explorer = Explorer(bounds: bounds, mutants: [mutant], prefix: prefix)
       while explorer.report.states < statesMax && explorer.explore(states: 20_000, statesMax: statesMax) {}

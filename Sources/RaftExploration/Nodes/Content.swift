@@ -43,6 +43,9 @@ enum Content {
   /// The code of a change of the membership. It has no name of its own: the entries before it tell which one it is.
   static let changeCode: UInt32 = 1 << 30
 
+  /// Whether a code is that of a client's value.
+  static func isValue(code: UInt32) -> Bool { code != 0 && code < changeCode }
+
   /// The text of a code, such as `2x`, or `N3` for the no-op of term 3.
   static func name(ofCode code: UInt32) -> String {
     if code == 0 || code == changeCode { return "the conf change" }

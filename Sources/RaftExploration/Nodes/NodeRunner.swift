@@ -42,12 +42,28 @@ struct NodeRunner {
     case .persist: persist()
     case .apply: applyWaiting()
     case .quicken: node.isDiskSlow = false
+    case .read(let confirming): read(confirming)
     case .change:
       guard let change = table.change?.request(to: raft.replica, nodeCount: nodeCount).change else { return }
       nameNext()
       _ = try? raft.proposeConfChange(change)
       settle()
     }
+  }
+
+  /// Lets a copy of the node serve a read of a client that stands outside, and keeps the answer.
+  private mutating func read(_ confirming: UInt8) {
+    var copy = raft
+    let id = copy.replica.id
+    try? copy.step(
+      Message(
+        kind: .readIndex, to: id, from: NodeID(nodeCount + 1), entries: [Entry(data: [1])], fastPath: copy.replica.config.enableFastPath))
+    for beat in copy.messagesBeforeDurable where beat.kind == .heartbeat && confirming >> beat.to.value & 1 == 1 {
+      var answer = Message(kind: .heartbeatResponse, to: id, from: beat.to, term: beat.term, fastPath: beat.fastPath)
+      answer.context = beat.context
+      try? copy.step(answer)
+    }
+    sent = copy.messagesBeforeDurable.filter { $0.kind == .readIndexResponse }
   }
 
   /// Campaigns from term to term. Who leads, or may not campaign, stays where it is.

@@ -30,6 +30,8 @@ enum Stimulus: Hashable, Sendable {
   case quicken
   /// The leader is asked for the next part of the planned change.
   case change
+  /// The leader is asked for a read index, and these nodes, as bits, answer its heartbeats. It stays as it was.
+  case read(confirming: UInt8)
 
   /// A number that no other stimulus has; nil for rare ones.
   var code: UInt64? {
@@ -38,6 +40,7 @@ enum Stimulus: Hashable, Sendable {
     case .restart: return 1
     case .compact: return 2
     case .persist: return 3
+    case .read(let confirming): return UInt64(confirming) << 4 | 9
     case .campaign(let term): return UInt64(term) << 4 | 4
     case .message(let id): return UInt64(id) << 4 | 5
     case .proposal(let index, let value): return UInt64(index * 4 + value) << 4 | 6

@@ -74,9 +74,15 @@ struct ScenarioWriter {
     for value in 0..<(bounds.isClassic ? 0 : ClusterSettings.valueCount(of: schedule)) {
       let last = schedule.compactMap { $0.step.value == value ? $0.step.index : nil }.max() ?? 1
       for index in 2...max(2, last) {
-        act(.propose(node: NodeID(nodeCount + 1 + value), value: "\(index)\(MacroStep.name(ofValue: value))"))
+        propose(index, value, at: NodeID(nodeCount + 1 + value))
       }
     }
+  }
+
+  /// Only what stands under a key can be read.
+  private mutating func propose(_ index: Int, _ value: Int, at id: NodeID) {
+    let name = "\(index)\(MacroStep.name(ofValue: value))"
+    act(replay.property == .linearizable ? .put(node: id, key: Self.key, value: name) : .propose(node: id, value: name))
   }
 
   private mutating func carryOut(_ step: MacroStep) -> Bool {
@@ -89,7 +95,7 @@ struct ScenarioWriter {
       act(.restart(id))
       return true
     case .append(let id, let index, let value) where bounds.isClassic:
-      act(.propose(node: id, value: "\(index)\(MacroStep.name(ofValue: value))"))
+      propose(index, value, at: id)
       return true
     case .append(let id, let index, let value): return deliverProposal(to: id, index, value) && decide(id)
     case .decide(let id): return decide(id)
@@ -113,6 +119,7 @@ struct ScenarioWriter {
       act(.restart(id))
       return true
     case .compact(let id): return perform(.compact(.id(id), nil))
+    case .read(let id): return read(at: id)
     case .deliver: return false
     case .change(let leader):
       guard run.cluster.leader == leader, let replica = node(leader)?.replica, let change = bounds.change else { return false }
@@ -178,6 +185,7 @@ extension ScenarioWriter {
   private mutating func quiet() {
     writeQuickDisks()
     while run.deliverOwed(nodeCount: nodeCount) { writeQuickDisks() }
+    if replay.property == .linearizable { tellClients(above: NodeID(nodeCount)) }
   }
 
   /// Lets a follower receive a term's log up to an index, as far as the leader's messages reach.

@@ -17,7 +17,7 @@ public struct MutantSearch: Hashable, Sendable {
   /// - Precondition: there is a mutant of this name.
   init(
     _ name: String, nodes: Int, indexes: Int, log: Int, terms: Int, crashes: Int = 0, compactions: Int = 0, joining: Bool = false,
-    stepsKnown: Int? = nil, slowDisks: Bool = false, classic: Bool = false, behind prefix: [ScheduleStep] = []
+    stepsKnown: Int? = nil, slowDisks: Bool = false, classic: Bool = false, reads: Bool = false, behind prefix: [ScheduleStep] = []
   ) {
     guard let mutant = Mutant.named(name) else { preconditionFailure("there is no mutant \(name)") }
     self.mutant = mutant
@@ -28,6 +28,7 @@ public struct MutantSearch: Hashable, Sendable {
       change: joining ? .promote : nil)
     bounds.hasSlowDisks = slowDisks
     bounds.isClassic = classic
+    bounds.hasReads = reads
     self.bounds = bounds
   }
 
@@ -71,6 +72,7 @@ extension MutantSearch {
     MutantSearch("M22c", nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 6),
     MutantSearch("M22d-wipe", nodes: 3, indexes: 3, log: 4, terms: 3, compactions: 1, stepsKnown: 11),
     MutantSearch("M22d-drop", nodes: 3, indexes: 3, log: 4, terms: 3, compactions: 1, stepsKnown: 17),
+    MutantSearch("M23", nodes: 3, indexes: 3, log: 4, terms: 2, reads: true),
     MutantSearch("M26", nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true),
     MutantSearch("M26", nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true, classic: true),
   ]

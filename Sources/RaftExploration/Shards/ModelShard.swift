@@ -102,6 +102,8 @@ extension ModelShard {
     for name in names.joined() { place.files.remove(name) }
   }
 
+  // It is reached through a protocol, where the compiler does not know the model: that took half of the time.
+  @_specialize(where Model == ClusterModel<MacroSteps>) @_specialize(where Model == ClusterModel<SingleMessages>) @inline(never)
   private mutating func expandPiece() throws {
     let (depth, piece) = (depth, ledger.levels[depth].piecesDone)
     var states = StateFile(try ShardFile(place.statesName(depth, piece), in: place.files))

@@ -13,7 +13,7 @@ struct ShardFile: Sendable {
   init?(_ name: String, ifIn files: any SearchFiles) throws {
     guard let whole = try files.read(name) else { return nil }
     self.name = name
-    bytes = whole.dropLast(8)
+    bytes = Array(whole[..<max(whole.count - 8, 0)])
     guard whole.suffix(8).elementsEqual(checkSum) else { throw damaged }
   }
 

@@ -3,11 +3,8 @@ import RaftExploration
 import RaftSession
 import RaftSimulation
 
-/// The options of `explore` that need clients and clocks. With any of them it takes the steps of the simulation, which has both.
+/// The options of `explore` that need clocks. With any of them it takes the steps of the simulation, which has them.
 struct ClockLimits: ParsableArguments {
-  @Option(name: .long, help: ArgumentHelp("The most linearizable reads in a schedule.", valueName: "count"))
-  var reads = 0
-
   @Option(name: .long, help: ArgumentHelp("The most ticks of single clocks. An election timeout is two ticks.", valueName: "count"))
   var ticks = 0
 
@@ -17,23 +14,20 @@ struct ClockLimits: ParsableArguments {
   @Flag(name: .long, help: "Leaders step down without a quorum, and their followers refuse other candidates.")
   var checkQuorum = false
 
-  @Flag(name: .long, help: "Leaders answer reads by their lease. This turns on --check-quorum. It is unsafe where clocks differ.")
-  var leases = false
-
-  var areGiven: Bool { reads != 0 || ticks != 0 || preVote || checkQuorum || leases }
+  var areGiven: Bool { ticks != 0 || preVote || checkQuorum }
 
   func bounds(_ limits: ExploreLimits) -> OnwardBounds {
     var bounds = OnwardBounds()
     bounds.stepsMax = limits.steps ?? OnwardBounds.Setting.steps.range.upperBound
     (bounds.termsMax, bounds.proposalsMax, bounds.crashesMax) = (limits.terms - 1, limits.userIndexes - 1, limits.crashes)
-    (bounds.readsMax, bounds.ticksMax) = (reads, ticks)
+    (bounds.readsMax, bounds.ticksMax) = (limits.reads ? 1 : 0, ticks)
     return bounds
   }
 
   /// The cluster in which S1 leads term 1.
   func start(_ limits: ExploreLimits, mutants: [Mutant]) throws -> Run {
     var settings = ClusterSettings(nodeCount: limits.bounds.nodeCount, seed: 1, fastPath: !limits.classic)
-    (settings.preVote, settings.checkQuorum, settings.readsByLease) = (preVote, checkQuorum || leases, leases)
+    (settings.preVote, settings.checkQuorum) = (preVote, checkQuorum)
     (settings.electionTicks, settings.hasSlowDisks, settings.mutants) = (2, limits.slowDisks, mutants)
     return try Start(file: nil, settings: settings).run
   }

@@ -9,8 +9,8 @@ struct Explore: ParsableCommand {
     commandName: "explore",
     abstract: "Search every schedule within bounds for one that breaks a safety property, on the real core.",
     discussion: """
-      A schedule is a list of large steps: a proposal reaches a node, a node starts an election, a voter answers, a candidate wins with a \
-      quorum, a node receives a part of a term's log, a node crashes, or a node cuts its log. Votes, acknowledgements and commits follow at \
+      A schedule is a list of large steps. A proposal reaches a node. A node starts an election, a voter answers, or a candidate wins with a \
+      quorum. A node receives a part of a term's log, crashes, or cuts its log. Votes, acknowledgements and commits follow at \
       once. A message that was sent may arrive at any time, twice, or never.
 
       With --from the search starts at the end of a scenario. Its commands are read as such steps. In its cluster the fast track is on, and \
@@ -18,8 +18,8 @@ struct Explore: ParsableCommand {
 
       With --change leaders may change the members once. Nodes that join start as learners, and --nodes counts them.
 
-      With --reads, --ticks, --pre-vote, --check-quorum or --leases the search takes the steps of fastraft onward, from the same start. Clients \
-      propose one value for each user index. No node cuts its log there.
+      With --ticks, --pre-vote or --check-quorum the search takes the steps of fastraft onward, from the same start. Clients \
+      propose one value for each user index, and read once with --reads. No node cuts its log there.
 
       With --slow-disks writes wait for the disk while the node continues (asynchronous storage writes). Each write may become durable at any \
       time, in order, and only then the messages leave that depend on it. A crash loses the waiting writes. Messages from before the crash \
@@ -99,7 +99,7 @@ struct Explore: ParsableCommand {
       throw ValidationError("--break \(name): expected one of \(Mutant.all.map(\.name).joined(separator: " "))")
     }
     for mutant in eachMutant ? [] : `break`.compactMap(Mutant.named) {
-      guard let reason = mutant.beyondSearch(bounds: limits.bounds, hasReads: clocks.reads > 0) else { continue }
+      guard let reason = mutant.beyondSearch(bounds: limits.bounds) else { continue }
       throw ValidationError(
         "--break \(mutant.name): it shows itself by \(reason), which this search has none of; expected \(limits.needed(by: mutant))another "
           + "rule, or: "
@@ -133,13 +133,14 @@ struct Explore: ParsableCommand {
     if options.checkpoints != nil, let (name, _) = others.first(where: \.1) {
       throw ValidationError("--checkpoints: expected without \(name)")
     }
+    if fine && limits.reads { throw ValidationError("--reads: expected without --fine, which has none") }
     guard clocks.areGiven else { return }
     others += [
       ("--fine", fine), ("--from", from != nil), ("--change", limits.bounds.change != nil), ("--properties", properties != nil),
       ("--slow-application", limits.slowApplication), ("--repeated-requests", limits.repeatedRequests),
     ]
     if let (name, _) = others.first(where: \.1) {
-      throw ValidationError("\(name): expected without reads, ticks, pre-votes and leases; fastraft onward takes any cluster")
+      throw ValidationError("\(name): expected without --ticks, --pre-vote and --check-quorum; fastraft onward takes any cluster")
     }
     try clocks.bounds(limits).validate()
   }

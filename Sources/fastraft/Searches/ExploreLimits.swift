@@ -39,6 +39,9 @@ struct ExploreLimits: ParsableArguments {
   @Flag(name: .long, help: "The same as --change promote.")
   var joining = false
 
+  @Flag(name: .long, help: "Clients read at leaders. A read must see everything that is committed.")
+  var reads = false
+
   @Flag(name: .long, help: "Search classic Raft, without the fast track.")
   var classic = false
 
@@ -58,11 +61,11 @@ struct ExploreLimits: ParsableArguments {
 
   /// The option that a search needs in order to show that a rule is off, with a comma; nothing where none helps.
   func needed(by mutant: Mutant) -> String {
-    var (changing, slow) = (bounds, bounds)
-    (changing.change, slow.hasSlowDisks) = (.promote, true)
+    var (changing, slow, reading) = (bounds, bounds, bounds)
+    (changing.change, slow.hasSlowDisks, reading.hasReads) = (.promote, true, true)
     if mutant.beyondSearch(bounds: changing) == nil { return "--joining, " }
     if mutant.beyondSearch(bounds: slow) == nil { return "--slow-disks, " }
-    return mutant.beyondSearch(bounds: bounds, hasReads: true) == nil ? "--reads 1, " : ""
+    return mutant.beyondSearch(bounds: reading) == nil ? "--reads, " : ""
   }
 
   /// The bounds of the search.
@@ -71,6 +74,7 @@ struct ExploreLimits: ParsableArguments {
       nodeCount: nodes ?? 3, userIndexMax: userIndexes, indexMax: log ?? userIndexes + terms - 1, termMax: terms, valuesPerIndex: values,
       crashesMax: crashes, compactionsMax: compactions, stepsMax: steps, change: change ?? (joining ? .promote : nil))
     bounds.isClassic = classic
+    bounds.hasReads = reads
     bounds.hasSlowDisks = slowDisks
     bounds.hasSlowApplication = slowApplication
     bounds.repeatsRequests = repeatedRequests

@@ -62,7 +62,7 @@ extension ExplorationBounds {
 
   /// What is unlike the usual: `, classic, slow disks`, or nothing.
   var modeText: String {
-    (isClassic ? ", classic" : "") + (hasSlowDisks ? ", slow disks" : "")
+    (isClassic ? ", classic" : "") + (hasReads ? ", reads" : "") + (hasSlowDisks ? ", slow disks" : "")
       + (hasSlowApplication ? ", slow application" : "") + (repeatsRequests ? ", repeated requests" : "")
   }
 }

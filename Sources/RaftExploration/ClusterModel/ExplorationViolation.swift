@@ -12,6 +12,8 @@ public struct ExplorationViolation: Hashable, Sendable, CustomStringConvertible 
     case leaderCompleteness = "leader-completeness"
     /// Whoever acknowledges a term's log holds it.
     case trueAcknowledgement = "true-acknowledgement"
+    /// A read sees everything that any node knows to be committed.
+    case linearizable
     /// No node stops itself.
     case noHalt = "no-halt"
   }

@@ -1,0 +1,35 @@
+import Foundation
+import Testing
+
+@Suite("Searches that keep their work in a directory") struct CheckpointTests {
+  private let search = ["explore", "-q", "--user-indexes", "2", "--terms", "2", "--crashes", "0", "--compactions", "0"]
+
+  private func counts(_ output: String) -> Substring? { output.firstMatch(of: /\d+ distinct states, \d+ transitions, depth \d+/)?.output }
+
+  @Test("A search that was stopped ends as one in memory does, and each shard reports all of it") func resumed() throws {
+    let files = try TemporaryFiles()
+    let kept = search + ["--checkpoints", files.file("work").path]
+    #expect(try Fastraft.run(kept + ["--jobs", "2", "--states", "50"]).status == 3)
+    let other = try Fastraft.run(kept + ["--jobs", "2", "--classic"])
+    #expect(other.status == 2 && other.errors.contains("work/shard-1: belongs to another search"))
+    let whole = try #require(counts(Fastraft.run(search).output))
+    for more in [["--jobs", "2"], ["--shard", "2/2", "--time", "0"]] {
+      let result = try Fastraft.run(kept + more)
+      #expect(result.status == 0 && counts(result.output) == whole)
+    }
+  }
+
+  @Test("A directory with other files is left alone") func foreign() throws {
+    let files = try TemporaryFiles()
+    try files.write("mine", to: "shard-1")
+    #expect(try Fastraft.run(search + ["--checkpoints", files.directory.path]).errors.contains("expected a new or empty directory"))
+    #expect(try FileManager.default.contentsOfDirectory(atPath: files.directory.path) == ["shard-1"])
+  }
+
+  @Test("A counterexample says where it parts from the run that keeps the rule") func contrast() throws {
+    let files = try TemporaryFiles()
+    let output = try Fastraft.run(search + ["--break", "M9", "--output", files.file("found").path]).output
+    #expect(output.contains("With all rules on, the same commands break nothing. The two runs part at event"))
+    #expect(output.contains("Only with all rules: S2 votes for") && !output.contains("finds index 2 free"), "\(output)")
+  }
+}
