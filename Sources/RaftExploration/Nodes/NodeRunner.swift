@@ -58,12 +58,19 @@ struct NodeRunner {
     try? copy.step(
       Message(
         kind: .readIndex, to: id, from: NodeID(nodeCount + 1), entries: [Entry(data: [1])], fastPath: copy.replica.config.enableFastPath))
-    for beat in copy.messagesBeforeDurable where beat.kind == .heartbeat && confirming >> beat.to.value & 1 == 1 {
+    sent = Self.takeMessages(&copy)
+    for beat in sent where beat.kind == .heartbeat && confirming >> beat.to.value & 1 == 1 {
       var answer = Message(kind: .heartbeatResponse, to: id, from: beat.to, term: beat.term, fastPath: beat.fastPath)
       answer.context = beat.context
       try? copy.step(answer)
     }
-    sent = copy.messagesBeforeDurable.filter { $0.kind == .readIndexResponse }
+    sent = (sent + Self.takeMessages(&copy)).filter { $0.kind == .readIndexResponse }
+  }
+
+  /// What a node sends that has nothing to write.
+  private static func takeMessages(_ raft: inout RawNode<MemoryStorage>) -> [Message] {
+    defer { if !raft.replica.config.asyncStorageWrites { raft.advance() } }
+    return raft.ready().messages
   }
 
   /// Campaigns from term to term. Who leads, or may not campaign, stays where it is.

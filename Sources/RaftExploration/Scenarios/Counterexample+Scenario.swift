@@ -20,9 +20,10 @@ extension ExplorationReport.Counterexample {
   /// The counterexample as a scenario that breaks a safety property of the simulation, as short as shrinking makes it; nil when the
   /// messages of the simulation cannot bring the schedule about.
   public func scenario(bounds: ExplorationBounds, mutants: [Mutant], title: String) -> Scenario? {
-    for relabelled in relabelledSchedules(bounds) {
+    for (isSparing, relabelled) in [false, true].flatMap({ isSparing in relabelledSchedules(bounds).map { (isSparing, $0) } }) {
       guard let replay = ScheduleReplay(relabelled, breaking: violation.property, bounds: bounds, mutants: mutants) else { continue }
       var writer = ScenarioWriter(replay: replay, schedule: relabelled, bounds: bounds, mutants: mutants)
+      writer.isSparing = isSparing
       guard writer.write(), writer.isDone, let broken = writer.run.cluster.violations.first else { continue }
       let opening = ScenarioWriter.opening
       let text = writer.run.journalText(title: title, opening: opening, eventCount: writer.openingEventCount)

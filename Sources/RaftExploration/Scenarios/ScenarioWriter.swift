@@ -11,6 +11,8 @@ struct ScenarioWriter {
   static let opening: [Command] = [.campaign(.id(NodeID(1))), .settle()]
 
   var run: Run
+  /// Whether a follower gets no message beyond those that make it what it is in the search. The next one might tell it of a commit.
+  var isSparing = false
   /// How many events the opening has.
   private(set) var openingEventCount = 0
 
@@ -199,6 +201,7 @@ extension ScenarioWriter {
       if let append = appends.first {
         act(.deliver(append.number))
         quiet()
+        if isSparing && isAsInSearch(id) { return true }
         continue
       }
       if holds(term, through, id) {
@@ -209,6 +212,13 @@ extension ScenarioWriter {
       exchangeHeartbeat(leader, id)
     }
     return holds(term, through, id)
+  }
+
+  private func isAsInSearch(_ id: NodeID) -> Bool {
+    guard position < replay.details.count, let (wanted, lastTerm) = replay.details[position].receiver, let log = node(id)?.replica.log
+    else { return false }
+    return log.lastIndex == wanted.lastIndex && log.termOrZero(at: log.lastIndex) == lastTerm && log.committed >= wanted.commit
+      && log.frontier >= wanted.frontier
   }
 
   /// What a message without entries does where a shortcut answers before it looks at them, one with entries does as well.

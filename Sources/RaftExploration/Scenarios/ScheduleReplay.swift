@@ -9,6 +9,8 @@ struct ScheduleReplay {
     var messages: [Message] = []
     /// What the node's disk holds afterwards, where the step is one of its disk.
     var disk: NodeState?
+    /// What a node that receives entries has become.
+    var receiver: (summary: NodeSummary, lastTerm: Term?)?
   }
 
   /// The property that it breaks.
@@ -40,6 +42,10 @@ struct ScheduleReplay {
       var detail = Detail(messages: model.messages(of: step.step, state))
       state = model.next(after: step, from: state) ?? state
       if case .persist(let node) = step.step { detail.disk = model.table.states[Int(state.nodes[Int(node) - 1])] }
+      if case .replicate(_, _, _, let node) = step.step {
+        let summary = model.summary(state, Int(node) - 1)
+        detail.receiver = (summary, model.table.log(summary.log).term(at: summary.lastIndex))
+      }
       details.append(detail)
       if model.violation != nil { return true }
     }

@@ -40,7 +40,8 @@ struct Contrast {
 
   private init(_ broken: Run, _ whole: (run: Run, impossible: Int?)) {
     let opening = "With all rules on, the same commands break nothing."
-    for event in 1...broken.eventCount {
+    // Without a rule the same facts are told more carefully, which is no difference.
+    for event in 1...broken.eventCount where broken.record(of: event)?.facts != whole.run.record(of: event)?.facts {
       let here = Self.texts(of: event, in: broken)
       let there = event == whole.impossible ? [] : Self.texts(of: event, in: whole.run)
       let (own, other) = (here.first { !there.contains($0) }, there.first { !here.contains($0) })
