@@ -14,8 +14,8 @@ struct FrameBenchmark: ParsableCommand {
     abstract: "Time from a key press to the painted frame, and bytes that it writes; fails when they are over their limits.",
     discussion: """
       Five nodes with a log of 1,000 entries, and nine with 10,000; scripts of keys at three sizes of the terminal. The limits: a key press is painted within 16 ms \
-      at the 99th percentile at every size; with nine nodes one that scrolls, and the frame of every other, behind a jump the journal has 50 ms \
-      of its own; messages that are seen to travel take 5 % of a core; no frame of the large cluster takes three times as long as one of the small; a step writes 2,000 bytes at the median and 4,000 at the 99th percentile to 120×36. Time is judged \
+      at the 99th percentile at every size. With nine nodes this holds for keys that scroll, and for the frame of every other. Behind a jump the journal has 50 ms \
+      of its own. Messages that are seen to travel take 5 % of a core. No frame of the large cluster takes three times as long as one of the small. A step writes 2,000 bytes at the median and 4,000 at the 99th percentile to 120×36. Time is judged \
       by the processor's, which a busy machine does not change; painting waits for nothing else, so on a quiet one the clock says the same.
       """)
 

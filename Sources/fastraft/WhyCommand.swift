@@ -12,7 +12,7 @@ struct WhyCommand: ParsableCommand {
     usage: "fastraft why <file> [--at <event>] [--not <subject>] [--json]",
     discussion: """
       Without --not it explains the event, or one line of it (--at 41.2): the rule, the numbers that were compared, the causes. With --not it says \
-      what is missing right after the event: \"commit 3\" for an index to commit, \"elect 2\" for a node to be elected, \"read 1\" for a read to be \
+      what is missing right after the event. Say \"commit 3\" for an index to commit, or \"elect 2\" for a node to be elected. Say \"read 1\" for a read to be \
       answered, \"lag 3\" for a node to catch up, \"fast\" for the fast track to open. Without a number the likeliest is meant.
       """)
 

@@ -81,7 +81,7 @@ private struct Pointer {
     pointer.click(" S4  F", offset: 1)
     #expect(pointer.picture().contains("▸S4"))
     pointer.click("(x₁)")
-    #expect(pointer.picture().contains("S2 holds x at 2, self-approved, term 1"))
+    #expect(pointer.picture().contains("S2 holds ‘x’ at 2, self-approved, term 1"))
     pointer.click("Prop x")
     let number = pointer.stage.application.run.cursor
     #expect(pointer.stage.application.run.cursor == number)

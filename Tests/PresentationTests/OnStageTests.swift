@@ -10,7 +10,7 @@ import Testing
     let picture = stage.picture(100, 30)
     #expect(picture.contains("CLASSIC by 217 ms: contention") && picture.contains("in all classic is ahead by 205 ms"), "\(picture)")
     var banner = CellBuffer(size: Size(width: 98, height: 3))
-    BlockLetters("classic by 205 ms", Style(.text)).draw(in: banner.bounds, glyphs: .unicode, on: &banner)
+    BlockLetters("classic by 217 ms", Style(.text)).draw(in: banner.bounds, glyphs: .unicode, on: &banner)
     #expect(banner.picture().split(separator: "\n").allSatisfy(picture.contains))
   }
 
@@ -22,9 +22,36 @@ import Testing
     #expect(stage.picture(100, 30).contains("[x₁]!"))
   }
 
+  @Test("Both diagrams of a race begin at the last proposal, also behind a change of the leader") func inStep() throws {
+    let stage = try Stage()
+    stage.type("vFpLKLPLpL")
+    #expect(stage.picture(100, 30).ranges(of: "S2 F  +u").count == 2 && stage.picture(100, 30).contains("the last 3 of 4"))
+  }
+
+  @Test("The count that has confirmed a read stays, whoever answers later", arguments: [1, 2]) func readStays(node: Int) throws {
+    let stage = try Stage()
+    for line in ["put 1 k v", "settle", "read \(node) k", "settle"] { stage.command(line) }
+    #expect(stage.shows("read of ‘k’ at S\(node)  CONFIRMED") && stage.shows("3 of 5  3 needed"))
+  }
+
+  @Test("A value has its own colour, also in ASCII and where it stands in parts", arguments: [GlyphSet.unicode, .ascii])
+  func values(glyphs: GlyphSet) {
+    let text = glyphs.show(StyledText("S1's vote is for ‘") + StyledText("x", .match, .bold) + "’ now")
+    #expect(text.spans.filter { $0.style.role == .value }.map(\.text).joined() == glyphs.show("‘x’"))
+  }
+
+  @Test("A token stands on the screen with nothing between its parts") func token() throws {
+    let stage = try Stage()
+    stage.type("PLLLLy")
+    guard case .copy(let line)? = stage.effects().first else { throw CancellationError() }
+    #expect(line.count > 80 && stage.picture(80, 24).filter { $0 != "\n" }.contains(line))
+  }
+
   @Test("A race says what became of its export") func raceExport() throws {
     let stage = try Stage()
     stage.type("FLe")
+    #expect(stage.shows("export html race.html"))
+    for _ in "race.html" { stage.press(.backspace) }
     stage.press(.enter)
     #expect(stage.shows("the file's name is missing"))
     stage.type("l")

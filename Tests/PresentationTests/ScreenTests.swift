@@ -13,7 +13,7 @@ import UserFiles
     case first, votes, fastCommit, contention, leaderKilled, partition, help, links, palette, inspector, branches, recovery, why, whyNot,
       race
     // Overlays and modes beside those of a first session.
-    case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share,
+    case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
       events, presenter, lesson, lessonPresented,
       comparison, explore, opening, pasted
     // Messages in time and space.
@@ -31,7 +31,7 @@ import UserFiles
       case .fastCommit, .diagramInTime, .partition, .noLeader, .start, .violated, .classic, .barrier, .nineNodes, .longValues, .wideValues:
         [(120, 36)]
       case .votes, .tally, .events, .help, .links, .palette, .inspector, .branches, .why, .whyNot, .legend, .gallery, .leaving, .read,
-        .themes, .members, .glossary, .propose, .search, .share, .comparison, .explore, .opening,
+        .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .explore, .opening,
         .pasted:
         [(80, 24)]
       }
@@ -132,6 +132,7 @@ import UserFiles
     case .propose: stage.type("p")
     case .search: stage.type("/COMMITS")
     case .share: stage.type("y")
+    case .rule: stage.command("explain R5")
     case .events:
       stage.type("P9l")
       stage.press(.tab, .tab, .tab)
@@ -290,7 +291,7 @@ import UserFiles
       scenario: try #require(BuiltInScenario.named("leader-dies-after-fast-commit")).text, from: "leader-dies-after-fast-commit")
     stage.type("GR")
     let rows = stage.picture(120, 36).split(separator: "\n")
-    #expect(rows.contains { $0.contains("S2  (x1)  self-approved") && $0.contains("too late to count") })
+    #expect(rows.contains { $0.contains("S2  (x₁)  self-approved") && $0.contains("too late to count") })
   }
 
   @Test("a small terminal shows the nodes and says which size is wanted")

@@ -14,7 +14,8 @@ import Testing
       }
     }
     #expect(texts.count > 3_000)
-    for text in texts {
+    // A grammar is no sentence.
+    for text in texts where !text.text.contains(" | ") {
       for problem in text.problems { Issue.record("\(text.place): \(problem)") }
     }
     guard let path = ProcessInfo.processInfo.environment["FASTRAFT_TEXTS"] else { return }

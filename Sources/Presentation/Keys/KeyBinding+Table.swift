@@ -148,7 +148,7 @@ package enum Components {
     InspectorOverlay.self,
     LeavingOverlay.self, LegendOverlay.self, LinksOverlay.self, MembersOverlay.self, PromptOverlay.self, QuestionOverlay.self,
     RaceMode.self,
-    RecoveryOverlay.self, TextOverlay.self, ThemesOverlay.self, WhyNotOverlay.self, WhyOverlay.self,
+    RecoveryOverlay.self, ShareOverlay.self, TextOverlay.self, ThemesOverlay.self, WhyNotOverlay.self, WhyOverlay.self,
   ]
 
   /// What each is called, for tests that want to see all of them.

@@ -167,7 +167,7 @@ struct RaceDrawing {
   private mutating func drawBars(in rect: Rect) {
     guard rect.height > 2 else { return }
     let unit = mode.unit == .time ? "time until the first node knows the commit" : "message delays until the first node knows the commit"
-    let room = Panel("Proposals", note: "\(unit), \(canvas.keys.name(of: .changeLook)) switches").draw(
+    let room = Panel("Proposals", note: "\(unit) (key \(canvas.keys.name(of: .changeLook)))").draw(
       in: rect, glyphs: glyphs, on: &canvas.buffer)
     var lines: [StyledText] = []
     if !hasStandingInStatus { lines += glyphs.show(StyledText(standingText, .title, .bold)).wrapped(toColumns: room.width) }

@@ -23,8 +23,8 @@ struct Checkpoints: Sendable {
   private var near: (branch: Branch.ID, kept: [Checkpoint]) = (0, [])
 
   init(start: Cluster) {
-    // Recordings are ten times as long as anything that a person does.
-    countMax = start.settings.isRecorded ? 640 : 64
+    // Recordings are far longer than anything that a person does.
+    countMax = start.settings.isRecorded ? 768 : 192
     byBranch[0] = [Checkpoint(event: 0, cluster: start)]
   }
 

@@ -52,6 +52,9 @@ extension Explainer {
       isVoted
       ? before?.isLearner == true ? ", and says so to its leader" : ", and votes for it"
       : before?.leader == noNode ? ", and tells nobody yet, since it knows no leader" : ""
+    if !holds([.slotOverwritten, .coveredSlotFilled]) {
+      return Sentence(node, "stores \(quoted(content)) at \(index), self-approved\(vote)", .selfApproved, .r2)
+    }
     let gate =
       lastLeaderTerm == term
       ? "finds index \(index) free and its log current (term \(term))"

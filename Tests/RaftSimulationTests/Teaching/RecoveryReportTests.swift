@@ -40,7 +40,7 @@ import Testing
     #expect(slot.reports[2].message == nil)
     #expect(slot.isByMajority)
     #expect(slot.newTerm == 2)
-    #expect(slot.text == "2: 3 of 3 reports for x, a strict majority is 2: x may be committed and must be kept, with term 2")
+    #expect(slot.text == "2: 3 of 3 reports for ‘x’, a strict majority is 2: ‘x’ may be committed and must be kept, with term 2")
     #expect(report.endIndex == 3)
   }
 
@@ -59,7 +59,8 @@ import Testing
     #expect(!slot.isByMajority)
     #expect(
       slot.text
-        == "2: 1 of 3 reports for x, a strict majority is 2: nothing can be committed there, x has most reports and is taken, with term 2")
+        == "2: 1 of 3 reports for ‘x’, a strict majority is 2: nothing can be committed there, ‘x’ has most reports and is taken, with term 2"
+    )
   }
 
   @Test("Each election of a run is kept, and the one of an event is the latest at or before it") func kept() throws {
