@@ -40,6 +40,7 @@ struct ClusterModel<Grain: StepGrain>: Sendable {
     table = NodeTable(
       nodeCount: bounds.nodeCount, change: bounds.change, broken: mutants.broken,
       exchangeCount: isTrading ? ValueExchange.count(userIndexMax: bounds.userIndexMax) : 1, grain: Grain.grain)
+    table.tellsEncodingsApart = bounds.tellsEncodingsApart
   }
 
   func summary(_ state: SystemState, _ column: Int) -> NodeSummary { table[state.nodes[column]] }
@@ -158,7 +159,14 @@ extension ClusterModel: SearchModel {
     return true
   }
 
-  func fingerprint(of state: SystemState) -> Fingerprint { Grain.fingerprint(of: state, self) }
+  func fingerprint(of state: SystemState) -> Fingerprint {
+    var fingerprint = Grain.fingerprint(of: state, self)
+    if bounds.tellsEncodingsApart {
+      for column in 0..<bounds.nodeCount { fingerprint.combine(table.exactFingerprints[Int(state.nodes[column])]) }
+    }
+    return fingerprint
+  }
+
   func spent(in state: SystemState) -> Spent { state.spent }
   func kind(of action: ScheduleStep) -> Int { action.step.kind.rawValue }
   func step(to state: SystemState, by action: ScheduleStep) -> PackedStep { action.packed }
@@ -175,6 +183,7 @@ extension ClusterModel {
 
   mutating func note(_ waiting: SystemState, by step: PackedStep?, in coverage: inout NodeCoverage) {
     if isCounted.count < table.summaries.count { isCounted += Array(repeating: false, count: table.summaries.count - isCounted.count) }
+    if bounds.keepsFingerprints { coverage.states.append(Grain.fingerprint(of: waiting, self)) }
     var isFastAhead = false
     for column in 0..<bounds.nodeCount {
       let id = Int(waiting.nodes[column])

@@ -40,6 +40,11 @@ public struct ExplorationBounds: Hashable, Sendable {
   package var delaysEveryWrite = false
   /// Whether single messages to different nodes are tried in both orders: to check that one is enough.
   package var triesEveryOrder = false
+  /// Whether nodes are told apart by their whole encoding too, names and flow control included: to check that what a search leaves out of it
+  /// has no effect.
+  package var tellsEncodingsApart = false
+  /// Whether the usual fingerprints of all states are kept, to compare two searches.
+  package var keepsFingerprints = false
 
   public init(
     nodeCount: Int = 3, userIndexMax: Int = 3, indexMax: Int = 5, termMax: Int = 3, valuesPerIndex: Int = 2, crashesMax: Int = 1,

@@ -28,7 +28,7 @@ extension SystemState {
   /// - Parameters:
   ///   - slowDisks: the columns of nodes whose disks are slow.
   ///   - slowApplication: the column of the node whose application lags.
-  init(startingWith model: inout ClusterModel<some StepGrain>, slowDisks: UInt8 = 0, slowApplication: Int? = nil) {
+  init<Grain>(startingWith model: inout ClusterModel<Grain>, slowDisks: UInt8 = 0, slowApplication: Int? = nil) {
     let ids = (1...model.bounds.nodeCount).map(NodeID.init)
     let members = ConfState(
       voters: Array(ids.prefix(model.bounds.voterCount)), learners: Array(ids.dropFirst(model.bounds.voterCount)))
@@ -54,9 +54,10 @@ extension SystemState {
     let leader = model.table[self.nodes[0]]
     ledTerms = 1 << 1
     logs[1] = leader.log + 1
-    commits[1] = 1
+    (commits[1], fasts[1]) = (1, 1)
     committedTerms[1] = 1
     committed[1] = nodes[0].replica.log.entry(at: 1).map { Content.code(of: $0, nodeCount: ids.count) } ?? 0
+    Grain.normalize(&self, model)
   }
 
   /// Lets the first node campaign and everything arrive.

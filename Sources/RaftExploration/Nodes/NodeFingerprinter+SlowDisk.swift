@@ -16,8 +16,14 @@ extension NodeFingerprinter {
     if replica.role == .candidate { fingerprint.combine(replica.campaignVote(of: replica.id) == true ? 1 : 0) }
     for write in node.waitingWrites {
       combineWrite(write, into: &fingerprint)
-      for response in write.responses { combine(response, into: &fingerprint) }
-      fingerprint.combine(.max)
+      // In any order: requests for votes stand in that of the voters' names.
+      var responses = Fingerprint()
+      for response in write.responses {
+        var one = Fingerprint(23)
+        combine(response, into: &one)
+        responses.add(one)
+      }
+      fingerprint.combine(responses)
     }
   }
 

@@ -6,8 +6,8 @@ import RaftSimulation
 /// Left out are flow control and clocks, since a search by macro steps decides itself which messages arrive, and in what order.
 ///
 /// This is written by hand and does not come from ``StateEncodable``: nodes that differ in their names only are alike here, and so are
-/// competing values. A test changes the fields of a node and asks whether the exact fingerprint notices. It changes what only a role has, and
-/// the progress of members, as a whole, so a new field in there that matters to a search is for whoever adds it to remember.
+/// competing values. A test changes the fields of a node and asks whether the exact fingerprint notices. Another searches with the whole
+/// encoding instead, and demands that this leads to no state which the search with these fingerprints misses.
 struct NodeFingerprinter {
   let node: NodeState
   let nodeCount: Int

@@ -57,7 +57,8 @@ struct NodeRunner {
     let id = copy.replica.id
     try? copy.step(
       Message(
-        kind: .readIndex, to: id, from: NodeID(nodeCount + 1), entries: [Entry(data: [1])], fastPath: copy.replica.config.enableFastPath))
+        kind: .readIndex, to: id, from: NodeID(nodeCount + 1), entries: [Entry(data: Content.data(0, 0))],
+        fastPath: copy.replica.config.enableFastPath))
     sent = Self.takeMessages(&copy)
     for beat in sent where beat.kind == .heartbeat && confirming >> beat.to.value & 1 == 1 {
       var answer = Message(kind: .heartbeatResponse, to: id, from: beat.to, term: beat.term, fastPath: beat.fastPath)

@@ -37,3 +37,13 @@ package struct NodeState: Sendable {
     return (try? storage.entries(from: first, to: last + 1, sizeInBytesMax: .max)) ?? []
   }
 }
+
+extension NodeState: StateEncodable {
+  package func encode(into encoder: inout StateEncoder) {
+    encoder.encode(raft)
+    encoder.encode(waitingWrites)
+    encoder.encode(isDiskSlow)
+    encoder.encode(waitingApplies)
+    encoder.encode(isApplicationSlow)
+  }
+}

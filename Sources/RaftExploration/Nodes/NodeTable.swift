@@ -12,6 +12,8 @@ struct NodeTable: Sendable {
   let grain: Grain
   /// In how many ways competing values trade names; each fingerprint below stands there so many times, once for each way.
   let exchangeCount: Int
+  /// See ``ExplorationBounds/tellsEncodingsApart``.
+  var tellsEncodingsApart = false
   private(set) var summaries: [NodeSummary] = []
   /// The nodes themselves; their disks are inside.
   private(set) var states: [NodeState] = []
@@ -172,7 +174,7 @@ extension NodeTable {
   /// Takes a node's state into the collection.
   mutating func intern(_ node: NodeState) -> NodeStateID {
     var fingerprinter = NodeFingerprinter(node: node, nodeCount: nodeCount, change: change, broken: broken, grain: grain)
-    let exact = fingerprinter.exactFingerprint()
+    let exact = tellsEncodingsApart ? node.fingerprint() : fingerprinter.exactFingerprint()
     if let known = stateIDs[exact] { return known }
     let id = NodeStateID(summaries.count)
     let log = intern(fingerprinter.logRecord)

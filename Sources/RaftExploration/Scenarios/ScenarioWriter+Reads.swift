@@ -4,8 +4,8 @@ import RaftSimulation
 
 /// A stale read shows only where a client has heard of the write before.
 extension ScenarioWriter {
-  /// Where all values are written.
-  static let key = "k"
+  /// Where the values of an index are written. Under one key, writes that overlap could be taken in another order.
+  static func key(_ index: Int) -> String { "k\(index)" }
 
   /// Lets the learners that propose hear everything that leaders send them.
   mutating func tellClients(above last: NodeID) {
@@ -15,9 +15,14 @@ extension ScenarioWriter {
     }
   }
 
+  /// Reads at the followers too: a leader may have applied more than the index that it names.
   mutating func read(at leader: NodeID) -> Bool {
-    act(.read(node: leader, key: Self.key))
-    deliverAll { message, _ in [.heartbeat, .heartbeatResponse].contains(message.kind) && !message.context.isEmpty }
+    guard let newest = run.cluster.commits.records.last(where: { $0.request != nil }) else { return false }
+    for node in run.cluster.nodes where node.raft?.replica.leader == leader { act(.read(node: node.id, key: Self.key(Int(newest.index)))) }
+    deliverAll { message, _ in
+      [.readIndex, .readIndexResponse].contains(message.kind)
+        || ([.heartbeat, .heartbeatResponse].contains(message.kind) && !message.context.isEmpty)
+    }
     return true
   }
 

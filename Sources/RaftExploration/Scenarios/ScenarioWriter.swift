@@ -84,7 +84,7 @@ struct ScenarioWriter {
   /// Only what stands under a key can be read.
   private mutating func propose(_ index: Int, _ value: Int, at id: NodeID) {
     let name = "\(index)\(MacroStep.name(ofValue: value))"
-    act(replay.property == .linearizable ? .put(node: id, key: Self.key, value: name) : .propose(node: id, value: name))
+    act(replay.property == .linearizable ? .put(node: id, key: Self.key(index), value: name) : .propose(node: id, value: name))
   }
 
   private mutating func carryOut(_ step: MacroStep) -> Bool {

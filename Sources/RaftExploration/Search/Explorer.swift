@@ -73,6 +73,15 @@ public struct Explorer: Sendable {
 
   private var table: NodeTable? { macroSteps?.beginning.model.table ?? singleMessages?.beginning.model.table }
 
+  /// The macro steps to each state that this search has met and another has not. The bounds of both must keep fingerprints.
+  package func schedules(missedBy other: Explorer) -> [[ScheduleStep]] {
+    guard let search = macroSteps else { return [] }
+    var known = Set(other.macroSteps?.coverage.states ?? [])
+    return search.coverage.states.enumerated().filter { known.insert($1).inserted }.map {
+      search.steps(to: StateNumber($0.offset)).map(ScheduleStep.init(packed:))
+    }
+  }
+
   /// The states of single nodes that were met, on one core.
   package var nodeStates: [NodeState] { table?.states ?? [] }
 

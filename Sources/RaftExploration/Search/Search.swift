@@ -65,6 +65,9 @@ struct Search<Model: SearchModel>: Sendable {
   /// The model, and the state that the search begins in first.
   var beginning: (model: Model, start: Model.Waiting) { (expanders[0].model, starts[0]) }
 
+  /// The steps that have led to a state first.
+  func steps(to number: StateNumber) -> [Model.Step] { visited.path(to: number).steps }
+
   /// A share of the same search, from its beginning.
   func shard(_ place: ShardPlace) -> ModelShard<Model> { ModelShard(expanders[0].model, stepsMax: stepsMax, place: place) }
 }
