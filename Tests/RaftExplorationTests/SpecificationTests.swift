@@ -28,7 +28,7 @@ import Testing
   @Test("Each unsafe mutant of the fast track has a search that breaks, but for one")
   func mutants() throws {
     let unsafe = Mutant.all.filter { $0.number != nil && $0.verdict == .unsafe }.map(\.name)
-    let broken = try Self.searches().filter { $0.result == "breaks" }.map(\.name)
+    let broken = try Self.searches().filter { $0.result == "breaks" && !$0.name.hasSuffix("-random") }.map(\.name)
     #expect(Set(broken) == Set(unsafe).subtracting(Self.missing))
   }
 

@@ -6,7 +6,7 @@
 EXTENDS FastRaft, TLC
 
 CONSTANTS
-  a, b, c, d,                  \* Servers.
+  a, b, c, d, e,               \* Servers.
   x2, y2, x3, y3,              \* Values.
   Prefix                       \* The schedule that a search begins behind, as in `Schedule`.
 
