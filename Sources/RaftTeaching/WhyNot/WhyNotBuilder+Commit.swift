@@ -14,7 +14,7 @@ extension WhyNotBuilder {
       let newest = cluster.nodes.map { $0.raft?.replica.log.lastIndex ?? $0.disk.lastIndex() }.max() ?? 0
       if index <= newest + 1, let proposalsAdrift { answer.headline += "; \(proposalsAdrift)" }
       if content == nil { answer.expected = expected(at: index) }
-      return leaderless(answer)
+      return lateCommit(answer, index, name) ?? leaderless(answer)
     }
     var answer = WhyNot(
       subject: subject, hasHappened: false, headline: "\(name) is not committed", rule: cluster.settings.fastPath ? .r5 : .r6)
@@ -39,6 +39,16 @@ extension WhyNotBuilder {
     }
     addClassicNeeds(to: &answer, counted, leader, replica, steps)
     return answer
+  }
+
+  /// A leader whose term is over still commits by answers that were given before, as long as it has not heard of the higher term.
+  private func lateCommit(_ answer: WhyNot, _ index: LogIndex, _ name: String) -> WhyNot? {
+    guard let leader = cluster.leader, let replica = cluster.node(leader)?.raft?.replica else { return nil }
+    var answer = answer
+    findWays(for: &answer, from: cluster, commitSteps(index, counted: indexCounted(for: index, replica)), isBroad: false)
+    answer.headline =
+      "\(name) is not committed, and \(cluster.leaderless): but answers that were given before still count at \(nodeName(leader))"
+    return answer.ways.isEmpty ? nil : answer
   }
 
   /// What has to be committed before an index, as far as the leader knows.
@@ -66,7 +76,7 @@ extension WhyNotBuilder {
       end.carryOut(.everything)
       let isWon = end.leader.map(candidates.contains) == true
       return "; \(nodeNames(candidates)) \(candidates.count == 1 ? "has" : "have") started an election, "
-        + (isWon ? "which has to be won first" : "and nothing that is on its way wins one")
+        + (isWon ? "which has to be won first" : "and nobody wins if all arrives in order")
     }
     if asking.isEmpty { return "" }
     return

@@ -25,12 +25,23 @@ extension WhyNotBuilder {
     answer.obstacles += fewest
   }
 
+  /// Whether a word of the leader is on its way to a voter that will take it.
+  private func isAboutToHear(_ voter: NodeID, from leader: NodeID) -> Bool {
+    let term = cluster.node(voter)?.raft?.replica.term ?? 0
+    return cluster.network.messages.contains { item in
+      item.link == Link(from: leader, to: voter) && [.append, .heartbeat].contains(item.message.kind) && item.message.term >= term
+        && cluster.network.status(of: item) == .inFlight
+    }
+  }
+
   /// What keeps a voter's vote for a new value from being given or from arriving; nil where nothing does.
   private func hindrance(ofVoter voter: NodeID, at leader: NodeID, _ proposer: NodeID) -> String? {
     guard let node = cluster.node(voter), node.isAlive else { return "is down" }
     if let closure = closure(of: Link(from: voter, to: leader), to: .fastVote) { return "its votes do not arrive: \(closure)" }
     if let stall = stalledDisk(of: voter) { return stall }
-    if node.raft?.replica.leader != leader { return "votes for nothing before it has heard from \(nodeName(leader))" }
+    if node.raft?.replica.leader != leader && !isAboutToHear(voter, from: leader) {
+      return "votes for nothing before it has heard from \(nodeName(leader))"
+    }
     if voter == proposer { return nil }
     return closure(of: Link(from: proposer, to: voter), to: .fastProposal).map { "hears no proposal of \(nodeName(proposer)): \($0)" }
   }

@@ -91,10 +91,18 @@ struct AnswerWitness {
     return nil
   }
 
-  /// The value that a question about an index is about: what its leader has put there.
+  /// The value that a question about an index is about: what its leader has put there, or without a leader the only value that any node holds there.
   private static func meant(by subject: WhyNot.Subject, in cluster: Cluster) -> Entry? {
-    guard case .commit(let index, nil) = subject, let leader = cluster.leader.flatMap(cluster.node) else { return nil }
-    return leader.raft?.replica.log.entry(at: index)
+    guard case .commit(let index, nil) = subject else { return nil }
+    if let leader = cluster.leader.flatMap(cluster.node) { return leader.raft?.replica.log.entry(at: index) }
+    let held = cluster.nodes.flatMap(entries).filter { $0.index == index && !$0.data.isEmpty }
+    return held.allSatisfy { $0.data == held[0].data } ? held.first : nil
+  }
+
+  private static func entries(of node: SimulatedNode) -> [Entry] {
+    if let replica = node.raft?.replica { return replica.log.allEntries + replica.slots.entries }
+    let log = try? node.disk.entries(from: node.disk.firstIndex(), to: node.disk.lastIndex() + 1, sizeInBytesMax: .max)
+    return (log ?? []) + node.disk.slots
   }
 
   /// What is committed in the place of the value that is meant, if anything is.
@@ -126,7 +134,7 @@ struct AnswerWitness {
     return isFollowed ? leader : nil
   }
 
-  private static func hasHappened(_ subject: WhyNot.Subject, in cluster: Cluster) -> Bool {
+  static func hasHappened(_ subject: WhyNot.Subject, in cluster: Cluster) -> Bool {
     let leader = leader(of: cluster)
     switch subject {
     case .commit(let index, let content): return cluster.commits[index].map { content == nil || $0.entry.content == content } ?? false

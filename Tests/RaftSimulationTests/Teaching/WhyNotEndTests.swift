@@ -106,7 +106,8 @@ import Testing
 
   @Test("Over random runs every answer is taken at its word") func random() {
     var witness = AnswerWitness()
-    for seed in Seeds.range(usual: 4) {
+    // In 196 a voter is about to hear of its leader.
+    for seed in [196] + Seeds.range(usual: 4) {
       var settings = RandomInputs.settings(seed: seed)
       (settings.hasSlowDisks, settings.checkQuorum, settings.preVote) = (seed % 3 == 0, seed % 3 == 1, seed % 5 == 1)
       var run = Run(settings: settings)
@@ -116,8 +117,7 @@ import Testing
         guard event % 12 == 0 else { continue }
         let subject = Self.subject(event / 12, in: run.cluster)
         guard let problem = witness.objection(to: run.whyNot(subject), in: run) else { continue }
-        Issue.record("seed \(seed), event \(run.cursor), \(subject): \(problem)")
-        return
+        Issue.record("seed \(seed), event \(run.cursor), \(subject): \(problem)\n\(run.whyNot(subject).lines.joined(separator: "\n"))")
       }
     }
     #expect(witness.counts["sets", default: 0] > 5 && witness.counts["none", default: 0] > 0, "\(witness.counts)")

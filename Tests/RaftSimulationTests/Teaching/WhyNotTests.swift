@@ -122,7 +122,8 @@ import Testing
   @Test("Over random runs each set does it, leaving one out does not, and no other set of messages does it") func minimalSets() {
     var wayCount = 0
     var kinds: [String: Int] = [:]
-    for seed in 1...Seeds.count(usual: 12) {
+    // In 76 and 430 a leader whose term is over can still commit.
+    for seed in [76, 430] + Seeds.range(usual: 12) {
       var run = Run(settings: RandomInputs.settings(seed: seed))
       var inputs = RandomInputs(seed: seed)
       for event in 0..<140 {
@@ -154,14 +155,7 @@ import Testing
     return [.commit(index: next, content: nil), .elect(run.cluster.nodes[run.cursor % run.cluster.nodes.count].id), .fastTrack]
   }
 
-  private func hasHappened(_ subject: WhyNot.Subject, in run: Run) -> Bool {
-    switch subject {
-    case .commit(let index, _): run.cluster.commits[index] != nil
-    case .elect(let node): run.cluster.node(node)?.raft?.basicStatus.softState.role == .leader
-    case .fastTrack: run.cluster.leader.flatMap { run.cluster.node($0)?.raft?.fastStatus }.map { $0.closure == nil } ?? false
-    case .read, .lag: false
-    }
-  }
+  private func hasHappened(_ subject: WhyNot.Subject, in run: Run) -> Bool { AnswerWitness.hasHappened(subject, in: run.cluster) }
 
   private func check(_ way: WhyNot.Way, of answer: WhyNot, in start: Run) -> String? {
     var run = start
