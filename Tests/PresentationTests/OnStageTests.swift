@@ -40,6 +40,13 @@ import Testing
     #expect(text.spans.filter { $0.style.role == .value }.map(\.text).joined() == glyphs.show("‘x’"))
   }
 
+  @Test("The inspector of a classic cluster has no word of the fast track") func classicInspector() throws {
+    let stage = try Stage(isFast: false)
+    stage.command("propose 1 x")
+    stage.type("ki")
+    #expect(stage.shows("quorum  3") && !stage.shows("approved") && !stage.shows(" fast "))
+  }
+
   @Test("A token stands on the screen with nothing between its parts") func token() throws {
     let stage = try Stage()
     stage.type("PLLLLy")

@@ -78,20 +78,20 @@ struct RaceDrawing {
     drawLane("Classic Raft", mode.race.classic, in: halves[1])
   }
 
-  /// The messages of both lanes since the last proposal, beside each other: what stands in the same column happened equally long after it.
+  /// The messages of both lanes since the last proposal or election, beside each other: what stands in the same column happened equally long after it.
   private mutating func drawDiagrams(in rect: Rect) {
     guard !rect.isEmpty else { return }
     var scale = DiagramScale()
-    let story = hasNews ? nil : mode.race.lastStory
-    scale.unit = mode.unit == .time && !hasNews ? .time : .events
-    if hasNews { scale.zoom(by: -2) }
+    let (story, hasNews) = (mode.race.lastStory, hasNews)
+    scale.unit = mode.unit == .time ? .time : .events
     let last = mode.race.rows.last
     let halves = rect.splitColumns([.share(1), .share(1)], gap: 1)
-    for (title, run, start, place) in [
+    for (title, run, proposal, place) in [
       ("Fast track", mode.race.fast, last?.fast.proposedByEvent, halves[0]),
       ("Classic Raft", mode.race.classic, last?.classic.proposedByEvent, halves[1]),
     ] {
       let room = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
+      let start = hasNews ? max(run.cluster.elections.elections.last?.event ?? 0, proposal ?? 0) : proposal
       let first = start.map { max($0, run.cursor - Self.eventCountMax) }
       // The clock of a lane stands at its last event, so the same proposal was made at another time in each.
       if let story, let time = start.flatMap(run.record)?.time { scale.window = time...time + story.upperBound - story.lowerBound }

@@ -43,9 +43,9 @@ struct InspectorText {
     var lines = [StyledText(nodeName(row.id), .heading, .bold) + StyledText("  term \(row.term)", .text)]
     lines.append(field("vote", row.vote == noNode ? "none" : nodeName(row.vote)))
     lines.append(field("leader", row.leader == noNode ? "unknown" : nodeName(row.leader)))
-    lines.append(field("commit", "\(row.commit) classic, \(row.fast) fast"))
+    lines.append(field("commit", frontiers(row.commit, row.fast)))
     lines.append(field("applied", "\(row.applied)"))
-    lines.append(field("log", "\(row.logFirst)\(glyphs.show("…"))\(row.logLast) leader-approved"))
+    lines.append(field("log", "\(row.logFirst)\(glyphs.show("…"))\(row.logLast)" + fastOnly(" leader-approved")))
     if row.snapshotIndex > 1 { lines.append(field("snapshot", "at \(row.snapshotIndex)")) }
     if let progress = row.progress, row.id != view.leader { lines.append(field("progress", progress.text)) }
     for write in row.waitingWrites { lines.append(field("writes", write.text)) }
@@ -62,7 +62,7 @@ struct InspectorText {
       lines.append(
         field(
           "entry \(entry.index)",
-          "\(entry.value.quoted), term \(entry.term), \(entry.approval == .selfApproved ? "self" : "leader")-approved"))
+          "\(entry.value.quoted), term \(entry.term)" + fastOnly(", \(entry.approval == .selfApproved ? "self" : "leader")-approved")))
     }
     return lines
   }
@@ -78,7 +78,7 @@ struct InspectorText {
     if message.index > 0 { lines.append(field("index", "\(message.index)" + (message.logTerm > 0 ? ", of term \(message.logTerm)" : ""))) }
     if !message.entries.isEmpty { lines.append(field("entries", message.entries.map { "\($0.index)" }.joined(separator: " "))) }
     if message.commit > 0 || message.fastCommit > 0 {
-      lines.append(field("frontiers", "\(message.commit) classic, \(message.fastCommit) fast"))
+      lines.append(field(view.fastPath ? "frontiers" : "commit", frontiers(message.commit, message.fastCommit)))
     }
     if message.reject { lines.append(StyledText("refuses", .warning)) }
     lines.append(field("sent", item.delayText))
@@ -94,11 +94,18 @@ struct InspectorText {
     if !members.learners.isEmpty { lines.append(field("learners", members.learners.map(nodeName).joined(separator: " "))) }
     if !members.learnersNext.isEmpty { lines.append(field("learners to be", members.learnersNext.map(nodeName).joined(separator: " "))) }
     let outgoing = members.isJoint ? ", and \(members.classicQuorumOutgoing) of the outgoing half" : ""
-    lines.append(field("quorums", "classic \(members.classicQuorum)\(outgoing), fast \(members.fastQuorum)"))
+    lines.append(
+      field(
+        "quorum" + fastOnly("s"), fastOnly("classic ") + "\(members.classicQuorum)\(outgoing)" + fastOnly(", fast \(members.fastQuorum)")))
     if let pending = members.pending { lines.append(field("waits to be applied", "\(pending.tag) at \(pending.index)")) }
     if let barrier = members.barrier { lines.append(field("fast barrier", "\(barrier), not committed yet")) }
     return lines
   }
+
+  /// A classic cluster has no word of the fast track.
+  private func fastOnly(_ text: String) -> String { view.fastPath ? text : "" }
+
+  private func frontiers(_ commit: LogIndex, _ fast: LogIndex) -> String { "\(commit)" + fastOnly(" classic, \(fast) fast") }
 
   private func field(_ name: String, _ value: String) -> StyledText {
     StyledText("\(name)  ", .dim) + StyledText(value, .text)

@@ -12,7 +12,7 @@ struct MatrixDrawing {
 
   private var fieldsWidth: Int { MatrixColumns.fieldsWidth(layout.kind) }
   private var fields: NodeFields {
-    NodeFields(view: view, kind: layout.kind, isTaught: layout.kind == .stage || !layout.lesson.isEmpty, glyphs: scene.glyphs)
+    NodeFields(view: view, kind: layout.kind, glyphs: scene.glyphs)
   }
   private var isRoomy: Bool { layout.kind == .medium || layout.kind == .wide }
   /// Whether each node has a second line, for how it is replicated to and how far it has applied.

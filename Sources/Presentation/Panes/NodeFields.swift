@@ -7,14 +7,14 @@ import TerminalUI
 struct NodeFields {
   let view: ClusterView
   let kind: ScreenLayout.Kind
-  /// Whether timers have their numbers even where room is short: lessons and talks speak of them.
-  let isTaught: Bool
   let glyphs: GlyphSet
 
   private var isRoomy: Bool { kind == .medium || kind == .wide }
+  /// Whether terms and indexes leave the timers room for their numbers, where room is short.
+  private var hasTicks: Bool { view.term < 100 && view.indexLast < 1_000 }
 
   /// The names of the fields.
-  var header: String { isRoomy ? " node  role     timer    t  vote commit" : isTaught ? " node timer t commit" : " node      t  commit" }
+  var header: String { isRoomy ? " node  role     timer    t  vote commit" : hasTicks ? " node timer t commit" : " node      t  commit" }
 
   /// The fields of a node.
   func text(of row: NodeRow, isSelected: Bool) -> StyledText {
@@ -32,8 +32,8 @@ struct NodeFields {
       text.append(commit.padded(toColumns: 7, .right), role, attributes)
     } else {
       text += timer(of: row)
-      text.append("\(row.term)".padded(toColumns: isTaught ? 3 : 4, .right), role, attributes)
-      text.append(commit.padded(toColumns: isTaught ? 7 : 8, .right), role, attributes)
+      text.append("\(row.term)".padded(toColumns: hasTicks ? 3 : 4, .right), role, attributes)
+      text.append(commit.padded(toColumns: hasTicks ? 7 : 8, .right), role, attributes)
     }
     return text
   }
@@ -48,7 +48,7 @@ struct NodeFields {
 
   /// How much of its election timeout a node has left before it stands for election: a column that shrinks, and, where there is room, the ticks.
   private func timer(of row: NodeRow) -> StyledText {
-    let width = isRoomy ? 4 : isTaught ? 3 : 1
+    let width = isRoomy ? 4 : hasTicks ? 3 : 1
     guard let clock = row.electionClock, row.isAlive, row.role != .leader, clock.timeoutTicks > 0 else {
       return StyledText(String(repeating: " ", count: width))
     }
