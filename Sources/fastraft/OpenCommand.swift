@@ -16,7 +16,7 @@ struct OpenCommand: ParsableCommand {
       RaftRecording. On the screen you can go back in time and ask why. As soon as you act, the nodes go on in the simulation from where you are.
 
       --check takes everything again and compares the nodes with what was noted of them. It also looks for the sending of each message that arrived. \
-      The exit status is 1 if something differs.
+      The exit status is 1 if something differs, or if a safety property is broken.
       """)
 
   @Argument(help: ArgumentHelp("Recordings, or directories with recordings.", valueName: "path"), completion: .file())

@@ -63,7 +63,7 @@ struct StatusLine {
   }
 
   /// Whether the track and the number of all events give way: that keys act on real nodes must never be cut off.
-  private func isCrowded(_ isNarrow: Bool) -> Bool { isNarrow && isFollowing }
+  private func isCrowded(_ isNarrow: Bool) -> Bool { isFollowing && (isNarrow || view.eventCount >= 10_000) }
 
   private func statusParts(isNarrow: Bool) -> [StyledText] {
     var parts = [

@@ -25,7 +25,7 @@ struct EventText {
 
   /// A line with its number and its node.
   func text(of line: EventLine) -> StyledText {
-    var text = StyledText((line.label + " ").padded(toColumns: 7), .dim)
+    var text = StyledText((line.label + " ").padded(toColumns: max(7, line.label.count + 1)), .dim)
     text.append((line.node.map(nodeName) ?? "").padded(toColumns: 4), .text, line.part == 0 ? .bold : [])
     text.append(line.text, paint(of: line.kind), line.kind.isCommit ? .bold : [])
     return text

@@ -4,6 +4,9 @@ import Raft
 /// with the log and the slots they speak for; grants with what they report; fast votes with the entries they are for; names with the count of
 /// starts in them; leadership with the leader's own vote; snapshots; and acknowledged entries, which must be those that the leader of the term
 /// has (rule R15: a fast commit fixes no term, so what is committed fast may still be another entry than the leader's).
+///
+/// A real node takes several messages before it writes. So one write may hold a promise and what rightly overtakes it: a leader's entry that covers
+/// a slot, or a later term. That is the same as a promise that left before, and is late.
 struct DurablePromises: Checker {
   static let name = "durable-promises"
   static let rule = "R11, R15, R18"
@@ -91,10 +94,11 @@ extension DurablePromises {
 
   private func objection(toGrant message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
-    if state.term != message.term || state.vote != message.to {
+    if state.term > message.term { return nil }
+    if state.term < message.term || state.vote != message.to {
       return "grants \(nodeName(message.to)) its vote of term \(message.term), which is not on its disk"
     }
-    guard let entry = message.entries.first(where: { !Self.holds($0, on: disk) }) else { return nil }
+    guard let entry = message.entries.first(where: { !Self.holds($0, on: disk, since: message.term) }) else { return nil }
     return "reports \(EntryValue(entry).quoted) at \(entry.index), which is not on its disk"
   }
 
@@ -116,6 +120,7 @@ extension DurablePromises {
   }
 
   private func objection(toAcknowledgement message: Message, _ disk: MemoryStorage) -> String? {
+    if Self.lastTerm(on: disk) > message.term { return nil }
     if disk.lastIndex() < message.index { return "acknowledges \(message.index), but its disk ends at \(disk.lastIndex())" }
     guard let sent = leaderLogs[message.term]?.entry(at: message.index), message.index >= disk.firstIndex() else { return nil }
     guard let held = try? disk.entries(from: message.index, to: message.index + 1, sizeInBytesMax: .max).first else { return nil }
@@ -137,11 +142,15 @@ extension DurablePromises {
 
   private func objection(toVote message: Message, _ disk: MemoryStorage) -> String? {
     if disk.hardState.term < message.term { return "votes in term \(message.term), which is not on its disk" }
-    guard let entry = message.entries.first(where: { !Self.holds($0, on: disk) }) else { return nil }
+    guard let entry = message.entries.first(where: { !Self.holds($0, on: disk, since: message.term) }) else { return nil }
     return "votes for \(EntryValue(entry).quoted) at \(entry.index), which is not on its disk"
   }
 
-  private static func holds(_ entry: Entry, on disk: MemoryStorage) -> Bool {
+  private static func lastTerm(on disk: MemoryStorage) -> Term { (try? disk.term(at: disk.lastIndex())) ?? 0 }
+
+  /// Whether the disk holds an entry, or what a leader has put in its place since a term began.
+  private static func holds(_ entry: Entry, on disk: MemoryStorage, since term: Term) -> Bool {
+    if entry.index <= disk.lastIndex() && lastTerm(on: disk) >= term { return true }
     if disk.slots.contains(where: { $0.index == entry.index && $0.hasSameValue(as: entry) }) { return true }
     guard entry.index >= disk.firstIndex(), entry.index <= disk.lastIndex() else { return entry.index < disk.firstIndex() }
     let stored = try? disk.entries(from: entry.index, to: entry.index + 1, sizeInBytesMax: .max).first
