@@ -19,6 +19,17 @@ import Testing
     }
   }
 
+  @Test("What was exhausted with other settings of the cluster says nothing", arguments: ["--slow-disks", "--check-quorum"])
+  func otherSettings(option: String) throws {
+    let files = try TemporaryFiles()
+    let kept = ["explore", "-q", "--nodes", "2", "--ticks", "1", "--steps", "1", "--checkpoints", files.file("work").path]
+    #expect(try Fastraft.run(kept + [option]).status == 0)
+    #expect(try Fastraft.run(kept).errors.contains("belongs to another search"))
+  }
+
+  @Test("Bounds that mean nothing are refused", arguments: ["--terms=\(Int.max)", "--steps=-1", "--properties=,", "--shard=1/2"])
+  func refused(option: String) throws { #expect(try Fastraft.run(["explore", option]).status == 64) }
+
   @Test("A directory with other files is left alone") func foreign() throws {
     let files = try TemporaryFiles()
     try files.write("mine", to: "shard-1")

@@ -82,5 +82,6 @@ public struct ExplorationBounds: Hashable, Sendable {
       ?? outside("user-indexes", userIndexMax, 1...Self.numberMax) ?? outside("log", indexMax, 1...Self.numberMax)
       ?? outside("terms", termMax, 1...Self.numberMax) ?? outside("values", valuesPerIndex, 1...3)
       ?? outside("crashes", crashesMax, 0...15) ?? outside("compactions", compactionsMax, 0...15)
+      ?? outside("steps", stepsMax ?? 0, 0...1_000_000)
   }
 }

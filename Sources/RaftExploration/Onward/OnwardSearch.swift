@@ -39,7 +39,12 @@ public struct OnwardSearch: Sendable {
   public var report: OnwardReport { OnwardReport(search) }
 
   /// A share of the same search, from its beginning.
-  public func shard(_ place: ShardPlace) -> any SearchShard<OnwardReport.Counterexample> { search.shard(place) }
+  public func shard(_ place: ShardPlace) -> any SearchShard<OnwardReport.Counterexample> {
+    // A state of the simulation takes ten times as long.
+    var place = place
+    place.statesPerPiece = max(place.statesPerPiece / 10, 1)
+    return search.shard(place)
+  }
 
   /// Goes on.
   ///

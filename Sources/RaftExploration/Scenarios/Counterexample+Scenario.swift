@@ -15,6 +15,27 @@ extension ExplorationReport.Counterexample {
       bounds: bounds, mutants: mutants, properties: [violation.property], triesBothTies: false, prefix: prefix)
     explorer.explore(states: statesMax)
     return explorer.report.counterexample?.scenario(bounds: bounds, mutants: mutants, title: title)
+      ?? nearbyScenario(bounds: bounds, mutants: mutants, title: title)
+  }
+
+  /// Goes along the schedule as far as the simulation can, and searches from there by the simulation's own steps.
+  private func nearbyScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String) -> Scenario? {
+    guard let replay = ScheduleReplay(schedule, breaking: violation.property, bounds: bounds, mutants: mutants) else { return nil }
+    var near = OnwardBounds()
+    (near.stepsMax, near.crashesMax, near.readsMax) = (16, 0, violation.property == .linearizable ? 1 : 0)
+    for count in schedule.indices.suffix(3).reversed() {
+      var writer = ScenarioWriter(replay: replay, schedule: Array(schedule[...count]), bounds: bounds, mutants: mutants)
+      _ = writer.write()
+      var run = writer.run
+      if let id = replay.slowApplication { run.act(.holdApplication(id, false)) }
+      var search = OnwardSearch(from: run, bounds: near)
+      while run.cluster.violations.isEmpty, search.search(transitions: 1_000, statesMax: 50_000) {}
+      for input in search.report.counterexample?.inputs ?? [] { run.act(input) }
+      guard let broken = run.cluster.violations.first, let whole = try? Scenario.parse(run.journalText(title: title), file: "schedule")
+      else { continue }
+      return ScenarioShrinker(scenario: whole, checker: broken.checker).shrunk()
+    }
+    return nil
   }
 
   /// The counterexample as a scenario that breaks a safety property of the simulation, as short as shrinking makes it; nil when the

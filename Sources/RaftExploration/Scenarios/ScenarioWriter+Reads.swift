@@ -17,6 +17,7 @@ extension ScenarioWriter {
 
   /// Reads at the followers too: a leader may have applied more than the index that it names.
   mutating func read(at leader: NodeID) -> Bool {
+    if let id = replay.slowApplication { act(.holdApplication(id, false)) }
     guard let newest = run.cluster.commits.records.last(where: { $0.request != nil }) else { return false }
     for node in run.cluster.nodes where node.raft?.replica.leader == leader { act(.read(node: node.id, key: Self.key(Int(newest.index)))) }
     deliverAll { message, _ in

@@ -23,8 +23,8 @@ struct LevelWriter {
   }
 
   private mutating func writePiece() throws {
-    try states.file.write(to: place.files)
-    try hashes.write(to: place.files)
+    try states.file.write(at: place)
+    try hashes.write(at: place)
     level.stateCount += states.count
     level.pieceCount += 1
     (states, hashes) = Self.emptyPiece(level.pieceCount, depth, place)

@@ -74,7 +74,7 @@ extension ModelShard {
     ledger = try allLedgers()[place.shard.number - 1]
     for (depth, level) in ledger.levels.enumerated() {
       for piece in 0..<level.pieceCount {
-        var file = try ShardFile(place.hashesName(depth, piece), in: place.files)
+        var file = try ShardFile(place.hashesName(depth, piece), at: place)
         while !file.isAtEnd { visited.insert(try StateHash(from: &file)) }
       }
     }
@@ -94,7 +94,7 @@ extension ModelShard {
       (0..<ledger.levels[depth].pieceCount).map { ShardPlace.foundName(by: finder + 1, for: place.shard.number, depth, $0) }
     }
     var writer = LevelWriter(depth: depth + 1, place: place)
-    try StateMerge(names: names, files: place.files).read { hash, way in
+    try StateMerge(names: names, place: place).read { hash, way in
       if visited.insert(hash) { try writer.add(hash, way) }
     }
     ledger.levels.append(try writer.finish())
@@ -106,7 +106,7 @@ extension ModelShard {
   @_specialize(where Model == ClusterModel<MacroSteps>) @_specialize(where Model == ClusterModel<SingleMessages>) @inline(never)
   private mutating func expandPiece() throws {
     let (depth, piece) = (depth, ledger.levels[depth].piecesDone)
-    var states = StateFile(try ShardFile(place.statesName(depth, piece), in: place.files))
+    var states = StateFile(try ShardFile(place.statesName(depth, piece), at: place))
     var found = (1...place.shard.count).map { StateFile(ShardFile(ShardPlace.foundName(by: place.shard.number, for: $0, depth, piece))) }
     // Most states are found again soon, and need not be written twice.
     var recent = [StateHash](repeating: StateHash(), count: 2 << (Int.bitWidth - place.statesPerPiece.leadingZeroBitCount))
@@ -116,7 +116,7 @@ extension ModelShard {
       }
       expand(behind: states.way, into: &found, &recent)
     }
-    for states in found { try states.file.write(to: place.files) }
+    for states in found { try states.file.write(at: place) }
     ledger.levels[depth].piecesDone += 1
     try ledger.write(at: place)
     place.files.remove(states.file.name)

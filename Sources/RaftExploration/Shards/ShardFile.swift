@@ -10,28 +10,29 @@ struct ShardFile: Sendable {
   init(_ name: String) { self.name = name }
 
   /// Reads one; nil where there is none.
-  init?(_ name: String, ifIn files: any SearchFiles) throws {
+  init?(_ name: String, ifIn files: any SearchFiles, title: String) throws {
     guard let whole = try files.read(name) else { return nil }
     self.name = name
     bytes = Array(whole[..<max(whole.count - 8, 0)])
-    guard whole.suffix(8).elementsEqual(checkSum) else { throw damaged }
+    guard whole.suffix(8).elementsEqual(checkSum(title)) else { throw damaged }
   }
 
   /// Reads one that must be there.
-  init(_ name: String, in files: any SearchFiles) throws {
-    guard let file = try ShardFile(name, ifIn: files) else { throw ShardError(name, "is missing") }
+  init(_ name: String, at place: ShardPlace) throws {
+    guard let file = try ShardFile(name, ifIn: place.files, title: place.title) else { throw ShardError(name, "is missing") }
     self = file
   }
 
-  func write(to files: any SearchFiles) throws { try files.write(name, bytes + checkSum) }
+  func write(to files: any SearchFiles, title: String) throws { try files.write(name, bytes + checkSum(title)) }
+  func write(at place: ShardPlace) throws { try write(to: place.files, title: place.title) }
 
   var isAtEnd: Bool { position == bytes.count }
   var damaged: ShardError { ShardError(name, "is damaged") }
 
-  /// The name is in it, so that no file can stand for another.
-  private var checkSum: [UInt8] {
+  /// The search's title and the name are in it, so that no file can stand for another.
+  private func checkSum(_ title: String) -> [UInt8] {
     func add(_ sum: UInt64, _ byte: UInt8) -> UInt64 { (sum ^ UInt64(byte)) &* 0x100_0000_01B3 }
-    return withUnsafeBytes(of: bytes.reduce(name.utf8.reduce(1, add), add).mixed.littleEndian, Array.init)
+    return withUnsafeBytes(of: bytes.reduce((title + name).utf8.reduce(1, add), add).mixed.littleEndian, Array.init)
   }
 }
 

@@ -24,14 +24,15 @@ struct ShardLedger: Sendable {
 }
 
 extension ShardLedger {
-  /// Reads the ledger of a shard. One that has not begun has an empty one.
+  /// Reads the ledger of a shard. One that has not begun has an empty one. It holds the title itself, so that an error can name it.
   init(of shard: Int, at place: ShardPlace) throws {
-    guard var file = try ShardFile(Self.name(shard), ifIn: place.files) else { return }
+    guard var file = try ShardFile(Self.name(shard), ifIn: place.files, title: "") else { return }
     var title: [UInt8] = []
     try file.next(into: &title)
     guard title.elementsEqual(place.title.utf8) else {
       throw ShardError(
-        file.name, "belongs to another search (\(String(decoding: title, as: UTF8.self)))", expected: "its options, or another directory")
+        file.name, "belongs to another search (\(String(decoding: title, as: UTF8.self)))",
+        expected: "its options and as many shards or jobs, or another directory")
     }
     try file.next(into: &breaking)
     while !file.isAtEnd {
@@ -48,6 +49,6 @@ extension ShardLedger {
     for level in levels {
       for number in [level.stateCount, level.pieceCount, level.piecesDone, level.statesDone, level.transitions] { file.add(number) }
     }
-    try file.write(to: place.files)
+    try file.write(to: place.files, title: "")
   }
 }

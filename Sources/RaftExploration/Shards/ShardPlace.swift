@@ -3,7 +3,7 @@ public struct ShardPlace: Sendable {
   let shard: Shard
   let files: any SearchFiles
   let title: String
-  let statesPerPiece: Int
+  var statesPerPiece: Int
 
   /// - Parameters:
   ///   - title: tells this search from all others. Files with another title are refused.

@@ -4,10 +4,10 @@ struct StateMerge {
     var names: ArraySlice<String>
     var states = StateFile(ShardFile(""))
 
-    mutating func advance(_ files: any SearchFiles) throws -> Bool {
+    mutating func advance(_ place: ShardPlace) throws -> Bool {
       while try !states.advance() {
         guard let name = names.popFirst() else { return false }
-        states = StateFile(try ShardFile(name, in: files))
+        states = StateFile(try ShardFile(name, at: place))
       }
       return true
     }
@@ -15,16 +15,16 @@ struct StateMerge {
 
   /// The files of each shard, in their order.
   let names: [[String]]
-  let files: any SearchFiles
+  let place: ShardPlace
 
   func read(into take: (StateHash, Way) throws -> Void) throws {
     var sources = try names.compactMap { names in
       var source = Source(names: names[...])
-      return try source.advance(files) ? source : nil
+      return try source.advance(place) ? source : nil
     }
     while let first = sources.indices.min(by: { sources[$0].states.way.lexicographicallyPrecedes(sources[$1].states.way) }) {
       try take(sources[first].states.hash, sources[first].states.way)
-      if try !sources[first].advance(files) { sources.remove(at: first) }
+      if try !sources[first].advance(place) { sources.remove(at: first) }
     }
   }
 }

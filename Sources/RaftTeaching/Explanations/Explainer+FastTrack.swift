@@ -6,8 +6,11 @@ extension Explainer {
     switch decision {
     case .fastProposed(let index, let content, let attempt):
       let again = attempt > 1 ? " again, for the \(ordinal(attempt)) time" : ""
+      var value = quoted(content)
+      // Where a rule is off, the name may be that of an earlier value too.
+      for case .requested(_, let asked) in happened where attempt == 1 && !settings.mutants.isEmpty { value = asked.quoted }
       return Sentence(
-        node, "proposes \(quoted(content))\(again) straight to all nodes, aimed at index \(index)", .selfApproved, attempt > 1 ? .l1 : .l6)
+        node, "proposes \(value)\(again) straight to all nodes, aimed at index \(index)", .selfApproved, attempt > 1 ? .l1 : .l6)
     case .classicProposed(let leader, let reason): return classicProposed(node, leader ?? noNode, reason)
     case .slotFilled(let index, let content, _, let lastLeaderTerm, let term):
       return slotFilled(node, index, content, lastLeaderTerm, term, isVoted: false)

@@ -39,12 +39,17 @@ struct Contrast {
   private init(text: String, parting: Why.Cause?) { (self.text, self.parting) = (text, parting) }
 
   private init(_ broken: Run, _ whole: (run: Run, impossible: Int?)) {
-    let opening = "With all rules on, the same commands break nothing."
-    // Without a rule the same facts are told more carefully, which is no difference.
-    for event in 1...broken.eventCount where broken.record(of: event)?.facts != whole.run.record(of: event)?.facts {
-      let here = Self.texts(of: event, in: broken)
-      let there = event == whole.impossible ? [] : Self.texts(of: event, in: whole.run)
-      let (own, other) = (here.first { !there.contains($0) }, there.first { !here.contains($0) })
+    let opening = "With all rules on, the same commands break nothing" + (whole.impossible == nil ? "." : ", as far as they are possible.")
+    var (one, another) = (Cluster(settings: broken.settings), Cluster(settings: whole.run.settings))
+    for event in 1...broken.eventCount {
+      let (record, counterpart) = (broken.input(of: event).map { one.apply($0) }, whole.run.input(of: event).map { another.apply($0) })
+      if record?.facts == counterpart?.facts && one.network.sentCount == another.network.sentCount { continue }
+      // Without a rule the same facts are told more carefully. So both are compared in the words of one teller.
+      let (here, there) = (
+        Self.texts(record, one) + Self.sent(one), event == whole.impossible ? [] : Self.texts(counterpart, one) + Self.sent(another)
+      )
+      let own = here.first { !there.contains($0) }
+      let other = zip(there, Self.texts(counterpart, whole.run.cluster) + Self.sent(another)).first { !here.contains($0.0) }?.1
       guard let line = own ?? (other == nil ? nil : here.first) else { continue }
       let sides = [own.map { "Only here: \($0)." }, other.map { "Only with all rules: \($0)." }].compactMap { $0 }
       self.init(
@@ -62,5 +67,17 @@ struct Contrast {
     return run.cluster.violations.isEmpty ? (run, impossible.first.map { $0 + 1 }) : nil
   }
 
-  private static func texts(of event: Int, in run: Run) -> [String] { run.sentences(of: event).map(\.line) }
+  /// What has left the nodes in the last event. No line of the events tells of it.
+  private static func sent(_ cluster: Cluster) -> [String] {
+    cluster.network.messages.filter { $0.sentByEvent == cluster.eventCount }.map {
+      "\(nodeName($0.sender)) sends \($0.message.kind) to \(nodeName($0.message.to))"
+    }
+  }
+
+  private static func texts(_ record: EventRecord?, _ cluster: Cluster) -> [String] {
+    guard let record else { return [] }
+    return Explainer(cluster).telling(record).located().map { sentence, _ in
+      (sentence.node.map { "\(nodeName($0)) " } ?? "") + sentence.text
+    }
+  }
 }

@@ -134,8 +134,14 @@ struct Explore: ParsableCommand {
       throw ValidationError("--checkpoints: expected without \(name)")
     }
     if fine && limits.reads { throw ValidationError("--reads: expected without --fine, which has none") }
+    if limits.joining && limits.change != nil { throw ValidationError("--joining: expected without --change") }
+    if eachMutant && (limits.change != nil || limits.reads || options.open) {
+      throw ValidationError(
+        "--each-mutant: expected without --change, --reads and --open, since it makes many searches with bounds of their own")
+    }
     guard clocks.areGiven else { return }
     others += [
+      ("--values", limits.values > 2), ("--log", limits.log != nil), ("--compactions", limits.compactions > 1),
       ("--fine", fine), ("--from", from != nil), ("--change", limits.bounds.change != nil), ("--properties", properties != nil),
       ("--slow-application", limits.slowApplication), ("--repeated-requests", limits.repeatedRequests),
     ]
@@ -151,7 +157,7 @@ struct Explore: ParsableCommand {
   private func chosenProperties() throws -> Set<ExplorationViolation.Property> {
     guard let properties else { return Set(ExplorationViolation.Property.allCases) }
     var chosen: Set<ExplorationViolation.Property> = []
-    for name in properties.split(separator: ",").map(String.init) {
+    for name in properties.split(separator: ",", omittingEmptySubsequences: false).map(String.init) {
       guard let property = ExplorationViolation.Property(rawValue: name) else {
         let known = ExplorationViolation.Property.allCases.map(\.rawValue).joined(separator: " ")
         throw ValidationError("--properties \(name): expected one of \(known)")
@@ -226,10 +232,11 @@ struct Explore: ParsableCommand {
       ? found.messageScenario(bounds: start.bounds, mutants: mutants, title: title, searchingStates: 3_000_000)
       : found.scenario(bounds: start.bounds, mutants: mutants, title: title, searchingStates: 3_000_000, behind: start.prefix)
     guard let scenario else {
-      throw Failure.unusable("\(output ?? "the scenario") is not written: the simulation's messages cannot bring this schedule about")
+      throw Failure.failed("\(output ?? "the scenario") is not written: the simulation's messages cannot bring this schedule about")
     }
     var runner = ScenarioRunner(scenario: scenario, file: "counterexample")
     _ = runner.runToEnd()
+    if markdown == nil { try Output.line("In the simulation, where values may have traded their names:") }
     let find = Find(run: runner.run, text: scenario.text)
     try find.tell(output: output, isSilent: markdown != nil)
     if options.open { try find.open() }

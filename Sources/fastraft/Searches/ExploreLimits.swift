@@ -71,7 +71,7 @@ struct ExploreLimits: ParsableArguments {
   /// The bounds of the search.
   var bounds: ExplorationBounds {
     var bounds = ExplorationBounds(
-      nodeCount: nodes ?? 3, userIndexMax: userIndexes, indexMax: log ?? userIndexes + terms - 1, termMax: terms, valuesPerIndex: values,
+      nodeCount: nodes ?? 3, userIndexMax: userIndexes, indexMax: log ?? userIndexes &+ terms &- 1, termMax: terms, valuesPerIndex: values,
       crashesMax: crashes, compactionsMax: compactions, stepsMax: steps, change: change ?? (joining ? .promote : nil))
     bounds.isClassic = classic
     bounds.hasReads = reads

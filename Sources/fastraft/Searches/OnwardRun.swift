@@ -28,11 +28,12 @@ struct OnwardRun {
   private func search(_ progress: ExploreProgress) throws -> OnwardReport {
     var search = OnwardSearch(from: start, bounds: bounds, coreCount: options.coreCount)
     guard let path = options.checkpoints else {
-      while !options.isOverdue(progress), search.search(transitions: 50_000, statesMax: statesMax) { progress.show(search.report) }
+      while !options.isOverdue(progress), search.search(transitions: 20_000, statesMax: statesMax) { progress.show(search.report) }
       return search.report
     }
-    let title = (["state \(String(start.stateDigest(), radix: 16))", "\(bounds)"] + start.settings.mutants.map(\.name)).joined(
-      separator: ", ")
+    let cluster = Run(settings: start.settings).journalText(title: "").split(separator: "\n").filter { !$0.hasPrefix("#") }.joined(
+      separator: " ")
+    let title = "\(cluster), state \(String(start.stateDigest(), radix: 16)), \(bounds)"
     var shards = try ShardedSearch(in: path, title: title, options: options, shard: search.shard)
     var report = OnwardReport()
     (report.progress, report.counterexample) = try shards.run(statesMax: statesMax, progress)
