@@ -54,15 +54,28 @@ public enum MutantTrial {
   /// - Parameter statesMax: how many distinct states each search meets at most.
   public static func search(_ mutant: Mutant, statesMax: Int) -> String? {
     let known = MutantSearch.all.filter { $0.mutant == mutant }.map { ($0.bounds, $0.prefix) }
-    var general = ExplorationBounds(nodeCount: mutant.nodeCountMin, userIndexMax: 2, indexMax: 4)
-    general.hasReads = true
-    for (bounds, prefix) in known.isEmpty ? [(general, [])] : known {
+    for (bounds, prefix) in known.isEmpty ? generalBounds(for: mutant).map({ ($0, []) }) : known {
       var explorer = Explorer(bounds: bounds, mutants: [mutant], prefix: prefix)
       while explorer.report.states < statesMax && explorer.explore(states: 20_000, statesMax: statesMax) {}
       guard let found = explorer.report.counterexample else { continue }
       return "\(found.violation.property.rawValue), \(found.schedule.count) steps"
     }
     return nil
+  }
+
+  /// Where a mutant is looked for that has no search of its own: with faults, with slow disks, and with changes of the members; always with reads.
+  private static func generalBounds(for mutant: Mutant) -> [ExplorationBounds] {
+    let faults = ExplorationBounds(nodeCount: mutant.nodeCountMin, userIndexMax: 2, indexMax: 4)
+    var slow = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, compactionsMax: 0)
+    slow.hasSlowDisks = true
+    let changes = [(PlannedChange.removeLeader, 2), (.swap, 3), (.joint, 3)].map { change, nodeCount in
+      ExplorationBounds(nodeCount: nodeCount, termMax: 2, valuesPerIndex: 1, crashesMax: 0, compactionsMax: 0, change: change)
+    }
+    return ([faults, slow] + changes).map { bounds in
+      var bounds = bounds
+      bounds.hasReads = true
+      return bounds
+    }
   }
 }
 
