@@ -33,7 +33,8 @@ import Testing
     "Log/ReadPause.swift": 2,
     "Log/SnapshotDrafts.swift": 3,
     "Tracker/Inflights.swift": 2,
-    "Tracker/ProgressMap.swift": 4,
+    "Tracker/ProgressMap.swift": 5,
+    "Node/RawNode+Erasing.swift": 1,
     "Tracker/ProgressTracker.swift": 4,
   ]
 

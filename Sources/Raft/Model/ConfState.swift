@@ -30,10 +30,10 @@ extension ConfState {
 
 extension ConfState: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(voters)
-    encoder.encode(learners)
-    encoder.encode(votersOutgoing)
-    encoder.encode(learnersNext)
+    encoder.encode(byName: voters)
+    encoder.encode(byName: learners)
+    encoder.encode(byName: votersOutgoing)
+    encoder.encode(byName: learnersNext)
     encoder.encode(autoLeave)
   }
 }

@@ -38,6 +38,7 @@ extension ContentID: CustomStringConvertible {
 
 extension ContentID: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
+    if let aliases = encoder.aliases { return encoder.encode(aliases.alias(of: self)) }
     encoder.encode(node)
     encoder.encode(incarnation)
     encoder.encode(sequence)

@@ -93,12 +93,16 @@ extension Array where Element == Entry {
 
 extension Entry: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(term)
+    encoder.encode(insertedBy == .`self` && encoder.omits(.slotTerms) ? 0 : term)
     encoder.encode(index)
     encoder.encode(kind)
     encoder.encode(insertedBy)
-    encoder.encode(content)
-    encoder.encode(data)
+    if let aliases = encoder.aliases {
+      encoder.encode(aliases.alias(ofValueIn: self))
+    } else {
+      encoder.encode(content)
+      encoder.encode(data)
+    }
     // Two bytes that count against the size limits.
     encoder.encode(namesNormalKind)
   }

@@ -32,7 +32,7 @@ extension HardState: StateEncodable {
     encoder.encode(term)
     encoder.encode(voteOrNoNode)
     encoder.encode(commit)
-    encoder.encode(incarnation)
+    encoder.encode(incarnation: incarnation)
   }
 }
 

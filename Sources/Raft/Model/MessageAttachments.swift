@@ -64,9 +64,9 @@ extension MessageAttachments: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(snapshot)
     encoder.encode(context)
-    encoder.encode(responses)
+    encoder.encode(byName: responses)
     encoder.encode(vote)
-    encoder.encode(incarnation)
+    encoder.encode(incarnation: incarnation)
     encoder.encode(slotWrites)
     if !encoder.omits(.counts) { encoder.encode(slotSequence) }
     encoder.encode(Int(hintPart))

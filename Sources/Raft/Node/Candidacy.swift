@@ -63,7 +63,7 @@ extension Candidacy: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(votes)
     // Reports are weighed by index, in whatever order they came (rule R10).
-    encoder.encode(reports.sorted { $0.voter < $1.voter })
+    encoder.encode(encoder.known(reports) { $0.voter }.sorted { $0.voter < $1.voter })
   }
 }
 

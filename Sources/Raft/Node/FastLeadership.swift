@@ -1,7 +1,7 @@
 /// What a leader keeps for the fast track. None of it is durable.
 package struct FastLeadership: Hashable, Sendable {
   /// The leader's own no-op; nothing goes fast before it is classically committed (rule R3).
-  package private(set) var noop: LogIndex
+  package internal(set) var noop: LogIndex
   /// Nothing goes fast before this index is classically committed (rule R14.3).
   package var barrier: LogIndex = 0
   /// The votes (rule R4).

@@ -143,7 +143,7 @@ extension FastProposer {
 
 extension FastProposer: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(incarnation)
+    encoder.encode(incarnation: incarnation)
     encoder.encode(isIncarnationStable)
     encoder.encode(isSuspended)
     encoder.encode(inFlight)

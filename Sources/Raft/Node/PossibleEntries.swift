@@ -117,7 +117,7 @@ extension PossibleEntries: StateEncodable {
 extension PossibleEntries.Tally: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(index)
-    encoder.encode(unordered: votes)
+    encoder.encode(unordered: encoder.known(votes) { $0.voter })
     encoder.encode(unordered: values)
   }
 }

@@ -1,7 +1,7 @@
 /// Something whose state can be told from others.
 ///
 /// A type says once, beside its fields, what belongs to its state. The digest of a run, the check of a share token, the comparison of two
-/// states and the fingerprints of the search on from any state come from that. A test changes each stored field and asks whether the
+/// states and the fingerprints of all searches come from that. A test changes each stored field and asks whether the
 /// encoding notices; what it need not notice stands in a list there, with the reason.
 package protocol StateEncodable {
   /// Hands over every field that can influence what happens next, in a fixed order.
@@ -10,8 +10,8 @@ package protocol StateEncodable {
 
 extension StateEncodable {
   /// The fingerprint of the state, without what is to be left out.
-  package func fingerprint(omitting omissions: StateOmissions = []) -> Fingerprint {
-    var encoder = StateEncoder(omitting: omissions)
+  package func fingerprint(omitting omissions: StateOmissions = [], aliases: (any StateAliases)? = nil) -> Fingerprint {
+    var encoder = StateEncoder(omitting: omissions, aliases: aliases)
     encode(into: &encoder)
     return encoder.fingerprint
   }
@@ -24,5 +24,5 @@ extension UInt64: StateEncodable {
 
 extension NodeID: StateEncodable {
   /// The node's number.
-  package func encode(into encoder: inout StateEncoder) { encoder.encode(value) }
+  package func encode(into encoder: inout StateEncoder) { encoder.encode(self) }
 }

@@ -5,11 +5,14 @@ package struct StateEncoder: Sendable {
   @usableFromInline package var fingerprint = Fingerprint()
   /// What is to be left out.
   @usableFromInline package let omissions: StateOmissions
+  /// What stands for names; nil where they count.
+  @usableFromInline package let aliases: (any StateAliases)?
 
   /// Begins with nothing.
   @inlinable
-  package init(omitting omissions: StateOmissions = []) {
+  package init(omitting omissions: StateOmissions = [], aliases: (any StateAliases)? = nil) {
     self.omissions = omissions
+    self.aliases = aliases
   }
 
   /// Whether something is to be left out.
@@ -30,7 +33,7 @@ package struct StateEncoder: Sendable {
 
   /// Takes a node.
   @inlinable @inline(__always)
-  package mutating func encode(_ node: NodeID) { fingerprint.combine(node.value) }
+  package mutating func encode(_ node: NodeID) { fingerprint.combine(aliases?.alias(of: node) ?? node.value) }
 
   /// Takes a truth value.
   @inlinable @inline(__always)
@@ -59,6 +62,20 @@ package struct StateEncoder: Sendable {
 }
 
 extension StateEncoder {
+  /// Takes the number of one of the node's lives.
+  package mutating func encode(incarnation: UInt64) { encode(aliases?.alias(ofIncarnation: incarnation) ?? incarnation) }
+
+  /// Takes states that stand in the order of nodes' names. Under aliases that order says nothing.
+  package mutating func encode(byName states: [some StateEncodable]) {
+    if aliases == nil { encode(states) } else { encode(unordered: states) }
+  }
+
+  /// Those of the items that are encoded, where each is what a leader or a candidate knows of one node.
+  package func known<Item>(_ items: [Item], of node: (Item) -> NodeID) -> [Item] {
+    guard let peer = aliases?.peer else { return items }
+    return items.filter { node($0) == peer }
+  }
+
   /// Takes a state.
   package mutating func encode(_ state: some StateEncodable) { state.encode(into: &self) }
 
@@ -79,7 +96,7 @@ extension StateEncoder {
     encode(states.count)
     var sum = Fingerprint()
     for state in states {
-      var encoder = StateEncoder(omitting: omissions)
+      var encoder = StateEncoder(omitting: omissions, aliases: aliases)
       state.encode(into: &encoder)
       sum.add(encoder.fingerprint)
     }

@@ -4,7 +4,6 @@ package struct StateOmissions: OptionSet, Sendable {
   /// The bits.
   @usableFromInline package let rawValue: UInt8
 
-  /// Makes a set from bits.
   @usableFromInline package init(rawValue: UInt8) {
     self.rawValue = rawValue
   }
@@ -15,4 +14,6 @@ package struct StateOmissions: OptionSet, Sendable {
   @usableFromInline package static let arrivals = StateOmissions(rawValue: 2)
   /// How often something was done before: writes of slots, starts, requests. Such counts name what comes next and decide nothing.
   @usableFromInline package static let counts = StateOmissions(rawValue: 4)
+  /// The term in which a slot was filled. No rule looks at it.
+  @usableFromInline package static let slotTerms = StateOmissions(rawValue: 8)
 }

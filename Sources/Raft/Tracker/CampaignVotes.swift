@@ -40,6 +40,7 @@ extension ProgressTracker {
 
 extension CampaignVotes: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
+    let answers = encoder.known(answers) { $0.voter }
     // Whoever answered first does not matter.
     encoder.encode(answers.count)
     for answer in answers.sorted(by: { $0.voter < $1.voter }) {

@@ -106,6 +106,7 @@ extension ProgressMap: CustomStringConvertible {
 
 extension ProgressMap: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
+    if let peer = encoder.aliases?.peer { return encoder.encode(self[peer]) }
     encoder.encode(ids)
     encoder.encode(values)
   }

@@ -40,10 +40,10 @@ extension TrackerConfig: CustomStringConvertible {
 
 extension TrackerConfig: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(voters.incoming.voters.ids)
-    encoder.encode(voters.outgoing.voters.ids)
-    encoder.encode(learners.ids)
-    encoder.encode(learnersNext.ids)
+    encoder.encode(byName: voters.incoming.voters.ids)
+    encoder.encode(byName: voters.outgoing.voters.ids)
+    encoder.encode(byName: learners.ids)
+    encoder.encode(byName: learnersNext.ids)
     encoder.encode(autoLeave)
   }
 }

@@ -90,7 +90,7 @@ extension ClusterModel {
     let sent = table.log(state.logs[summary.term] - 1)
     let log = table.log(summary.log)
     guard sent.first < log.first else { return summary.log }
-    return table.intern(LogRecord(previous: sent.previous, entries: sent.entries.filter { $0.index < log.first } + log.entries))
+    return table.intern(KnownLog(previous: sent.previous, entries: sent.entries.filter { $0.index < log.first } + log.entries))
   }
 
   /// Entries of the same index and term hold the same value.
@@ -102,7 +102,7 @@ extension ClusterModel {
     }
   }
 
-  private mutating func judgeMatch(_ own: LogRecord, _ other: LogRecord, _ column: Int, _ otherColumn: Int) {
+  private mutating func judgeMatch(_ own: KnownLog, _ other: KnownLog, _ column: Int, _ otherColumn: Int) {
     for entry in own.entries {
       guard let counterpart = other.entry(at: Int(entry.index)), counterpart.term == entry.term,
         counterpart.content != entry.content || counterpart.data != entry.data

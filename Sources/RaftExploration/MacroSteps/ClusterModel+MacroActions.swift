@@ -25,7 +25,7 @@ extension ClusterModel where Grain == MacroSteps {
     let granters = granters | (candidate.hasOwnVote ? 1 << node.value : 0)
     func agrees(_ half: UInt8) -> Bool {
       let count = half.nonzeroBitCount
-      let needed = broken.contains(.halfIsClassicQuorum) ? (count + 1) / 2 : QuorumSize.classic(voters: count)
+      let needed = QuorumSize.classic(voters: count, broken: broken)
       return (granters & half).nonzeroBitCount >= needed
     }
     return agrees(candidate.incomingBits) && (candidate.outgoingBits == 0 || agrees(candidate.outgoingBits))

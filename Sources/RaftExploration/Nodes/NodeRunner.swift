@@ -155,7 +155,7 @@ struct NodeRunner {
   }
 
   private func append(
-    _ log: LogRecord, _ term: Int, _ from: NodeID, _ behind: Int, _ through: Int, _ commit: Int, _ fast: Int
+    _ log: KnownLog, _ term: Int, _ from: NodeID, _ behind: Int, _ through: Int, _ commit: Int, _ fast: Int
   ) -> Message {
     let entries = through > behind ? Array(log.entries[(behind + 1 - log.first)...(through - log.first)]) : []
     let isFast = raft.replica.config.enableFastPath

@@ -22,11 +22,11 @@ package struct NodeState: Sendable {
   }
 
   /// The log on the disk.
-  var diskRecord: LogRecord {
+  var diskLog: KnownLog {
     let storage = raft.storage
     let first = storage.firstIndex()
     let previous = EntryPosition(term: (try? storage.term(at: first - 1)) ?? 0, index: first - 1)
-    return LogRecord(previous: previous, entries: LogRecord.alike(diskEntries))
+    return KnownLog(previous: previous, entries: KnownLog.alike(diskEntries))
   }
 
   /// The entries of the log on the disk.

@@ -25,7 +25,7 @@ struct NodeTable: Sendable {
   private(set) var ownFingerprintsAfterElection: [Fingerprint] = []
   /// What leaders know of each node, by column.
   private(set) var peerFingerprints: [Fingerprint] = []
-  private(set) var logs: [LogRecord] = []
+  private(set) var logs: [KnownLog] = []
   private(set) var logFingerprints: [Fingerprint] = []
   private(set) var logValues: [ValuesHeld] = []
   private(set) var messages: [Message] = []
@@ -39,7 +39,7 @@ struct NodeTable: Sendable {
   private var envelopes: [Envelope] = []
   private var recent = RecentOutcomes()
   private var stateIDs: [Fingerprint: NodeStateID] = [:]
-  private var logIDs: [LogRecord: LogID] = [:]
+  private var logIDs: [KnownLog: LogID] = [:]
   private var messageIDs: [Message: MessageID] = [:]
   private var outcomes: [Transition: Outcomes] = [:]
 
@@ -66,7 +66,7 @@ struct NodeTable: Sendable {
     _read { yield summaries[Int(id)] }
   }
 
-  func log(_ id: LogID) -> LogRecord { logs[Int(id)] }
+  func log(_ id: LogID) -> KnownLog { logs[Int(id)] }
   func message(_ id: MessageID) -> Message { messages[Int(id)] }
   func envelope(_ id: MessageID) -> Envelope { envelopes[Int(id)] }
 }
@@ -128,7 +128,7 @@ extension NodeTable {
     let id = MessageID(messages.count)
     messages.append(message)
     envelopes.append(Envelope(message))
-    exactMessageFingerprints.append(exactFingerprint(message))
+    exactMessageFingerprints.append(message.fingerprint())
     messageValues.append(values(of: message.entries))
     for number in 0..<exchangeCount { messageFingerprints.append(fingerprint(message, ValueExchange(number: number))) }
     messageIDs[message] = id
@@ -150,7 +150,7 @@ extension NodeTable {
   }
 
   /// Takes a log into the collection.
-  mutating func intern(_ log: LogRecord) -> LogID {
+  mutating func intern(_ log: KnownLog) -> LogID {
     if let known = logIDs[log] { return known }
     let id = LogID(logs.count)
     logs.append(log)
@@ -160,7 +160,7 @@ extension NodeTable {
     return id
   }
 
-  private func fingerprint(_ log: LogRecord, _ exchange: ValueExchange) -> Fingerprint {
+  private func fingerprint(_ log: KnownLog, _ exchange: ValueExchange) -> Fingerprint {
     var fingerprint = Fingerprint(5)
     fingerprint.combine(log.previous.index)
     fingerprint.combine(log.previous.term.value)
@@ -173,25 +173,35 @@ extension NodeTable {
 
   /// Takes a node's state into the collection.
   mutating func intern(_ node: NodeState) -> NodeStateID {
-    var fingerprinter = NodeFingerprinter(node: node, nodeCount: nodeCount, change: change, broken: broken, grain: grain)
-    let exact = tellsEncodingsApart ? node.fingerprint() : fingerprinter.exactFingerprint()
+    let fingerprinter = fingerprinter(of: node)
+    let exact = tellsEncodingsApart ? node.fingerprint() : fingerprinter.exact
     if let known = stateIDs[exact] { return known }
     let id = NodeStateID(summaries.count)
-    let log = intern(fingerprinter.logRecord)
-    var summary = fingerprinter.summary(log: log, durableLog: node.isDiskSlow ? intern(node.diskRecord) : log)
-    let knowsPeers = summary.role == .leader || fingerprinter.isElectedByOthers
+    let summarizer = NodeSummarizer(node: node, nodeCount: nodeCount, change: change)
+    let log = intern(summarizer.knownLog)
+    var summary = summarizer.summary(log: log, durableLog: node.isDiskSlow ? intern(node.diskLog) : log)
+    let knowsPeers = summary.role == .leader || summarizer.isElectedByOthers
     if knowsPeers { summary.peerFingerprintsStart = peerFingerprints.count }
-    for number in 0..<exchangeCount {
-      fingerprinter.exchange = ValueExchange(number: number)
-      ownFingerprints.append(fingerprinter.ownFingerprint(isElecting: true))
-      ownFingerprintsAfterElection.append(fingerprinter.ownFingerprint(isElecting: false))
-      if !knowsPeers { continue }
-      for column in 0..<nodeCount { peerFingerprints.append(fingerprinter.peerFingerprint(column, isExact: false)) }
-    }
+    if grain == .macroSteps { addNamelessFingerprints(fingerprinter, knowsPeers: knowsPeers) }
     summaries.append(summary)
     states.append(node)
     exactFingerprints.append(exact)
     stateIDs[exact] = id
     return id
+  }
+
+  func fingerprinter(of node: NodeState) -> NodeFingerprinter {
+    NodeFingerprinter(node, nodeCount: nodeCount, change: change, broken: broken, grain: grain)
+  }
+
+  private mutating func addNamelessFingerprints(_ fingerprinter: NodeFingerprinter, knowsPeers: Bool) {
+    let afterElection = fingerprinter.afterElection
+    for number in 0..<exchangeCount {
+      let exchange = ValueExchange(number: number)
+      ownFingerprints.append(fingerprinter.own(exchange))
+      ownFingerprintsAfterElection.append(afterElection.own(exchange))
+      if !knowsPeers { continue }
+      for peer in 1...NodeID(nodeCount) { peerFingerprints.append(fingerprinter.knowledge(of: peer, exchange)) }
+    }
   }
 }

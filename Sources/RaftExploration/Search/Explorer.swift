@@ -87,10 +87,7 @@ public struct Explorer: Sendable {
 
   /// What tells the state of a node from others, with all names of nodes in it.
   package func fingerprint(of node: NodeState) -> Fingerprint? {
-    guard let table else { return nil }
-    return NodeFingerprinter(
-      node: node, nodeCount: table.nodeCount, change: table.change, broken: table.broken, grain: table.grain
-    ).exactFingerprint()
+    table?.fingerprinter(of: node).exact
   }
 }
 

@@ -12,8 +12,6 @@ public struct MutantSearch: Hashable, Sendable {
   /// The steps that it starts behind; none where the whole schedule is within reach.
   public let prefix: [ScheduleStep]
 
-  /// Makes a search.
-  ///
   /// - Precondition: there is a mutant of this name.
   init(
     _ name: String, nodes: Int, indexes: Int, log: Int, terms: Int, crashes: Int = 0, compactions: Int = 0, joining: Bool = false,

@@ -3,7 +3,7 @@ struct LevelWriter {
   private let place: ShardPlace
   private let depth: Int
   private var level = ShardLedger.Level()
-  private var states: StateFile
+  private var states: FrontierFile
   private var hashes: ShardFile
 
   init(depth: Int, place: ShardPlace) {
@@ -30,7 +30,7 @@ struct LevelWriter {
     (states, hashes) = Self.emptyPiece(level.pieceCount, depth, place)
   }
 
-  private static func emptyPiece(_ piece: Int, _ depth: Int, _ place: ShardPlace) -> (StateFile, ShardFile) {
-    (StateFile(ShardFile(place.statesName(depth, piece))), ShardFile(place.hashesName(depth, piece)))
+  private static func emptyPiece(_ piece: Int, _ depth: Int, _ place: ShardPlace) -> (FrontierFile, ShardFile) {
+    (FrontierFile(ShardFile(place.statesName(depth, piece))), ShardFile(place.hashesName(depth, piece)))
   }
 }

@@ -106,8 +106,8 @@ extension ModelShard {
   @_specialize(where Model == ClusterModel<MacroSteps>) @_specialize(where Model == ClusterModel<SingleMessages>) @inline(never)
   private mutating func expandPiece() throws {
     let (depth, piece) = (depth, ledger.levels[depth].piecesDone)
-    var states = StateFile(try ShardFile(place.statesName(depth, piece), at: place))
-    var found = (1...place.shard.count).map { StateFile(ShardFile(ShardPlace.foundName(by: place.shard.number, for: $0, depth, piece))) }
+    var states = FrontierFile(try ShardFile(place.statesName(depth, piece), at: place))
+    var found = (1...place.shard.count).map { FrontierFile(ShardFile(ShardPlace.foundName(by: place.shard.number, for: $0, depth, piece))) }
     // Most states are found again soon, and need not be written twice.
     var recent = [StateHash](repeating: StateHash(), count: 2 << (Int.bitWidth - place.statesPerPiece.leadingZeroBitCount))
     while ledger.breaking.isEmpty, try states.advance() {
@@ -122,7 +122,7 @@ extension ModelShard {
     place.files.remove(states.file.name)
   }
 
-  private mutating func expand(behind way: Way, into found: inout [StateFile], _ recent: inout [StateHash]) {
+  private mutating func expand(behind way: Way, into found: inout [FrontierFile], _ recent: inout [StateHash]) {
     var longer = way + [0]
     let own = place.shard.number - 1
     let (triedCount, breaking) = walker.expand { [visited] choice, next, model in

@@ -2,12 +2,12 @@
 struct StateMerge {
   private struct Source {
     var names: ArraySlice<String>
-    var states = StateFile(ShardFile(""))
+    var states = FrontierFile(ShardFile(""))
 
     mutating func advance(_ place: ShardPlace) throws -> Bool {
       while try !states.advance() {
         guard let name = names.popFirst() else { return false }
-        states = StateFile(try ShardFile(name, at: place))
+        states = FrontierFile(try ShardFile(name, at: place))
       }
       return true
     }

@@ -59,21 +59,4 @@ extension NodeTable {
     let names = message.entries.map { Content.name(ofCode: Content.code(of: $0, nodeCount: nodeCount)) }
     return Delivery(fingerprint: deliveryFingerprint(id), message: message, names: names)
   }
-
-  /// Everything in a message, the names of nodes included.
-  func exactFingerprint(_ message: Message) -> Fingerprint {
-    var fingerprint = Fingerprint(9)
-    for number in [
-      UInt64(message.kind.rawValue), message.reject ? 1 : 0, message.to.value, message.from.value, message.term.value,
-      message.logTerm.value,
-      message.index,
-      message.commit, message.fastCommit, message.rejectHint, UInt64(message.hintPart), UInt64(message.hintPartCount),
-      message.snapshot?.index ?? 0, message.snapshot?.term.value ?? 0,
-    ] { fingerprint.combine(number) }
-    for entry in message.entries {
-      fingerprint.combine(entry.term.value << 32 | entry.index)
-      fingerprint.combine(entry.content.node.value << 32 | UInt64(Content.code(of: entry, nodeCount: nodeCount)))
-    }
-    return fingerprint
-  }
 }

@@ -2,7 +2,7 @@ import Raft
 import RaftExploration
 import Testing
 
-/// `fastraft explore` tells the states of a node apart by a list of its own. If that forgot a field that matters, the search would take one
+/// `fastraft explore` tells the states of a node apart by their encoding, after it has erased some of it. If that erased a field that matters, the search would take one
 /// state for another. What it leaves out stands in a list, with the reasons. What a leader, a candidate or a member's progress has is changed as
 /// a whole.
 @Suite("The fingerprint of a node in a search notices each field", .serialized) struct NodeFingerprintTests {

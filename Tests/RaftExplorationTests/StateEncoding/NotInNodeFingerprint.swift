@@ -1,4 +1,4 @@
-/// Fields of a node that its fingerprint in `fastraft explore` leaves out, each with the reason.
+/// Fields of a node that its fingerprint in `fastraft explore` need not notice, each with the reason.
 enum NotInNodeFingerprint {
   static let reasons = [
     "raft.isAsync": setting, "raft.replica.broken": setting,
@@ -10,7 +10,6 @@ enum NotInNodeFingerprint {
     "raft.replica.log.readPause": "no disk fails to read there",
     "raft.replica.messageCountLast": room, "raft.replica.messageAfterAppendCountLast": room,
     "raft.replica.postponedReads": "nobody reads",
-    "raft.replica.isLearner": "follows from the members",
     "raft.replica.electionElapsed": clock, "raft.replica.randomizedElectionTimeout": clock, "raft.replica.draws": clock,
     "raft.replica.stateBeforeStep": "follows from the state; only the checks after the next step read it",
     "raft.replica.decisions": "tells what has happened; no node reads it",
@@ -22,13 +21,12 @@ enum NotInNodeFingerprint {
     "raft.replica.slots.stableSequence": written, "raft.replica.slots.acceptedSequence": written,
     "raft.replica.slots.writes": settled, "raft.replica.slots.writeCountLast": room,
     "raft.replica.slots.keepsFormer": setting, "raft.replica.slots.formerEntries": "only a mutant keeps them",
-    "waitingApplies": "follows from the log, and from how much of it was handed out and applied",
     // The members.
     "raft.replica.tracker.config": "changes only where a change is planned; its stage is in the fingerprint there",
     "raft.replica.tracker.inflightMessagesMax": setting, "raft.replica.tracker.inflightBytesMax": setting,
     // Proposals of the node's own.
     "raft.replica.proposer.node": "the node's own name, which its settings have too",
-    "raft.replica.proposer.isIncarnationStable": "follows from what is on the disk", "raft.replica.proposer.isSuspended": setting,
+
     "raft.replica.proposer.inFlight": clients, "raft.replica.proposer.firstIndex": clients, "raft.replica.proposer.lastIndex": clients,
     "raft.replica.proposer.taken": clients, "raft.replica.proposer.contention": clients,
     "raft.replica.proposer.sequence": "set by the search before each step that may need a name",

@@ -1,7 +1,7 @@
 import Raft
 
 /// A leader-approved log.
-struct LogRecord: Hashable, Sendable {
+struct KnownLog: Hashable, Sendable {
   /// The position before the first entry.
   var previous: EntryPosition
   /// The entries.

@@ -1,5 +1,5 @@
 /// States in a file, each as its hash and the way to it. Neighbours share the beginning of their ways, which is written once.
-struct StateFile: Sendable {
+struct FrontierFile: Sendable {
   private(set) var file: ShardFile
   /// The state that was added or read last.
   private(set) var hash = StateHash()

@@ -1,0 +1,30 @@
+import Raft
+
+/// Names as one node sees them: itself, and anybody else. A term has one candidate, so the term names its leader and whom a node voted for.
+final class NodeAliases: StateAliases {
+  let peer: NodeID
+  private let own: NodeID
+  private let incarnation: UInt64
+  private let nodeCount: Int
+  private let exchange: ValueExchange
+
+  init(of replica: borrowing Replica, peer: NodeID, nodeCount: Int, exchange: ValueExchange) {
+    self.peer = peer
+    own = replica.id
+    incarnation = replica.proposer.incarnation
+    self.nodeCount = nodeCount
+    self.exchange = exchange
+  }
+
+  func alias(of node: NodeID) -> UInt64 { node == noNode ? 0 : node == own ? 1 : 2 }
+
+  /// Lives are counted back from the present one. Zero names none.
+  func alias(ofIncarnation other: UInt64) -> UInt64 { other == 0 ? 0 : 1 &+ incarnation &- other }
+
+  func alias(of content: ContentID) -> UInt64 { UInt64(Content.code(content, nodeCount: nodeCount, exchange: exchange)) }
+
+  /// What stands before a log holds no value.
+  func alias(ofValueIn entry: Entry) -> UInt64 {
+    entry.index == 0 ? 0 : UInt64(Content.code(of: entry, nodeCount: nodeCount, exchange: exchange))
+  }
+}

@@ -1,0 +1,71 @@
+import Raft
+
+/// Reads from a node what a search asks of it again and again.
+struct NodeSummarizer {
+  let node: NodeState
+  let nodeCount: Int
+  let change: PlannedChange?
+
+  private var replica: Replica { node.raft.replica }
+
+  /// The leader-approved log.
+  var knownLog: KnownLog {
+    let index = replica.log.firstIndex - 1
+    let previous = EntryPosition(term: replica.log.termOrZero(at: index), index: index)
+    return KnownLog(previous: previous, entries: KnownLog.alike(replica.log.allEntries))
+  }
+
+  /// Whether it is a candidate without its own vote that has heard from others.
+  var isElectedByOthers: Bool {
+    guard node.isDiskSlow, replica.role == .candidate, replica.campaignVote(of: replica.id) != true else { return false }
+    return (1...NodeID(nodeCount)).contains { replica.campaignVote(of: $0) != nil }
+  }
+
+  /// Adds the values on the disk and in the writes to those that the node holds.
+  private func noteWaiting(_ values: inout ValuesHeld) {
+    var entries = node.diskEntries + node.raft.storage.slots
+    for write in node.waitingWrites {
+      entries += write.entries + write.responses.flatMap(\.entries)
+      for case .insert(let entry) in write.slotWrites { entries.append(entry) }
+    }
+    for entry in entries { values.note(code: Content.code(of: entry, nodeCount: nodeCount)) }
+    for column in 0..<nodeCount {
+      for entry in replica.candidacy?.report(of: NodeID(column + 1))?.entries ?? [] {
+        values.note(code: Content.code(of: entry, nodeCount: nodeCount))
+      }
+    }
+  }
+
+  /// The competing values that the node holds, or knows others to hold.
+  private var values: ValuesHeld {
+    var values = ValuesHeld()
+    for entry in replica.log.allEntries + replica.slots.entries { values.note(code: Content.code(of: entry, nodeCount: nodeCount)) }
+    if node.isDiskSlow { noteWaiting(&values) }
+    guard let leadership = replica.leadership else { return values }
+    for tally in leadership.fast.possibleEntries.tallies {
+      for column in 0..<nodeCount {
+        if let content = tally.vote(of: NodeID(column + 1)) { values.note(code: Content.code(content, nodeCount: nodeCount)) }
+      }
+    }
+    return values
+  }
+
+  private func bits(of half: MajorityConfig) -> UInt8 { half.voters.ids.reduce(0) { $0 | 1 << $1.value } }
+
+  /// The state with what a search asks of it.
+  func summary(log: LogID, durableLog: LogID) -> NodeSummary {
+    let replica = replica
+    let disk = node.raft.storage.hardState
+    return NodeSummary(
+      log: log, durableLog: durableLog, term: Int(replica.term.value), role: replica.role, isGateOpen: replica.isGateOpen,
+      isHalted: replica.haltReason != nil, isDiskSlow: node.isDiskSlow, isWriting: !node.waitingWrites.isEmpty,
+      isApplying: !node.waitingApplies.isEmpty, hasOwnVote: replica.campaignVote(of: replica.id) == true,
+      hasDurableVote: disk.vote != nil, vote: replica.vote, firstIndex: Int(replica.log.firstIndex),
+      lastIndex: Int(replica.log.lastIndex), commit: Int(replica.log.committed), fast: Int(replica.log.fast),
+      slotBits: replica.slots.entries.reduce(0) { $0 | 1 << UInt32($1.index) }, values: values,
+      snapshotIndex: Int((try? replica.log.storage.snapshot())?.index ?? 0), compactionIndexMax: Int(node.compactionIndexMax),
+      incomingBits: bits(of: replica.tracker.config.voters.incoming), outgoingBits: bits(of: replica.tracker.config.voters.outgoing),
+      stage: change?.stage(of: replica, nodeCount: nodeCount) ?? .after,
+      durableTerm: Int32(disk.term.value))
+  }
+}
