@@ -147,6 +147,10 @@ struct StoryTests {
     let code = try #require(Unicode.Scalar(UInt32(row + 1 + 32)))
     try screen.terminal.send("\u{1B}[M %\(Character(code))")
     try screen.terminal.wait(for: "▸S3")
+    // A press and its release in one read, as a touchpad's tap sends them.
+    let below = try #require(lines.firstIndex { $0.dropFirst().hasPrefix("S4 ") }.flatMap { Unicode.Scalar(UInt32($0 + 1 + 32)) })
+    try screen.terminal.send("\u{1B}[M %\(Character(below))\u{1B}[M#%\(Character(below))")
+    try screen.terminal.wait(for: "▸S4")
     try screen.terminal.press("q")
     #expect(try screen.terminal.exitStatus() == 0)
     #expect(try screen.terminal.remains() == [])

@@ -77,6 +77,12 @@ struct Press: Sendable {
   /// What a text that is only read does with a key that does not scroll: it closes. Help is asked for elsewhere.
   var closing: [Order]? { action == nil || action == .help ? nil : [.close] }
 
+  /// The number that says how often, if the key is its next digit.
+  var longerCount: Int? {
+    guard let digit, digit > 0 || count != nil else { return nil }
+    return min((count ?? 0) * 10 + digit, 1_000_000)
+  }
+
   /// The digit that the key is, from 0 to 9.
   var digit: Int? {
     if case .character(let character) = key, character.isASCII { character.wholeNumberValue } else { nil }

@@ -16,8 +16,8 @@ enum Order: Sendable {
   case lines([String])
   /// Keep a line that was typed, for the next time.
   case remember(String)
-  /// Perform a line of the palette that loses what is not saved, without asking again.
-  case lineAnyway(String)
+  /// Perform one of the screen's commands, with its argument.
+  case screen(ScreenVerb, String, asksBeforeLosing: Bool = true)
   /// Go to an event of this branch.
   case seek(Int)
   /// Go to the end of another branch.

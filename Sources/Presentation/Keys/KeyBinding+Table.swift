@@ -17,7 +17,7 @@ enum Action: String, Hashable, Sendable {
   case choose, close, pageDown, pageUp, columnLeft, columnRight, compareBranch
   case cutBothWays, cutOneWay, isolate, deliverLink, releaseLink
   case loseMore
-  case quitAnyway, saveFirst, stay, confirm
+  case quitAnyway, saveFirst, stay, confirm, decline
 }
 
 extension Action {
@@ -126,17 +126,15 @@ extension KeyBinding {
       [.character(":")], .command, .program, "command", "The command palette. Tab completes a word, and Up brings back earlier commands.",
       hintRank: 13),
     GalleryOverlay.opener,
-    KeyBinding(
-      [.character("v")], .present, .program, "present",
-      "Presenter mode: large words, few panes, and the keys that you press. The same key leaves it."),
+    Presenter.opener,
     KeyBinding(
       [.character("A")], .autoplay, .program, "autoplay",
-      "Play the recorded run by itself, with pauses at what matters. Space pauses and resumes."),
+      "Play the recorded run by itself, with pauses at what matters. The key for play pauses and resumes."),
     KeyBinding([.character("T")], .theme, .program, "theme", "Choose a theme."),
     KeyBinding([.character("?"), .function(1)], .help, .program, "help", "This help.", hintRank: 14),
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
-      "Leave what is open. At the top level, q quits. It asks first when something is not saved."),
+      "Leave what is open. At the top level, quit. It asks first when something is not saved."),
     KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit at once."),
   ]
 }

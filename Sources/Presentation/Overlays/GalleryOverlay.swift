@@ -48,7 +48,7 @@ struct GalleryOverlay: ListComponent {
   func take(_ row: Int, _ scene: Scene) -> [Order] {
     guard items.indices.contains(row) else { return [.problem("nothing in the gallery has “\(filter.text ?? "")”")] }
     let item = items[row]
-    return [.line(item.kind == .lesson ? "lesson \(item.name)" : "open \(item.name)")]
+    return [.screen(item.kind == .lesson ? .lesson : .open, item.name)]
   }
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {

@@ -13,8 +13,8 @@ struct LeavingOverlay: Component {
     KeyBinding(onTop: [.escape], .stay, "Where something is not saved: stay."),
   ]
 
-  /// The line of the palette that loses it; nil for the end of the program.
-  let line: String?
+  /// What loses it; nil for the end of the program.
+  let opening: Order?
   let unsavedCount: Int
   /// The lesson that is left; nil outside of lessons.
   var lesson: String?
@@ -22,13 +22,13 @@ struct LeavingOverlay: Component {
   var offers: [KeyOffer] {
     var offers = Self.allOffers
     if lesson != nil { offers[1] = KeyOffer(.gallery, label: "opens other lessons and scenarios") }
-    if line != nil { offers[0] = KeyOffer(.choose, label: "opens it") }
+    if opening != nil { offers[0] = KeyOffer(.choose, label: "opens it") }
     return offers
   }
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
     switch press.action {
-    case .quitAnyway, .choose: [.close, line.map(Order.lineAnyway) ?? .ask(.quit)]
+    case .quitAnyway, .choose: [.close, opening ?? .ask(.quit)]
     case .saveFirst: [.close, .open(PromptOverlay(.command, text: "save "))]
     case .gallery where lesson != nil: [.close, .open(GalleryOverlay())]
     case .stay: [.close]

@@ -5,9 +5,12 @@ struct QuestionOverlay: Component {
   static let place = "a question"
   static let allOffers = [
     KeyOffer(.confirm, label: "yes"), KeyOffer(.stay, label: "no"), KeyOffer(.help, label: "help", place: .bar),
-    KeyOffer(.leave, label: "no, and quit", place: .help),
+    KeyOffer(.decline, label: "no", place: .help), KeyOffer(.leave, label: "no, and quit", place: .help),
   ]
-  static let bindings = [KeyBinding(onTop: [.character("y")], .confirm, "Where a question is asked: yes, do it.")]
+  static let bindings = [
+    KeyBinding(onTop: [.character("y")], .confirm, "Where a question is asked: yes, do it."),
+    KeyBinding(onTop: [.character("n")], .decline, "Where a question is asked: no."),
+  ]
 
   let title: String
   let lines: [String]
@@ -28,10 +31,10 @@ struct QuestionOverlay: Component {
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
     switch press.action {
     case .confirm: [.close] + orders
-    case .stay: [.close]
+    case .stay, .decline: [.close]
     // Whoever wants to leave has no use for the answer.
     case .leave: [.close, .main(.leave)]
-    default: press.key == .character("n") ? [.close] : nil
+    default: nil
     }
   }
 

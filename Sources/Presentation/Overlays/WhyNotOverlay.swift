@@ -46,7 +46,7 @@ struct WhyNotOverlay: Component {
     case .nextPane, .columnRight, .rowDown: selected = (selected + 1) % subjects.count
     case .previousPane, .columnLeft, .rowUp: selected = (selected + subjects.count - 1) % subjects.count
     case .choose: return subjects[selected].ways.first.map { [.close, .carryOut($0, opening: subjects[selected].opening)] }
-    default: return press.key == .enter ? [.problem(subjects[selected].noWay)] : press.closing
+    default: return scene.keys.keys(of: .choose).contains(press.key) ? [.problem(subjects[selected].noWay)] : press.closing
     }
     return []
   }

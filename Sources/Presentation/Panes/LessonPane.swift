@@ -104,12 +104,14 @@ struct LessonPane: Component, Hashable {
 
   /// Reads on, answers and goes back. All other keys act on the cluster, and once they have, all but one do.
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
-    if isAway(scene.run) { return press.action == .choose || press.key == .backspace ? [.turn(toStop: position)] : nil }
+    // It turns back only where a person has not bound it.
+    let isBackspace = press.key == .backspace && press.action == nil && scene.keys.action(for: press.key, in: .lesson) == nil
+    if isAway(scene.run) { return press.action == .choose || isBackspace ? [.turn(toStop: position)] : nil }
     if let question = stop?.question, let option = Self.option(press, question, scene) {
       answers[position] = option
       return [.read(.playOn)]
     }
-    if press.key == .backspace { return [.turn(toStop: position - 1)] }
+    if isBackspace { return [.turn(toStop: position - 1)] }
     if press.action == nil, let revealed, press.digit == nil, Self.option(press, revealed.question, scene) != nil,
       scene.keys.action(for: press.key, in: .lesson) == nil
     {

@@ -77,7 +77,7 @@ extension ClusterScreen {
     case .act(let input, let times): act(input, times: times)
     case .perform(let command): perform(command)
     case .line(let line): performCommand(line)
-    case .lineAnyway(let line): performCommand(line, asksBeforeLosing: false)
+    case .screen(let verb, let argument, let asks): perform(verb, argument, asksBeforeLosing: asks)
     case .lines(let lines): performCommands(lines)
     case .remember(let line): if commandHistory.last != line { commandHistory.append(line) }
     case .seek(let event):

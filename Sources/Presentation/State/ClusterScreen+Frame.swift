@@ -185,7 +185,7 @@ extension ClusterScreen {
     let help = KeyOffer(.help, label: "help")
     guard let top = stack.last else {
       if scene.layout?.kind == .stage, let rect = scene.layout?.hints {
-        PressedKeys(presenter: presenter, autoplay: autoplay).draw(in: rect, on: &canvas)
+        presenter.draw(in: rect, on: &canvas, autoplay)
       } else if let rect = scene.layout?.hints {
         canvas.drawKeyBar(mainOffers(scene), last: help, in: rect)
       }

@@ -3,11 +3,7 @@ import TerminalUI
 
 /// The state of `fastraft transcript --open`: an interaction file, directive after directive, with the cluster after each.
 public struct TranscriptScreen: ScreenModel, Sendable {
-  let name: String
-  let steps: [TranscriptStep]
-  var cursor = 0
-  /// The first line that is shown of the outputs; nil for the start, or for the first difference where the start does not show it.
-  var firstLine: Int?
+  private var viewer: TranscriptViewer
   /// The lines of help that are scrolled away; nil while it is closed.
   var helpLine: Int?
   let keyMap: KeyMap
@@ -15,31 +11,20 @@ public struct TranscriptScreen: ScreenModel, Sendable {
   var hits: [Hit] = []
   private var count: Int?
   private var effects: [ScreenEffect] = []
-  private(set) var notice = ""
 
   /// Runs the file and keeps the cluster after each directive.
   ///
   /// - Throws: ``TranscriptError`` with file, line and what was expected.
   public init(_ file: TranscriptFile, keyMap: KeyMap = .standard) throws(TranscriptError) {
     self.keyMap = keyMap
-    name = file.name
     var environment = InteractionEnvironment()
     var steps: [TranscriptStep] = []
     for directive in file.directives {
       let actual = TranscriptRunner.recorded(try environment.run(directive))
       steps.append(TranscriptStep(directive: directive, actual: actual, environment: environment))
     }
-    self.steps = steps
+    viewer = TranscriptViewer(name: file.name, steps: steps)
   }
-
-  /// What the keys do.
-  static let offers = [
-    KeyOffer(.forward, label: "next"), KeyOffer(.back, label: "back"), KeyOffer(.start, .end, label: "start, end"),
-    KeyOffer(.searchNext, .searchPrevious, label: "differences"), KeyOffer.rows("scroll"), KeyOffer(.help, label: "help"),
-    KeyOffer(.leave, label: "quit"), KeyOffer(.quit, label: "quit", place: .help),
-    KeyOffer(.nextMilestone, .previousMilestone, label: "differences", place: .help),
-    KeyOffer(.playPause, .choose, label: "next", place: .help), KeyOffer(.pageDown, .pageUp, label: "scroll", place: .help),
-  ]
 
   /// Nothing moves by itself.
   public var wakeAfterMilliseconds: Int? { nil }
@@ -56,9 +41,9 @@ public struct TranscriptScreen: ScreenModel, Sendable {
   /// A theme shows by itself.
   public mutating func adopted(theme: String) {}
   /// Says what was done outside.
-  public mutating func report(_ information: String) { notice = information }
+  public mutating func report(_ information: String) { viewer.notice = information }
   /// Says why something could not be done outside.
-  public mutating func report(problem: String) { notice = problem }
+  public mutating func report(problem: String) { viewer.notice = problem }
   /// A transcript asks for no scenario.
   public mutating func load(scenario text: String, from file: String) throws {}
 
@@ -76,35 +61,22 @@ public struct TranscriptScreen: ScreenModel, Sendable {
       helpLine = nil
       return
     }
-    if let digit = Press(key: key).digit, digit > 0 || count != nil {
-      count = min((count ?? 0) * 10 + digit, 1_000_000)
-      return
-    }
-    let repeats = count
-    count = nil
-    switch keyMap.action(for: key, among: Self.offers) {
-    case .forward, .playPause, .choose: go(to: cursor + (repeats ?? 1))
-    case .back: go(to: cursor - (repeats ?? 1))
-    case .start: go(to: repeats.map { $0 - 1 } ?? 0)
-    case .end: go(to: repeats.map { $0 - 1 } ?? steps.count - 1)
-    case .nextMilestone, .searchNext: goToDifference(after: true)
-    case .previousMilestone, .searchPrevious: goToDifference(after: false)
-    case .rowDown: scroll(by: repeats ?? 1)
-    case .rowUp: scroll(by: -(repeats ?? 1))
-    case .pageDown: scroll(by: 10)
-    case .pageUp: scroll(by: -10)
+    let press = Press(key: key, action: keyMap.action(for: key, among: TranscriptViewer.offers), count: count)
+    count = press.longerCount
+    if count != nil || viewer.handle(press) { return }
+    switch press.action {
     case .help: helpLine = 0
     // Esc leaves what is open, and nothing is.
     case .leave where key == .escape: break
     case .leave, .quit: effects.append(.quit)
-    default: if key == .backspace { go(to: cursor - (repeats ?? 1)) }
+    default: break
     }
   }
 
   private mutating func handle(_ event: MouseEvent) {
     switch event.action {
-    case .wheelDown: scroll(by: 1)
-    case .wheelUp: scroll(by: -1)
+    case .wheelDown: viewer.scroll(by: 1)
+    case .wheelUp: viewer.scroll(by: -1)
     case .press(.left):
       if helpLine != nil {
         helpLine = nil
@@ -115,21 +87,18 @@ public struct TranscriptScreen: ScreenModel, Sendable {
     }
   }
 
-  /// The next frame knows where the end is.
-  private mutating func scroll(by lines: Int) { firstLine = max((firstLine ?? 0) + lines, 0) }
-
-  private mutating func go(to step: Int) {
-    cursor = min(max(step, 0), max(steps.count - 1, 0))
-    firstLine = nil
-    notice = ""
-  }
-
-  private mutating func goToDifference(after: Bool) {
-    let all = steps.indices.filter { !steps[$0].passed }
-    guard let step = after ? all.first(where: { $0 > cursor }) : all.last(where: { $0 < cursor }) else {
-      notice = all.isEmpty ? "no directive differs" : "no directive differs \(after ? "further on" : "before this one")"
-      return
+  /// Draws the viewer, its keys, and the help where it is open.
+  public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
+    var canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
+    viewer.draw(in: canvas.bounds, on: &canvas)
+    if size.height > 8 && size.width > 30 {
+      canvas.drawKeyBar(TranscriptViewer.offers, in: canvas.bounds.row(size.height - 1))
+      if var line = helpLine {
+        let lines = HelpOverlay.lines(TranscriptViewer.offers, keyMap, glyphs)
+        canvas.text("Help", lines, from: &line, width: 64, [KeyOffer(fixed: "any key", label: "closes")])
+      }
     }
-    go(to: step)
+    hits = canvas.hits
+    return canvas.buffer
   }
 }

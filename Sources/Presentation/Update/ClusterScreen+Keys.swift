@@ -36,7 +36,8 @@ extension ClusterScreen {
       effects.append(.quit)
       return
     }
-    showKey(key)
+    let pane = stack.isEmpty && pendingLetter == nil ? focus : nil
+    presenter.handle(Press(key: key, count: stack.isEmpty ? count : nil), in: pane, isTyping: isTyping, keyMap)
     if pendingLetter == nil && !isTyping && keyMap.action(for: key, in: focus) == .quit {
       effects.append(.quit)
       return
@@ -89,8 +90,8 @@ extension ClusterScreen {
 
   /// Takes a digit of the number that says how often.
   private mutating func addDigit(_ key: KeyEvent) -> Bool {
-    guard let digit = Press(key: key).digit, digit > 0 || count != nil else { return false }
-    count = min((count ?? 0) * 10 + digit, 1_000_000)
+    guard let longer = Press(key: key, count: count).longerCount else { return false }
+    count = longer
     return true
   }
 
@@ -225,7 +226,7 @@ extension ClusterScreen {
   /// Quits, unless something would be lost or a lesson is open: then asks first.
   private mutating func leave() {
     if hasUnsaved || lesson != nil {
-      open(LeavingOverlay(line: nil, unsavedCount: unsavedCount, lesson: lesson?.title))
+      open(LeavingOverlay(opening: nil, unsavedCount: unsavedCount, lesson: lesson?.title))
     } else {
       effects.append(.quit)
     }
@@ -234,7 +235,7 @@ extension ClusterScreen {
   /// Gives the simulation an input, so many times, and shows the command that does the same.
   mutating func act(_ input: Input, times: Int = 1) {
     let command = Command(for: input)
-    if order("\(command)") { return }
+    if order({ try $0.orders(for: input) }) { return }
     let (wasAtHead, wasLive) = (run.isAtHead, run.isAtLiveHead)
     var record = times > 1 ? run.act(input) : showing { $0.act(input) }
     for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.act(input) }
@@ -260,13 +261,18 @@ extension ClusterScreen {
   }
 
   /// Performs a command, and shows how it is written.
-  mutating func perform(_ command: Command) { perform("\(command)") { run throws(CommandFailure) in try run.perform(command) } }
+  mutating func perform(_ command: Command) {
+    if order({ try $0.orders(for: command) }) { return }
+    perform("\(command)") { run throws(CommandFailure) in try run.perform(command) }
+  }
 
   /// Performs a line of the command language.
-  mutating func perform(line: String) { perform(line) { run throws(CommandFailure) in try run.perform(line: line) } }
+  mutating func perform(line: String) {
+    if order({ try $0.orders(for: line) }) { return }
+    perform(line) { run throws(CommandFailure) in try run.perform(line: line) }
+  }
 
   private mutating func perform(_ text: String, _ act: (inout Run) throws(CommandFailure) -> PerformResult) {
-    if order(text) { return }
     let before = run.cursor
     do {
       let (branch, end) = (run.branch, run.eventCount)

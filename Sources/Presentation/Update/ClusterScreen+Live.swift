@@ -42,13 +42,13 @@ extension ClusterScreen {
   /// What became of the cluster when somebody acted in it.
   var liveBranching: String { "   only in the simulation; \(keyName(of: .end)) returns to the cluster" }
 
-  /// Asks real nodes to do what a line says, if they take orders and the screen goes with them.
+  /// Asks real nodes to do something, if they take orders and the screen goes with them.
   ///
-  /// - Returns: whether the line was for them.
-  mutating func order(_ line: @autoclosure () -> String) -> Bool {
+  /// - Returns: whether it was for them.
+  mutating func order(_ meant: (Run) throws -> [ClusterOrder]?) -> Bool {
     guard run.isAtLiveHead, let live, live.takesOrders, !live.isHeld else { return false }
     do {
-      guard let orders = try run.orders(for: line()) else { return false }
+      guard let orders = try meant(run) else { return false }
       effects += orders.map(ScreenEffect.order)
     } catch { problem("\(error)") }
     return true

@@ -1,51 +1,73 @@
-import RaftExploration
-import RaftInterchange
+import RaftSession
 
-/// A command of the screen itself, beside those of the simulation.
+/// A command of the screen itself, beside those of the simulation: how it is written, completed and performed.
 package struct ScreenVerb: Sendable {
-  var name: String
-  /// How the whole line is written.
-  package var usage: String
+  /// What a person has typed behind a verb, and what there is to choose from.
+  struct Typing {
+    /// The words behind the verb. The last one is not finished, and may be empty.
+    let words: [String]
+    let run: Run
+    let themeNames: [String]
+
+    /// The words with each of the choices that the last one can become.
+    func finished(by choices: [Palette.Completion]) -> [Palette.Completion] {
+      choices.filter { $0.text.hasPrefix(words.last ?? "") }.map { ((words.dropLast() + [$0.text]).joined(separator: " "), $0.help) }
+    }
+
+    /// The same for a verb that takes one word.
+    func one(of choices: [Palette.Completion]) -> [Palette.Completion] { words.count == 1 ? finished(by: choices) : [] }
+  }
+
+  /// How the whole line is written. Its first word is the verb's name.
+  package let usage: String
   /// What it does, in one line.
-  package var help: String
+  package let help: String
+  /// Whether it puts another run in the place of this one.
+  var replacesRun = false
+  /// What the words behind the verb may become, best first.
+  var completions: @Sendable (Typing) -> [Palette.Completion] = { _ in [] }
+  /// Does it, with the text behind the verb. It answers whether that text fits the usage.
+  let perform: @Sendable (inout ClusterScreen, String) -> Bool
 
-  private static let exportFormats = ExportFormat.allCases.map(\.rawValue) + PictureFormat.allCases.map(\.rawValue)
-  private static let parts = ScreenPart.allCases.map(\.rawValue).joined(separator: "|")
-  private static let explorationBounds = (OnwardBounds.Setting.allCases.map(\.rawValue) + ["states"]).map { "[\($0)=N]" }
+  var name: String { String(usage.prefix { $0 != " " }) }
 
-  /// All of them.
-  package static let all: [ScreenVerb] = [
-    ScreenVerb(
-      name: "autoplay", usage: "autoplay [on|off]", help: "Play the recorded run by itself, with pauses. Without on or off, it switches."),
-    ScreenVerb(name: "branch", usage: "branch NAME", help: "Name the current branch."),
-    ScreenVerb(
-      name: "compare", usage: "compare EVENT EVENT | compare BRANCH",
-      help: "Two events of this branch, or two branches at the same event: the first difference."),
-    ScreenVerb(name: "explain", usage: "explain WORD", help: "Explain a word or a rule: explain joint configuration, explain R10."),
-    ScreenVerb(
-      name: "explore", usage: "explore \(explorationBounds.joined(separator: " "))",
-      help: "Search on from here for a schedule that breaks a safety property."),
-    ScreenVerb(
-      name: "export", usage: "export \(exportFormats.joined(separator: "|")) [\(parts)] FILE",
-      help: "Write the run in another format, or this screen or a part of it as a picture."),
-    ScreenVerb(name: "fail", usage: "fail NODE", help: "The disk of a real node fails at its next write, which ends the node."),
-    ScreenVerb(name: "gallery", usage: "gallery", help: "The scenarios and lessons that come with the program."),
-    ScreenVerb(name: "goto", usage: "goto EVENT", help: "Go to an event."),
-    ScreenVerb(name: "help", usage: "help", help: "Every key of the focused pane."),
-    ScreenVerb(name: "legend", usage: "legend", help: "Every mark on the screen and what it means."),
-    ScreenVerb(name: "lesson", usage: "lesson NAME", help: "Open a lesson that comes with the program."),
-    ScreenVerb(
-      name: "mouse", usage: "mouse [on|off]", help: "Take the mouse, or leave it to the terminal. Without on or off, it switches."),
-    ScreenVerb(
-      name: "names", usage: "names paper|etcd", help: "Name messages as the Raft paper does, or as etcd/raft does."),
-    ScreenVerb(name: "open", usage: "open FILE", help: "Open a scenario file, or a built-in scenario by name."),
-    ScreenVerb(name: "pause", usage: "pause NODE", help: "Stop the process of a real node. It keeps its memory."),
-    ScreenVerb(
-      name: "present", usage: "present [on|off]",
-      help: "Presenter mode: large words, few panes, and the keys that you press. Without on or off, it switches."),
-    ScreenVerb(name: "quit", usage: "quit", help: "Quit."),
-    ScreenVerb(name: "resume", usage: "resume NODE", help: "Let the paused process of a real node continue."),
-    ScreenVerb(name: "save", usage: "save FILE", help: "Save this branch as a scenario file."),
-    ScreenVerb(name: "theme", usage: "theme NAME", help: "Paint with another theme."),
-  ]
+  static func named(_ name: some StringProtocol) -> ScreenVerb? { all.first { $0.name == name } }
+}
+
+extension ScreenVerb {
+  /// A verb that needs nothing behind it.
+  static func doing(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen) -> Void) -> ScreenVerb {
+    ScreenVerb(usage: usage, help: help) { screen, _ in
+      act(&screen)
+      return true
+    }
+  }
+
+  /// A verb that needs a name behind it.
+  static func naming(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, String) -> Void) -> ScreenVerb {
+    ScreenVerb(usage: usage, help: help) { screen, name in
+      if !name.isEmpty { act(&screen, name) }
+      return !name.isEmpty
+    }
+  }
+
+  /// A verb that takes `on` or `off`. The action gets nil for neither.
+  static func switching(_ name: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, Bool?) -> Void) -> ScreenVerb {
+    ScreenVerb(usage: "\(name) [on|off]", help: help + " Without on or off, it switches.") { screen, word in
+      guard ["", "on", "off"].contains(word) else { return false }
+      act(&screen, word.isEmpty ? nil : word == "on")
+      return true
+    }.completing { $0.one(of: [("on", ""), ("off", "")]) }
+  }
+
+  /// A verb that only a real node can obey.
+  static func ordering(_ name: String, help: String) -> ScreenVerb {
+    ScreenVerb(usage: "\(name) NODE", help: help) { $0.orderRealNode($1, to: name) }
+  }
+
+  func completing(_ completions: @escaping @Sendable (Typing) -> [Palette.Completion]) -> ScreenVerb {
+    var verb = self
+    verb.completions = completions
+    return verb
+  }
 }

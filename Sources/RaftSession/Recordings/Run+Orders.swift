@@ -16,7 +16,15 @@ extension Run {
     }
     let command: Command?
     do throws(CommandSyntaxError) { command = try Command.parse(line) } catch { throw CommandFailure(.syntax, error.description) }
-    guard let command, command.claim == nil else { return nil }
+    guard let command else { return nil }
+    return try orders(for: command)
+  }
+
+  /// What a command asks of real nodes; nil for one that does nothing to any node.
+  ///
+  /// - Throws: ``CommandFailure`` for a command that real nodes cannot obey.
+  package func orders(for command: Command) throws(CommandFailure) -> [ClusterOrder]? {
+    guard command.claim == nil else { return nil }
     if Command.messages.contains(where: { $0.name == command.verb.name }) {
       throw CommandFailure(.impossible, "a real message has left before you see it; \(Self.wayOut)")
     }
@@ -25,6 +33,14 @@ extension Run {
       guard let order = ClusterOrder(input) else { throw Self.refusal(command) }
       return order
     }
+  }
+
+  /// What does to real nodes what an input does to simulated ones.
+  ///
+  /// - Throws: ``CommandFailure`` where nothing can.
+  package func orders(for input: Input) throws(CommandFailure) -> [ClusterOrder]? {
+    if let order = ClusterOrder(input) { return [order] }
+    return try orders(for: Command(for: input))
   }
 
   private func namingLeader(in line: String) -> String {

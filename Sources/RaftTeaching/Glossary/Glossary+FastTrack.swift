@@ -86,7 +86,8 @@ extension Glossary {
     Entry(
       "recovery",
       "The first task of a new leader. Its voters reported the entries that they have. For each index the leader keeps every "
-        + "value that may be committed, until no voter reports anything. Press R to see it.", related: ["hint", "re-stamp"], rules: [.r10]),
+        + "value that may be committed, until no voter reports anything. The recovery view shows it.", related: ["hint", "re-stamp"],
+      rules: [.r10]),
     Entry(
       "hint", aliases: ["report"],
       "A voter's report, sent with its vote. It lists all entries that the voter has above the candidate's log: "

@@ -1,0 +1,67 @@
+import TerminalUI
+
+/// An interaction file, directive after directive. It is made like a ``Component``, but has no run to see.
+struct TranscriptViewer: Sendable {
+  /// What the keys do.
+  static let offers = [
+    KeyOffer(.forward, label: "next"), KeyOffer(.back, label: "back"), KeyOffer(.start, .end, label: "start, end"),
+    KeyOffer(.searchNext, .searchPrevious, label: "differences"), KeyOffer.rows("scroll"), KeyOffer(.help, label: "help"),
+    KeyOffer(.leave, label: "quit"), KeyOffer(.quit, label: "quit", place: .help),
+    KeyOffer(.nextMilestone, .previousMilestone, label: "differences", place: .help),
+    KeyOffer(.playPause, .choose, label: "next", place: .help), KeyOffer(.pageDown, .pageUp, label: "scroll", place: .help),
+  ]
+
+  let name: String
+  let steps: [TranscriptStep]
+  var cursor = 0
+  /// The first line that is shown of the outputs; nil for the start, or for the first difference where the start does not show it.
+  var firstLine: Int?
+  var notice = ""
+
+  /// Takes a key.
+  ///
+  /// - Returns: whether it means something here.
+  mutating func handle(_ press: Press) -> Bool {
+    let repeats = press.count
+    switch press.action {
+    case .forward, .playPause, .choose: go(to: cursor + (repeats ?? 1))
+    case .back: go(to: cursor - (repeats ?? 1))
+    case .start: go(to: repeats.map { $0 - 1 } ?? 0)
+    case .end: go(to: repeats.map { $0 - 1 } ?? steps.count - 1)
+    case .nextMilestone, .searchNext: goToDifference(after: true)
+    case .previousMilestone, .searchPrevious: goToDifference(after: false)
+    case .rowDown: scroll(by: repeats ?? 1)
+    case .rowUp: scroll(by: -(repeats ?? 1))
+    case .pageDown: scroll(by: 10)
+    case .pageUp: scroll(by: -10)
+    case nil where press.key == .backspace: go(to: cursor - (repeats ?? 1))
+    default: return false
+    }
+    return true
+  }
+
+  /// Draws the directive under the cursor, the cluster after it, and both outputs.
+  mutating func draw(in rect: Rect, on canvas: inout Canvas) {
+    var frame = TranscriptFrame(canvas: canvas, viewer: self)
+    frame.draw(in: rect)
+    (canvas, firstLine) = (frame.canvas, frame.firstLine)
+  }
+
+  /// The next frame knows where the end is.
+  mutating func scroll(by lines: Int) { firstLine = max((firstLine ?? 0) + lines, 0) }
+
+  private mutating func go(to step: Int) {
+    cursor = min(max(step, 0), max(steps.count - 1, 0))
+    firstLine = nil
+    notice = ""
+  }
+
+  private mutating func goToDifference(after: Bool) {
+    let all = steps.indices.filter { !steps[$0].passed }
+    guard let step = after ? all.first(where: { $0 > cursor }) : all.last(where: { $0 < cursor }) else {
+      notice = all.isEmpty ? "no directive differs" : "no directive differs \(after ? "further on" : "before this one")"
+      return
+    }
+    go(to: step)
+  }
+}
