@@ -99,9 +99,7 @@ extension Run {
 
   /// What ``playForward()`` does at the end of the branch.
   public func nextPlayInput() -> Input {
-    if let writing = cluster.nodes.first(where: \.isWriting) { return .persist(writing.id) }
-    guard let next = cluster.network.nextDeliverable, next.dueAt <= cluster.nextTickAt else { return .tick(nil) }
-    return .deliver(next.number)
+    cluster.nextDueInput
   }
 
   private mutating func redo() -> EventRecord? {

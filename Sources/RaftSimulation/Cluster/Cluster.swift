@@ -7,7 +7,7 @@ import Raft
 public struct Cluster: Sendable {
   /// How it was set up.
   public let settings: ClusterSettings
-  /// The machines, ascending by identifier.
+  /// The nodes, ascending by identifier.
   public internal(set) var nodes: [SimulatedNode]
   /// Messages and links.
   public internal(set) var network: Network
@@ -112,7 +112,14 @@ public struct Cluster: Sendable {
 }
 
 extension Cluster {
-  /// The machine with this identifier. Complexity: linear in the number of nodes.
+  /// What is due next as time goes by: a write, the arrival of a message, or a tick.
+  package var nextDueInput: Input {
+    if let writing = nodes.first(where: \.isWriting) { return .persist(writing.id) }
+    guard let next = network.nextDeliverable, next.dueAt <= nextTickAt else { return .tick(nil) }
+    return .deliver(next.number)
+  }
+
+  /// The node with this identifier. Complexity: linear in the number of nodes.
   public func node(_ id: NodeID) -> SimulatedNode? {
     position(of: id).map { nodes[$0] }
   }

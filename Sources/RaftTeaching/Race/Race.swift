@@ -7,8 +7,8 @@ import RaftSimulation
 /// Both lanes live in the simulation's time: whatever is due first happens first, in whichever lane it is. What a person does is done in
 /// both. Draws are keyed by link and position, so that both lanes see the same network, though they send different messages.
 public struct Race: Sendable {
-  private var fastLane: RaceLane
-  private var classicLane: RaceLane
+  private var fastLane: Lane<Run>
+  private var classicLane: Lane<Run>
   /// What could not be carried over from a run, in words, one line each.
   public private(set) var omissions: [String] = []
 
@@ -18,16 +18,16 @@ public struct Race: Sendable {
   public init(settings: ClusterSettings, lossPermille: Int = 0) {
     var settings = settings
     settings.fastPath = true
-    fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
+    fastLane = Lane(Run(settings: settings), lossPermille: lossPermille)
     settings.fastPath = false
     settings.mutants = []
-    classicLane = RaceLane(settings: settings, lossPermille: lossPermille)
+    classicLane = Lane(Run(settings: settings), lossPermille: lossPermille)
   }
 
   /// The run with the fast track.
-  public var fast: Run { fastLane.run }
+  public var fast: Run { fastLane.ground }
   /// The run without.
-  public var classic: Run { classicLane.run }
+  public var classic: Run { classicLane.ground }
   /// The time that both lanes have reached, in microseconds.
   public var time: UInt64 { max(fast.cluster.time, classic.cluster.time) }
 }
@@ -62,8 +62,8 @@ extension Race {
   /// Whether both lanes have come to rest: only clocks could go on.
   public var isAtRest: Bool { isQuiet(fastLane) && isQuiet(classicLane) }
 
-  private func isQuiet(_ lane: RaceLane) -> Bool {
-    let cluster = lane.run.cluster
+  private func isQuiet(_ lane: Lane<Run>) -> Bool {
+    let cluster = lane.ground.cluster
     return cluster.network.nextDeliverable == nil && (cluster.isSettled || !cluster.isQuorumAlive)
   }
 

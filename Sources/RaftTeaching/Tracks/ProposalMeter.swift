@@ -8,6 +8,8 @@ struct ProposalMeter: Sendable {
     let request: RequestID
     let tag: String
     let proposedAt: UInt64
+    /// When its client asked for it last.
+    var askedAt: UInt64
     var result: ProposalResult
   }
 
@@ -24,7 +26,8 @@ struct ProposalMeter: Sendable {
   mutating func noteProposals(_ cluster: Cluster) {
     for request in cluster.requests.dropFirst(proposals.count) {
       let result = ProposalResult(proposedByEvent: cluster.eventCount)
-      proposals.append(Proposal(request: request.id, tag: request.value.tag, proposedAt: cluster.time, result: result))
+      proposals.append(
+        Proposal(request: request.id, tag: request.value.tag, proposedAt: cluster.time, askedAt: cluster.time, result: result))
     }
   }
 

@@ -20,7 +20,7 @@ public struct TrackComparison: Hashable, Sendable {
     self.lossPermille = lossPermille
     func figures(_ fastPath: Bool) -> TrackFigures {
       TrackFigures(seeds: seeds) { seed in
-        var trial = TrackTrial(settings: plan.settings(seed: seed, fastPath: fastPath), lossPermille: lossPermille)
+        var trial = Lane(ledByFirst: plan.settings(seed: seed, fastPath: fastPath), lossPermille: lossPermille)
         for _ in 0..<rounds { trial.propose(at: workload.proposers(of: plan.microseconds.count)) }
         return trial
       }
@@ -57,7 +57,7 @@ public struct DegradedComparison: Hashable, Sendable {
       name: "even", title: "even", microseconds: NetworkPlan.even(nodeCount, 10_000), jitterMicroseconds: 2_000, tickMicroseconds: 100_000)
     func figures(_ fastPath: Bool) -> TrackFigures {
       TrackFigures(seeds: seeds) { seed in
-        var trial = TrackTrial(settings: plan.settings(seed: seed, fastPath: fastPath), lossPermille: 0)
+        var trial = Lane(ledByFirst: plan.settings(seed: seed, fastPath: fastPath), lossPermille: 0)
         trial.crash((0..<downCount).map { NodeID(nodeCount - $0) })
         trial.propose(at: [2], count: window)
         return trial

@@ -1,3 +1,5 @@
+import RaftSimulation
+
 /// The figures of one track under one condition.
 public struct TrackFigures: Hashable, Sendable, Codable {
   /// The median and the 99th percentile of something; nil when nothing was measured.
@@ -39,11 +41,11 @@ public struct TrackFigures: Hashable, Sendable, Codable {
   public var bytesPerEntry: Double
 
   /// Sums up the trials of some seeds.
-  init(seeds: ClosedRange<UInt64>, trial: (UInt64) -> TrackTrial) {
+  init(seeds: ClosedRange<UInt64>, trial: (UInt64) -> Lane<Cluster>) {
     let trials = seeds.map(trial)
-    let results = trials.flatMap(\.results)
-    let messageCount = trials.reduce(0) { $0 + $1.messageCount }
-    let byteCount = trials.reduce(0) { $0 + $1.byteCount }
+    let results = trials.flatMap(\.proposals).map(\.result)
+    let messageCount = trials.reduce(0) { $0 + $1.meter.messageCount }
+    let byteCount = trials.reduce(0) { $0 + $1.meter.byteCount }
     proposalCount = results.count
     committedCount = results.count { $0.microsecondsEverywhere != nil }
     fastCount = results.count { $0.track == .fast }

@@ -1,77 +1,10 @@
 import Raft
-import RaftSession
 import RaftSimulation
 
-/// One side of a race: a run, what became of each proposal in it, and why one fell back to the classic track.
-struct RaceLane: Sendable {
-  private(set) var run: Run
-  private var meter = ProposalMeter()
-  private var losses: MessageLosses
-  /// What the core calls the value of each proposal, by the proposal's position.
-  private var contents: [Int: ContentID] = [:]
-  private var votes: [LogIndex: [Vote]] = [:]
-  /// How many messages the network has lost.
-  private var lostCount = 0
-
-  private struct Vote: Hashable, Sendable {
-    let voter: NodeID
-    let content: ContentID
-  }
-
-  init(settings: ClusterSettings, lossPermille: Int) {
-    run = Run(settings: settings)
-    losses = MessageLosses(permille: lossPermille)
-  }
-
-  /// By request, in the order of proposing.
-  var proposals: [ProposalMeter.Proposal] { meter.proposals }
-
-  /// What the lane has cost so far.
-  var traffic: RaceTraffic { RaceTraffic(messageCount: meter.messageCount, byteCount: meter.byteCount, lostCount: lostCount) }
-
-  /// How far a proposal has come: what its commit took, or how long it has been on its way.
-  func progress(of proposal: ProposalMeter.Proposal) -> RaceProgress {
-    let result = proposal.result
-    let waiting = run.cluster.network.messages.filter { $0.request == proposal.request }.map(\.delay).max()
-    return RaceProgress(
-      isCommitted: result.isCommitted, delays: result.isCommitted ? result.delaysToCommit : max((waiting ?? 1) - 1, 0),
-      microseconds: result.microseconds ?? run.cluster.time - min(proposal.proposedAt, run.cluster.time))
-  }
-
-  /// When something is due next, in microseconds.
-  var nextDue: UInt64 {
-    guard let next = run.cluster.network.nextDeliverable else { return run.cluster.nextTickAt }
-    return min(next.dueAt, run.cluster.nextTickAt)
-  }
-
-  /// Carries out what is due next: a delivery, the loss of a message, or a tick.
-  mutating func playForward() {
-    let input = run.nextPlayInput()
-    if case .deliver(let number) = input, losses.contains(number) {
-      lostCount += 1
-      act(.drop(number))
-    } else {
-      act(input)
-    }
-  }
-
-  /// Carries out an input.
-  mutating func act(_ input: Input) {
-    let record = run.act(input)
-    meter.noteProposals(run.cluster)
-    losses.draw(run.cluster)
-    for fact in record.facts { note(fact, record) }
-    let commits = meter.note(run.cluster)
-    guard run.settings.fastPath else { return }
-    for (position, commit) in commits where commit.track == .classic && meter.proposals[position].result.fallBacks.isEmpty {
-      meter.proposals[position].result.fallBacks.append(reason(for: commit))
-    }
-  }
-}
-
-extension RaceLane {
-  private mutating func note(_ fact: Fact, _ record: EventRecord) {
-    guard run.settings.fastPath, case .decision(let node, let decision) = fact else { return }
+/// Why proposals fell back to the classic track.
+extension Lane {
+  mutating func note(_ fact: Fact, _ record: EventRecord) {
+    guard cluster.settings.fastPath, case .decision(let node, let decision) = fact else { return }
     switch decision {
     case .fastProposed(_, let content, attempt: 1):
       if let position = latest(of: node, in: record) { contents[position] = content }
@@ -124,7 +57,7 @@ extension RaceLane {
 
   private mutating func noteLost(_ content: ContentID, _ from: LogIndex, _ to: LogIndex, _ event: Int) {
     guard let position = position(of: content) else { return }
-    let winner = run.cluster.commits[from]?.value.quoted ?? "another value"
+    let winner = cluster.commits[from]?.value.quoted ?? "another value"
     add(.lostIndex, "index \(from) went to \(winner); proposed again at \(to)", to: position, event)
   }
 
@@ -145,10 +78,10 @@ extension RaceLane {
   }
 }
 
-extension RaceLane {
+extension Lane {
   /// Why an index that was voted on was committed on the classic track first.
-  private func reason(for record: CommitRecord) -> FallBack {
-    let voters = run.cluster.node(record.committedBy)?.raft?.replica.tracker.config.voters.incoming.voters.ids ?? []
+  func reason(for record: CommitRecord) -> FallBack {
+    let voters = cluster.node(record.committedBy)?.raft?.replica.tracker.config.voters.incoming.voters.ids ?? []
     let quorum = QuorumSize.fast(voters: voters.count)
     let votes = votes[record.index] ?? []
     let own = votes.count { $0.content == record.entry.content }
@@ -160,14 +93,14 @@ extension RaceLane {
     }
     let missing = voters.filter { voter in !votes.contains { $0.voter == voter } }
     let unreachable = missing.filter { voter in
-      run.cluster.node(voter)?.isAlive != true || run.cluster.network.isCut(Link(from: voter, to: record.committedBy))
+      cluster.node(voter)?.isAlive != true || cluster.network.isCut(Link(from: voter, to: record.committedBy))
     }
     let came = "\(own) of \(quorum) votes had come"
     if voters.count - unreachable.count - others < quorum {
       return FallBack(kind: .missingVotes, text: "\(came), and \(nodeNames(unreachable)) could not be heard", event: record.event)
     }
     let waiting = missing.filter { voter in
-      run.cluster.network.messages.contains { $0.message.kind == .fastVote && $0.message.from == voter && !losses.contains($0.number) }
+      cluster.network.messages.contains { $0.message.kind == .fastVote && $0.message.from == voter && !losses.contains($0.number) }
     }
     if own + waiting.count < quorum {
       return FallBack(
