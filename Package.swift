@@ -228,7 +228,9 @@ let package = Package(
       swiftSettings: strict),
     .executableTarget(
       name: "screen-monkey",
-      dependencies: ["NcursesTerminal", "Presentation", "RaftInterchange", "RaftSession", "RaftSimulation", "RaftTeaching", "TerminalUI"],
+      dependencies: [
+        "NcursesTerminal", "Presentation", "Raft", "RaftInterchange", "RaftSession", "RaftSimulation", "RaftTeaching", "TerminalUI",
+      ],
       path: "Tests/ScreenMonkey",
       swiftSettings: strict),
     .executableTarget(

@@ -128,7 +128,10 @@ extension MessageKind {
     switch self {
     case .fastProposal: 101
     case .fastVote: 102
-    default: UInt64(rawValue)
+    case .hup, .beat, .propose, .append, .appendResponse, .vote, .voteResponse, .snapshot, .heartbeat, .heartbeatResponse, .unreachable,
+      .snapshotStatus, .checkQuorum, .transferLeader, .timeoutNow, .readIndex, .readIndexResponse, .preVote, .preVoteResponse,
+      .storageAppend, .storageAppendResponse, .storageApply, .storageApplyResponse, .forgetLeader:
+      UInt64(rawValue)
     }
   }
 

@@ -189,7 +189,7 @@ import Testing
         }, .voteResponse) == ["durable-promises"])
   }
 
-  @Test("A leader that changes what it has in its log, or leaves a gap; another term is another office") func leaderAppendOnly() {
+  @Test("A leader that changes what it has in its log, or leaves a gap; another term is another leadership") func leaderAppendOnly() {
     let elected = Observation.elected(1, term: 2, firstIndex: 2, log: [entry(2, 1, "a", 1), entry(3, 2, "n")])
     func led(_ entries: Entry..., term: Term = 2) -> Observation { .led(1, term: term, entries) }
     #expect(broken(by: [elected, led(entry(4, 2, "b", 2)), led(entry(5, 2, "c", 3))]) == [])

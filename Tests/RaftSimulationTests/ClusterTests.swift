@@ -199,7 +199,7 @@ import Testing
     #expect(run.cluster.node(2)?.raft?.replica.tracker.config.confState.voters == [1, 2, 3, 4])
   }
 
-  @Test("The office is handed over") func transfer() throws {
+  @Test("The leadership is handed over") func transfer() throws {
     _ = try play(
       "cluster nodes=3 seed=3\ncampaign 1\nsettle\ntransfer 3\nsettle\nexpect leader 3\npropose 1 x\nsettle\nexpect committed any x at all")
   }

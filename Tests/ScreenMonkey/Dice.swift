@@ -1,3 +1,5 @@
+import Raft
+
 /// Random numbers that a seed repeats (SplitMix64).
 struct Dice: RandomNumberGenerator {
   private var state: UInt64
@@ -6,10 +8,7 @@ struct Dice: RandomNumberGenerator {
 
   mutating func next() -> UInt64 {
     state &+= 0x9E37_79B9_7F4A_7C15
-    var value = state
-    value = (value ^ (value >> 30)) &* 0xBF58_476D_1CE4_E5B9
-    value = (value ^ (value >> 27)) &* 0x94D0_49BB_1331_11EB
-    return value ^ (value >> 31)
+    return state.mixed
   }
 
   /// A whole number of a range.

@@ -3,9 +3,9 @@ extension ProgressTracker {
   ///
   /// - Throws: ``RaftError/invalidConfChange(_:)`` naming what does not.
   func checkMembership() throws(RaftError) {
-    for ids in [config.voters.voters, config.learners, config.learnersNext] {
-      for id in ids { try require(progress.position(of: id) != nil, "no progress for \(id)") }
-    }
+    try requireProgress(of: config.voters.isJoint ? config.voters.voters : config.voters.incoming.voters)
+    try requireProgress(of: config.learners)
+    try requireProgress(of: config.learnersNext)
     let outgoing = config.voters.outgoing.voters
     for id in config.learnersNext {
       try require(outgoing.contains(id), "\(id) is in LearnersNext, but not Voters[1]")
@@ -20,6 +20,10 @@ extension ProgressTracker {
       try require(config.learnersNext.isEmpty, "cfg.LearnersNext must be nil when not joint")
       try require(!config.autoLeave, "AutoLeave must be false when not joint")
     }
+  }
+
+  private func requireProgress(of ids: NodeIDSet) throws(RaftError) {
+    for id in ids { try require(progress.position(of: id) != nil, "no progress for \(id)") }
   }
 
   private func isMarkedLearner(_ id: NodeID) -> Bool {

@@ -1,14 +1,14 @@
 extension RawNode {
   /// The state of the fast track at this node.
   public var fastStatus: FastStatus {
-    let leading = replica.leadership?.fast
-    return FastStatus(
+    var status = FastStatus(
       closure: replica.fastTrackClosure, fast: replica.log.fast, slots: replica.slots.entries, tallies: replica.fastTallies,
       pending: replica.proposer.inFlight.map {
         FastStatus.Pending(content: $0.entry.content, index: $0.entry.index, attempt: $0.attempt)
       },
-      noop: leading?.noop ?? 0, barrier: leading?.barrier ?? 0,
-      incarnation: replica.proposer.incarnation)
+      noop: 0, barrier: 0, incarnation: replica.proposer.incarnation)
+    if let leadership = replica.leadership { (status.noop, status.barrier) = (leadership.fast.noop, leadership.fast.barrier) }
+    return status
   }
 }
 

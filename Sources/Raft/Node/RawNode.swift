@@ -119,6 +119,7 @@ extension RawNode {
   /// Lets a unit of time pass without acting upon it, for a node whose cluster sleeps.
   public mutating func tickQuiesced() {
     replica.electionElapsed += 1
+    replica.checkItself()
     noteInput(.tickQuiesced)
   }
 
@@ -241,12 +242,14 @@ extension RawNode {
   /// Reports that a message to a peer was lost.
   public mutating func reportUnreachable(_ id: NodeID) {
     try? replica.step(Message(kind: .unreachable, from: id))
+    replica.checkItself()
     noteInput(.reportUnreachable(id))
   }
 
   /// Reports how the delivery of a snapshot ended.
   public mutating func reportSnapshot(_ id: NodeID, succeeded: Bool) {
     try? replica.step(Message(kind: .snapshotStatus, from: id, reject: !succeeded))
+    replica.checkItself()
     noteInput(.reportSnapshot(id, succeeded: succeeded))
   }
 
@@ -257,6 +260,7 @@ extension RawNode {
   public mutating func transferLeader(to id: NodeID) -> TransferRefusal? {
     let refusal = replica.transferRefusal(for: id)
     try? replica.step(Message(kind: .transferLeader, from: id))
+    replica.checkItself()
     noteInput(.transferLeader(to: id))
     return refusal
   }
@@ -265,7 +269,10 @@ extension RawNode {
   ///
   /// - Throws: ``RaftError/halted(_:)``.
   public mutating func forgetLeader() throws(RaftError) {
-    defer { noteInput(.forgetLeader) }
+    defer {
+      replica.checkItself()
+      noteInput(.forgetLeader)
+    }
     try replica.step(Message(kind: .forgetLeader))
   }
 
@@ -276,6 +283,7 @@ extension RawNode {
   @discardableResult
   public mutating func readIndex(context: [UInt8]) -> ReadRefusal? {
     try? replica.step(Message(kind: .readIndex, entries: [Entry(data: context)]))
+    replica.checkItself()
     noteInput(.readIndex(context: context))
     return replica.leader == noNode ? .noLeader : nil
   }

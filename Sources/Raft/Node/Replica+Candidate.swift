@@ -18,7 +18,10 @@ extension Replica {
       handleVoteResponse(message)
     case .timeoutNow:
       note(.debug, "\(name) [term \(term) state \(role)] ignored MsgTimeoutNow from \(message.from.hexadecimalName)")
-    default: break
+    case .hup, .beat, .appendResponse, .vote, .voteResponse, .heartbeatResponse, .unreachable, .snapshotStatus, .checkQuorum,
+      .transferLeader, .readIndex, .readIndexResponse, .preVote, .preVoteResponse, .storageAppend, .storageAppendResponse, .storageApply,
+      .storageApplyResponse, .forgetLeader, .fastProposal, .fastVote:
+      break
     }
   }
 }

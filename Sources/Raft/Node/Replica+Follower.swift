@@ -22,7 +22,9 @@ extension Replica {
       hup(.transfer)
     case .readIndex: forward(message, or: "dropping index reading msg")
     case .readIndexResponse: takeReadIndex(message)
-    default: break
+    case .hup, .beat, .appendResponse, .vote, .voteResponse, .heartbeatResponse, .unreachable, .snapshotStatus, .checkQuorum, .preVote,
+      .preVoteResponse, .storageAppend, .storageAppendResponse, .storageApply, .storageApplyResponse, .fastProposal, .fastVote:
+      break
     }
   }
 

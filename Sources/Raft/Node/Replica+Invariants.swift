@@ -38,7 +38,7 @@ extension Replica {
     let noop = leadership.fast.noop
     try invariant(noop <= last.index, "its no-op is to stand at index \(noop), but the log ends at \(last.index)")
     try leadership.fast.possibleEntries.checkInvariants()
-    try tracker.checkProgress()
+    try tracker.checkInvariants()
     guard fastPath, let own = tracker.progress.position(of: id) else { return }
     for position in tracker.progress.indices {
       let match = tracker.progress.match(at: position)

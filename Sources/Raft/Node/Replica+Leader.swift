@@ -23,7 +23,10 @@ extension Replica {
     case .snapshotStatus: handleSnapshotStatus(message, position)
     case .unreachable: handleUnreachable(message, position)
     case .transferLeader: handleTransferRequest(message, position, &leadership)
-    default: break
+    case .hup, .beat, .propose, .append, .vote, .voteResponse, .snapshot, .heartbeat, .checkQuorum, .timeoutNow, .readIndex,
+      .readIndexResponse, .preVote, .preVoteResponse, .storageAppend, .storageAppendResponse, .storageApply, .storageApplyResponse,
+      .forgetLeader, .fastProposal, .fastVote:
+      break
     }
   }
 

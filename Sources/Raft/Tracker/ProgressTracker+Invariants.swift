@@ -6,7 +6,7 @@ extension ProgressTracker {
   }
 
   /// Checks the progress of each member.
-  func checkProgress() throws(BrokenInvariant) {
+  private func checkProgress() throws(BrokenInvariant) {
     for position in progress.indices {
       do { try progress[at: position].checkInvariants() } catch {
         throw BrokenInvariant(description: "of node \(progress.ids[position]): \(error)")

@@ -39,7 +39,7 @@ package struct Recording: Sendable {
   /// - Throws: ``RecordingError``.
   package init(path: String) throws(RecordingError) {
     let bytes: [UInt8]
-    do throws(SystemFile.Failure) { bytes = try SystemFile.read(path) } catch { throw .unreadable(error.reason) }
+    do throws(FileCalls.Failure) { bytes = try FileCalls.read(path) } catch { throw .unreadable(error.reason) }
     try self.init(bytes, name: path)
   }
 

@@ -22,15 +22,15 @@ struct RecordingRing {
   /// From how many bytes on a new file is begun: so that the ring has some.
   var bytesInFileMax: Int { bytesMax / 4 }
 
-  init(directory: String, node: NodeID, bytesMax: Int) throws(SystemFile.Failure) {
+  init(directory: String, node: NodeID, bytesMax: Int) throws(FileCalls.Failure) {
     self.directory = directory
     self.bytesMax = bytesMax
     prefix = "node-\(node)."
-    for name in try SystemFile.names(in: directory) {
+    for name in try FileCalls.names(in: directory) {
       guard name.hasPrefix(prefix), name.hasSuffix(Self.ending),
         let number = Int(name.dropFirst(prefix.count).dropLast(Self.ending.count))
       else { continue }
-      files.append((number, SystemFile.size(of: path(of: number)) ?? 0))
+      files.append((number, FileCalls.size(of: path(of: number)) ?? 0))
     }
     files.sort { $0.number < $1.number }
   }
@@ -41,20 +41,20 @@ struct RecordingRing {
   }
 
   /// Begins a new file.
-  mutating func begin(with bytes: [UInt8]) throws(SystemFile.Failure) {
+  mutating func begin(with bytes: [UInt8]) throws(FileCalls.Failure) {
     close()
     let number = (files.last?.number ?? 0) + 1
-    file = try SystemFile.create(path(of: number))
+    file = try FileCalls.create(path(of: number))
     files.append((number, 0))
     try append(bytes)
   }
 
   /// Writes at the end of the file, whole records or nothing. The oldest files go when all together have become too large.
-  mutating func append(_ bytes: [UInt8]) throws(SystemFile.Failure) {
+  mutating func append(_ bytes: [UInt8]) throws(FileCalls.Failure) {
     guard let file, let last = files.indices.last else { return }
-    do throws(SystemFile.Failure) { try SystemFile.append(bytes, to: file) } catch {
-      SystemFile.cut(file, behind: files[last].bytes)
-      if files[last].bytes == 0 { SystemFile.remove(path(of: files[last].number)) }
+    do throws(FileCalls.Failure) { try FileCalls.append(bytes, to: file) } catch {
+      FileCalls.cut(file, behind: files[last].bytes)
+      if files[last].bytes == 0 { FileCalls.remove(path(of: files[last].number)) }
       close()
       throw error
     }
@@ -62,14 +62,14 @@ struct RecordingRing {
     var total = files.reduce(0) { $0 + $1.bytes }
     while total > bytesMax && files.count > 1 {
       let oldest = files.removeFirst()
-      SystemFile.remove(path(of: oldest.number))
+      FileCalls.remove(path(of: oldest.number))
       total -= oldest.bytes
     }
   }
 
   /// Closes the file that is being written.
   mutating func close() {
-    if let file { SystemFile.end(file) }
+    if let file { FileCalls.end(file) }
     file = nil
   }
 }

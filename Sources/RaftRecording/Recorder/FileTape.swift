@@ -40,7 +40,7 @@ struct FileTape {
       return stop("the node's state takes \(size)")
     }
     headingByteCount = records.bytes.count
-    do throws(SystemFile.Failure) {
+    do throws(FileCalls.Failure) {
       if ring == nil { ring = try RecordingRing(directory: directory, node: node, bytesMax: options.bytesMax) }
       try ring?.begin(with: RecordingFormat.magic + records.bytes)
     } catch { return stop("\(directory): \(error.reason)") }
@@ -72,7 +72,7 @@ struct FileTape {
   /// Writes what is held back.
   mutating func flush() {
     guard isRecording, !records.bytes.isEmpty else { return }
-    do throws(SystemFile.Failure) { try ring?.append(records.bytes) } catch { return stop("\(directory): \(error.reason)") }
+    do throws(FileCalls.Failure) { try ring?.append(records.bytes) } catch { return stop("\(directory): \(error.reason)") }
     records.removeAll()
   }
 

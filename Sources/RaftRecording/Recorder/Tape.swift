@@ -25,13 +25,13 @@ struct Tape {
     self.options = options
     file = directory.map { FileTape(directory: $0, options: options) }
     writer = RecordWriter(hashesPayloads: options.payloads == .hashed)
-    start = options.clock?() ?? SystemFile.microseconds
+    start = options.clock?() ?? FileCalls.microseconds
   }
 
   /// Why no file is written; nil when all is well.
   var problem: String? { file?.problem }
 
-  private var now: UInt64 { options.clock?() ?? SystemFile.microseconds }
+  private var now: UInt64 { options.clock?() ?? FileCalls.microseconds }
 
   /// Whether anybody takes records.
   private var isRecording: Bool { file?.isRecording == true || !observers.isEmpty }

@@ -23,35 +23,15 @@ extension Run {
       return .when(found == count, "\(counted(found, "such message is", "such messages are")) in flight")
     case .fastTrack(let isOpen): return checkFastTrack(isOpen)
     case .violation(let name): return checkViolation(name)
-    default: return try checkAtNode(expectation)
-    }
-  }
-
-  private func checkAtNode(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
-    switch expectation {
-    case .role(let selector, let role):
-      let node = try upNode(selector)
-      return .when(node.raft?.replica.role == role, "\(nodeName(node.id)) is a \(node.raft?.replica.role.word ?? "?")")
-    case .term(let selector, let term):
-      let node = try node(selector)
-      let found = node.raft?.replica.term ?? node.disk.hardState.term
-      return .when(found == term, "its term is \(found)")
+    case .role(let selector, let role): return try checkRole(selector, role)
+    case .term(let selector, let term): return try checkTerm(selector, term)
     case .alive(let selector, let isAlive):
       let node = try node(selector)
       return .when(node.isAlive == isAlive, "\(nodeName(node.id)) is \(node.isAlive ? "up" : "down")")
-    case .members(let selector, let voters):
-      let node = try node(selector)
-      let found = (node.raft?.replica.tracker.config.confState ?? node.confState).voters
-      return .when(found == voters, "its voters are \(nodeNames(found))")
-    case .commit(let selector, let index):
-      let node = try node(selector)
-      let found = node.raft?.replica.log.committed ?? node.disk.hardState.commit
-      return .when(found == index, "it knows all up to \(found) to be committed")
+    case .members(let selector, let voters): return try checkMembers(selector, voters)
+    case .commit(let selector, let index): return try checkCommit(selector, index)
     case .progress(let selector, let index): return try checkProgress(try node(selector).id, index)
-    case .unanswered(let selector, let key):
-      let node = try node(selector)
-      let isWaiting = node.reads.contains { $0.key == key }
-      return .when(isWaiting, "\(nodeName(node.id)) \(isWaiting ? "waits" : "does not wait") for a read of \(quoted(key))")
+    case .unanswered(let selector, let key): return try checkUnanswered(selector, key)
     case .slot(let selector, let index, let tag): return checkSlot(try node(selector), index, tag)
     case .log(let selector, let text):
       let found = cluster.logText(of: try node(selector))
@@ -62,8 +42,36 @@ extension Run {
     case .value(let selector, let key, let value):
       return checkFound(try node(selector).application.value(of: key), value, "it stores")
     case .read(let selector, let key, let value): return try checkRead(selector, key, value)
-    default: return .fails("nobody knows how to judge that")
     }
+  }
+
+  private func checkRole(_ selector: NodeSelector, _ role: Role) throws(CommandFailure) -> ExpectationOutcome {
+    let node = try upNode(selector)
+    return .when(node.raft?.replica.role == role, "\(nodeName(node.id)) is a \(node.raft?.replica.role.word ?? "?")")
+  }
+
+  private func checkTerm(_ selector: NodeSelector, _ term: Term) throws(CommandFailure) -> ExpectationOutcome {
+    let node = try node(selector)
+    let found = node.raft?.replica.term ?? node.disk.hardState.term
+    return .when(found == term, "its term is \(found)")
+  }
+
+  private func checkMembers(_ selector: NodeSelector, _ voters: [NodeID]) throws(CommandFailure) -> ExpectationOutcome {
+    let node = try node(selector)
+    let found = (node.raft?.replica.tracker.config.confState ?? node.confState).voters
+    return .when(found == voters, "its voters are \(nodeNames(found))")
+  }
+
+  private func checkCommit(_ selector: NodeSelector, _ index: LogIndex) throws(CommandFailure) -> ExpectationOutcome {
+    let node = try node(selector)
+    let found = node.raft?.replica.log.committed ?? node.disk.hardState.commit
+    return .when(found == index, "it knows all up to \(found) to be committed")
+  }
+
+  private func checkUnanswered(_ selector: NodeSelector, _ key: String) throws(CommandFailure) -> ExpectationOutcome {
+    let node = try node(selector)
+    let isWaiting = node.reads.contains { $0.key == key }
+    return .when(isWaiting, "\(nodeName(node.id)) \(isWaiting ? "waits" : "does not wait") for a read of \(quoted(key))")
   }
 
   private func node(_ selector: NodeSelector) throws(CommandFailure) -> SimulatedNode {

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// What happens to machines.
+/// What happens to nodes.
 extension Command {
   static let faults: [any Verb] = [crash, restart, persist, stall, lie, backup, wipe, rollback, apply, clock, configure]
 

@@ -10,7 +10,7 @@ extension Command {
   ) { if case .campaign(let node) = $0 { node } else { nil } }
 
   package static let transfer = InputVerb(
-    "transfer", .node(.successor), .asked("from"), help: "the leader, or an older one that is named, hands its office over to the node",
+    "transfer", .node(.successor), .asked("from"), help: "the leader, or an older one that is named, hands its leadership over to the node",
     codes: 19, 41,
     input: { node, leader in leader.map { Input.transferFrom($0, to: node) } ?? Input.transfer(to: node) }
   ) { input in

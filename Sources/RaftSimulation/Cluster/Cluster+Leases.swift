@@ -6,7 +6,7 @@ extension Cluster {
     name: "lease-reads-current", rule: "lease reads",
     claim: "A read that is answered by lease sees every write that was committed before it began.")
 
-  /// Looks at what a leader did not know whose lease had outlived its office.
+  /// Looks at what a leader did not know whose lease had outlived its leadership.
   mutating func noteLeaseOverrun(_ answer: ReadAnswer) {
     let won = elections.elections.last { if case .won = $0.outcome { $0.term == leaderTermLast } else { false } }
     guard let leader = won?.candidate ?? leader else { return }

@@ -10,7 +10,7 @@ extension Cluster {
     if draft.facts.count == count { denyCampaign(at: position) }
   }
 
-  /// Tells the leader, or the node that is named, to hand over its office.
+  /// Tells the leader, or the node that is named, to hand over its leadership.
   mutating func transfer(to id: NodeID, from asked: NodeID? = nil) {
     guard let (leader, position) = self.asked(asked) else { return }
     draft.add(.transferAsked(from: leader, to: id))
@@ -65,7 +65,7 @@ extension Cluster {
     return (leader, position)
   }
 
-  /// Proposes a membership change at the leader, and starts the machines that are new in it.
+  /// Proposes a membership change at the leader, and starts the nodes that are new in it.
   mutating func changeMembers(_ changes: [MemberChange], _ confChange: AnyConfChange, at asked: NodeID? = nil, fact: (NodeID) -> Fact) {
     let last = NodeID(ClusterSettings.nodeCountMax)
     if changes.contains(where: { !(1...last).contains($0.node) }) {
@@ -105,7 +105,7 @@ extension Cluster {
     }
   }
 
-  /// Starts a new machine with an empty log. Like one that is told the founding members on its command line, it knows the membership that
+  /// Starts a new node with an empty log. Like one that is told the founding members on its command line, it knows the membership that
   /// the cluster began with, and learns all later changes from the log; of a bootstrapped cluster it knows nothing but what the log says.
   private mutating func join(_ id: NodeID) {
     let place = nodes.firstIndex { $0.id > id } ?? nodes.count

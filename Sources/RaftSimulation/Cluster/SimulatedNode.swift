@@ -1,6 +1,6 @@
 import Raft
 
-/// One machine: its disk, its application, and, while it runs, the protocol's state machine.
+/// One node: its disk, its application, and, while it runs, the protocol's state machine.
 public struct SimulatedNode: Sendable {
   /// Its identifier.
   public let id: NodeID
@@ -85,7 +85,7 @@ extension SimulatedNode {
     diskWhileDown = MemoryStorage()
   }
 
-  /// Puts another disk into the machine, which is down.
+  /// Puts another disk into the node, which is down.
   mutating func putDisk(_ kept: KeptDisk) {
     diskWhileDown = kept.storage
     application = kept.application

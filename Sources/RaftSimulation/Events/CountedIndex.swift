@@ -8,7 +8,7 @@ public struct CountedIndex: Hashable, Sendable {
     case undecided(LogIndex)
     /// This index, which comes before, is not committed yet.
     case uncommitted(LogIndex)
-    /// The leader hands its office over, and decides nothing meanwhile.
+    /// The leader hands its leadership over, and decides nothing meanwhile.
     case handingOver(to: NodeID)
     /// The leader's entries that are not committed have reached their limit.
     case tailFull

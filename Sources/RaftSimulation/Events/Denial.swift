@@ -4,7 +4,7 @@ import Raft
 public enum Denial: Hashable, Sendable {
   /// The node knows no leader in its term to pass it on to.
   case noLeader(term: Term)
-  /// The leader is handing its office over, and takes no proposals meanwhile.
+  /// The leader is handing its leadership over, and takes no proposals meanwhile.
   case handingOver(to: NodeID)
   /// The node leads, but is no member any more.
   case removed
@@ -25,7 +25,7 @@ public enum Denial: Hashable, Sendable {
   case installing
   /// A membership change is committed that the node has not applied.
   case unappliedChange(applied: LogIndex, commit: LogIndex)
-  /// The office is being handed over to this node already.
+  /// The leadership is being handed over to this node already.
   case underWay(NodeID)
   /// The node leads itself, and follows nobody whom it could forget.
   case followsItself(term: Term)
@@ -55,7 +55,8 @@ extension Replica {
     case .removed: return .removed
     case .transferUnderWay(let successor): return .handingOver(to: successor)
     case .uncommittedTailFull(let bytesMax):
-      let tail = leadership?.uncommittedSize ?? 0
+      guard let leadership else { return nil }
+      let tail = leadership.uncommittedSize
       let committed = log.applied < log.committed ? (log.applied + 1...log.committed).compactMap { log.entry(at: $0) } : []
       return .tailFull(
         bytes: tail, committed: min(committed.payloadSizeInBytes, tail), isHeld: isApplicationHeld, proposed: bytes, bytesMax: bytesMax)
@@ -73,7 +74,7 @@ extension Replica {
     return isChangeUnapplied ? .unappliedChange(applied: log.applied, commit: log.committed) : .installing
   }
 
-  /// Why a leader does not hand its office over.
+  /// Why a leader does not hand its leadership over.
   func denialOfTransfer(to successor: NodeID) -> Denial? {
     guard role == .leader else { return leader == noNode ? .noLeader(term: term) : nil }
     guard let progress = tracker.progress[successor] else { return .successorUnknown(successor) }

@@ -4,6 +4,6 @@ public enum Errand: Hashable, Sendable {
   case proposal
   /// A linearizable read.
   case read
-  /// The transfer of its office.
+  /// The transfer of its leadership.
   case transfer
 }

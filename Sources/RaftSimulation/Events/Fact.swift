@@ -64,7 +64,7 @@ public enum Fact: Hashable, Sendable {
   case diskFailed(DiskFault)
   /// A node was told to start an election.
   case campaignAsked(NodeID)
-  /// The leader was told to hand over its office.
+  /// The leader was told to hand over its leadership.
   case transferAsked(from: NodeID, to: NodeID)
   /// A node was told to forget its leader.
   case forgetAsked(NodeID)
@@ -124,9 +124,9 @@ public enum Fact: Hashable, Sendable {
   case unneeded(NodeID, Unneeded)
   /// A node forgot its leader, for so many more ticks of whose lease it would have answered no other candidate; nil where it did not hold to a lease.
   case forgot(NodeID, leader: NodeID, leaseTicks: Int?)
-  /// A leader gave up handing its office over, since it took an election timeout.
+  /// A leader gave up handing its leadership over, since it took an election timeout.
   case transferGivenUp(NodeID, to: NodeID, ticks: Int)
-  /// A leader gave up handing its office over, since the node that was to take over has no vote any more.
+  /// A leader gave up handing its leadership over, since the node that was to take over has no vote any more.
   case successorDemoted(NodeID, successor: NodeID)
   /// Something that a node was asked for came to nothing.
   case denied(NodeID, Denial)

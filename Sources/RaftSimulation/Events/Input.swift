@@ -48,9 +48,9 @@ public enum Input: Hashable, Sendable {
   case heal
   /// The node starts an election.
   case campaign(NodeID)
-  /// The leader is asked to hand over its office.
+  /// The leader is asked to hand over its leadership.
   case transfer(to: NodeID)
-  /// This node, which may lead no more, is asked to hand over its office.
+  /// This node, which may lead no more, is asked to hand over its leadership.
   case transferFrom(NodeID, to: NodeID)
   /// The node forgets who leads.
   case forgetLeader(NodeID)

@@ -56,7 +56,7 @@ extension Mutant {
       rule: "L3", .classicPassesHeld, nodes: 3, verdict: .livenessOnly, "a classic entry is appended before what is held below it",
       "held proposals lose their index, and go the long way"),
     Mutant(
-      rule: "L3", .decidesDuringTransfer, nodes: 3, verdict: .livenessOnly, "the leader decides while it hands its office over",
+      rule: "L3", .decidesDuringTransfer, nodes: 3, verdict: .livenessOnly, "the leader decides while it hands its leadership over",
       "the successor never catches up under load"),
     Mutant(
       rule: "L1", .proposalsSentOnce, nodes: 3, verdict: .livenessOnly, "a proposer sends nothing again",

@@ -80,13 +80,13 @@ extension Mutant {
       "nothing but memory"),
     Mutant(
       rule: "thesis 3.10", .proposalsDuringTransfer, nodes: 3, verdict: .livenessOnly,
-      "a leader takes proposals while it hands its office over",
+      "a leader takes proposals while it hands its leadership over",
       "the successor never catches up under load"),
     Mutant(
       rule: "thesis 3.10", .transferBeforeLogComplete, nodes: 3, verdict: .livenessOnly,
       "the successor is told to campaign before its log is complete", "it loses the election that it was asked to win"),
     Mutant(
-      rule: "etcd/raft", .transferToLearner, nodes: 3, verdict: .livenessOnly, "the office is handed to a learner",
+      rule: "etcd/raft", .transferToLearner, nodes: 3, verdict: .livenessOnly, "the leadership is handed to a learner",
       "it cannot campaign, and proposals wait for an election timeout"),
   ]
 }

@@ -22,25 +22,31 @@ extension ClusterSettings {
 }
 
 extension NodeLimits {
+  /// What is drawn. A new key goes to the end, so that each seed draws the others as before.
+  private enum DrawKey: UInt64 {
+    case fastWindow = 1
+    case fastProposalsMax, fastVoteRepeatsMax, fastDecisionTicks, fastRetransmitTicks, fastBackOffTicksMax, inflightMessagesMax,
+      uncommittedBytesMax, inflightBytesMax
+  }
+
   /// Draws the sizes and times of a random schedule's nodes.
   init(drawnFrom randomness: Randomness, messageBytesMax: Int) {
-    var ordinal: UInt64 = 0
     /// One of the values in so many in a thousand seeds, else the usual one.
-    func draw(_ usual: Int, _ permille: UInt64, _ others: [Int]) -> Int {
-      ordinal += 1
+    func draw(_ key: DrawKey, _ usual: Int, _ permille: UInt64, _ others: [Int]) -> Int {
+      let ordinal = key.rawValue
       guard randomness.happens(.limits, ordinal: 2 * ordinal, permille: permille) else { return usual }
       return others[Int(randomness.draw(.limits, ordinal: 2 * ordinal + 1, below: UInt64(others.count)))]
     }
-    fastWindow = draw(fastWindow, 400, [1, 1, 2, 3, 8, 1 << 16])
-    fastProposalsMax = draw(fastProposalsMax, 200, [1, 2, 8])
-    fastVoteRepeatsMax = draw(fastVoteRepeatsMax, 300, [1, 1, 64])
-    fastDecisionTicks = draw(fastDecisionTicks, 400, [1, 1, 4, 30])
-    fastRetransmitTicks = draw(fastRetransmitTicks, 300, [1, 1, 9, 30])
-    fastBackOffTicksMax = draw(fastBackOffTicksMax, 300, [1, 1, 2, 100])
-    inflightMessagesMax = draw(inflightMessagesMax, 300, [1, 1, 2, 5])
-    uncommittedBytesMax = draw(uncommittedBytesMax, 300, [1, 12, 24, 100])
+    fastWindow = draw(.fastWindow, fastWindow, 400, [1, 1, 2, 3, 8, 1 << 16])
+    fastProposalsMax = draw(.fastProposalsMax, fastProposalsMax, 200, [1, 2, 8])
+    fastVoteRepeatsMax = draw(.fastVoteRepeatsMax, fastVoteRepeatsMax, 300, [1, 1, 64])
+    fastDecisionTicks = draw(.fastDecisionTicks, fastDecisionTicks, 400, [1, 1, 4, 30])
+    fastRetransmitTicks = draw(.fastRetransmitTicks, fastRetransmitTicks, 300, [1, 1, 9, 30])
+    fastBackOffTicksMax = draw(.fastBackOffTicksMax, fastBackOffTicksMax, 300, [1, 1, 2, 100])
+    inflightMessagesMax = draw(.inflightMessagesMax, inflightMessagesMax, 300, [1, 1, 2, 5])
+    uncommittedBytesMax = draw(.uncommittedBytesMax, uncommittedBytesMax, 300, [1, 12, 24, 100])
     // No less than one message may have; with the usual size of messages there is no limit that these clusters would reach.
     let room = max(messageBytesMax, 1)
-    inflightBytesMax = draw(inflightBytesMax, 300, room <= 1 << 10 ? [room, room + 20, 4 * room + 40] : [0])
+    inflightBytesMax = draw(.inflightBytesMax, inflightBytesMax, 300, room <= 1 << 10 ? [room, room + 20, 4 * room + 40] : [0])
   }
 }

@@ -102,7 +102,7 @@ extension Coverage {
     default: return
     }
     guard cluster.settings.limits.uncommittedBytesMax > 0, let replica = cluster.node(node)?.raft?.replica else { return }
-    count(.uncommittedFull, if: replica.role == .leader && replica.leadership?.transferee == noNode)
+    count(.uncommittedFull, if: replica.role == .leader && replica.transferee == noNode)
   }
 
   private mutating func count(_ point: CrashPoint) {

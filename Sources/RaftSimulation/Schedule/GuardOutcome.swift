@@ -177,7 +177,7 @@ extension GuardOutcome {
     case .decided(_, _, _, _, _, _, .classicFollows): self = .decidedForClassic
     case .decided(_, _, _, _, _, _, .fastTrackClosed): self = .decidedWhileClosed
     case .fastTrackOpened: self = .trackOpened
-    // The other reasons are those of a new leader, whose track has not been open yet, and of one that lost its office.
+    // The other reasons are those of a new leader, whose track has not been open yet, and of one that lost its leadership.
     case .fastTrackClosed(.confChangePending): self = .trackClosed
     default: return nil
     }

@@ -11,7 +11,7 @@ package struct Operator: Sendable {
   private var hasMembershipChanged = false
   /// Whether a member is being overtaken by the others' terms.
   private var isOvertaking = false
-  /// The machine that was stopped only to be started again.
+  /// The node that was stopped only to be started again.
   private var restarting: NodeID = noNode
 
   /// Makes somebody who has not looked yet.
@@ -55,14 +55,14 @@ extension Operator {
       let isBusy = replica.log.committed < replica.log.lastIndex || replica.log.applied < replica.log.committed
       // A leader leaves by itself when it applies an entry, but not while it hands its leadership over (etcd/raft's `appliedTo`). If the
       // transfer comes to nothing, the end is missed until there is something else to apply.
-      let isLeaving = config.autoLeave && replica.leadership?.transferee != noNode
+      let isLeaving = config.autoLeave && replica.transferee != noNode
       return isLeaving || isBusy ? nil : .leaveJoint
     }
     if config.voters.contains(leader.id) { return nil }
     return cluster.nodes.first { $0.isAlive && config.voters.contains($0.id) }.map { .transfer(to: $0.id) }
   }
 
-  /// Turns off machines that are no members any more, as their owner would, once all members know: a removed leader would lead for ever, and a
+  /// Turns off nodes that are no members any more, as their owner would, once all members know: a removed leader would lead for ever, and a
   /// removed follower, which hears of nothing, campaigns for ever.
   private mutating func retirement(_ cluster: Cluster) -> Input? {
     guard mustLookWhoLeft else { return nil }

@@ -174,7 +174,7 @@ extension RandomSchedule {
   /// The voters as the leader has applied them.
   private var voters: [NodeID] { cluster.leader.flatMap { cluster.node($0)?.confState.voters } ?? [] }
 
-  /// Some node becomes a voter or a learner, or leaves; machines that were never there among them.
+  /// Some node becomes a voter or a learner, or leaves; nodes that were never there among them.
   private func memberChange(of member: EventDraw, kind: EventDraw) -> MemberChange {
     let founders = UInt64(cluster.settings.nodeCount)
     let most = min(founders + 2, UInt64(ClusterSettings.nodeCountMax))
@@ -189,7 +189,7 @@ extension RandomSchedule {
   /// membership that they know of, and those who go may have the longer log. No operator should ask for that, and no schedule does.
   private func isSensible(_ changes: [MemberChange]) -> Bool {
     let staying = voters.filter { voter in !changes.contains { $0.node == voter && $0.kind != .add } }
-    return staying.count > voters.count / 2
+    return staying.count >= QuorumSize.classic(voters: voters.count)
   }
 
   func membershipInput() -> Input? {

@@ -96,7 +96,7 @@ extension RandomSchedule {
   private mutating func settle() {
     var settling = Settling()
     while failure == nil {
-      // One order may follow another at once; more than there are machines would be one that does nothing.
+      // One order may follow another at once; more than there are nodes would be one that does nothing.
       for _ in cluster.nodes {
         guard failure == nil, cluster.network.nextDeliverable == nil, let order = supervisor.order(cluster, settling) else { break }
         act(order)

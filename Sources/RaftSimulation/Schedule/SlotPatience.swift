@@ -38,7 +38,7 @@ package struct SlotPatience: Sendable {
       watches[node.id] = nil
       return nil
     }
-    // While its office is being handed over, a leader decides nothing.
+    // While its leadership is being handed over, a leader decides nothing.
     if leadership.transferee != noNode { return nil }
     var watch = watches[node.id] ?? Watch(term: replica.term)
     if watch.term != replica.term { watch = Watch(term: replica.term) }

@@ -25,7 +25,7 @@ public struct Swarm: Hashable, Sendable {
   public var read: UInt64
   /// A node starts an election without having waited.
   public var campaign: UInt64
-  /// The leader hands over its office.
+  /// The leader hands over its leadership.
   public var transfer: UInt64
   /// A node takes a snapshot, or cuts its log.
   public var compact: UInt64
@@ -74,46 +74,53 @@ public struct Swarm: Hashable, Sendable {
   /// Several members change at once.
   public var reconfigure: UInt64
 
+  /// What is drawn. A new key goes to the end, so that each seed draws the others as before.
+  private enum DrawKey: UInt64 {
+    case drop = 1
+    case duplicate, reorder, cut, partition, crash, propose, contend, read, campaign, transfer, compact, tick, skew, fast, stall, calm,
+      electionAfterFastCommit, persist, member, reconfigure, readAfterElection, laggard, lag, hold, secondLife, crashAfterPromise,
+      riseAndFall, duel, curiosity
+  }
+
   /// Draws a mixture.
   public init(randomness: Randomness) {
-    var ordinal: UInt64 = 0
     /// With even chances nothing, or up to so many in a thousand.
-    func sometimes(_ most: UInt64) -> UInt64 {
-      ordinal += 1
+    func sometimes(_ key: DrawKey, _ most: UInt64) -> UInt64 {
+      let ordinal = key.rawValue
       guard randomness.happens(.disturbances, ordinal: 2 * ordinal, permille: 500) else { return 0 }
       return 1 + randomness.draw(.disturbances, ordinal: 2 * ordinal + 1, below: most)
     }
-    drop = sometimes(60)
-    duplicate = sometimes(40)
-    reorder = sometimes(1000)
-    cut = sometimes(10)
-    partition = sometimes(6)
+    drop = sometimes(.drop, 60)
+    duplicate = sometimes(.duplicate, 40)
+    reorder = sometimes(.reorder, 1000)
+    cut = sometimes(.cut, 10)
+    partition = sometimes(.partition, 6)
     heal = 8
-    crash = sometimes(12)
+    crash = sometimes(.crash, 12)
     restart = 12
-    propose = 15 + sometimes(60)
-    contend = sometimes(20)
-    read = sometimes(10)
-    campaign = sometimes(25)
-    transfer = sometimes(4)
-    compact = sometimes(10)
-    tick = 8 + sometimes(30)
-    skew = sometimes(60)
-    fast = sometimes(2)
-    stall = sometimes(500)
-    calm = sometimes(600)
-    electionAfterFastCommit = sometimes(600)
-    persist = 50 + sometimes(350)
-    member = sometimes(6)
-    reconfigure = sometimes(4)
-    readAfterElection = sometimes(300)
-    laggard = sometimes(1000)
-    lag = sometimes(10)
-    hold = sometimes(15)
-    secondLife = sometimes(8)
-    crashAfterPromise = sometimes(40)
-    riseAndFall = sometimes(6)
-    duel = sometimes(8)
-    curiosity = sometimes(300)
+    propose = 15 + sometimes(.propose, 60)
+    contend = sometimes(.contend, 20)
+    read = sometimes(.read, 10)
+    campaign = sometimes(.campaign, 25)
+    transfer = sometimes(.transfer, 4)
+    compact = sometimes(.compact, 10)
+    tick = 8 + sometimes(.tick, 30)
+    skew = sometimes(.skew, 60)
+    fast = sometimes(.fast, 2)
+    stall = sometimes(.stall, 500)
+    calm = sometimes(.calm, 600)
+    electionAfterFastCommit = sometimes(.electionAfterFastCommit, 600)
+    persist = 50 + sometimes(.persist, 350)
+    member = sometimes(.member, 6)
+    reconfigure = sometimes(.reconfigure, 4)
+    readAfterElection = sometimes(.readAfterElection, 300)
+    laggard = sometimes(.laggard, 1000)
+    lag = sometimes(.lag, 10)
+    hold = sometimes(.hold, 15)
+    secondLife = sometimes(.secondLife, 8)
+    crashAfterPromise = sometimes(.crashAfterPromise, 40)
+    riseAndFall = sometimes(.riseAndFall, 6)
+    duel = sometimes(.duel, 8)
+    curiosity = sometimes(.curiosity, 300)
   }
 }

@@ -45,7 +45,7 @@ public struct ClusterSettings: Hashable, Sendable {
   /// Whether leaders answer reads by their lease instead of asking a quorum. Needs ``checkQuorum``.
   public var readsByLease = false
   /// Whether a leader that is removed, or becomes a learner, goes on leading without counting itself, as etcd/raft's does unless it is told
-  /// otherwise (`StepDownOnRemoval`), until somebody transfers its office or turns it off. Usually it steps down.
+  /// otherwise (`StepDownOnRemoval`), until somebody transfers its leadership or turns it off. Usually it steps down.
   public var leadsWhenRemoved = false
   /// Whether nodes yield to others that propose at the same time (`Config.yieldsUnderContention`), as the library's do unless told otherwise.
   /// Usually they do not, so that each proposal shows the fast track.

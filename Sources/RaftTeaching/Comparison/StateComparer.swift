@@ -35,10 +35,10 @@ struct StateComparer {
 extension StateComparer {
   private mutating func compareNodes(_ id: NodeID, _ one: SimulatedNode?, _ other: SimulatedNode?) {
     guard let one, let other else {
-      note(id, "machine", one == nil ? "not started" : "there", other == nil ? "not started" : "there")
+      note(id, "process", one == nil ? "not started" : "there", other == nil ? "not started" : "there")
       return
     }
-    note(id, "machine", one.isAlive ? "up" : "down", other.isAlive ? "up" : "down")
+    note(id, "process", one.isAlive ? "up" : "down", other.isAlive ? "up" : "down")
     let (mine, theirs) = (NodeFacts(one), NodeFacts(other))
     note(id, mine.diskFields, theirs.diskFields)
     // What is in memory differs anyway when one of the two has none.

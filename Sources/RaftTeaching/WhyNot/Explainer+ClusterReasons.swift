@@ -4,7 +4,7 @@ import RaftSimulation
 /// Why things happened that no core decided: disks, applications, the network, people.
 extension Explainer {
   func clusterReason(_ fact: Fact) -> Reason? {
-    if let reason = machineReason(fact) ?? applicationReason(fact) { return reason }
+    if let reason = nodeReason(fact) ?? applicationReason(fact) { return reason }
     switch fact {
     case .voteSplit(let split):
       return Reason(
@@ -38,7 +38,7 @@ extension Explainer {
       .latencySet,
       .linksRestored:
       "the network"
-    case .crashArmed, .applicationHeld, .diskStalled, .diskKept, .clockSet: "the machine"
+    case .crashArmed, .applicationHeld, .diskStalled, .diskKept, .clockSet: "the node"
     default: nil
     }
   }
@@ -50,7 +50,7 @@ extension Explainer {
         + "not know that something is missing, so it may vote a second time in a term, or elect a leader that lacks what is committed.")
   }
 
-  private func machineReason(_ fact: Fact) -> Reason? {
+  private func nodeReason(_ fact: Fact) -> Reason? {
     switch fact {
     case .crashed(let node, .now) where hasLied(node):
       return Reason(

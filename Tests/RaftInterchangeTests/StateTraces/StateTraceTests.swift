@@ -72,11 +72,11 @@ import Testing
       "ReceiveRequestVoteResponse",
     ]
     let votes = ["ReceiveRequestVoteRequest", "BecomeFollower", "SendRequestVoteResponse", "Ready"]
-    let office = [
+    let leadership = [
       "ReceiveRequestVoteResponse", "BecomeLeader", "Replicate", "SendAppendEntriesResponse", "SendAppendEntriesRequest",
       "SendAppendEntriesRequest", "Ready", "ReceiveAppendEntriesResponse", "Commit",
     ]
-    #expect(Array(cluster.names()[before...]) == elected + votes + votes + office)
+    #expect(Array(cluster.names()[before...]) == elected + votes + votes + leadership)
 
     try cluster.settle()
     let settled = cluster.names().count

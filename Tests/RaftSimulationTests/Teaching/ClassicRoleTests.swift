@@ -6,7 +6,7 @@ import Testing
 
 /// What is said of nodes that lead, stand, follow or learn in classic Raft, and in which words.
 @Suite("Roles in classic Raft") struct ClassicRoleTests {
-  // MARK: - Who leaves an office, and why
+  // MARK: - Who leaves a leadership, and why
 
   @Test("A deposed leader is told by what deposed it, with both terms") func deposed() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 1>2 1>3\ncampaign 2\nsettle")

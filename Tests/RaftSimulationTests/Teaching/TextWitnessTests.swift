@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test("Each count, each half, each end of an office, each tie, and each \"enough\" is so", arguments: Kind.allCases) func holds(
+  @Test("Each count, each half, each end of a leadership, each tie, and each \"enough\" is so", arguments: Kind.allCases) func holds(
     kind: Kind
   ) {
     var witness = TextWitness()

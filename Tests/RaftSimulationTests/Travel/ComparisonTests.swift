@@ -33,7 +33,7 @@ import Testing
     let parting = try #require(comparison.parting)
     #expect(parting.event == fork + 1)
     #expect(parting.one == "crash 3" && parting.other?.hasPrefix("deliver ") == true)
-    #expect(parting.differences.first?.text == "S3 machine: down against up")
+    #expect(parting.differences.first?.text == "S3 process: down against up")
     #expect(comparison.one.branchName == "branch 1" && comparison.other.branchName == "main")
     #expect(run.compare(branch: 9) == nil)
   }

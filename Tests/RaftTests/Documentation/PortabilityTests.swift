@@ -8,7 +8,7 @@ struct PortabilityTests {
     "Sources/CAllocationCounter/allocation_counter.c": "glibc lets itself be overridden; elsewhere nothing is counted",
     "Sources/CPseudoTerminal/pseudo_terminal.c": "the header of openpty",
     "Sources/Platform/Platform.swift": "the small part of Foundation, where there is one, and the C library",
-    "Sources/RaftRecording/Files/SystemFile.swift": "the C library",
+    "Sources/RaftRecording/Files/FileCalls.swift": "the C library",
     "Sources/RaftServer/Network/SilentPeer.swift": "the option that ends a connection to nobody",
     "Sources/RaftStorage/DirectoryLock.swift": "the C library",
     "Sources/RaftStorage/DiskCalls.swift": "the C library, and how bytes reach the platter",

@@ -23,7 +23,7 @@ public struct InteractionEnvironment: TranscriptInterpreter, Sendable {
     output = TranscriptOutput()
     output.level = logLevel
     for position in nodes.indices { nodes[position].raft.logger = output }
-    do throws(CommandFailure) {
+    do throws(DirectiveFailure) {
       try perform(directive)
     } catch {
       switch error {
@@ -36,7 +36,7 @@ public struct InteractionEnvironment: TranscriptInterpreter, Sendable {
     return text.isEmpty ? "ok" : text
   }
 
-  private mutating func perform(_ directive: Directive) throws(CommandFailure) {
+  private mutating func perform(_ directive: Directive) throws(DirectiveFailure) {
     guard let command = InteractionCommand(rawValue: directive.command) else { throw .refused("unknown command") }
     switch command {
     case .addNodes: try addNodes(directive)

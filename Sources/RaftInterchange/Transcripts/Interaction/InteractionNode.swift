@@ -21,7 +21,7 @@ public struct InteractionNode: Sendable {
   public var id: NodeID { config.id }
 
   /// Carries out the storage part of a ready. What is refused leaves the hard state written, as in etcd/raft's tests.
-  mutating func append(_ write: StorageWrite) throws(CommandFailure) {
+  mutating func append(_ write: StorageWrite) throws(DirectiveFailure) {
     if write.isEmpty { return }
     if let state = write.hardState { raft.storage.memory.setHardState(state) }
     if write.snapshot != nil && !write.entries.isEmpty { throw .refused("can't apply snapshot and entries at the same time") }
@@ -29,7 +29,7 @@ public struct InteractionNode: Sendable {
   }
 
   /// Applies committed entries, changes of the membership included.
-  mutating func apply(_ entries: [Entry]) throws(CommandFailure) {
+  mutating func apply(_ entries: [Entry]) throws(DirectiveFailure) {
     for entry in entries {
       let change = try refusing { try entry.confChange() }
       let confState = try refusing { try change.map { try raft.applyConfChange($0) } }

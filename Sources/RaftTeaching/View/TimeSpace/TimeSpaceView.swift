@@ -59,7 +59,7 @@ public struct TimedMessage: Hashable, Sendable {
 public struct LaneStretch: Hashable, Sendable {
   /// What a node can be.
   public enum State: Hashable, Sendable {
-    /// It is no machine yet.
+    /// It is no node yet.
     case absent
     /// It is down.
     case down

@@ -2,7 +2,7 @@ import Raft
 
 extension InteractionEnvironment {
   /// `add-nodes 3 voters=(1,2,3) learners=(4) index=2 …`: adds nodes that start from a snapshot, or from nothing when none is described.
-  mutating func addNodes(_ directive: Directive) throws(CommandFailure) {
+  mutating func addNodes(_ directive: Directive) throws(DirectiveFailure) {
     guard let count = directive.arguments.first else {
       throw .malformed(directive.error("expected the number of nodes as the first argument"))
     }
@@ -16,7 +16,7 @@ extension InteractionEnvironment {
   /// Far more nodes than a person can follow, and few enough that none of them has to wait for memory.
   private static let nodesMax = 1_000
 
-  private mutating func addNode(_ options: NewNodeOptions, _ directive: Directive) throws(CommandFailure) {
+  private mutating func addNode(_ options: NewNodeOptions, _ directive: Directive) throws(DirectiveFailure) {
     let snapshot = options.snapshot
     var config = options.config
     config.id = NodeID(nodes.count + 1)

@@ -2,7 +2,7 @@ import Raft
 
 extension InteractionEnvironment {
   /// `compact 1 11`: the node drops its log up to and including the index, and shows what is left.
-  mutating func compact(_ directive: Directive) throws(CommandFailure) {
+  mutating func compact(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     guard directive.arguments.count >= 2 else { throw .malformed(directive.error("expected a node and an index")) }
     let index = try refusing { try GoNumber.unsigned(directive.arguments[1].key) }

@@ -3,7 +3,7 @@ import Raft
 extension InteractionEnvironment {
   /// `deliver-msgs 1 2 drop=(3) type=MsgApp from=(4) count=1`: delivers messages to the nodes, or drops them: all of them, or those of a
   /// kind, those of some senders, the oldest few for each receiver.
-  mutating func deliverMessages(_ directive: Directive) throws(CommandFailure) {
+  mutating func deliverMessages(_ directive: Directive) throws(DirectiveFailure) {
     var recipients: [Recipient] = []
     var selection = MessageSelection()
     for argument in directive.arguments {
@@ -24,13 +24,13 @@ extension InteractionEnvironment {
   }
 
   /// A node that is to receive messages. It need not be there as long as there are no messages for it.
-  private func recipient(_ text: String, _ directive: Directive) throws(CommandFailure) -> Recipient {
+  private func recipient(_ text: String, _ directive: Directive) throws(DirectiveFailure) -> Recipient {
     let id = try understanding { () throws(TranscriptError) in try directive.node(text, of: "a node") }
     if !messages.contains(where: { $0.to == id }) && !nodes.indices.contains(where: { nodes[$0].id == id }) { return Recipient(id: id) }
     return Recipient(id: NodeID(try position(of: text, directive) + 1))
   }
 
-  private func dropped(_ ids: [String], _ recipients: [Recipient], _ directive: Directive) throws(CommandFailure) -> [Recipient] {
+  private func dropped(_ ids: [String], _ recipients: [Recipient], _ directive: Directive) throws(DirectiveFailure) -> [Recipient] {
     var result: [Recipient] = []
     for text in ids {
       // A node need not be there for messages to it to get lost.
@@ -41,7 +41,7 @@ extension InteractionEnvironment {
     return result
   }
 
-  private func messageKind(_ name: String, _ directive: Directive) throws(CommandFailure) -> MessageKind {
+  private func messageKind(_ name: String, _ directive: Directive) throws(DirectiveFailure) -> MessageKind {
     guard let kind = MessageKind(name: name) else {
       throw .malformed(directive.error("expected the name of a message type, not \(name)"))
     }
@@ -52,7 +52,7 @@ extension InteractionEnvironment {
   ///
   /// - Returns: the number of messages that were delivered or dropped.
   @discardableResult
-  mutating func deliver(_ selection: MessageSelection = MessageSelection(), to recipients: [Recipient]) throws(CommandFailure) -> Int {
+  mutating func deliver(_ selection: MessageSelection = MessageSelection(), to recipients: [Recipient]) throws(DirectiveFailure) -> Int {
     var count = 0
     for recipient in recipients {
       let taken = messages.indices.filter { selection.contains(messages[$0], for: recipient) }.prefix(selection.countMax)

@@ -16,7 +16,7 @@ struct NewNodeOptions {
   }
 
   /// Takes an argument. One that nobody knows, or that has no value, says nothing, as in etcd/raft's tests.
-  mutating func take(_ argument: DirectiveArgument, _ directive: Directive) throws(CommandFailure) {
+  mutating func take(_ argument: DirectiveArgument, _ directive: Directive) throws(DirectiveFailure) {
     for value in argument.values ?? [] {
       if argument.key == "read-only" {
         config.readOnlyOption = try readOnlyOption(value)
@@ -26,7 +26,7 @@ struct NewNodeOptions {
     }
   }
 
-  private func readOnlyOption(_ value: String) throws(CommandFailure) -> ReadOnlyOption {
+  private func readOnlyOption(_ value: String) throws(DirectiveFailure) -> ReadOnlyOption {
     switch value {
     case "safe": return .safe
     case "lease-based": return .leaseBased

@@ -2,17 +2,17 @@ import Raft
 
 extension InteractionEnvironment {
   /// `process-ready 1 2`: the nodes' next readies are carried out.
-  mutating func processReady(_ directive: Directive) throws(CommandFailure) {
+  mutating func processReady(_ directive: Directive) throws(DirectiveFailure) {
     let positions = try positions(directive)
     for position in positions {
-      try indented(positions.count > 1, heading: "\(position + 1) handling Ready") { (environment) throws(CommandFailure) in
+      try indented(positions.count > 1, heading: "\(position + 1) handling Ready") { (environment) throws(DirectiveFailure) in
         try environment.processReady(at: position)
       }
     }
   }
 
   /// Carries out the next ready of a node.
-  mutating func processReady(at position: Int) throws(CommandFailure) {
+  mutating func processReady(at position: Int) throws(DirectiveFailure) {
     let isAsync = nodes[position].config.asyncStorageWrites
     if nodes[position].isReadyUnfinished { throw .refused("node \(position + 1) could not carry out its last Ready") }
     nodes[position].isReadyUnfinished = true
@@ -35,10 +35,10 @@ extension InteractionEnvironment {
 
   /// Runs `body`, and where there are several of its kind, writes a heading above what it writes and indents that.
   mutating func indented(
-    _ indents: Bool, heading: String, _ body: (inout InteractionEnvironment) throws(CommandFailure) -> Void
-  ) throws(CommandFailure) {
+    _ indents: Bool, heading: String, _ body: (inout InteractionEnvironment) throws(DirectiveFailure) -> Void
+  ) throws(DirectiveFailure) {
     if !indents { return try body(&self) }
     output.write("> \(heading)\n")
-    try output.indented { () throws(CommandFailure) in try body(&self) }
+    try output.indented { () throws(DirectiveFailure) in try body(&self) }
   }
 }

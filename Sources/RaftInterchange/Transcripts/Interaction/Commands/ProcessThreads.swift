@@ -2,27 +2,27 @@ import Raft
 
 extension InteractionEnvironment {
   /// `process-append-thread 1 2`: the append threads of the nodes carry out their oldest work.
-  mutating func processAppendThread(_ directive: Directive) throws(CommandFailure) {
+  mutating func processAppendThread(_ directive: Directive) throws(DirectiveFailure) {
     let positions = try positions(directive)
     for position in positions {
-      try indented(positions.count > 1, heading: "\(position + 1) processing append thread") { (environment) throws(CommandFailure) in
+      try indented(positions.count > 1, heading: "\(position + 1) processing append thread") { (environment) throws(DirectiveFailure) in
         try environment.processAppendThread(at: position)
       }
     }
   }
 
   /// `process-apply-thread 1 2`: the apply threads of the nodes carry out their oldest work.
-  mutating func processApplyThread(_ directive: Directive) throws(CommandFailure) {
+  mutating func processApplyThread(_ directive: Directive) throws(DirectiveFailure) {
     let positions = try positions(directive)
     for position in positions {
-      try indented(positions.count > 1, heading: "\(position + 1) processing apply thread") { (environment) throws(CommandFailure) in
+      try indented(positions.count > 1, heading: "\(position + 1) processing apply thread") { (environment) throws(DirectiveFailure) in
         try environment.processApplyThread(at: position)
       }
     }
   }
 
   /// Makes the oldest write of a node durable.
-  mutating func processAppendThread(at position: Int) throws(CommandFailure) {
+  mutating func processAppendThread(at position: Int) throws(DirectiveFailure) {
     guard let message = nodes[position].appendWork.first else { return output.write("no append work to perform") }
     nodes[position].appendWork.removeFirst()
     let responses = showWork(message)
@@ -31,7 +31,7 @@ extension InteractionEnvironment {
   }
 
   /// Applies the oldest batch of entries of a node.
-  mutating func processApplyThread(at position: Int) throws(CommandFailure) {
+  mutating func processApplyThread(at position: Int) throws(DirectiveFailure) {
     guard let message = nodes[position].applyWork.first else { return output.write("no apply work to perform") }
     nodes[position].applyWork.removeFirst()
     let responses = showWork(message)

@@ -1,6 +1,6 @@
 extension InteractionEnvironment {
   /// `propose 1 foo`: the node proposes the word.
-  mutating func propose(_ directive: Directive) throws(CommandFailure) {
+  mutating func propose(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     guard directive.arguments.count == 2, directive.arguments[1].values == nil else {
       throw .malformed(directive.error("expected a node and a word to propose"))

@@ -3,7 +3,7 @@ import Raft
 extension InteractionEnvironment {
   /// `propose-conf-change 1 v1=false transition=explicit` with steps such as `v4 r1` as its input: the node proposes to change the
   /// membership.
-  mutating func proposeConfChange(_ directive: Directive) throws(CommandFailure) {
+  mutating func proposeConfChange(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     var usesVersion1 = false
     var transition = ConfChangeTransition.auto
@@ -21,7 +21,7 @@ extension InteractionEnvironment {
     _ = try refusing { try nodes[position].raft.proposeConfChange(change) }
   }
 
-  private func transition(_ name: String) throws(CommandFailure) -> ConfChangeTransition {
+  private func transition(_ name: String) throws(DirectiveFailure) -> ConfChangeTransition {
     switch name {
     case "auto": return .auto
     case "implicit": return .jointImplicit
@@ -32,7 +32,7 @@ extension InteractionEnvironment {
 
   private func version1(
     _ changes: [ConfChangeSingle], _ transition: ConfChangeTransition, _ directive: Directive
-  ) throws(CommandFailure) -> AnyConfChange {
+  ) throws(DirectiveFailure) -> AnyConfChange {
     if changes.count > 1 || transition != .auto { throw .refused("v1 conf change can only have one operation and no transition") }
     guard let change = changes.first else { throw .malformed(directive.error("expected a step such as v4 as its input")) }
     return .v1(ConfChange(kind: change.kind, node: change.node))

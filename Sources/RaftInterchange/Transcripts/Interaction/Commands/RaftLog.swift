@@ -2,12 +2,12 @@ import Raft
 
 extension InteractionEnvironment {
   /// `raft-log 1`: shows the entries on the node's disk.
-  func raftLog(_ directive: Directive) throws(CommandFailure) {
+  func raftLog(_ directive: Directive) throws(DirectiveFailure) {
     try showLog(try firstPosition(directive, mayBeDown: true))
   }
 
   /// Writes the entries on the disk of a node.
-  func showLog(_ position: Int) throws(CommandFailure) {
+  func showLog(_ position: Int) throws(DirectiveFailure) {
     let disk = nodes[position].raft.storage.memory
     let (first, last) = (disk.firstIndex(), disk.lastIndex())
     if last < first { return output.write("log is empty: first index=\(first), last index=\(last)") }

@@ -2,7 +2,7 @@ import Raft
 
 extension InteractionEnvironment {
   /// `send-snapshot 1 3`: puts a snapshot of node 1 for node 3 on the network, without any node's asking. The receiver need not be there.
-  mutating func sendSnapshot(_ directive: Directive) throws(CommandFailure) {
+  mutating func sendSnapshot(_ directive: Directive) throws(DirectiveFailure) {
     let words = directive.arguments.filter { $0.values == nil }.map(\.key)
     guard words.count == 2 else { throw .malformed(directive.error("expected the sender and the receiver")) }
     let from = nodes[try position(of: words[0], directive)]

@@ -1,6 +1,6 @@
 extension InteractionEnvironment {
   /// `set-randomized-election-timeout 1 timeout=5`: the node's next election timeout, in ticks, until it changes its role.
-  mutating func setRandomizedElectionTimeout(_ directive: Directive) throws(CommandFailure) {
+  mutating func setRandomizedElectionTimeout(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     guard let values = directive.arguments.first(where: { $0.key == "timeout" })?.values, values.count == 1 else {
       throw .malformed(directive.error("expected timeout=TICKS"))

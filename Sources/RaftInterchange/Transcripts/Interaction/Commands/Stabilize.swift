@@ -2,7 +2,7 @@ import Raft
 
 extension InteractionEnvironment {
   /// `stabilize 1 2 log-level=none`: carries out readies, deliveries and thread work of the nodes, or of all, until there is none.
-  mutating func stabilize(_ directive: Directive) throws(CommandFailure) {
+  mutating func stabilize(_ directive: Directive) throws(DirectiveFailure) {
     let named = try positions(directive)
     defer { output.level = logLevel }
     for argument in directive.arguments where argument.key == "log-level" {
@@ -16,10 +16,10 @@ extension InteractionEnvironment {
       if rounds > Self.roundsMax { throw .malformed(directive.error("expected the nodes to come to rest within \(Self.roundsMax) rounds")) }
       let readied = try handleReadies(positions)
       let received = try receiveMessages(positions)
-      let appended = try work(positions, "append", \.appendWork) { (environment, position) throws(CommandFailure) in
+      let appended = try work(positions, "append", \.appendWork) { (environment, position) throws(DirectiveFailure) in
         try environment.processAppendThread(at: position)
       }
-      let applied = try work(positions, "apply", \.applyWork) { (environment, position) throws(CommandFailure) in
+      let applied = try work(positions, "apply", \.applyWork) { (environment, position) throws(DirectiveFailure) in
         try environment.processApplyThread(at: position)
       }
       isDone = !readied && !received && !appended && !applied
@@ -29,24 +29,24 @@ extension InteractionEnvironment {
   /// Far more rounds than any test takes. Two nodes that follow each other, as snapshots by hand can make them, pass a proposal on for ever.
   private static let roundsMax = 5_000
 
-  private mutating func handleReadies(_ positions: [Int]) throws(CommandFailure) -> Bool {
+  private mutating func handleReadies(_ positions: [Int]) throws(DirectiveFailure) -> Bool {
     var anything = false
     for position in positions where nodes[position].raft.hasReady() {
       anything = true
-      try indented(true, heading: "\(position + 1) handling Ready") { (environment) throws(CommandFailure) in
+      try indented(true, heading: "\(position + 1) handling Ready") { (environment) throws(DirectiveFailure) in
         try environment.processReady(at: position)
       }
     }
     return anything
   }
 
-  private mutating func receiveMessages(_ positions: [Int]) throws(CommandFailure) -> Bool {
+  private mutating func receiveMessages(_ positions: [Int]) throws(DirectiveFailure) -> Bool {
     var anything = false
     for position in positions {
       let recipient = Recipient(id: nodes[position].id)
       guard messages.contains(where: { MessageSelection().contains($0, for: recipient) }) else { continue }
       anything = true
-      try indented(true, heading: "\(recipient.id) receiving messages") { (environment) throws(CommandFailure) in
+      try indented(true, heading: "\(recipient.id) receiving messages") { (environment) throws(DirectiveFailure) in
         try environment.deliver(to: [recipient])
       }
     }
@@ -55,14 +55,14 @@ extension InteractionEnvironment {
 
   private mutating func work(
     _ positions: [Int], _ thread: String, _ queue: KeyPath<InteractionNode, [Message]>,
-    _ process: (inout InteractionEnvironment, Int) throws(CommandFailure) -> Void
-  ) throws(CommandFailure) -> Bool {
+    _ process: (inout InteractionEnvironment, Int) throws(DirectiveFailure) -> Void
+  ) throws(DirectiveFailure) -> Bool {
     var anything = false
     for position in positions where !nodes[position][keyPath: queue].isEmpty {
       anything = true
       output.write("> \(position + 1) processing \(thread) thread\n")
       while !nodes[position][keyPath: queue].isEmpty {
-        try output.indented { () throws(CommandFailure) in try process(&self, position) }
+        try output.indented { () throws(DirectiveFailure) in try process(&self, position) }
       }
     }
     return anything

@@ -1,8 +1,8 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `transfer-leadership from=1 to=4`: the leader hands its office over.
-  mutating func transferLeadership(_ directive: Directive) throws(CommandFailure) {
+  /// `transfer-leadership from=1 to=4`: the leader hands its leadership over.
+  mutating func transferLeadership(_ directive: Directive) throws(DirectiveFailure) {
     guard let from = value("from", directive), let to = value("to", directive) else {
       throw .malformed(directive.error("expected from=LEADER to=NODE"))
     }

@@ -2,7 +2,7 @@ import Raft
 
 extension InteractionEnvironment {
   /// `crash 2`: the node loses everything that is not on its disk, the work of its threads included. What it sent stays on its way.
-  mutating func crash(_ directive: Directive) throws(CommandFailure) {
+  mutating func crash(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     nodes[position].appendWork = []
     nodes[position].applyWork = []
@@ -14,7 +14,7 @@ extension InteractionEnvironment {
 
   /// `restart 2 fast=false`: starts the node again from its disk, crashing it first if it runs. The application's state is as durable as the
   /// disk; the option tries another setting of the fast path.
-  mutating func restart(_ directive: Directive) throws(CommandFailure) {
+  mutating func restart(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive, mayBeDown: true)
     if !nodes[position].isDown { try crash(directive) }
     var config = nodes[position].config

@@ -1,6 +1,6 @@
 extension InteractionEnvironment {
   /// `fast-proposals 2 off`: the node makes no new fast proposals; all else about the fast track goes on.
-  mutating func fastProposals(_ directive: Directive) throws(CommandFailure) {
+  mutating func fastProposals(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     switch directive.arguments.dropFirst().map(\.key) {
     case ["on"]: nodes[position].raft.fastProposalsSuspended = false

@@ -3,7 +3,7 @@ import Raft
 extension InteractionEnvironment {
   /// `fast-status 1`: shows both frontiers, why the fast track is closed, the votes at each index that is not committed, and the node's own
   /// proposals in flight.
-  func fastStatus(_ directive: Directive) throws(CommandFailure) {
+  func fastStatus(_ directive: Directive) throws(DirectiveFailure) {
     let node = nodes[try firstPosition(directive)].raft
     let status = node.fastStatus
     let basic = node.basicStatus
@@ -30,7 +30,7 @@ extension InteractionEnvironment {
   }
 
   /// `slots 2`: shows the self-approved entries of the node, or, while it is down, of its disk.
-  func slots(_ directive: Directive) throws(CommandFailure) {
+  func slots(_ directive: Directive) throws(DirectiveFailure) {
     let node = nodes[try firstPosition(directive, mayBeDown: true)]
     let entries = node.isDown ? node.raft.storage.memory.slots : node.raft.fastStatus.slots
     output.write(entries.isEmpty ? "no slots\n" : entries.describe())

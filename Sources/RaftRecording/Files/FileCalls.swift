@@ -7,7 +7,7 @@
 #endif
 
 /// What the system's files are asked for. Nothing else in this module knows the system.
-enum SystemFile {
+enum FileCalls {
   /// Why the last call failed, in the system's words.
   struct Failure: Error { let reason: String }
 

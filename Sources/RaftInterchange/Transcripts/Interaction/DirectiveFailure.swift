@@ -1,7 +1,7 @@
 import Raft
 
 /// Why a command did not succeed.
-enum CommandFailure: Error {
+enum DirectiveFailure: Error {
   /// The cluster refused it; the text is part of the output.
   case refused(String)
   /// It cannot be understood; the transcript is unusable.
@@ -9,7 +9,7 @@ enum CommandFailure: Error {
 }
 
 /// Runs what the core or a storage may refuse, and passes the refusal on in its words.
-func refusing<Result>(_ body: () throws -> Result) throws(CommandFailure) -> Result {
+func refusing<Result>(_ body: () throws -> Result) throws(DirectiveFailure) -> Result {
   do {
     return try body()
   } catch let error as any (Error & CustomStringConvertible) {
@@ -20,7 +20,7 @@ func refusing<Result>(_ body: () throws -> Result) throws(CommandFailure) -> Res
 }
 
 /// Passes on that a directive cannot be understood.
-func understanding<Result>(_ body: () throws(TranscriptError) -> Result) throws(CommandFailure) -> Result {
+func understanding<Result>(_ body: () throws(TranscriptError) -> Result) throws(DirectiveFailure) -> Result {
   do throws(TranscriptError) {
     return try body()
   } catch {
