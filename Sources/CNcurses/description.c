@@ -69,13 +69,3 @@ size_t terminal_restore_bytes(const char *name, char *bytes, size_t capacity) {
   del_curterm(cur_term);
   return sink_length;
 }
-
-static void skip_prefix(char **text, const char *prefix) {
-  if (*text != NULL && *text != (char *)-1 && strncmp(*text, prefix, strlen(prefix)) == 0) *text += strlen(prefix);
-}
-
-// xterm's description leaves the alternate character set with every change of style. Nothing here enters it, and that is a tenth of all bytes.
-void terminal_shorten_styles(void) {
-  skip_prefix(&set_attributes, "%?%p9%t\033(0%e\033(B%;");
-  skip_prefix(&exit_attribute_mode, "\033(B");
-}

@@ -59,7 +59,6 @@ bool terminal_open(const char *name) {
   intrflush(stdscr, FALSE);
   // The terminal moves the lines of the events itself, instead of being sent all of them again at each step.
   idlok(stdscr, TRUE);
-  terminal_shorten_styles();
   keypad(stdscr, TRUE);
   free_keys();
   // Nobody but us reads keys, so ncurses must not look for them while it draws.

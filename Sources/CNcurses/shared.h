@@ -29,7 +29,4 @@ void hold_drawing_signals(void);
 /// Puts the signal mask back.
 void release_drawing_signals(void);
 
-// Takes out of the terminal's description what a change of style never needs.
-void terminal_shorten_styles(void);
-
 #endif
