@@ -24,7 +24,7 @@ struct Checkpoints: Sendable {
 
   init(start: Cluster) {
     // Recordings are far longer than anything that a person does.
-    countMax = start.settings.isRecorded ? 768 : 192
+    countMax = start.settings.isRecorded ? 1536 : 192
     byBranch[0] = [Checkpoint(event: 0, cluster: start)]
   }
 

@@ -16,7 +16,7 @@ struct DurablePromises: Checker {
   private struct LeaderLog: Sendable {
     let leader: NodeID
     let firstIndex: LogIndex
-    var entries: [Entry]
+    var entries: PagedArray<Entry>
 
     func entry(at index: LogIndex) -> Entry? {
       index >= firstIndex && index < firstIndex + LogIndex(entries.count) ? entries[Int(index - firstIndex)] : nil
@@ -35,7 +35,7 @@ struct DurablePromises: Checker {
   mutating func judge(_ observation: Observation) -> String? {
     switch observation {
     case .elected(let node, let term, let firstIndex, let log):
-      leaderLogs[term] = LeaderLog(leader: node, firstIndex: firstIndex, entries: log)
+      leaderLogs[term] = LeaderLog(leader: node, firstIndex: firstIndex, entries: PagedArray(log))
       return nil
     case .appended(let node, _, let entries):
       note(entries, of: node)

@@ -6,7 +6,7 @@ struct ExactlyOnce: Checker {
   static let rule = "L2"
   static let claim = "A client's request takes effect at one index only, at all nodes."
 
-  private var indexes: [RequestID: LogIndex] = [:]
+  private var indexes = PagedDictionary<RequestID, LogIndex>()
 
   mutating func judge(_ observation: Observation) -> String? {
     guard case .tookEffect(let node, let request, let index) = observation else { return nil }
@@ -16,4 +16,8 @@ struct ExactlyOnce: Checker {
     }
     return "\(request) takes effect at \(index) on \(nodeName(node)); it has taken effect at \(before)"
   }
+}
+
+extension RequestID: PageKey {
+  var page: UInt64 { client.value << 56 ^ number >> 5 }
 }

@@ -10,7 +10,7 @@ struct LeaderAppendOnly: Checker {
   private struct LeaderLog: Sendable {
     let term: Term
     let firstIndex: LogIndex
-    var log: [Entry]
+    var log: PagedArray<Entry>
   }
 
   private var leaderLogs: [NodeID: LeaderLog] = [:]
@@ -32,9 +32,9 @@ struct LeaderAppendOnly: Checker {
     guard let seen = leaderLogs[node], seen.term == term, seen.firstIndex <= firstIndex else {
       // A log that reaches further down takes the place of what was known, once it has been compared.
       let before = leaderLogs[node]
-      leaderLogs[node] = LeaderLog(term: term, firstIndex: firstIndex, log: entries)
+      leaderLogs[node] = LeaderLog(term: term, firstIndex: firstIndex, log: PagedArray(entries))
       guard let before, before.term == term else { return nil }
-      return note(node, term, firstIndex: before.firstIndex, before.log)
+      return note(node, term, firstIndex: before.firstIndex, Array(before.log))
     }
     for entry in entries {
       let position = Int(entry.index - seen.firstIndex)

@@ -4,7 +4,7 @@ import Raft
 /// went down, or that was refused, never hears what became of its writes.
 public struct ClientHistory: Sendable {
   /// The operations, in the order in which they began. Reads are in it once they are answered.
-  public private(set) var operations: [ClientOperation] = []
+  package private(set) var operations = PagedArray<ClientOperation>()
 
   /// Writes whose clients still wait, by request, with their place among the operations.
   var waiting: [(request: RequestID, position: Int)] = []
@@ -37,7 +37,9 @@ public struct ClientHistory: Sendable {
       key: answer.request.key, action: .read(answer.value), invoked: answer.request.event, answered: answer.event)
     // In the order of beginning, so that an order of effect is found where it mostly is.
     let place = operations.lastIndex { $0.invoked <= read.invoked }.map { $0 + 1 } ?? 0
-    operations.insert(read, at: place)
+    let later = Array(operations[place...])
+    operations.truncate(to: place)
+    operations.append(contentsOf: [read] + later)
     for position in waiting.indices where waiting[position].position >= place { waiting[position].position += 1 }
     if brokenKeys.contains(read.key) { return nil }
     let sameKey = operations.filter { $0.key == read.key }
