@@ -31,7 +31,7 @@ import Testing
       ("K", ["crash 1"]), ("x", ["crash 2"]), ("t", ["campaign 2"]), ("C", ["heal"]), ("P", ["propose 2 x", "propose 3 y"]),
       (":isolate 3", ["cut 1>3 2>3 3>1 3>2"]), (":cut 1>3 MsgApp", ["block 1>3 MsgApp"]), (":latency 1-2 40", ["latency 1>2 2>1 40"]),
       (":pause leader", ["pause 1"]), (":stall S3 on", ["stall 3 on"]), (":hold all 1>2", ["hold 1>2"]),
-      (":put 2 k \"two words\"", ["put 2 k two words"]),
+      (":put 2 k \"two words\"", ["put 2 k two words"]), ("cs", ["hold 1>2"]), ("cS", ["release 1>2"]),
     ])
   func translated(keys: String, expected: [String]) {
     #expect(orders(after: keys) == expected)

@@ -1,5 +1,6 @@
 import Raft
 import RaftExploration
+import RaftRecording
 import RaftSession
 import RaftSimulation
 import RaftTeaching
@@ -8,8 +9,8 @@ import RaftTeaching
 enum Order: Sendable {
   /// Give the simulation an input, so many times.
   case act(Input, times: Int = 1)
-  /// Perform a command.
-  case perform(Command)
+  /// Perform a command. Real nodes that cannot obey it may have an order that comes closest.
+  case perform(Command, atRealNodes: ClusterOrder? = nil)
   /// Perform a line of the palette.
   case line(String)
   /// Perform lines of the palette, as long as all goes well.

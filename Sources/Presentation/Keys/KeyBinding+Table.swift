@@ -17,7 +17,7 @@ enum Action: String, Hashable, Sendable {
   case choose, close, pageDown, pageUp, columnLeft, columnRight, compareBranch
   case cutBothWays, cutOneWay, isolate, deliverLink, releaseLink
   case loseMore
-  case quitAnyway, saveFirst, stay, confirm, decline
+  case quitAnyway, saveFirst, stay, confirm
 }
 
 extension Action {
@@ -134,7 +134,7 @@ extension KeyBinding {
     KeyBinding([.character("?"), .function(1)], .help, .program, "help", "This help.", hintRank: 14),
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
-      "Leave what is open. At the top level, quit. It asks first when something is not saved."),
+      "Leave what is open. At the top level it quits, which Esc never does. It asks first when something is not saved."),
     KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit at once."),
   ]
 }

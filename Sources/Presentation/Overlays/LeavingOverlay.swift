@@ -10,7 +10,7 @@ struct LeavingOverlay: Component {
   static let bindings = [
     KeyBinding(onTop: [.character("q"), .enter], .quitAnyway, "Where something is not saved: quit all the same."),
     KeyBinding(onTop: [.character("s")], .saveFirst, "Where something is not saved: save it first."),
-    KeyBinding(onTop: [.escape], .stay, "Where something is not saved: stay."),
+    KeyBinding(onTop: [.escape, .character("n")], .stay, "Where a question is asked: no, stay."),
   ]
 
   /// What loses it; nil for the end of the program.

@@ -1,4 +1,5 @@
 import Raft
+import RaftRecording
 import RaftSession
 import RaftSimulation
 import RaftTeaching
@@ -59,8 +60,8 @@ struct LinksOverlay: Component {
     case .heal: return [.perform(.heal())]
     case .deliverLink: return [.perform(.deliver(messages))]
     case .drop: return [.perform(.drop(messages))]
-    case .hold: return [.perform(.hold(messages))]
-    case .releaseLink: return [.perform(.release(messages))]
+    case .hold: return [.perform(.hold(messages), atRealNodes: .links([.init(from: from, to: to)], .hold(true)))]
+    case .releaseLink: return [.perform(.release(messages), atRealNodes: .links([.init(from: from, to: to)], .hold(false)))]
     default: return press.closing
     }
     return []

@@ -5,12 +5,9 @@ struct QuestionOverlay: Component {
   static let place = "a question"
   static let allOffers = [
     KeyOffer(.confirm, label: "yes"), KeyOffer(.stay, label: "no"), KeyOffer(.help, label: "help", place: .bar),
-    KeyOffer(.decline, label: "no", place: .help), KeyOffer(.leave, label: "no, and quit", place: .help),
+    KeyOffer(.leave, label: "no, and quit", place: .help),
   ]
-  static let bindings = [
-    KeyBinding(onTop: [.character("y")], .confirm, "Where a question is asked: yes, do it."),
-    KeyBinding(onTop: [.character("n")], .decline, "Where a question is asked: no."),
-  ]
+  static let bindings = [KeyBinding(onTop: [.character("y")], .confirm, "Where a question is asked: yes, do it.")]
 
   let title: String
   let lines: [String]
@@ -31,7 +28,7 @@ struct QuestionOverlay: Component {
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
     switch press.action {
     case .confirm: [.close] + orders
-    case .stay, .decline: [.close]
+    case .stay: [.close]
     // Whoever wants to leave has no use for the answer.
     case .leave: [.close, .main(.leave)]
     default: nil

@@ -75,7 +75,7 @@ extension ClusterScreen {
   private mutating func carryOut(_ order: Order) {
     switch order {
     case .act(let input, let times): act(input, times: times)
-    case .perform(let command): perform(command)
+    case .perform(let command, let closest): if !self.order({ _ in closest.map { [$0] } }) { perform(command) }
     case .line(let line): performCommand(line)
     case .screen(let verb, let argument, let asks): perform(verb, argument, asksBeforeLosing: asks)
     case .lines(let lines): performCommands(lines)
