@@ -5,6 +5,7 @@ extension Cluster {
   var circumstances: Circumstances {
     var circumstances = Circumstances()
     guard settings.recordsDecisions else { return circumstances }
+    circumstances.standings.reserveCapacity(nodes.count)
     for position in nodes.indices where nodes[position].isAlive {
       circumstances.standings[nodes[position].id] = nodes[position].observed.standing
     }

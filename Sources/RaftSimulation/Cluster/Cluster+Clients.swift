@@ -79,7 +79,8 @@ extension Cluster {
 
   /// Answers the reads whose index the application has reached.
   mutating func answerReads(at position: Int) {
-    guard !nodes[position].reads.isEmpty else { return }
+    let applied = nodes[position].application.appliedIndex
+    guard nodes[position].reads.contains(where: { $0.index ?? .max <= applied }) else { return }
     let node = nodes[position]
     var waiting: [ReadRequest] = []
     for request in node.reads {

@@ -4,10 +4,17 @@ extension Cluster {
   /// Who could vote for a candidate in a term, half by half: agreeing are those who have, opposing those who have voted for another, or have
   /// seen a higher term.
   package func votes(for candidate: NodeID, in term: Term, ignoring fresh: [NodeID] = []) -> QuorumCount? {
+    votes(for: candidate, in: term, ignoring: fresh, hardStates)
+  }
+
+  /// Of each node, by position.
+  private var hardStates: [HardState] { nodes.map { $0.raft?.basicStatus.hardState ?? $0.disk.hardState } }
+
+  private func votes(for candidate: NodeID, in term: Term, ignoring fresh: [NodeID], _ states: [HardState]) -> QuorumCount? {
     let core = node(candidate)?.raft ?? nodes.lazy.compactMap(\.raft).first
     return core?.replica.count { voter in
-      guard let node = node(voter), !fresh.contains(voter) else { return nil }
-      let state = node.raft?.basicStatus.hardState ?? node.disk.hardState
+      guard let position = position(of: voter), !fresh.contains(voter) else { return nil }
+      let state = states[position]
       if state.term < term || state.term == term && state.vote == nil { return nil }
       return state.term == term && state.vote == candidate
     }
@@ -37,6 +44,7 @@ extension Cluster {
   }
 
   private func canAnybodyWin(_ term: Term, ignoring fresh: [NodeID]) -> Bool {
-    nodes.contains { node in votes(for: node.id, in: term, ignoring: fresh)?.isOutOfReach == false }
+    let states = hardStates
+    return nodes.indices.contains { votes(for: nodes[$0].id, in: term, ignoring: fresh, states)?.isOutOfReach == false }
   }
 }

@@ -112,9 +112,12 @@ public struct Cluster: Sendable {
 }
 
 extension Cluster {
+  /// The first node whose disk has a write to finish. It goes by position, so that no node is copied.
+  var firstWriting: NodeID? { nodes.indices.first { nodes[$0].isWriting }.map { nodes[$0].id } }
+
   /// What is due next as time goes by: a write, the arrival of a message, or a tick.
   package var nextDueInput: Input {
-    if let writing = nodes.first(where: \.isWriting) { return .persist(writing.id) }
+    if let firstWriting { return .persist(firstWriting) }
     guard let next = network.nextDeliverable, next.dueAt <= nextTickAt else { return .tick(nil) }
     return .deliver(next.number)
   }

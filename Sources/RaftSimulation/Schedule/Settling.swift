@@ -47,7 +47,7 @@ package struct Settling: Sendable {
 
   /// The next step from a state. Each call follows the step that the one before returned.
   package mutating func next(_ cluster: Cluster) -> Step {
-    if let writing = cluster.nodes.first(where: \.isWriting) { return .act(.persist(writing.id)) }
+    if let writing = cluster.firstWriting { return .act(.persist(writing)) }
     if let next = cluster.network.nextDeliverable {
       deliveries += 1
       if deliveries % Self.deliveriesBetweenLooks == 0 {
