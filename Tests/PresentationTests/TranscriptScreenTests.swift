@@ -42,6 +42,13 @@ import Testing
     #expect(picture.contains("1 differ"))
   }
 
+  @Test("in the help, many keys do not run into what they do")
+  func manyKeys() throws {
+    var application = try application()
+    application.handle(.character("?"))
+    #expect(application.frame(size: Size(width: 100, height: 24), glyphs: .unicode).picture().contains("g Home G End start, end"))
+  }
+
   @Test("forth and back: the cluster is drawn as it was after each directive")
   func stepping() throws {
     var application = try application()

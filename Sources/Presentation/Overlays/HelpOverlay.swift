@@ -57,9 +57,10 @@ struct HelpOverlay: ReadingComponent {
   }
 
   private static func line(_ keys: String, _ help: String, _ glyphs: GlyphSet) -> [StyledText] {
+    let shown = glyphs.show(keys)
     let wrapped = glyphs.show(StyledText(help)).wrapped(toColumns: 58)
     return wrapped.enumerated().map { position, part in
-      StyledText("  " + (position == 0 ? glyphs.show(keys) + " " : "").padded(toColumns: 12), .text, .bold) + part
+      StyledText("  " + (position == 0 ? shown : "").padded(toColumns: max(12, shown.columns + 1)), .text, .bold) + part
     }
   }
 }

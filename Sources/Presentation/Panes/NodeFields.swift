@@ -55,7 +55,10 @@ struct NodeFields {
     let left = max(clock.timeoutTicks - clock.elapsedTicks, 0)
     let isShort = 4 * left <= clock.timeoutTicks
     let ticks = width > 1 ? "\(min(left, isRoomy ? 999 : 99))".padded(toColumns: width - 1, .right) : ""
-    return StyledText(glyphs.level(left, of: clock.timeoutTicks), isShort ? .candidate : .dim, isShort ? .bold : [])
+    let level = glyphs.level(left, of: clock.timeoutTicks)
+    // In ASCII the level is a digit, which must not read as a part of the number.
+    let wouldJoin = level.allSatisfy(\.isNumber) && (isRoomy ? left > 99 : hasTicks)
+    return StyledText(wouldJoin ? " " : level, isShort ? .candidate : .dim, isShort ? .bold : [])
       + StyledText(ticks, isShort ? .candidate : .dim)
   }
 

@@ -8,7 +8,7 @@ extension SimulatedNode {
 extension Cluster {
   /// What a step does: the oldest write that waits for a slow disk, or else the oldest deliverable message; when there is none, all clocks tick.
   package var nextStepInput: Input {
-    if let writing = nodes.first(where: \.isWriting) { return .persist(writing.id) }
+    if let firstWriting { return .persist(firstWriting) }
     return network.nextDeliverable.map { .deliver($0.number) } ?? .tick(nil)
   }
 
