@@ -1,4 +1,5 @@
 import Foundation
+import Raft
 import Testing
 
 /// Every guard of the core is to have a mutant: a `BrokenRule` whose hook stands at the guard. What a guard is, a program can only tell by its
@@ -23,7 +24,7 @@ import Testing
     "Node/RawNode+FastStatus.swift": 1, "Node/RawNode+Ready.swift": 3, "Node/RawNode.swift": 11, "Node/ReadOnlyRequests.swift": 2,
     "Node/Replica+Demotion.swift": 2, "Node/Replica+Election.swift": 8, "Node/Replica+FastDeciding.swift": 13,
     "Node/Replica+FastProposing.swift": 18, "Node/Replica+FastTrackState.swift": 3, "Node/Replica+FastVoting.swift": 7,
-    "Node/Replica+Follower.swift": 9, "Node/Replica+Leader.swift": 9, "Node/Replica+Membership.swift": 5,
+    "Node/Replica+Follower.swift": 10, "Node/Replica+Leader.swift": 9, "Node/Replica+Membership.swift": 5,
     "Node/Replica+ReadIndex.swift": 5, "Node/Replica+Recovery.swift": 4, "Node/Replica+Replication.swift": 9,
     "Node/Replica+Roles.swift": 2, "Node/Replica+Snapshot.swift": 7, "Node/Replica+Step.swift": 8, "Node/Replica+Transfer.swift": 6,
     "Node/Replica+Validation.swift": 2, "Node/Replica.swift": 9, "Node/RoleState.swift": 1, "Tracker/PeerProgress.swift": 4,
@@ -62,6 +63,17 @@ import Testing
     #expect(gone.isEmpty, "\(gone.sorted()) have no guards without a mutant any more: take them out of the list")
   }
 
+  @Test("A mutant is one hook, so each rule is stated once") func oneHookEach() throws {
+    var places: [Substring: [String]] = [:]
+    for path in try SourceTree.files(below: "Sources/Raft", suffix: ".swift") {
+      for hook in try SourceTree.text(path).matches(of: #/contains\(\.(\w+)\)/#) { places[hook.1, default: []].append(path) }
+    }
+    for rule in BrokenRule.allCases {
+      let found = places["\(rule)"] ?? []
+      #expect(found.count == 1, "\(rule) is asked for in \(found)")
+    }
+  }
+
   @Test("Guards are told by their form") func forms() {
     let text = """
         guard a, b else { return }
@@ -90,6 +102,9 @@ import Testing
   /// What a file of invariants looks at is no guard: no behaviour rests on it.
   private static func hasGuards(_ name: String) -> Bool { name.hasSuffix(".swift") && !name.hasSuffix("+Invariants.swift") }
 
+  /// A hook, or a rule that several guards share and that has the hook in it.
+  private static let hooks = ["broken.contains(", "hearsOlderTerm(", "opensGate(", "windowEnd", "fastVoters", "demandsFastPathOfPeers"]
+
   private static let waysOut = ["return", "throw ", "continue", "break"]
 
   private static func guardCount(in text: String) -> Int {
@@ -98,9 +113,7 @@ import Testing
   }
 
   private static func hasHook(_ lines: [String], _ position: Int) -> Bool {
-    lines[max(position - 2, 0)...min(position + 1, lines.count - 1)].contains {
-      $0.contains("broken.contains(") || $0.contains("hearsOlderTerm(")
-    }
+    lines[max(position - 2, 0)...min(position + 1, lines.count - 1)].contains { line in hooks.contains { line.contains($0) } }
   }
 
   private static func isGuard(_ lines: [String], _ position: Int) -> Bool {

@@ -90,11 +90,20 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     note(.remove(index))
   }
 
+  /// Empties the slot of an entry, if it holds another value. No correct node does that.
+  mutating func makeRoom(for entry: Entry) {
+    if self.entry(at: entry.index)?.content != entry.content { remove(at: entry.index) }
+  }
+
   /// Empties all slots. No correct node does that.
   mutating func removeAll() { removeCovered(through: lastIndex) }
 
-  /// What the slot at `index` held before an entry covered it.
-  func former(at index: LogIndex) -> Entry? { formerEntries.last { $0.index == index } }
+  /// Keeps an entry that was cut from the log (rule R7). What the slot held before the entry covered it, a correct node has forgotten.
+  mutating func insert(demoted entry: Entry) {
+    var kept = formerEntries.last { $0.index == entry.index } ?? entry
+    kept.insertedBy = .self
+    insert(kept)
+  }
 
   private mutating func note(_ write: SlotWrite) {
     if writes.capacity == 0 { writes.reserveCapacity(writeCountLast) }

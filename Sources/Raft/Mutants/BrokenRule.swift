@@ -58,7 +58,7 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case snapshotShortcutReadsApplied
   /// R15: the hard state stores the higher frontier.
   case hardStateStoresFast
-  /// R15: the fast frontier is not cut by the last matching index, neither by who sends it nor by who receives it.
+  /// R15: the fast frontier is not cut by the last matching index.
   case fastFrontierUnclamped
   /// R15: a snapshot wipes the slots above it.
   case snapshotWipesSlots

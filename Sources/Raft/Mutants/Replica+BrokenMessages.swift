@@ -1,32 +1,5 @@
-/// What mutants hear, send and take for written.
+/// What mutants send and take for written.
 extension Replica {
-  /// Whether messages of this kind are heard although their term is over.
-  func hearsOlderTerm(of kind: MessageKind) -> Bool {
-    switch kind {
-    case .fastVote: broken.contains(.votesOfOlderTermsCount)
-    case .voteResponse: broken.contains(.grantsOfOlderTermsCount)
-    case .appendResponse: broken.contains(.acknowledgementsOfOlderTermsCount)
-    case .preVote: broken.contains(.olderPreVotesHeard)
-    case .append: broken.contains(.appendsOfOlderTermsTaken)
-    default: false
-    }
-  }
-
-  /// Whether messages of this kind leave before what they promise is durable.
-  @inline(__always)
-  func leavesEarly(_ kind: MessageKind) -> Bool { !broken.isEmpty && leavesEarlyWhenBroken(kind) }
-
-  private func leavesEarlyWhenBroken(_ kind: MessageKind) -> Bool {
-    switch kind {
-    case .vote: broken.contains(.voteRequestBeforeDurable)
-    case .fastVote: broken.contains(.voteBeforeDurable)
-    case .voteResponse: broken.contains(.grantBeforeDurable)
-    case .appendResponse: broken.contains(.acknowledgementBeforeDurable)
-    case .fastProposal: broken.contains(.namedBeforeIncarnationDurable)
-    default: false
-    }
-  }
-
   /// Takes everything up to an index for written, whatever was written there.
   mutating func countAsWritten(through index: LogIndex) {
     guard index >= log.unstable.offset, let term = log.unstable.term(at: index) else { return }
@@ -37,5 +10,15 @@ extension Replica {
   mutating func voteForProposed(_ entries: [Entry]) {
     guard leader != noNode, let last = entries.last else { return }
     send(Message(kind: .fastVote, to: leader, index: last.index, entries: entries))
+  }
+}
+
+extension Message {
+  /// By how many indexes a request for a vote claims more than its sender's log. It is 0 at a correct node, and none reads it.
+  ///
+  /// A mutant of rule R8 says so in a field that requests have no use for. So its voters still report all that rule R9 asks for.
+  var overclaim: LogIndex {
+    get { min(rejectHint, index) }
+    set { rejectHint = newValue }
   }
 }

@@ -92,17 +92,13 @@ extension FastProposer {
   }
 
   /// Aims a proposal that lost its index at another one.
-  ///
-  /// - Returns: the index that it lost.
-  mutating func aim(_ position: Int, at index: LogIndex) -> LogIndex {
-    let lostAt = inFlight[position].lostAt ?? 0
+  mutating func aim(_ position: Int, at index: LogIndex) {
     inFlight[position].lostAt = nil
     inFlight[position].ticks = 0
     inFlight[position].attempt += 1
     inFlight[position].entry.index = index
     firstIndex = min(firstIndex, index)
     lastIndex = max(lastIndex, index)
-    return lostAt
   }
 
   /// Lets a proposal that lost its index wait for some ticks before it is aimed again.

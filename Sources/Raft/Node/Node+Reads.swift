@@ -33,8 +33,8 @@ extension Node {
 
   /// Asks again where no answer has come.
   func tickReads() {
-    for number in waitingReads.keys.sorted() {
-      let ticks = (waitingReads[number]?.ticks ?? 0) + 1
+    for (number, read) in waitingReads.sorted(by: { $0.key < $1.key }) {
+      let ticks = read.ticks + 1
       waitingReads[number]?.ticks = ticks % config.electionTicks
       if ticks == config.electionTicks { raw.readIndex(context: context(of: number)) }
     }

@@ -43,7 +43,7 @@ extension RawNode {
 
   /// Messages that do not wait until what they promise is durable: none in a correct node (rules R11, R18).
   package var messagesBeforeDurable: [Message] {
-    replica.broken.isEmpty ? [] : replica.messages.filter { replica.leavesEarly($0.kind) && $0.to != replica.id }
+    replica.broken.isEmpty ? [] : replica.messages.filter { replica.broken.leavesEarly($0.kind) && $0.to != replica.id }
   }
 
   private mutating func takeState(into ready: inout Ready) {

@@ -209,7 +209,7 @@ extension RawNode {
       if !replica.broken.contains(.strangersHeard) { throw .stepPeerNotFound }
     }
     if !replica.fastPath { return try stepWithoutFastTrack(message) }
-    if !message.fastPath && message.kind.demandsSameFastPath && !replica.broken.contains(.memberWithFastPathOff) {
+    if !message.fastPath && message.kind.demandsSameFastPath && replica.demandsFastPathOfPeers {
       replica.record(.messageIgnored(kind: message.kind, from: message.from, reason: "its sender has the fast path off (R17)"))
       return
     }

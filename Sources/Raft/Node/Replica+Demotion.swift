@@ -6,15 +6,13 @@ extension Replica {
     guard fastPath, index < log.lastIndex else { return [] }
     let entries: [Entry]
     do { entries = try log.entries(from: max(index + 1, log.firstIndex), sizeInBytesMax: .max) } catch { throw .storage(error) }
-    return entries.filter { (!$0.kind.isConfChange || broken.contains(.confChangesInSlots)) && $0.index > index }
+    return entries.filter { $0.kind.mayStandInSlot(broken) && $0.index > index }
   }
 
   /// Keeps entries that were cut from the log in the slots at their index: part of a fast quorum may depend on this node's report.
   mutating func demote(_ entries: [Entry]) {
     for entry in entries {
-      var kept = (broken.contains(.formerSlotContentWins) ? slots.former(at: entry.index) : nil) ?? entry
-      kept.insertedBy = .self
-      slots.insert(kept)
+      slots.insert(demoted: entry)
       record(.demoted(index: entry.index, content: entry.content, term: entry.term))
     }
   }
@@ -35,4 +33,10 @@ extension Replica {
       if let haltReason { throw .halted(haltReason) }
     }
   }
+}
+
+extension EntryKind {
+  /// Rule R13: a conf change stays off the fast track. It is not proposed there, voted for, demoted or reported.
+  @inline(__always)
+  func mayStandInSlot(_ broken: BrokenRules) -> Bool { !isConfChange || broken.contains(.confChangesInSlots) }
 }

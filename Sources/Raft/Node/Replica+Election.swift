@@ -52,8 +52,7 @@ extension Replica {
       request = .vote
       campaignTerm = term
     }
-    // Rule R8: a log is judged by its last leader-approved entry; slots do not count.
-    let last = broken.contains(.slotsCountAsLog) ? lastHeldPosition : log.lastPosition
+    let last = comparedPosition
     record(.campaignStarted(term: campaignTerm, preVote: kind == .preElection, last: last))
     for voter in tracker.voterNodes {
       if voter == id {
@@ -66,7 +65,7 @@ extension Replica {
         "\(name) [logterm: \(last.term), index: \(last.index)] sent \(request) request to \(voter.hexadecimalName) at term \(term)")
       var message = Message(kind: request, to: voter, term: campaignTerm, logTerm: last.term, index: last.index)
       if kind == .transfer { message.context = CampaignKind.transferContext }
-      if broken.contains(.slotsCountAsLog) { message.rejectHint = log.lastIndex }
+      message.overclaim = last.index - log.lastIndex
       send(message)
     }
   }
@@ -74,7 +73,7 @@ extension Replica {
   /// Answers a request for a vote.
   mutating func handleVoteRequest(_ message: Message) {
     let candidateLast = EntryPosition(term: message.logTerm, index: message.index)
-    let ownLast = broken.contains(.slotsCountAsLog) ? lastHeldPosition : log.lastPosition
+    let ownLast = comparedPosition
     let isPreVote = message.kind == .preVote
     if let refusal = voteRefusal(message, candidateLast: candidateLast, ownLast: ownLast) {
       logVote("rejected", message, ownLast: ownLast, preposition: "from")
@@ -96,7 +95,7 @@ extension Replica {
       return
     }
     let hints: [Entry]
-    let candidateLastIndex = broken.contains(.slotsCountAsLog) ? message.rejectHint : message.index
+    let candidateLastIndex = broken.isSound ? message.index : message.index - message.overclaim
     let isRepeated = vote == message.from && broken.contains(.repeatedGrantWithoutHints)
     do { hints = fastPath && !isRepeated ? try self.hints(above: candidateLastIndex) : [] } catch {
       // Whoever cannot say what it holds grants nothing (rule R9). The candidate asks again in its next campaign.
@@ -122,10 +121,10 @@ extension Replica {
     return nil
   }
 
-  /// `slotsCountAsLog`: where the log would end if slots counted (rule R8).
-  private var lastHeldPosition: EntryPosition {
-    guard let slot = slots.entries.last else { return log.lastPosition }
-    return EntryPosition(term: max(slot.term, log.lastPosition.term), index: slot.index)
+  /// Rule R8: a log is judged by its last leader-approved entry; slots do not count.
+  private var comparedPosition: EntryPosition {
+    guard broken.contains(.slotsCountAsLog), let slot = slots.entries.last else { return log.lastPosition }
+    return EntryPosition(term: max(slot.term, log.lastPosition.term), index: max(slot.index, log.lastIndex))
   }
 
   private func logVote(_ verb: String, _ message: Message, ownLast: EntryPosition, preposition: String) {
@@ -187,9 +186,10 @@ extension Replica {
       note(.info, "\(name) received \(message.kind) from \(voter) at term \(term)")
     }
     var tally = tracker.tally(votes)
+    // The tracker knows true quorums only.
+    if !broken.isSound && count(votes.vote(of:)).isReached { tally.result = .won }
     if broken.contains(.electionByUnion) { tally.result = MajorityConfig(tracker.config.voters.voters).voteResult(of: votes.vote(of:)) }
     if broken.contains(.electionByIncomingHalf) { tally.result = tracker.config.voters.incoming.voteResult(of: votes.vote(of:)) }
-    if broken.contains(.halfIsClassicQuorum) && isElectedByHalf(votes) { tally.result = .won }
     if config.recordsDecisions {
       record(
         .pollCounted(

@@ -14,20 +14,28 @@ extension Replica {
     lead { $0.countVotes(in: message, &$1) }
   }
 
+  /// Rule R14.6: whose votes commit an index. Those of learners do not.
+  @inline(__always)
+  private var fastVoters: NodeIDSet {
+    let voters = tracker.config.voters.incoming.voters
+    return broken.contains(.learnersCommitFast) ? voters.union(tracker.config.learners) : voters
+  }
+
   /// Counts a voter's votes, and does what they allow.
   private mutating func countVotes(in message: Message, _ leadership: inout Leadership) {
-    guard tracker.config.voters.contains(message.from) || broken.contains(.learnersCommitFast) else {
+    guard fastVoters.contains(message.from) || tracker.config.voters.outgoing.voters.contains(message.from) else {
       for entry in message.entries { record(.fastVoteIgnored(voter: message.from, index: entry.index, reason: .notVoter)) }
       return advanceFastTrack(&leadership)
     }
     for position in message.entries.indices {
       let index = message.entries[position].index
       let isKnown = leadership.fast.possibleEntries.contains(message.entries[position].content, at: index, of: message.from)
-      if isKnown && !broken.contains(.repeatedVoteCounts) {
+      let countsRepeats = broken.contains(.repeatedVoteCounts)
+      if isKnown && !countsRepeats {
         record(.fastVoteIgnored(voter: message.from, index: index, reason: index > log.frontier ? .repeated : .outOfRange))
         continue
       }
-      count(message.entries[position], from: message.from, &leadership)
+      count(message.entries[position], from: message.from, countsRepeats: countsRepeats, &leadership)
       if haltReason != nil { return }
     }
     advanceFastTrack(&leadership)
@@ -40,15 +48,13 @@ extension Replica {
   }
 
   /// Counts what a voter of the configuration holds at one index (rules R2, R4, R14.6). Only the leader's own term comes this far.
-  private mutating func count(_ entry: Entry, from voter: NodeID, _ leadership: inout Leadership) {
-    let isWithinWindow = entry.index <= max(log.lastIndex + config.fastWindow, slots.lastIndex) || broken.contains(.windowUnbounded)
-    guard entry.index > log.frontier, isWithinWindow else {
+  private mutating func count(_ entry: Entry, from voter: NodeID, countsRepeats: Bool, _ leadership: inout Leadership) {
+    guard entry.index > log.frontier, entry.index <= max(windowEnd(behind: log.lastIndex), slots.lastIndex) else {
       record(.fastVoteIgnored(voter: voter, index: entry.index, reason: .outOfRange))
       return
     }
     let votersMax = tracker.progress.count
-    let repeats = broken.contains(.repeatedVoteCounts)
-    switch leadership.fast.possibleEntries.count(voter: voter, entry: entry, votersMax: votersMax, countsRepeats: repeats) {
+    switch leadership.fast.possibleEntries.count(voter: voter, entry: entry, votersMax: votersMax, countsRepeats: countsRepeats) {
     case .counted:
       if let held = entry.index <= log.lastIndex ? log.entry(at: entry.index) : slots.entry(at: entry.index) {
         requireSamePayload(held, entry)
@@ -172,9 +178,8 @@ extension Replica {
       (broken.contains(.fastCommitOutOfOrder) ? indexCommittedOutOfOrder(leadership.fast.possibleEntries) : nil) ?? log.frontier + 1
     guard index <= log.lastIndex, let entry = log.entry(at: index), !entry.content.isNone else { return false }
     guard entry.term == term || broken.contains(.fastCommitOfOlderTerm) else { return false }
-    var voters = tracker.config.voters.incoming.voters
-    let quorum = fastCommitQuorum(voters: voters.count)
-    if broken.contains(.learnersCommitFast) { voters = voters.union(tracker.config.learners) }
+    let voters = fastVoters
+    let quorum = fastCommitQuorum(voters: tracker.config.voters.incoming.voters.count)
     guard holderCount(of: entry.content, at: index, among: voters, &leadership) >= quorum else { return false }
     if checksItself {
       do throws(BrokenInvariant) { try checkFastCommit(of: entry, leadership.fast.possibleEntries) } catch {
@@ -182,8 +187,7 @@ extension Replica {
         return false
       }
     }
-    log.commitFast(to: index)
-    if broken.contains(.fastCommitRaisesCommit) { log.commit(to: index) }
+    raiseFastFrontier(to: index)
     trace(.fastCommit, in: .full, .index(leadership.fast.barrier))
     if config.recordsDecisions {
       let holders = holders(of: entry.content, at: index, leadership.fast.possibleEntries)
@@ -206,20 +210,14 @@ extension Replica {
     }
     let hasVoted = leadership.fast.possibleEntries.vote(of: id, at: index) == content
     guard voters.contains(id), !hasVoted || broken.contains(.leaderCountedTwice) else { return votes }
-    return votes + (isDurable(at: index) || broken.contains(.leaderVotesBeforeDurable) ? 1 : 0)
-  }
-
-  /// Whether the leader's own log is durable up to `index`.
-  @inline(__always)
-  private mutating func isDurable(at index: LogIndex) -> Bool {
-    tracker.progress.position(of: id).map { tracker.progress.match(at: $0) >= index } ?? false
+    return votes + (tracker.progress.hasMatched(index, id) || broken.contains(.leaderVotesBeforeDurable) ? 1 : 0)
   }
 
   /// The voters known to hold this value at a decided index: those who voted for it, and the leader itself by its vote or, once durable,
   /// its log. Acknowledgements of other nodes are not votes.
   func holders(of content: ContentID, at index: LogIndex, _ possibleEntries: PossibleEntries) -> [NodeID] {
     let tally = possibleEntries.tally(at: index)
-    let own = (tracker.progress[id]?.match ?? 0) >= index ? id : noNode
+    let own = tracker.progress.hasMatched(index, id) ? id : noNode
     return tracker.config.voters.incoming.voters.ids.filter { tally?.vote(of: $0) == content || $0 == own }
   }
 

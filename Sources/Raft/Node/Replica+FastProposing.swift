@@ -100,27 +100,25 @@ extension Replica {
     // A leader's own proposals may commit others while they are sent, which takes those out of the list.
     for due in proposer.tick(retransmitTicks: config.fastRetransmitTicks) {
       guard let position = proposer.inFlight.firstIndex(where: { $0.entry.content == due }) else { continue }
-      if proposer.inFlight[position].lostAt == nil {
-        if asksLeaderAlone && proposer.inFlight[position].attempt > 1 {
-          ask(proposer.inFlight[position].entry)
-        } else {
-          let entry = proposer.inFlight[position].entry
-          record(.fastProposalRepeated(index: entry.index, content: entry.content))
-          broadcastProposal([entry])
-        }
+      let entry = proposer.inFlight[position].entry
+      if let lostAt = proposer.inFlight[position].lostAt {
+        aimAgain(position, lostAt: lostAt)
+      } else if asksLeaderAlone && proposer.inFlight[position].attempt > 1 {
+        ask(entry)
       } else {
-        aimAgain(position)
+        record(.fastProposalRepeated(index: entry.index, content: entry.content))
+        broadcastProposal([entry])
       }
     }
   }
 
   /// Makes a proposal that lost its index live at a new one, as soon as this node can.
-  private mutating func aimAgain(_ position: Int) {
+  private mutating func aimAgain(_ position: Int, lostAt: LogIndex) {
     guard role == .leader || leader != noNode, log.lastPosition.term == term, let aim = nextAimInWindow() else { return }
     // The leader's log goes on while the value travels, so that a value that keeps losing is aimed further and further ahead.
     let spare: LogIndex = asksLeaderAlone ? (1 << LogIndex(min(proposer.inFlight[position].attempt - 1, 8))) - 1 : 0
     let index = min(aim + spare, max(aim, log.lastIndex + config.fastWindow))
-    let lostAt = proposer.aim(position, at: index)
+    proposer.aim(position, at: index)
     let pending = proposer.inFlight[position]
     let outcome = FastOutcome.reproposed(content: pending.entry.content, from: lostAt, to: index)
     fastOutcomes.append(outcome)
@@ -142,8 +140,8 @@ extension Replica {
   /// Aims the values that have just lost their index, without a wait: the leader decides, so contenders need not part.
   private mutating func aimLost() {
     guard asksLeaderAlone else { return }
-    for position in proposer.inFlight.indices where proposer.inFlight[position].lostAt != nil && proposer.inFlight[position].ticks == 0 {
-      aimAgain(position)
+    for position in proposer.inFlight.indices where proposer.inFlight[position].ticks == 0 {
+      if let lostAt = proposer.inFlight[position].lostAt { aimAgain(position, lostAt: lostAt) }
     }
   }
 

@@ -1,7 +1,14 @@
 extension Replica {
   /// Rule R2, the voter's gate: the node shares the prefix of its term's leader, because its last leader-approved entry is of that term.
   @inline(__always)
-  package var isGateOpen: Bool { log.lastPosition.term == term || broken.contains(.voterGateAlwaysOpen) }
+  package var isGateOpen: Bool { opensGate(lastTerm: log.lastPosition.term) }
+
+  @inline(__always)
+  private func opensGate(lastTerm: Term) -> Bool { lastTerm == term || broken.contains(.voterGateAlwaysOpen) }
+
+  /// Rule L5: the highest index at which a slot is filled, or a vote is counted.
+  @inline(__always)
+  func windowEnd(behind last: LogIndex) -> LogIndex { broken.contains(.windowUnbounded) ? .max : last + config.fastWindow }
 
   /// The leader of this term whom the node has told of all its slots, if there is one.
   package var votedForSlotsOf: NodeID { lastVotingOccasion.flatMap { $0.term == term ? $0.leader : nil } ?? noNode }
@@ -43,24 +50,24 @@ extension Replica {
       return .refused
     }
     let lastTerm = log.termOrZero(at: last)
-    if lastTerm != term && !broken.contains(.voterGateAlwaysOpen) {
+    if !opensGate(lastTerm: lastTerm) {
       record(.slotRefused(index: entry.index, content: entry.content, reason: .gateClosed(lastLeaderTerm: lastTerm, term: term)))
       return .refused
     }
-    if let held = slots.entry(at: entry.index), !(broken.contains(.slotOverwritten) && held.content != entry.content) {
+    let windowEnd = windowEnd(behind: last)
+    if broken.overwritesSlots && entry.index <= windowEnd { slots.makeRoom(for: entry) }
+    if let held = slots.entry(at: entry.index) {
       requireSamePayload(held, entry)
       record(.slotTaken(index: entry.index, held: held.content, proposed: entry.content))
       return .held
     }
-    let windowEnd = last + config.fastWindow
-    if entry.index > windowEnd && !broken.contains(.windowUnbounded) {
+    if entry.index > windowEnd {
       refuse(entry, from: proposer, reason: .beyondWindow(last: windowEnd))
       return .beyondWindow(last: windowEnd)
     }
     var own = entry
     own.term = term
     own.insertedBy = .self
-    if broken.contains(.slotOverwritten) { slots.remove(at: own.index) }
     slots.insert(own)
     trace(.insert, in: .full, .entries([own]))
     record(.slotFilled(index: entry.index, content: entry.content, proposer: proposer, lastLeaderTerm: lastTerm, term: term))

@@ -84,16 +84,28 @@ extension Replica {
     voteForHeldSlots()
   }
 
+  /// Rule R15: a leader's fast frontier holds at a follower only as far as their logs are known to match. Both ends of a message cut it.
+  @inline(__always)
+  func clamp(fast: LogIndex, commit: LogIndex, lastMatching: LogIndex) -> LogIndex {
+    broken.contains(.fastFrontierUnclamped) ? max(fast, commit) : min(fast, lastMatching)
+  }
+
+  /// Rule R15: what commits fast leaves the commit index where it is.
+  @inline(__always)
+  mutating func raiseFastFrontier(to index: LogIndex) {
+    log.commitFast(to: index)
+    if broken.contains(.fastCommitRaisesCommit) { log.commit(to: min(index, log.lastIndex)) }
+  }
+
   /// Rule R15: both frontiers are read at the same instant and cut in the same way, by the last index that is known to match the leader's.
   mutating func learnFrontiers(_ message: Message, lastMatching: LogIndex) {
     let before = (log.committed, log.frontier)
     if broken.contains(.fastFrontierFalls) { log.fast = min(log.fast, message.fastCommit) }
     log.commit(to: min(message.commit, broken.contains(.commitClampedByOwnLog) ? log.lastIndex : lastMatching))
     if fastPath {
-      let clamped = min(message.fastCommit, broken.contains(.fastFrontierClampedByOwnLog) ? log.lastIndex : lastMatching)
-      log.commitFast(to: broken.contains(.fastFrontierUnclamped) ? max(message.fastCommit, message.commit) : clamped)
+      let limit = broken.contains(.fastFrontierClampedByOwnLog) ? log.lastIndex : lastMatching
+      raiseFastFrontier(to: clamp(fast: message.fastCommit, commit: message.commit, lastMatching: limit))
     }
-    if broken.contains(.fastCommitRaisesCommit) { log.commit(to: min(message.fastCommit, lastMatching)) }
     // A fast frontier that the commit index has overtaken says nothing new.
     guard (log.committed, log.frontier) != before else { return }
     trace(.learn, in: .full)

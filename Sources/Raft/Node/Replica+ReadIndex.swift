@@ -13,10 +13,8 @@ extension Replica {
   /// Whether reads may be served: an entry of the leader's term is committed; on the fast track its own no-op, since recovered entries
   /// carry its term too (rule R16).
   private mutating func isReadable(_ fast: FastLeadership) -> Bool {
-    if fastPath && !broken.contains(.readsBeforeNoop) {
-      return fast.isNoopCommitted(log.committed) || broken.contains(.readsBeforeFirstCommit)
-    }
     if broken.contains(.readsBeforeFirstCommit) { return true }
+    if fastPath && !broken.contains(.readsBeforeNoop) { return fast.isNoopCommitted(log.committed) }
     // A lone voter waits too: the commit index on its disk may be behind what it has answered before a crash.
     return (tracker.isSingleton && trustsLoneVoter) || log.termOrZero(at: log.committed) == term
   }

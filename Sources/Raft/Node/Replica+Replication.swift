@@ -58,8 +58,7 @@ extension Replica {
     // A follower must not be told of a commit index beyond what it is known to hold of this leader's log (both frontiers, rule R15).
     let match = tracker.progress[at: position].match
     let commit = broken.contains(.heartbeatCommitUnclamped) ? log.committed : min(match, log.committed)
-    let isUnclamped = broken.contains(.fastFrontierUnclamped) || broken.contains(.heartbeatFastUnclamped)
-    let fast = isUnclamped ? log.frontier : min(match, log.fast)
+    let fast = broken.contains(.heartbeatFastUnclamped) ? log.frontier : clamp(fast: log.fast, commit: log.committed, lastMatching: match)
     var message = Message(kind: .heartbeat, to: tracker.progress.ids[position], commit: commit, fastCommit: fast)
     if !context.isEmpty { message.context = context }
     send(message)
@@ -90,8 +89,7 @@ extension Replica {
     // Freed flow control may allow several messages.
     guard !isOwn, let position = tracker.progress.position(of: message.from) else { return }
     while maybeSendAppend(position, evenIfEmpty: false) {}
-    let isComplete = tracker.progress[at: position].match == log.lastIndex || broken.contains(.transferBeforeLogComplete)
-    if message.from == leadership.transferee && isComplete {
+    if message.from == leadership.transferee && maySucceed(position) {
       note(.info, "\(name) sent MsgTimeoutNow to \(message.from.hexadecimalName) after received MsgAppResp")
       send(Message(kind: .timeoutNow, to: message.from))
     }
@@ -141,7 +139,7 @@ extension Replica {
     let from = log.committed
     // Most acknowledgements commit nothing.
     guard tracker.mayCommit(beyond: from) || !broken.isEmpty else { return false }
-    let index = broken.isEmpty ? tracker.committedIndex : brokenCommittedIndex()
+    let index = broken.isSound ? tracker.committedIndex : brokenCommittedIndex()
     guard index > from, index <= log.lastIndex else { return false }
     guard (try? log.matches(EntryPosition(term: term, index: index))) == true || broken.contains(.olderTermsCommittedByCount) else {
       return false
@@ -149,7 +147,7 @@ extension Replica {
     log.commit(to: index)
     trace(.commit, in: .full)
     if config.recordsDecisions {
-      record(.committedClassic(from: from, to: index, count: count { tracker.progress[$0]?.match ?? 0 >= index ? true : nil }))
+      record(.committedClassic(from: from, to: index, count: count { tracker.progress.hasMatched(index, $0) ? true : nil }))
     }
     settleProposals()
     noteFastTrackState(&leadership)

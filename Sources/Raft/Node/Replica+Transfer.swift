@@ -39,11 +39,17 @@ extension Replica {
     // The transfer has an election timeout to succeed.
     electionElapsed = 0
     leadership.transferee = successor
-    if tracker.progress[at: position].match == log.lastIndex || broken.contains(.transferBeforeLogComplete) {
+    if maySucceed(position) {
       send(Message(kind: .timeoutNow, to: successor))
       note(.info, "\(name) sends MsgTimeoutNow to \(successorName) immediately as \(successorName) already has up-to-date log")
     } else {
       sendAppend(position)
     }
+  }
+
+  /// Whether a member may be told to campaign: it holds the leader's whole log (Raft thesis, section 3.10).
+  @inline(__always)
+  func maySucceed(_ position: Int) -> Bool {
+    tracker.progress.match(at: position) == log.lastIndex || broken.contains(.transferBeforeLogComplete)
   }
 }

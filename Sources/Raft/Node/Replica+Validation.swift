@@ -2,6 +2,10 @@
 package let numberMax: UInt64 = 1 << 62
 
 extension Replica {
+  /// Rule R17: where one member has the fast path, all have it.
+  @inline(__always)
+  var demandsFastPathOfPeers: Bool { fastPath && !broken.contains(.memberWithFastPathOff) }
+
   /// Checks that a message is one that a correct peer can send, whatever this node's state.
   ///
   /// It is inlined, and what it calls gets the few values that it needs, because each message would else copy the whole state.
@@ -13,15 +17,15 @@ extension Replica {
     let takesTermless = config.takesTermlessMessages
     try Self.validateNumbers(message, mayLackTerm: !fastPath && (takesTermless || term == 0))
     switch message.kind {
-    case .append: try Self.validateAppend(message, fastPath: fastPath && !broken.contains(.memberWithFastPathOff), anyTerms: takesTermless)
+    case .append: try Self.validateAppend(message, fastPath: demandsFastPathOfPeers, anyTerms: takesTermless)
     case .appendResponse:
       // Without the fast track as in etcd/raft: what a node of another cluster's half acknowledges is a match, and calls for a snapshot.
       if fastPath && role == .leader && message.term == term && !message.reject {
         try Self.validateAcknowledgement(message, last: log.lastIndex)
       }
-    case .voteResponse: if fastPath { try Self.validateHints(message, admitsAll: broken.contains(.confChangesInSlots)) }
-    case .fastProposal: if fastPath { try Self.validateFastProposal(message, admitsAll: broken.contains(.confChangesInSlots)) }
-    case .fastVote: if fastPath { try Self.validateFastVote(message, admitsAll: broken.contains(.confChangesInSlots)) }
+    case .voteResponse: if fastPath { try Self.validateHints(message, broken) }
+    case .fastProposal: if fastPath { try Self.validateFastProposal(message, broken) }
+    case .fastVote: if fastPath { try Self.validateFastVote(message, broken) }
     case .propose, .readIndex: try Self.require(!message.entries.isEmpty, message, "carries no entry")
     case .snapshot:
       // A snapshot of term 1 is what a cluster starts from, in term 0. None at all is ignored, as in etcd.
@@ -67,34 +71,35 @@ extension Replica {
     try require(message.index <= last, message, "acknowledges \(message.index), beyond the last index \(last)")
   }
 
-  private static func validateHints(_ message: Message, admitsAll: Bool) throws(RaftError) {
+  private static func validateHints(_ message: Message, _ broken: BrokenRules) throws(RaftError) {
     try require(message.hintPart < max(message.hintPartCount, 1), message, "is a part that does not exist")
-    try validateFastEntries(message, admitsAll: admitsAll)
+    try validateFastEntries(message, broken)
   }
 
-  private static func validateFastProposal(_ message: Message, admitsAll: Bool) throws(RaftError) {
+  private static func validateFastProposal(_ message: Message, _ broken: BrokenRules) throws(RaftError) {
     try require(message.term == 0, message, "carries a term (R2)")
     try require(!message.entries.isEmpty, message, "carries no entry")
     let isOwn = message.entries.indices.allSatisfy { message.entries[$0].content.node == message.from }
     try require(isOwn, message, "proposes what another node named")
-    try validateFastEntries(message, admitsAll: admitsAll)
+    try validateFastEntries(message, broken)
   }
 
   /// Rule R2: a vote is a vote in a term. A refusal is none, and carries none.
-  private static func validateFastVote(_ message: Message, admitsAll: Bool) throws(RaftError) {
+  private static func validateFastVote(_ message: Message, _ broken: BrokenRules) throws(RaftError) {
     try require(message.reject == (message.term == 0), message, "carries \(message.reject ? "a" : "no") term (R2)")
-    try validateFastEntries(message, admitsAll: admitsAll)
+    try validateFastEntries(message, broken)
   }
 
   /// Entries of the fast track stand in ascending order, have a name, and are no conf changes (rule R13).
-  private static func validateFastEntries(_ message: Message, admitsAll: Bool) throws(RaftError) {
+  private static func validateFastEntries(_ message: Message, _ broken: BrokenRules) throws(RaftError) {
     var last: LogIndex = 0
     if message.kind == .fastVote && message.reject { return }
     for position in message.entries.indices {
       let index = message.entries[position].index
       try require(index > last, message, "carries entries out of order")
-      let isNamed = message.entries[position].kind == .normal && !message.entries[position].content.isNone
-      try require(isNamed || admitsAll, message, "carries an entry that cannot be on the fast track")
+      let kind = message.entries[position].kind
+      let lacksName = kind == .normal && message.entries[position].content.isNone
+      try require(kind.mayStandInSlot(broken) && !lacksName, message, "carries an entry that cannot be on the fast track")
       last = index
     }
   }

@@ -245,7 +245,7 @@ extension Replica {
     message.fastPath = fastPath
     if message.kind.carriesSenderTerm && !(message.kind == .fastVote && message.reject) { message.term = term }
     trace(sending: message)
-    if waitsForWrites(message.kind) && !(leavesEarly(message.kind) && message.to != id) {
+    if waitsForWrites(message.kind) && !(broken.leavesEarly(message.kind) && message.to != id) {
       if messagesAfterAppend.capacity == 0 { messagesAfterAppend.reserveCapacity(messageAfterAppendCountLast) }
       messagesAfterAppend.append(message)
     } else {

@@ -41,6 +41,10 @@ public struct ProgressMap: Hashable, Sendable {
   /// Up to where a member's log is known to be the leader's.
   func match(at position: Int) -> LogIndex { values[position].match }
 
+  /// Whether a node is known to hold the leader's log durably up to an index. Of a node that is no member nothing is known.
+  @inline(__always)
+  package func hasMatched(_ index: LogIndex, _ node: NodeID) -> Bool { position(of: node).map { match(at: $0) >= index } ?? false }
+
   /// The first index of the next append to a member.
   func next(at position: Int) -> LogIndex { values[position].next }
 

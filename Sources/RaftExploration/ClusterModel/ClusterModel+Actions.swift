@@ -28,10 +28,10 @@ extension ClusterModel {
   private func addProposals(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
     guard summary.isGateOpen, !bounds.isClassic, summary.lastIndex < bounds.userIndexMax else { return }
     for index in (summary.lastIndex + 1)...bounds.userIndexMax {
-      if summary.slotBits >> UInt32(index) & 1 == 1 && !broken.contains(.slotOverwritten) { continue }
+      if summary.slotBits >> UInt32(index) & 1 == 1 && !broken.overwritesSlots { continue }
       for value in 0..<valueCount(at: index, state) {
         steps.add(.propose(node, index: index, value: value))
-        if broken.contains(.voteBeforeDurable) && !bounds.hasSlowDisks && Int(state.crashes) < bounds.crashesMax {
+        if broken.leavesEarly(.fastVote) && !bounds.hasSlowDisks && Int(state.crashes) < bounds.crashesMax {
           steps.add(.proposeAndCrash(node, index: index, value: value))
         }
       }

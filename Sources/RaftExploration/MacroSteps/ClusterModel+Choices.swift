@@ -15,7 +15,7 @@ extension ClusterModel where Grain == MacroSteps {
       judgeAcknowledgement(message, state)
       deliverToLeader(message, id, &state)
     case .fastVote:
-      if broken.contains(.votesOfOlderTermsCount) { state.addVote(id) }
+      if broken.hearsOlderTerm(of: .fastVote) { state.addVote(id) }
       deliverToLeader(message, id, &state)
     default: break
     }
@@ -23,7 +23,7 @@ extension ClusterModel where Grain == MacroSteps {
 
   private mutating func deliverToLeader(_ message: Envelope, _ id: MessageID, _ state: inout SystemState) {
     let leader = summary(state, Int(message.to) - 1)
-    guard leader.role == .leader, leader.term == Int(message.term.value) || broken.contains(.votesOfOlderTermsCount) else { return }
+    guard leader.role == .leader, leader.term == Int(message.term.value) || broken.hearsOlderTerm(of: .fastVote) else { return }
     apply(.message(id), to: message.to, &state)
   }
 
@@ -46,7 +46,7 @@ extension ClusterModel where Grain == MacroSteps {
     let grants = grants(voters, ago: ago, inTerm: summary(state, Int(node) - 1).term, state)
     guard grants.count == voters.count else { return }
     apply(.grants(grants), to: node, &state)
-    guard broken.contains(.votesOfOlderTermsCount) else { return }
+    guard broken.hearsOlderTerm(of: .fastVote) else { return }
     for vote in state.votes where table.envelope(vote).to == node { deliverToLeader(table.envelope(vote), vote, &state) }
   }
 

@@ -21,7 +21,7 @@ extension Run {
     guard let leader = cluster.node(message.to)?.raft?.replica, leader.role == .leader else { return false }
     switch message.kind {
     case .appendResponse: return leader.term == message.term
-    case .fastVote: return !message.reject && (leader.term == message.term || leader.broken.contains(.votesOfOlderTermsCount))
+    case .fastVote: return !message.reject && (leader.term == message.term || leader.broken.hearsOlderTerm(of: .fastVote))
     default: return false
     }
   }

@@ -1,3 +1,4 @@
+import Raft
 import RaftSimulation
 
 extension Mutant {
@@ -5,13 +6,14 @@ extension Mutant {
   ///
   /// - Parameter bounds: what the search has: a change of the members, reads, slow disks, the fast track.
   public func beyondSearch(bounds: ExplorationBounds = ExplorationBounds()) -> String? {
-    switch name {
-    case "M18": bounds.change != nil ? nil : "configuration changes"
-    case "M19", "M20", "M21": bounds.change == nil ? "configuration changes" : "several configuration changes in a row"
-    case "M23": bounds.hasReads ? nil : "reads"
-    case "M24": "restarts that lose what clients have proposed"
-    case "M25": "members with different settings"
-    case "M26": bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
+    switch rules {
+    case [.barrierMissing]: bounds.change != nil ? nil : "configuration changes"
+    case [.campaignWithUnappliedConfChange], [.commitIndexStoredLate], [.confChangesInSlots]:
+      bounds.change == nil ? "configuration changes" : "several configuration changes in a row"
+    case [.readsBeforeNoop]: bounds.hasReads ? nil : "reads"
+    case [.incarnationForgotten]: "restarts that lose what clients have proposed"
+    case [.memberWithFastPathOff]: "members with different settings"
+    case [.voteRequestBeforeDurable]: bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
     default: nil
     }
   }

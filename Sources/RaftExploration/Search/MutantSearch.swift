@@ -1,3 +1,4 @@
+import Raft
 import RaftSimulation
 
 /// A search for what goes wrong with a mutant: bounds that suffice, and where it starts.
@@ -12,12 +13,12 @@ public struct MutantSearch: Hashable, Sendable {
   /// The steps that it starts behind; none where the whole schedule is within reach.
   public let prefix: [ScheduleStep]
 
-  /// - Precondition: there is a mutant of this name.
+  /// - Precondition: there is a mutant with these switches.
   init(
-    _ name: String, nodes: Int, indexes: Int, log: Int, terms: Int, crashes: Int = 0, compactions: Int = 0, joining: Bool = false,
+    _ rules: BrokenRule..., nodes: Int, indexes: Int, log: Int, terms: Int, crashes: Int = 0, compactions: Int = 0, joining: Bool = false,
     stepsKnown: Int? = nil, slowDisks: Bool = false, classic: Bool = false, reads: Bool = false, behind prefix: [ScheduleStep] = []
   ) {
-    guard let mutant = Mutant.named(name) else { preconditionFailure("there is no mutant \(name)") }
+    guard let mutant = Mutant.all.first(where: { $0.rules == rules }) else { preconditionFailure("there is no mutant \(rules)") }
     self.mutant = mutant
     self.stepsKnown = stepsKnown
     self.prefix = prefix
@@ -39,40 +40,42 @@ extension MutantSearch {
   public static let all: [MutantSearch] = unsafe + safe
 
   private static let unsafe = [
-    MutantSearch("M1", nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 6),
-    MutantSearch("M2", nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 8),
-    MutantSearch("M3", nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 14),
-    MutantSearch("M4", nodes: 3, indexes: 3, log: 4, terms: 3, stepsKnown: 17),
-    MutantSearch("M4", nodes: 4, indexes: 3, log: 4, terms: 3, stepsKnown: 20, behind: twoFastCommits),
-    MutantSearch("M5", nodes: 4, indexes: 3, log: 4, terms: 3, stepsKnown: 20, behind: twoFastCommits),
-    MutantSearch("M6", nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 7),
-    MutantSearch("M7", nodes: 4, indexes: 3, log: 4, terms: 4, stepsKnown: 19, behind: votedAndOverruled),
-    MutantSearch("M8", nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 10),
-    MutantSearch("M8b", nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 11),
-    MutantSearch("M9", nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 9),
-    MutantSearch("M9", nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 11),
-    MutantSearch("M10", nodes: 3, indexes: 2, log: 4, terms: 3, crashes: 1, stepsKnown: 10),
-    MutantSearch("M10", nodes: 4, indexes: 2, log: 4, terms: 3, crashes: 1, stepsKnown: 12),
-    MutantSearch("M11", nodes: 3, indexes: 3, log: 5, terms: 3, stepsKnown: 10),
-    MutantSearch("M11", nodes: 4, indexes: 3, log: 5, terms: 3, stepsKnown: 12),
-    MutantSearch("M12", nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 10),
-    MutantSearch("M12", nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 14),
-    MutantSearch("M14", nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 11),
-    MutantSearch("M15", nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 10),
-    MutantSearch("M16", nodes: 4, indexes: 3, log: 4, terms: 3, compactions: 1, stepsKnown: 18, behind: compactedByOldLeader),
-    MutantSearch("M17", nodes: 3, indexes: 3, log: 4, terms: 3, stepsKnown: 17),
-    MutantSearch("M17", nodes: 4, indexes: 3, log: 4, terms: 3, stepsKnown: 20, behind: twoFastCommits),
-    MutantSearch("M18", nodes: 4, indexes: 3, log: 4, terms: 3, joining: true, stepsKnown: 14),
-    MutantSearch("M22", nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 8),
-    MutantSearch("M22b-append", nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 8),
-    MutantSearch("M22b-snapshot", nodes: 3, indexes: 2, log: 4, terms: 3, compactions: 1, stepsKnown: 9),
-    MutantSearch("M22b-stored", nodes: 3, indexes: 2, log: 4, terms: 3, crashes: 1, stepsKnown: 9),
-    MutantSearch("M22c", nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 6),
-    MutantSearch("M22d-wipe", nodes: 3, indexes: 3, log: 4, terms: 3, compactions: 1, stepsKnown: 11),
-    MutantSearch("M22d-drop", nodes: 3, indexes: 3, log: 4, terms: 3, compactions: 1, stepsKnown: 17),
-    MutantSearch("M23", nodes: 3, indexes: 3, log: 4, terms: 2, reads: true),
-    MutantSearch("M26", nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true),
-    MutantSearch("M26", nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true, classic: true),
+    MutantSearch(.halfIsClassicQuorum, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 6),
+    MutantSearch(.classicQuorumCommitsFast, nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 8),
+    MutantSearch(.leaderGateAlwaysOpen, .voterGateAlwaysOpen, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 14),
+    MutantSearch(.cutEntriesDropped, nodes: 3, indexes: 3, log: 4, terms: 3, stepsKnown: 17),
+    MutantSearch(.cutEntriesDropped, nodes: 4, indexes: 3, log: 4, terms: 3, stepsKnown: 20, behind: twoFastCommits),
+    MutantSearch(.staleEntriesUnreported, nodes: 4, indexes: 3, log: 4, terms: 3, stepsKnown: 20, behind: twoFastCommits),
+    MutantSearch(.slotsCountAsLog, nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 7),
+    MutantSearch(.votesOfOlderTermsCount, nodes: 4, indexes: 3, log: 4, terms: 4, stepsKnown: 19, behind: votedAndOverruled),
+    MutantSearch(.nothingReported, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 10),
+    MutantSearch(.ownSlotWins, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 11),
+    MutantSearch(.slotOverwritten, nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 9),
+    MutantSearch(.slotOverwritten, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 11),
+    MutantSearch(.voteBeforeDurable, nodes: 3, indexes: 2, log: 4, terms: 3, crashes: 1, stepsKnown: 10),
+    MutantSearch(.voteBeforeDurable, nodes: 4, indexes: 2, log: 4, terms: 3, crashes: 1, stepsKnown: 12),
+    MutantSearch(.fastCommitOutOfOrder, nodes: 3, indexes: 3, log: 5, terms: 3, stepsKnown: 10),
+    MutantSearch(.fastCommitOutOfOrder, nodes: 4, indexes: 3, log: 5, terms: 3, stepsKnown: 12),
+    MutantSearch(.recoveredKeepOldTerm, nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 10),
+    MutantSearch(.recoveredKeepOldTerm, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 14),
+    MutantSearch(.recoveryByMajorityOfAllVoters, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 11),
+    MutantSearch(.decisionReplaced, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 10),
+    MutantSearch(
+      .compactionBeyondCommit, .belowCompactedGranted, nodes: 4, indexes: 3, log: 4, terms: 3, compactions: 1, stepsKnown: 18,
+      behind: compactedByOldLeader),
+    MutantSearch(.slotsAboveConflictDropped, nodes: 3, indexes: 3, log: 4, terms: 3, stepsKnown: 17),
+    MutantSearch(.slotsAboveConflictDropped, nodes: 4, indexes: 3, log: 4, terms: 3, stepsKnown: 20, behind: twoFastCommits),
+    MutantSearch(.barrierMissing, nodes: 4, indexes: 3, log: 4, terms: 3, joining: true, stepsKnown: 14),
+    MutantSearch(.fastCommitRaisesCommit, nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 8),
+    MutantSearch(.appendShortcutReadsFast, nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 8),
+    MutantSearch(.snapshotShortcutReadsApplied, nodes: 3, indexes: 2, log: 4, terms: 3, compactions: 1, stepsKnown: 9),
+    MutantSearch(.hardStateStoresFast, nodes: 3, indexes: 2, log: 4, terms: 3, crashes: 1, stepsKnown: 9),
+    MutantSearch(.fastFrontierUnclamped, nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 6),
+    MutantSearch(.snapshotWipesSlots, nodes: 3, indexes: 3, log: 4, terms: 3, compactions: 1, stepsKnown: 11),
+    MutantSearch(.rebasingDropsEntries, nodes: 3, indexes: 3, log: 4, terms: 3, compactions: 1, stepsKnown: 17),
+    MutantSearch(.readsBeforeNoop, nodes: 3, indexes: 3, log: 4, terms: 2, reads: true),
+    MutantSearch(.voteRequestBeforeDurable, nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true),
+    MutantSearch(.voteRequestBeforeDurable, nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true, classic: true),
   ]
 
   /// Four nodes: all but the leader hold x at 2, and two of them at 3; both are committed fast.
@@ -92,12 +95,19 @@ extension MutantSearch {
   ].map { ScheduleStep($0) }
 
   private static let safe =
-    ["M3a", "M3b", "M13a", "M13b"].flatMap { name in
+    [.leaderGateAlwaysOpen, .voterGateAlwaysOpen, .recoveryStopsWithoutMajority, .recoveryFillsWithoutMajority].flatMap {
+      (rule: BrokenRule) in
       [
-        MutantSearch(name, nodes: 3, indexes: 3, log: 4, terms: 3),
-        MutantSearch(name, nodes: 4, indexes: 2, log: 4, terms: 3),
+        MutantSearch(rule, nodes: 3, indexes: 3, log: 4, terms: 3),
+        MutantSearch(rule, nodes: 4, indexes: 2, log: 4, terms: 3),
       ]
     }
-    + ["M1", "M3", "M5", "M8", "M8b", "M14", "M15"].map { MutantSearch($0, nodes: 3, indexes: 3, log: 4, terms: 3) }
-    + [MutantSearch("M2", nodes: 4, indexes: 2, log: 4, terms: 3)]
+    + [
+      BrokenRule.halfIsClassicQuorum, .staleEntriesUnreported, .nothingReported, .ownSlotWins, .recoveryByMajorityOfAllVoters,
+      .decisionReplaced,
+    ].map { MutantSearch($0, nodes: 3, indexes: 3, log: 4, terms: 3) }
+    + [
+      MutantSearch(.leaderGateAlwaysOpen, .voterGateAlwaysOpen, nodes: 3, indexes: 3, log: 4, terms: 3),
+      MutantSearch(.classicQuorumCommitsFast, nodes: 4, indexes: 2, log: 4, terms: 3),
+    ]
 }

@@ -17,7 +17,7 @@ extension SingleMessages {
   /// Whether its receiver ignores the message now and for ever.
   private static func isIgnored(_ message: Envelope, _ receiver: NodeSummary, _ broken: BrokenRules) -> Bool {
     let term = Int(message.term.value)
-    if broken.contains(.votesOfOlderTermsCount) && message.kind == .fastVote { return false }
+    if broken.hearsOlderTerm(of: .fastVote) && message.kind == .fastVote { return false }
     if term != receiver.term { return term < receiver.termAfterCrash }
     // Its memory may be lost, and the term with it.
     if term > receiver.termAfterCrash { return false }

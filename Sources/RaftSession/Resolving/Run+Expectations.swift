@@ -46,8 +46,9 @@ extension Run {
   }
 
   private func checkRole(_ selector: NodeSelector, _ role: Role) throws(CommandFailure) -> ExpectationOutcome {
-    let node = try upNode(selector)
-    return .when(node.raft?.replica.role == role, "\(nodeName(node.id)) is a \(node.raft?.replica.role.word ?? "?")")
+    let node = try node(selector)
+    guard let present = node.raft?.replica.role else { throw CommandFailure(.impossible, "\(nodeName(node.id)) is down") }
+    return .when(present == role, "\(nodeName(node.id)) is a \(present.word)")
   }
 
   private func checkTerm(_ selector: NodeSelector, _ term: Term) throws(CommandFailure) -> ExpectationOutcome {

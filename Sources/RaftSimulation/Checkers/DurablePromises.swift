@@ -81,7 +81,7 @@ extension DurablePromises {
       return "asks for votes in term \(message.term), but its own vote in it is not on its disk"
     }
     let isHeld = disk.lastIndex() >= message.index && (try? disk.term(at: message.index)) == message.logTerm
-    // A slot that is named for the log's end is R8's concern (mutant M6); it is durable.
+    // A slot that is named for the log's end is R8's concern (`slotsCountAsLog`); it is durable.
     if !isHeld && !disk.slots.contains(where: { $0.index == message.index }) {
       return "asks for votes with a log up to \(message.index) of term \(message.logTerm), which is not on its disk"
     }

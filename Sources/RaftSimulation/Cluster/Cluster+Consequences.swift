@@ -61,8 +61,8 @@ extension Cluster {
   mutating func notePassing(of kind: MessageKind, at position: Int) {
     guard settings.recordsDecisions, nodes[position].isAlive, let replica = inspect(position, { $0.replica }) else { return }
     let id = nodes[position].id
-    if replica.role == .leader {
-      guard kind == .readIndex, let read = replica.leadership?.readOnly.pending.last else { return }
+    if let leadership = replica.leadership {
+      guard kind == .readIndex, let read = leadership.readOnly.pending.last else { return }
       draft.add(.confirming(id, index: read.index))
     } else if replica.leader != noNode {
       draft.add(.passedOn(id, to: replica.leader, kind == .readIndex ? .read : kind == .propose ? .proposal : .transfer))

@@ -13,9 +13,10 @@ extension Cluster {
   mutating func noteReadRound(_ record: EventRecord) {
     guard readCount > 0, case .delivered(let item)? = record.facts.first, item.message.kind == .heartbeatResponse else { return }
     for case .decision(let leader, .readIndexed(_, let asker)) in record.facts {
-      guard let replica = node(leader)?.raft?.replica, let rounds = replica.leadership?.readOnly,
+      guard let replica = node(leader)?.raft?.replica, let leadership = replica.leadership,
         let request = confirmedRead(of: asker, by: leader)
       else { continue }
+      let rounds = leadership.readOnly
       let confirmed = replica.tracker.config.voters.committedIndex { $0 == leader ? .max : rounds.acknowledged(by: $0) }
       let count = replica.count { $0 == leader || rounds.acknowledged(by: $0) >= max(confirmed, 1) ? true : nil }
       lastReadRound = ReadRound(request: request, event: record.number, count: count)

@@ -58,7 +58,7 @@ extension Cluster {
       nodes[position].unpublishedSnapshot = nil
       return
     }
-    let mayPassCommit = settings.mutants.broken.contains(.compactionBeyondCommit)
+    let mayPassCommit = nodes[position].disk.compactsBeyondCommit
     guard mayPassCommit || waiting.index <= nodes[position].disk.hardState.commit else { return }
     guard waiting.index <= nodes[position].disk.lastIndex() else { return }
     nodes[position].unpublishedSnapshot = nil

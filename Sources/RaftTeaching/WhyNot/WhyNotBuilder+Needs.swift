@@ -25,7 +25,7 @@ extension WhyNotBuilder {
   ) {
     if replica.tracker.config.voters.isJoint, answer.rule == .r5 || answer.rule == .r6 { answer.rule = .jointQuorums }
     for half in commitHalves(of: replica.tracker.config.voters) {
-      let matching = half.voters.filter { (replica.tracker.progress[$0]?.match ?? 0) >= index }
+      let matching = half.voters.filter { replica.tracker.progress.hasMatched(index, $0) }
       let quorum = replica.decisionQuorum(voters: half.voters.count)
       let what = "acknowledgements of \(index)\(half.name)"
       let isPlaced = replica.log.lastIndex >= index
@@ -45,7 +45,7 @@ extension WhyNotBuilder {
         let match = replica.tracker.progress[voter]?.match ?? 0
         let kinds = Self.replicating + [.propose] + (isOpen ? [.fastProposal, .fastVote] : [])
         let decisive = decisiveSteps(of: steps, voter, leader) { state in
-          state.node(leader)?.raft?.replica.tracker.progress[voter]?.match ?? 0 >= index
+          state.node(leader)?.raft?.replica.tracker.progress.hasMatched(index, voter) == true
             || isOpen && WhyNotBuilder(state).votersHeard(at: index, by: leader).contains(voter)
         }
         let silence = silence(of: voter, to: leader, endedBy: decisive, through: kinds) { $0.brings(index) || $0.bringsCloser(match) }

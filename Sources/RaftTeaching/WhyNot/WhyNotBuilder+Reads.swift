@@ -48,14 +48,17 @@ extension WhyNotBuilder {
       addWays(to: &answer, from: cluster)
       return answer
     }
-    guard let leader = holder ?? cluster.leader, let replica = cluster.node(leader)?.raft?.replica else {
+    guard let leader = holder ?? cluster.leader, let replica = cluster.node(leader)?.raft?.replica, let leadership = replica.leadership
+    else {
       answer.headline += ": nobody leads, and only a leader knows how far the log is committed"
       answer.rule = .throughLeader
       addWays(to: &answer, from: cluster)
       return answer
     }
-    if replica.postponedReads.contains(where: { $0.carries(read) }) { return postponed(answer, read, leader, replica) }
-    return unconfirmed(answer, read, leader, replica)
+    if replica.postponedReads.contains(where: { $0.carries(read) }) {
+      return postponed(answer, read, leader, replica, noop: leadership.fast.noop)
+    }
+    return unconfirmed(answer, read, leader, replica, leadership.readOnly)
   }
 
   /// That a leader's answer to a read cannot come back to the node that asked; empty where it can.
@@ -64,9 +67,8 @@ extension WhyNotBuilder {
     return ", but its answer cannot come back: \(closure)"
   }
 
-  private func postponed(_ answer: WhyNot, _ read: ReadRequest, _ leader: NodeID, _ replica: Replica) -> WhyNot {
+  private func postponed(_ answer: WhyNot, _ read: ReadRequest, _ leader: NodeID, _ replica: Replica, noop: LogIndex) -> WhyNot {
     var answer = answer
-    let noop = replica.leadership?.fast.noop ?? replica.log.lastIndex
     answer.headline +=
       ": \(nodeName(leader)) does not know yet how far earlier terms had committed; it will once its no-op at \(noop) is committed, and commit is "
       + "\(replica.log.committed)\(noWayBack(from: leader, to: read.node))"
@@ -81,9 +83,11 @@ extension WhyNotBuilder {
   }
 
   /// The read waits for a quorum's word that the leader still leads.
-  private func unconfirmed(_ answer: WhyNot, _ read: ReadRequest, _ leader: NodeID, _ replica: Replica) -> WhyNot {
+  private func unconfirmed(_ answer: WhyNot, _ read: ReadRequest, _ leader: NodeID, _ replica: Replica, _ readOnly: ReadOnlyRequests)
+    -> WhyNot
+  {
     var answer = answer
-    guard let readOnly = replica.leadership?.readOnly, let pending = readOnly.pending.first(where: { $0.request.carries(read) }) else {
+    guard let pending = readOnly.pending.first(where: { $0.request.carries(read) }) else {
       let knowsLeader = cluster.node(read.node)?.raft?.replica.leader != noNode
       let why =
         knowsLeader
@@ -103,8 +107,8 @@ extension WhyNotBuilder {
     answer.headline += noWayBack(from: leader, to: read.node)
     let count = replica.count { $0 == leader || readOnly.acknowledged(by: $0) >= pending.number ? true : nil }
     let steps = WhyNotSteps(cluster: cluster, receiver: leader, direct: [.heartbeatResponse], answered: [.heartbeat]).steps { state in
-      guard let now = state.node(leader)?.raft?.replica.leadership?.readOnly else { return [] }
-      return [UInt64(now.pending.count)] + replica.tracker.voterNodes.map(now.acknowledged)
+      guard let now = state.node(leader)?.raft?.replica.leadership else { return [] }
+      return [UInt64(now.readOnly.pending.count)] + replica.tracker.voterNodes.map(now.readOnly.acknowledged)
     }
     addWays(to: &answer, from: cluster, steps)
     for (half, name) in zip(count.halves, count.outgoing == nil ? [""] : [" in the incoming half", " in the outgoing half"]) {
@@ -134,8 +138,8 @@ extension WhyNotBuilder {
 extension Replica {
   /// Whether it leads, or thinks so, and has been asked for the read.
   fileprivate func holds(_ read: ReadRequest) -> Bool {
-    role == .leader
-      && (postponedReads.contains { $0.carries(read) } || leadership?.readOnly.pending.contains { $0.request.carries(read) } == true)
+    guard let leadership else { return false }
+    return postponedReads.contains { $0.carries(read) } || leadership.readOnly.pending.contains { $0.request.carries(read) }
   }
 }
 

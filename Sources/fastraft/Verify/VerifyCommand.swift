@@ -75,9 +75,12 @@ struct VerifyCommand: ParsableCommand {
       }
     } + [
       Proof(claim: "all small schedules are safe", arguments: explore + ["--output", "\(directory)/found"]) { String($0.first ?? "") },
-      Proof(claim: "the search finds a planted fault", arguments: explore + ["--break", "M2", "--output", "\(directory)/M2"], status: 1) {
+      Proof(
+        claim: "the search finds a planted fault",
+        arguments: explore + ["--break", "classicQuorumCommitsFast", "--output", "\(directory)/planted"], status: 1
+      ) {
         _ in
-        "M2, a fast quorum that is too small"
+        "a fast quorum that is too small"
       },
     ]
   }

@@ -179,7 +179,8 @@ extension CountBuilder {
 extension CountBuilder {
   /// The reads for which a leader asks whether it still leads.
   private var reads: [CountView] {
-    guard let leader, let replica = leader.raft?.replica, let readOnly = replica.leadership?.readOnly else { return [] }
+    guard let leader, let replica = leader.raft?.replica, let leadership = replica.leadership else { return [] }
+    let readOnly = leadership.readOnly
     return readOnly.pending.reversed().compactMap { pending in
       guard let request = cluster.nodes.flatMap(\.reads).first(where: { $0.context == pending.request.entries.first?.data }) else {
         return nil
