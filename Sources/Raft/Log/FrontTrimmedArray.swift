@@ -68,3 +68,12 @@ extension FrontTrimmedArray: Hashable where Element: Hashable {
 }
 
 extension FrontTrimmedArray: Sendable where Element: Sendable {}
+
+extension StateArchive {
+  /// Keeps states in their order, or gives them back.
+  mutating func pass<State: StateArchivable>(_ states: inout FrontTrimmedArray<State>, blank: @autoclosure () -> State) {
+    var elements = states.elements
+    pass(&elements, blank: blank())
+    if isReading { states = FrontTrimmedArray(elements) }
+  }
+}

@@ -1,6 +1,3 @@
-/// No term or index of a correct peer comes near this; larger ones would overflow arithmetic.
-package let numberMax: UInt64 = 1 << 62
-
 extension Replica {
   /// Rule R17: where one member has the fast path, all have it.
   @inline(__always)

@@ -53,17 +53,3 @@ public struct QuorumCount: Hashable, Sendable {
   /// Everybody who refuses, ascending.
   public var opposing: [NodeID] { Array(Set(halves.flatMap(\.opposing))).sorted() }
 }
-
-extension Replica {
-  /// Counts the voters of the present configuration, half by half, by what `agrees` says of each: nil where nothing is known.
-  package func count(_ agrees: (NodeID) -> Bool?) -> QuorumCount {
-    func half(_ config: MajorityConfig) -> QuorumCount.Half {
-      let voters = config.voters.ids
-      return QuorumCount.Half(
-        voters: voters, agreeing: voters.filter { agrees($0) == true }, opposing: voters.filter { agrees($0) == false },
-        needed: decisionQuorum(voters: voters.count))
-    }
-    let config = tracker.config.voters
-    return QuorumCount(incoming: half(config.incoming), outgoing: config.isJoint ? half(config.outgoing) : nil)
-  }
-}

@@ -26,13 +26,3 @@ extension QuorumSize {
     broken.contains(.classicQuorumCommitsFast) ? classic(voters: count, broken: broken) : fast(voters: count)
   }
 }
-
-extension Replica {
-  /// The votes that decide an index (rule R4), and that elect or commit classically, in one half of a configuration.
-  @inline(__always)
-  package func decisionQuorum(voters count: Int) -> Int { QuorumSize.classic(voters: count, broken: broken) }
-
-  /// The votes that commit an index (rule R5).
-  @inline(__always)
-  package func fastCommitQuorum(voters count: Int) -> Int { QuorumSize.fast(voters: count, broken: broken) }
-}

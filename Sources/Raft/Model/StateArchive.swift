@@ -39,7 +39,7 @@ extension StateArchive {
   /// Keeps a count that cannot be negative, or gives it back.
   package mutating func pass(natural number: inout Int) {
     pass(&number)
-    if number < 0 || number > Config.ticksMax {
+    if number < 0 || number > tickCountMax {
       refuse("\(number) is no count")
       number = 0
     }
@@ -128,13 +128,6 @@ extension StateArchive {
   /// Keeps states in their order, or gives them back.
   package mutating func pass<State: StateArchivable>(_ states: inout [State], blank: @autoclosure () -> State) {
     pass(&states, blank: blank()) { archive, state in state.pass(through: &archive) }
-  }
-
-  /// Keeps states in their order, or gives them back.
-  mutating func pass<State: StateArchivable>(_ states: inout FrontTrimmedArray<State>, blank: @autoclosure () -> State) {
-    var elements = states.elements
-    pass(&elements, blank: blank())
-    if isReading { states = FrontTrimmedArray(elements) }
   }
 
   /// Keeps numbers in their order, or gives them back.
