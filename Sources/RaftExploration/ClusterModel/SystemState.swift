@@ -90,3 +90,19 @@ extension SystemState {
     if !votes.contains(id) { votes.append(id) }
   }
 }
+
+extension SystemState {
+  /// The same state in the numbers of another table.
+  func renumbered(from other: NodeTable, into table: inout NodeTable, _ known: inout KnownNumbers) -> SystemState {
+    var state = self
+    for column in 0..<table.nodeCount { state.nodes[column] = known.nodeState(nodes[column], of: other, in: &table) }
+    for term in 1...Int(termLast) {
+      if requests[term] > 0 { state.requests[term] = known.message(requests[term] - 1, of: other, in: &table) + 1 }
+      if logs[term] > 0 { state.logs[term] = known.log(logs[term] - 1, of: other, in: &table) + 1 }
+    }
+    for position in grants.indices { state.grants[position].message = known.message(grants[position].message, of: other, in: &table) }
+    for position in inFlight.indices { state.inFlight[position] = known.message(inFlight[position], of: other, in: &table) }
+    for position in votes.indices { state.votes[position] = known.message(votes[position], of: other, in: &table) }
+    return state
+  }
+}

@@ -57,30 +57,20 @@ extension Expander {
     var expansion = Expansion(position: position)
     let start = candidates.count
     model.listActions(in: state, into: &actions)
-    for action in actions where expansion.violation == nil {
-      take(action, from: state, &expansion, visited)
-      while expansion.violation == nil, let other = model.otherWay(of: action) { take(other, from: state, &expansion, visited) }
+    let (triedCount, breaking) = model.tryAll(actions, from: state) { next, model in
+      expansion.counts.noteChange(model.kind(of: next.action))
+      let (fingerprint, spent) = (model.fingerprint(of: next.state), model.spent(in: next.state))
+      if visited.covers(fingerprint, spent: spent) { return }
+      candidates.append(
+        Candidate(
+          state: model.waiting(next.state), fingerprint: fingerprint, spent: spent, step: model.step(to: next.state, by: next.action),
+          triedCount: Int32(next.triedCount)))
     }
+    if let breaking, let violation = model.violation {
+      expansion.violation = (model.step(to: breaking.state, by: breaking.action), violation)
+    }
+    expansion.counts.tried = triedCount
     expansion.candidateCount = candidates.count - start
     expansions.append(expansion)
-  }
-
-  private mutating func take(
-    _ action: Model.Action, from state: Model.State, _ expansion: inout Expansion, _ visited: borrowing VisitedStates<Model.Step>
-  ) {
-    expansion.counts.noteTried()
-    guard let next = model.next(after: action, from: state) else { return }
-    if let violation = model.violation {
-      expansion.violation = (model.step(to: next, by: action), violation)
-      return
-    }
-    guard model.isWithinBoundary(next) else { return }
-    expansion.counts.noteChange(model.kind(of: action))
-    let (fingerprint, spent) = (model.fingerprint(of: next), model.spent(in: next))
-    if visited.covers(fingerprint, spent: spent) { return }
-    candidates.append(
-      Candidate(
-        state: model.waiting(next), fingerprint: fingerprint, spent: spent, step: model.step(to: next, by: action),
-        triedCount: Int32(expansion.counts.tried)))
   }
 }

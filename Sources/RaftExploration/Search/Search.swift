@@ -19,7 +19,7 @@ struct Search<Model: SearchModel>: Sendable {
   private(set) var counterexample: Model.Counterexample?
 
   private let order: SearchOrder
-  private let stepsMax: Int
+  let stepsMax: Int
   private let stopsWithinState: Bool
   private var expanders: [Expander<Model>]
   private var visited = VisitedStates<Model.Step>()
@@ -67,9 +67,6 @@ struct Search<Model: SearchModel>: Sendable {
 
   /// The steps that have led to a state first.
   func steps(to number: StateNumber) -> [Model.Step] { visited.path(to: number).steps }
-
-  /// A share of the same search, from its beginning.
-  func shard(_ place: ShardPlace) -> ModelShard<Model> { ModelShard(expanders[0].model, stepsMax: stepsMax, place: place) }
 }
 
 extension Search {

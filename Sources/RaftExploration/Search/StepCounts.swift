@@ -6,9 +6,11 @@ struct StepCounts: Sendable {
   private var lanes = SIMD32<UInt16>()
 
   /// How many were tried.
-  var tried: Int { Int(lanes[Self.kindCountMax]) }
+  var tried: Int {
+    get { Int(lanes[Self.kindCountMax]) }
+    set { lanes[Self.kindCountMax] = UInt16(truncatingIfNeeded: newValue) }
+  }
 
-  mutating func noteTried() { lanes[Self.kindCountMax] &+= 1 }
   mutating func noteChange(_ kind: Int) { lanes[kind] &+= 1 }
 
   /// How many of a kind changed something.

@@ -139,3 +139,8 @@ extension ModelShard {
     if let breaking { ledger.breaking = way + [breaking] }
   }
 }
+
+extension Search {
+  /// A share of the same search, from its beginning.
+  func shard(_ place: ShardPlace) -> ModelShard<Model> { ModelShard(beginning.model, stepsMax: stepsMax, place: place) }
+}

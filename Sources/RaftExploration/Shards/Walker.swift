@@ -63,20 +63,9 @@ struct Walker<Model: SearchModel>: Sendable {
   /// - Parameter found: hears of each choice that leads to a state within the boundary.
   /// - Returns: how many were tried, and the one that breaks something.
   mutating func expand(found: (UInt32, Model.State, Model) -> Void) -> (triedCount: Int, breaking: UInt32?) {
-    let state = states[way.count - 1]
-    var triedCount = 0
-    for (position, first) in actions[way.count - 1].enumerated() {
-      var (choice, pending) = (UInt32(position) * Self.endingsMax, Optional(first))
-      while let action = pending {
-        triedCount += 1
-        if let next = model.next(after: action, from: state) {
-          if model.violation != nil { return (triedCount, choice) }
-          if model.isWithinBoundary(next) { found(choice, next, model) }
-        }
-        (choice, pending) = (choice + 1, model.otherWay(of: first))
-      }
-    }
-    return (triedCount, nil)
+    func choice(of next: Successor<Model>) -> UInt32 { UInt32(next.position) * Self.endingsMax + UInt32(next.ending) }
+    let (triedCount, breaking) = model.tryAll(actions[way.count - 1], from: states[way.count - 1]) { found(choice(of: $0), $0.state, $1) }
+    return (triedCount, breaking.map(choice))
   }
 
   /// The counterexample at the end of a way; nil where nothing breaks there.
