@@ -17,8 +17,8 @@ enum Order: Sendable {
   case lines([String])
   /// Keep a line that was typed, for the next time.
   case remember(String)
-  /// Perform one of the screen's commands, with its argument.
-  case screen(ScreenVerb, String, asksBeforeLosing: Bool = true)
+  /// Put another run in the place of this one.
+  case replaceRun(RunSource, asksBeforeLosing: Bool = true)
   /// Go to an event of this branch.
   case seek(Int)
   /// Go to the end of another branch.

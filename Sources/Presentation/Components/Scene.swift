@@ -64,7 +64,7 @@ struct Scene: Sendable {
   var view: ClusterView { sight?.view ?? run.view(indexes: 1...1) }
 
   /// The last messages, as a diagram draws them; computed anew each time where none are given.
-  var messages: TimeSpaceView { sight?.messages ?? TimeSpaceDiagram.messages(of: run) }
+  var messages: TimeSpaceView { sight?.messages ?? Sight.messages(of: run) }
 
   /// Whether nobody has done anything yet.
   var isUntouched: Bool { self.title == nil && !run.hasRequests }

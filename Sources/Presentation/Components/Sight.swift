@@ -25,8 +25,13 @@ struct Sight: Sendable {
     view = run.view(indexes: source.indexes)
   }
 
+  /// The last events of a run, as many as the axis of a diagram can have room for.
+  static func messages(of run: Run) -> TimeSpaceView { run.timeSpace(from: run.cursor - eventCountMax + 1) }
+
+  private static let eventCountMax = 96
+
   /// Looks at the messages too.
   mutating func addMessages(of run: Run) {
-    if messages == nil { messages = TimeSpaceDiagram.messages(of: run) }
+    if messages == nil { messages = Self.messages(of: run) }
   }
 }

@@ -23,12 +23,9 @@ package struct KeyBinding: Sendable {
   package var panes: [Pane]?
   /// The place in the hint bar, lowest first; nil keeps it out.
   var hintRank: Int?
-  /// What it asks for, for keys that leave all else to the screen; nil for those that the screen itself answers.
-  var orders: (@Sendable (Scene) -> [Order])?
 
   init(
-    _ keys: [KeyEvent], _ action: Action, _ group: Group, _ hint: String, _ help: String, panes: [Pane]? = nil, hintRank: Int? = nil,
-    orders: (@Sendable (Scene) -> [Order])? = nil
+    _ keys: [KeyEvent], _ action: Action, _ group: Group, _ hint: String, _ help: String, panes: [Pane]? = nil, hintRank: Int? = nil
   ) {
     self.keys = keys
     self.action = action
@@ -37,7 +34,6 @@ package struct KeyBinding: Sendable {
     self.help = help
     self.panes = panes
     self.hintRank = hintRank
-    self.orders = orders
   }
 
   /// A key that works only in what lies on top.

@@ -30,7 +30,7 @@ struct RaceMode: Component {
   static let bindings = [
     KeyBinding(onTop: [.character("d")], .loseMore, "In a race: the same race again, on a network that loses more messages.")
   ]
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("F")], .race, .cluster, "race", "Race the fast track against the classic one: same seed, network and proposals.",
     hintRank: 10
   ) { scene in

@@ -11,7 +11,7 @@ struct BranchesOverlay: ListComponent {
   static let bindings = [
     KeyBinding(onTop: [.character("=")], .compareBranch, "In the branches: compare this branch with the selected one.")
   ]
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("B")], .branches, .time, "branches", "The branches: acting in the past starts one, the old future stays."
   ) { scene in
     let current = BranchTree(scene.run.branches).rows.firstIndex { $0.branch.id == scene.run.branch }

@@ -28,7 +28,7 @@ struct GalleryOverlay: ListComponent {
   static let place = "the gallery"
   static let allOffers =
     [KeyOffer.rows("select"), KeyOffer(.choose, label: "opens it"), KeyOffer(.search, label: "searches")] + KeyOffer.close(opener: .gallery)
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("O")], .gallery, .program, "gallery",
     "The gallery: scenarios and lessons that come with the program, each with one line."
   ) { _ in [.open(GalleryOverlay())] }
@@ -48,7 +48,7 @@ struct GalleryOverlay: ListComponent {
   func take(_ row: Int, _ scene: Scene) -> [Order] {
     guard items.indices.contains(row) else { return [.problem("nothing in the gallery has “\(filter.text ?? "")”")] }
     let item = items[row]
-    return [.screen(item.kind == .lesson ? .lesson : .open, item.name)]
+    return [.replaceRun(item.kind == .lesson ? .lesson(item.name) : .scenario(item.name))]
   }
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {

@@ -10,7 +10,7 @@ struct GlossaryOverlay: ListComponent {
       KeyOffer.rows("select"), KeyOffer(fixed: "1-9", label: "goes to a word"), KeyOffer(.search, label: "searches"),
       KeyOffer(.choose, label: "closes", place: .help),
     ] + KeyOffer.close(opener: .glossary)
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("V")], .glossary, .view, "words", "The glossary: every word that the program uses, and what it means."
   ) { _ in [.open(GlossaryOverlay())] }
 

@@ -4,7 +4,7 @@ import TerminalUI
 struct InspectorOverlay: ReadingComponent {
   static let place = "the inspector"
   static let allOffers = KeyOffer.reading(opener: .inspect)
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("i"), .enter], .inspect, .view, "inspect", "Everything about what is under the cursor."
   ) { _ in [.open(InspectorOverlay())] }
 

@@ -4,7 +4,7 @@ import TerminalUI
 struct LegendOverlay: ReadingComponent {
   static let place = "the legend"
   static let allOffers = KeyOffer.reading(opener: .legend)
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("I")], .legend, .view, "legend", "The legend: every mark on the screen and what it means."
   ) { _ in [.open(LegendOverlay())] }
 

@@ -30,7 +30,7 @@ struct LinksOverlay: Component {
     KeyBinding(onTop: [.character("e")], .deliverLink, "In the link matrix: deliver all messages of the link."),
     KeyBinding(onTop: [.character("S")], .releaseLink, "In the link matrix: let all held messages of the link go."),
   ]
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("c")], .links, .network, "cut",
     "The link matrix: cut and mend links in one direction or in both, or deliver all messages of a link.", hintRank: 8
   ) { scene in [.open(LinksOverlay(isAlone: scene.run.nodeIDs.count < 2))] }

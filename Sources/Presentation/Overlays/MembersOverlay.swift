@@ -7,7 +7,7 @@ import TerminalUI
 struct MembersOverlay: ListComponent {
   static let place = "the list of members"
   static let allOffers = [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "does it")] + KeyOffer.close(opener: .members)
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("M")], .members, .cluster, "members",
     "Add and remove members, change several at once, transfer the leadership, take snapshots, compact logs."
   ) { scene in [.open(MembersOverlay(scene))] }

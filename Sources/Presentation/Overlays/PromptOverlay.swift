@@ -24,7 +24,7 @@ struct PromptOverlay: Component {
   private var editor: LineEditor
   /// What Enter takes when nothing is typed.
   private let suggestion: String
-  private var palette = Palette()
+  private var completer: @Sendable (String, Run) -> [Completion] = { _, _ in [] }
 
   private static let completionCountMax = 8
 
@@ -35,9 +35,9 @@ struct PromptOverlay: Component {
   }
 
   /// The same with the lines that were typed before and all that a line may become.
-  mutating func prepare(history: [String], palette: Palette) {
+  mutating func prepare(history: [String], completer: @escaping @Sendable (String, Run) -> [Completion]) {
     editor = LineEditor(text: editor.text, history: history)
-    self.palette = palette
+    self.completer = completer
   }
 
   var isTyping: Bool { true }
@@ -66,8 +66,8 @@ struct PromptOverlay: Component {
     }
   }
 
-  private func completions(in run: Run) -> [Palette.Completion] {
-    kind == .command ? palette.completions(of: editor.textBeforeCursor, in: run) : []
+  private func completions(in run: Run) -> [Completion] {
+    kind == .command ? completer(editor.textBeforeCursor, run) : []
   }
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {

@@ -11,7 +11,7 @@ struct RecoveryOverlay: Component {
       KeyOffer(.columnLeft, .columnRight, label: "elections"), KeyOffer.rows("scroll"), KeyOffer(fixed: "1-9", label: "a node's answer"),
       KeyOffer(.choose, label: "its end"),
     ] + KeyOffer.close(opener: .recovery)
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("R")], .recovery, .view, "recovery", "The recovery microscope: what voters reported in an election, slot by slot.",
     hintRank: 12
   ) { scene in

@@ -13,7 +13,7 @@ struct WhyNotOverlay: Component {
       KeyOffer(.rowDown, .rowUp, .columnLeft, .columnRight, .previousPane, label: "subjects", place: .help),
       KeyOffer(.pageUp, label: "scrolls back", place: .help),
     ]
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("W")], .whyNot, .view, "why not", "What is missing: for an index to commit, a node to be elected, the fast track to open."
   ) { scene in scene.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(scene))] }
 

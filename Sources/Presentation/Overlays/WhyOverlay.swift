@@ -10,7 +10,7 @@ struct WhyOverlay: Component {
     [
       KeyOffer.rows("lines"), KeyOffer(.pageDown, label: "scrolls"), KeyOffer(.choose, label: "or a number: to the cause"),
     ] + KeyOffer.close(opener: .why) + [KeyOffer(.pageUp, label: "scrolls back", place: .help)]
-  static let opener = KeyBinding(
+  static let opener = Opener(
     [.character("w")], .why, .view, "why", "Why this happened: the rule, the numbers that were compared, the causes.", hintRank: 12
   ) { scene in open(at: scene.run.cursor, scene.run, scene.keys) }
 

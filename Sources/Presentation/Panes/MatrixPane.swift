@@ -41,7 +41,8 @@ struct MatrixPane: Component, Hashable {
   func window(_ layout: ScreenLayout, indexLast last: LogIndex) -> ClosedRange<LogIndex> {
     let last = max(last, 1)
     let room = LogIndex(
-      max((layout.matrix.width - MatrixColumns.fieldsWidth(layout.kind)) / MatrixColumns.cellWidthLeast(gap: layout.cellGaps.lowerBound), 1)
+      max(
+        (layout[.matrix].width - MatrixColumns.fieldsWidth(layout.kind)) / MatrixColumns.cellWidthLeast(gap: layout.cellGaps.lowerBound), 1)
     )
     // One free column to the right, where the next entry is going to stand, while following the end.
     let end = min(indexLast ?? last + 1, last + 1)

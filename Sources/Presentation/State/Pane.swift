@@ -22,9 +22,6 @@ public enum Pane: Int, CaseIterable, Hashable, Sendable {
     }
   }
 
-  /// The panes beside the matrix that are always there, as they begin.
-  static var others: [Pane: any Component] { [.flow: FlowPane(), .tally: TallyPane(), .events: EventsPane()] }
-
   /// Whether presenter mode leaves it out.
   var isHiddenFromAudience: Bool { self == .flow || self == .events }
 }

@@ -17,8 +17,6 @@ struct DiagramAxis: Sendable {
   /// The microseconds that a column stands for, where time is counted.
   private let microsecondsEach: UInt64
 
-  /// How many events are looked at for what there is room for.
-  static let eventCountMax = 96
   /// The columns of a stretch of time in which nothing happened.
   private static let quietColumns = 2
   /// The columns behind a window of time, for the words at what arrives last.

@@ -37,7 +37,7 @@ struct TimeSpaceDiagram {
     self.selected = selected
     self.selectedNode = selectedNode
     self.travel = travel
-    self.picture = picture ?? Self.messages(of: run)
+    self.picture = picture ?? Sight.messages(of: run)
   }
 
   /// The diagram of what a pane shows.
@@ -46,9 +46,6 @@ struct TimeSpaceDiagram {
       run: scene.run, view: scene.view, scale: scale, scene.messages, selected: scene.travel?.message ?? selected,
       selectedNode: selectedNode, travel: scene.travel)
   }
-
-  /// The last events of a run, as many as an axis can have room for.
-  static func messages(of run: Run) -> TimeSpaceView { run.timeSpace(from: run.cursor - DiagramAxis.eventCountMax + 1) }
 
   /// The columns of the nodes' names.
   private static let nameColumns = 7

@@ -41,7 +41,7 @@ extension ClusterScreen {
 
   private mutating func playOn(to next: LessonStop?) {
     guard let lesson, let next else {
-      if let name = lesson?.nextLesson?.name { _ = openLesson(name) }
+      if let name = lesson?.nextLesson?.name { openLesson(name) }
       return
     }
     if !hasMotion || passage != nil || run.cursor >= next.event {
@@ -71,21 +71,19 @@ extension ClusterScreen {
   }
 
   /// Opens a built-in lesson in place of what runs.
-  mutating func openLesson(_ name: String) -> Bool {
-    if name.isEmpty { return false }
+  mutating func openLesson(_ name: String) {
     guard let lesson = BuiltInLesson.named(name) else {
       problem("\(name) is no lesson; there are \(BuiltInLesson.all.map(\.name).joined(separator: ", "))")
-      return true
+      return
     }
     do {
       let playback = try LessonPlayback(try lesson.lesson(), file: name)
       let before = self
-      if keepsToCluster() { return true }
+      if keepsToCluster() { return }
       self = ClusterScreen(lesson: playback, themeName: themeName, themeNames: themeNames, isMouseOn: isMouseOn, keyMap: keyMap)
       keepChoices(of: before)
       if before.autoplay.isOn { autoplay(true) }
     } catch { problem("\(error)") }
-    return true
   }
 
   mutating func showStop() {

@@ -60,7 +60,7 @@ extension ClusterScreen {
   mutating func open(_ component: any Component) {
     var component = component
     if var prompt = component as? PromptOverlay {
-      prompt.prepare(history: commandHistory, palette: Palette(themeNames: themeNames))
+      prompt.prepare(history: commandHistory, completer: Palette(themeNames: themeNames).completions)
       component = prompt
     }
     if component.isWhole { notice = nil }
@@ -77,7 +77,7 @@ extension ClusterScreen {
     case .act(let input, let times): act(input, times: times)
     case .perform(let command, let closest): if !self.order({ _ in closest.map { [$0] } }) { perform(command) }
     case .line(let line): performCommand(line)
-    case .screen(let verb, let argument, let asks): perform(verb, argument, asksBeforeLosing: asks)
+    case .replaceRun(let source, let asks): replaceRun(from: source, asksBeforeLosing: asks)
     case .lines(let lines): performCommands(lines)
     case .remember(let line): if commandHistory.last != line { commandHistory.append(line) }
     case .seek(let event):

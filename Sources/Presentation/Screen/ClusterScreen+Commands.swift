@@ -9,17 +9,19 @@ extension ClusterScreen {
   mutating func performCommand(_ line: String) {
     guard let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name) else { return perform(line: line) }
     // As it was typed: a file's name may have several spaces.
-    perform(verb, line[name.endIndex...].trimmingSpaces)
+    if !verb.perform(&self, line[name.endIndex...].trimmingSpaces) { problem("usage: \(verb.usage)   \(verb.help)") }
   }
 
-  /// Performs one of the screen's commands.
+  /// Puts another run in the place of this one.
   ///
   /// - Parameter asksBeforeLosing: whether a person is asked before what is not saved makes room for something else.
-  mutating func perform(_ verb: ScreenVerb, _ argument: String, asksBeforeLosing: Bool = true) {
-    if asksBeforeLosing && hasUnsaved && !argument.isEmpty && verb.replacesRun {
-      open(LeavingOverlay(opening: .screen(verb, argument, asksBeforeLosing: false), unsavedCount: unsavedCount))
-    } else if !verb.perform(&self, argument) {
-      problem("usage: \(verb.usage)   \(verb.help)")
+  mutating func replaceRun(from source: RunSource, asksBeforeLosing: Bool = true) {
+    if asksBeforeLosing && hasUnsaved {
+      return open(LeavingOverlay(opening: .replaceRun(source, asksBeforeLosing: false), unsavedCount: unsavedCount))
+    }
+    switch source {
+    case .lesson(let name): openLesson(name)
+    case .scenario(let name): openScenario(name)
     }
   }
 
@@ -46,14 +48,12 @@ extension ClusterScreen {
     return String(text.dropFirst().dropLast())
   }
 
-  mutating func openScenario(_ name: String) -> Bool {
-    if name.isEmpty { return false }
+  mutating func openScenario(_ name: String) {
     guard let builtIn = BuiltInScenario.named(name) else {
       effects.append(.open(path: Self.path(name)))
-      return true
+      return
     }
     do { try load(scenario: builtIn.text, from: builtIn.name) } catch { problem("\(error)") }
-    return true
   }
 
   /// The executable has put a theme to use.

@@ -4,26 +4,18 @@ import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// Goes through time.
-  mutating func travel(_ action: Action, repeats: Int?) {
-    play.isPlaying = false
-    switch action {
-    case .forward: stepForward(repeats ?? 1)
-    case .back: run.seek(to: run.cursor - (repeats ?? 1))
-    case .nextMilestone:
-      // Where one is not reached, the next would not be either, and each takes as long.
-      for _ in 0..<min(repeats ?? 1, 100) where !goToNextMilestone() { break }
-    case .previousMilestone: for _ in 0..<min(repeats ?? 1, 10_000) { goToPreviousMilestone() }
-    case .start: run.seek(to: repeats ?? 0)
-    case .end where repeats == nil && returnToCluster(): break
-    case .end: run.seek(to: repeats ?? run.eventCount)
-    case .undo: undo()
-    case .redo: redo()
-    case .mark: ask(.mark, "mark event \(run.cursor) with which letter?")
-    case .jump: ask(.jump, "jump to which mark?")
-    default: break
-    }
-    showNewest()
+  mutating func goForward(milestones count: Int) {
+    // Where one is not reached, the next would not be either, and each takes as long.
+    for _ in 0..<min(count, 100) where !goToNextMilestone() { break }
+  }
+
+  mutating func goBack(milestones count: Int) {
+    for _ in 0..<min(count, 10_000) { goToPreviousMilestone() }
+  }
+
+  /// With real nodes the end is what they do now.
+  mutating func goToEnd(or event: Int?) {
+    if event != nil || !returnToCluster() { run.seek(to: event ?? run.eventCount) }
   }
 
   /// Where to look, behind the answer to a key.
@@ -31,12 +23,12 @@ extension ClusterScreen {
     NextStep.advice(after: record, leader: run.leaderID, selectedNode: selectedNode, keyMap)
   }
 
-  private mutating func ask(_ letter: PendingLetter, _ question: String) {
+  mutating func ask(_ letter: PendingLetter, _ question: String) {
     pendingLetter = letter
     notice = Notice(text: question, kind: .information)
   }
 
-  private mutating func stepForward(_ times: Int) {
+  mutating func stepForward(_ times: Int) {
     for _ in 0..<min(times, 10_000) {
       if waitsForCluster() { return }
       let isNew = run.isAtHead
@@ -87,7 +79,7 @@ extension ClusterScreen {
   }
 
   /// Goes back to before the last thing that a person did.
-  private mutating func undo() {
+  mutating func undo() {
     var event = run.cursor
     while event > 0, run.input(of: event)?.isIntervention != true { event -= 1 }
     guard event > 0, let input = run.input(of: event) else {
@@ -101,7 +93,7 @@ extension ClusterScreen {
     notice = Notice(text: "before :\(command)   \(keyName(of: .redo)) goes forward again", kind: .information)
   }
 
-  private mutating func redo() {
+  mutating func redo() {
     guard let mark = undone.popLast() else {
       problem("nothing to redo")
       return
@@ -109,14 +101,19 @@ extension ClusterScreen {
     go(to: mark)
   }
 
-  /// Starts, stops and paces play mode.
-  mutating func changePlay(_ action: Action) {
-    if action == .playPause && !play.isPlaying && holdLive() { return }
-    switch action {
-    case .playPause: play.isPlaying.toggle()
-    case .slower: play.changeSpeed(by: -1)
-    default: play.changeSpeed(by: 1)
-    }
+  mutating func playOrPause() {
+    if autoplay.isOn { return toggleAutoplayPause() }
+    if !play.isPlaying && holdLive() { return }
+    play.isPlaying.toggle()
+    tellPlay()
+  }
+
+  mutating func changeSpeed(by steps: Int) {
+    play.changeSpeed(by: steps)
+    tellPlay()
+  }
+
+  private mutating func tellPlay() {
     notice = Notice(text: play.isPlaying ? "playing, \(play.text)" : "paused; speed \(play.text)", kind: .information)
   }
 

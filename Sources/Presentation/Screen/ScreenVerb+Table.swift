@@ -27,7 +27,8 @@ extension ScreenVerb {
     },
     doing("help", help: "Every key of the focused pane.") { $0.openHelp() },
     doing("legend", help: "Every mark on the screen and what it means.") { $0.open(LegendOverlay()) },
-    lesson,
+    naming("lesson NAME", help: "Open a lesson that comes with the program.") { $0.replaceRun(from: .lesson($1)) }
+      .completing { $0.one(of: BuiltInLesson.all.map { ($0.name, $0.teaches) }) },
     switching("mouse", help: "Take the mouse, or leave it to the terminal.") {
       $0.isMouseOn = $1 ?? !$0.isMouseOn
       $0.effects.append(.mouse($0.isMouseOn))
@@ -37,7 +38,8 @@ extension ScreenVerb {
       screen.use(names)
       return true
     }.completing { $0.one(of: MessageNames.allCases.map { ($0.rawValue, "") }) },
-    open,
+    naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.replaceRun(from: .scenario($1)) }
+      .completing { $0.one(of: BuiltInScenario.all.map { ($0.name, $0.title) }) },
     ordering("pause", help: "Stop the process of a real node. It keeps its memory."),
     switching("present", help: "Presenter mode: large words, few panes, and the keys that you press.") {
       $0.present($1 ?? !$0.presenter.isOn)
@@ -48,16 +50,6 @@ extension ScreenVerb {
     naming("theme NAME", help: "Paint with another theme.") { $0.effects.append(.theme($1)) }
       .completing { $0.one(of: $0.themeNames.map { ($0, "") }) },
   ]
-
-  static let lesson = ScreenVerb(usage: "lesson NAME", help: "Open a lesson that comes with the program.", replacesRun: true) {
-    $0.openLesson($1)
-  }
-  .completing { $0.one(of: BuiltInLesson.all.map { ($0.name, $0.teaches) }) }
-
-  static let open = ScreenVerb(usage: "open FILE", help: "Open a scenario file, or a built-in scenario by name.", replacesRun: true) {
-    $0.openScenario($1)
-  }
-  .completing { $0.one(of: BuiltInScenario.all.map { ($0.name, $0.title) }) }
 
   private static let explore = ScreenVerb(
     usage: "explore \(explorationBounds.joined(separator: " "))", help: "Search on from here for a schedule that breaks a safety property."
@@ -74,7 +66,7 @@ extension ScreenVerb {
     if typing.words.count == 2 && PictureFormat(rawValue: typing.words[0])?.hasParts == true {
       return typing.finished(by: ScreenPart.allCases.map { ("\($0.rawValue) ", $0.help) })
     }
-    let runs: [Palette.Completion] = ExportFormat.allCases.map { ("\($0.rawValue) ", $0.help) }
+    let runs: [Completion] = ExportFormat.allCases.map { ("\($0.rawValue) ", $0.help) }
     return typing.one(of: runs + PictureFormat.allCases.map { ("\($0.rawValue) ", $0.help) })
   }
 

@@ -52,7 +52,7 @@ extension ClusterScreen {
       themeName: themeName, count: count,
       keys: keyMap
     ).draw(in: layout.status, on: &canvas)
-    draw(.matrix, in: layout.matrix, scene, on: &canvas)
+    draw(.matrix, in: layout[.matrix], scene, on: &canvas)
     MembershipLine(members: view.members).draw(in: layout.membership, on: &canvas)
     if layout.kind == .tiny {
       drawSizeNotice(in: layout.notice, on: &canvas)
@@ -100,7 +100,7 @@ extension ClusterScreen {
   private func showsDiagram(_ layout: ScreenLayout) -> Bool {
     if !layout.sequence.isEmpty { return true }
     if layout.kind == .compact && shownTab == .lesson { return lesson?.hasDiagram == true }
-    return !layout.flow.isEmpty && (layout.kind != .compact || shownTab == .flow)
+    return !layout[.flow].isEmpty && (layout.kind != .compact || shownTab == .flow)
   }
 
   /// What is seen of the run: the same as in the last picture where nothing of it has changed.

@@ -20,22 +20,22 @@ extension ScreenLayout {
     // A lane for each node goes before air between the logs.
     rowStep = room >= 4 * nodes + (hasLesson ? 10 : 2) ? 2 : 1
     cellGaps = whole.width >= 100 ? 3...7 : 2...5
-    matrix = whole.rows(top, count: min(1 + nodes * rowStep, max(room - 4, 2)))
-    let below = timeline.y - air - matrix.maxY
+    self[.matrix] = whole.rows(top, count: min(1 + nodes * rowStep, max(room - 4, 2)))
+    let below = timeline.y - air - self[.matrix].maxY
     // A pane of fewer rows would say less than the line about the members.
     let membershipRows = hasMembership && below >= 6 ? 1 : 0
-    membership = whole.rows(matrix.maxY, count: membershipRows)
+    membership = whole.rows(self[.matrix].maxY, count: membershipRows)
     let pane = whole.rows(membership.maxY, count: max(below - membershipRows, 0))
     // Votes are short lines; a lesson wants lines that can be read.
     let left = hasLesson ? max(54, whole.width * 9 / 20) : max(44, whole.width * 2 / 5)
     let columns = whole.width >= 100 ? pane.splitColumns([.exactly(left), .share(1)], gap: 1) : [pane]
-    if hasLesson { lesson = columns[0] } else { tally = columns[0] }
+    if hasLesson { self[.lesson] = columns[0] } else { self[.tally] = columns[0] }
     if columns.count > 1 { sequence = columns[1] }
     // In a lesson the votes stand above the messages, where the lanes leave room for them.
     let votes = sequence.height - 2 * nodes - 1
     if hasLesson && votes >= 4 {
-      tally = sequence.rows(0, count: min(votes, 7))
-      sequence = sequence.rows(tally.height)
+      self[.tally] = sequence.rows(0, count: min(votes, 7))
+      sequence = sequence.rows(self[.tally].height)
     }
   }
 }

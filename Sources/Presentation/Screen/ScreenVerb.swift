@@ -10,22 +10,20 @@ package struct ScreenVerb: Sendable {
     let themeNames: [String]
 
     /// The words with each of the choices that the last one can become.
-    func finished(by choices: [Palette.Completion]) -> [Palette.Completion] {
+    func finished(by choices: [Completion]) -> [Completion] {
       choices.filter { $0.text.hasPrefix(words.last ?? "") }.map { ((words.dropLast() + [$0.text]).joined(separator: " "), $0.help) }
     }
 
     /// The same for a verb that takes one word.
-    func one(of choices: [Palette.Completion]) -> [Palette.Completion] { words.count == 1 ? finished(by: choices) : [] }
+    func one(of choices: [Completion]) -> [Completion] { words.count == 1 ? finished(by: choices) : [] }
   }
 
   /// How the whole line is written. Its first word is the verb's name.
   package let usage: String
   /// What it does, in one line.
   package let help: String
-  /// Whether it puts another run in the place of this one.
-  var replacesRun = false
   /// What the words behind the verb may become, best first.
-  var completions: @Sendable (Typing) -> [Palette.Completion] = { _ in [] }
+  var completions: @Sendable (Typing) -> [Completion] = { _ in [] }
   /// Does it, with the text behind the verb. It answers whether that text fits the usage.
   let perform: @Sendable (inout ClusterScreen, String) -> Bool
 
@@ -65,7 +63,7 @@ extension ScreenVerb {
     ScreenVerb(usage: "\(name) NODE", help: help) { $0.orderRealNode($1, to: name) }
   }
 
-  func completing(_ completions: @escaping @Sendable (Typing) -> [Palette.Completion]) -> ScreenVerb {
+  func completing(_ completions: @escaping @Sendable (Typing) -> [Completion]) -> ScreenVerb {
     var verb = self
     verb.completions = completions
     return verb

@@ -29,7 +29,7 @@ extension ClusterScreen {
     (scene.glyphs, scene.layout) = (glyphs, layout)
     var canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
     switch part {
-    case .logs: MatrixDrawing(rect: layout.matrix, scene: scene, view: scene.view, layout: layout).draw(on: &canvas)
+    case .logs: MatrixDrawing(rect: layout[.matrix], scene: scene, view: scene.view, layout: layout).draw(on: &canvas)
     case .votes:
       for (row, line) in TallyPane.text(scene, width: size.width, glyphs).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
     case .messages: canvas = diagram(scene, from: first, size: size)

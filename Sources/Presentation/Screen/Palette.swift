@@ -5,9 +5,6 @@ struct Palette: Sendable {
   /// The themes to choose from.
   var themeNames: [String] = []
 
-  /// A line as it may be, with what it does.
-  typealias Completion = (text: String, help: String)
-
   /// What a line may become, best first.
   func completions(of text: String, in run: Run) -> [Completion] {
     let words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)

@@ -145,38 +145,9 @@ extension ClusterScreen {
   /// Does what a key or a click means.
   mutating func perform(_ action: Action, repeats: Int? = nil, key: KeyEvent? = nil) {
     pauseAutoplay(for: action)
-    if performInPane(Press(key: key ?? .enter, action: action, count: repeats), isKey: key != nil) { return }
-    if let orders = keyMap.bindings.first(where: { $0.action == action })?.orders {
-      // The scene must be gone before the run changes: a run that two hold is copied.
-      let asked = orders(scene(repeats: repeats))
-      carryOut(asked)
-      return
-    }
-    switch action {
-    case .forward, .back, .nextMilestone, .previousMilestone, .start, .end, .undo, .redo, .mark, .jump: travel(action, repeats: repeats)
-    case .playPause where autoplay.isOn: toggleAutoplayPause()
-    case .playPause, .slower, .faster: changePlay(action)
-    case .nextPane: moveFocus(by: 1)
-    case .previousPane: moveFocus(by: -1)
-    case .enlarge: enlargeFlow()
-    case .rowDown: selectNode(by: repeats ?? 1)
-    case .rowUp: selectNode(by: -(repeats ?? 1))
-    case .searchNext: search(forward: true)
-    case .searchPrevious: search(forward: false)
-    case .search: open(PromptOverlay(.search, suggestion: searchText))
-    case .present: present(!presenter.isOn)
-    case .autoplay: autoplay(!autoplay.isOn)
-    case .names: changeNames()
-    case .theme: open(ThemesOverlay(names: themeNames, current: themeName))
-    case .share: share()
-    case .export: open(PromptOverlay(.command, text: "export "))
-    case .command: open(PromptOverlay(.command))
-    case .help: openHelp()
-    case .leave where isFlowLarge: shrinkFlow()
-    case .leave: if key != .escape { leave() } else { notice = nil }
-    case .quit: effects.append(.quit)
-    default: break
-    }
+    let press = Press(key: key ?? .enter, action: action, count: repeats)
+    if performInPane(press, isKey: key != nil) { return }
+    ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
   /// Gives a pane what is not a key, such as a turn of the wheel; keys it was asked for already. A click elsewhere does not read on in a lesson.
@@ -190,7 +161,7 @@ extension ClusterScreen {
   }
 
   /// Gives the messages the whole screen, or takes it back.
-  private mutating func enlargeFlow() {
+  mutating func enlargeFlow() {
     if isFlowLarge {
       shrinkFlow()
     } else {
@@ -208,13 +179,13 @@ extension ClusterScreen {
   }
 
   /// Moves the focus.
-  private mutating func moveFocus(by steps: Int) {
+  mutating func moveFocus(by steps: Int) {
     let position = panes.firstIndex(of: focus) ?? 0
     focus = panes[(position + steps + panes.count) % panes.count]
   }
 
   /// Selects another node.
-  private mutating func selectNode(by steps: Int) {
+  mutating func selectNode(by steps: Int) {
     let ids = run.nodeIDs
     let position = (ids.firstIndex(of: selectedNode) ?? 0).addingReportingOverflow(steps).partialValue
     if !ids.isEmpty { selectedNode = ids[min(max(position, 0), ids.count - 1)] }
@@ -223,9 +194,13 @@ extension ClusterScreen {
   /// Whether leaving would lose something. What is played in a lesson is not a session of its own.
   var hasUnsaved: Bool { unsavedCount > 0 && lesson == nil }
 
-  /// Quits, unless something would be lost or a lesson is open: then asks first.
-  private mutating func leave() {
-    if hasUnsaved || lesson != nil {
+  /// Leaves what is open, or quits, which Esc never does. It asks first where something would be lost or a lesson is open.
+  mutating func leave(by key: KeyEvent) {
+    if isFlowLarge {
+      shrinkFlow()
+    } else if key == .escape {
+      notice = nil
+    } else if hasUnsaved || lesson != nil {
       open(LeavingOverlay(opening: nil, unsavedCount: unsavedCount, lesson: lesson?.title))
     } else {
       effects.append(.quit)

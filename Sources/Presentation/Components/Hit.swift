@@ -41,3 +41,18 @@ struct Hit: Hashable, Sendable {
   var target: Target
   var owner = Owner.main
 }
+
+extension OfferHint {
+  /// Where clicks press which key, for a hint that is drawn in a place. What it says belongs to its last key.
+  func hits(in place: Rect) -> [Hit] {
+    var hits: [Hit] = []
+    var column = 0
+    for (position, key) in keys.enumerated() {
+      let isLast = position == keys.count - 1
+      let width = isLast ? place.width - column : key.map { KeyName.text($0).columns } ?? 0
+      if let key { hits.append(Hit(rect: place.columns(column, count: width), target: .key(key))) }
+      column += width + 1
+    }
+    return hits
+  }
+}

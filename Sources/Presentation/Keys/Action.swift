@@ -1,0 +1,28 @@
+/// What a key can do. Each action has its line in ``ScreenKey/all``, or in the table of the component that answers it.
+enum Action: String, Hashable, Sendable {
+  case forward, back, nextMilestone, previousMilestone, start, end, undo, redo
+  case playPause, slower, faster
+  case rowDown, rowUp, nextPane, previousPane, olderIndexes, newerIndexes
+  case propose, contend, read, campaign, killLeader, crash, restart, tick, stepNode, fastSwitch, race, members
+  case links, heal
+  case deliver, drop, duplicate, hold, reorder, delay
+  case enlarge, changeLook, zoomIn, zoomOut, cause
+  case search, searchNext, searchPrevious, mark, jump, branches
+  case inspect, why, whyNot, recovery, legend, glossary, names
+  case gallery, present, autoplay, theme, share, export, command, help, leave, quit
+  // In lists, texts and whatever else lies on top.
+  case choose, close, pageDown, pageUp, columnLeft, columnRight, compareBranch
+  case cutBothWays, cutOneWay, isolate, deliverLink, releaseLink
+  case loseMore
+  case quitAnyway, saveFirst, stay, confirm
+}
+
+extension Action {
+  /// The name in a configuration file, such as `next-milestone`.
+  var name: String {
+    rawValue.reduce(into: "") { text, character in
+      if character.isUppercase { text.append("-") }
+      text.append(character.lowercased())
+    }
+  }
+}

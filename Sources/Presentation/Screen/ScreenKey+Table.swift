@@ -1,0 +1,197 @@
+import RaftSession
+import TerminalUI
+
+extension KeyBinding {
+  /// Every key. The first binding that fits the focused pane is taken.
+  package static let table = ScreenKey.all.map(\.binding) + common + Components.all.flatMap { $0.bindings }
+}
+
+extension ScreenKey {
+  /// The keys of the main screen.
+  static let all = time + cluster + network + view + program
+
+  private static let time: [ScreenKey] = [
+    KeyBinding(
+      [.character("l"), .right], .forward, .time, "step",
+      "One event forward. At the end of the run, the oldest message arrives, or all clocks tick.", hintRank: 0
+    )
+    .travelling { $0.stepForward($1 ?? 1) },
+    KeyBinding([.character("h"), .left], .back, .time, "back", "One event back. A number before it repeats: 10h.", hintRank: 1)
+      .travelling { $0.run.seek(to: $0.run.cursor - ($1 ?? 1)) },
+    KeyBinding(
+      [.character("L")], .nextMilestone, .time, "next milestone",
+      "Forward to the next election, decision, commit or fault. At the end, the run continues until there is one."
+    )
+    .travelling { $0.goForward(milestones: $1 ?? 1) },
+    KeyBinding([.character("H")], .previousMilestone, .time, "previous milestone", "Back to the previous one.")
+      .travelling { $0.goBack(milestones: $1 ?? 1) },
+    KeyBinding([.character("g"), .home], .start, .time, "start", "To the start of the run. 41g goes to event 41.")
+      .travelling { $0.run.seek(to: $1 ?? 0) },
+    KeyBinding([.character("G"), .end], .end, .time, "end", "To the end of the run.")
+      .travelling { $0.goToEnd(or: $1) },
+    KeyBinding([.character(" ")], .playPause, .time, "play", "Play and pause: time passes, messages arrive by themselves.", hintRank: 2)
+      .once { $0.playOrPause() },
+    KeyBinding([.character("[")], .slower, .time, "slower", "Play more slowly.")
+      .once { $0.changeSpeed(by: -1) },
+    KeyBinding([.character("]")], .faster, .time, "faster", "Play faster.")
+      .once { $0.changeSpeed(by: 1) },
+    KeyBinding([.character("u")], .undo, .time, "undo", "Back to before the last intervention. Nothing is lost.")
+      .travelling { screen, _ in screen.undo() },
+    KeyBinding([.control("r")], .redo, .time, "redo", "Forward again to after it.")
+      .travelling { screen, _ in screen.redo() },
+    KeyBinding([.character("m")], .mark, .time, "mark", "Mark this event with a letter.")
+      .travelling { screen, _ in screen.ask(.mark, "mark event \(screen.run.cursor) with which letter?") },
+    KeyBinding([.character("'")], .jump, .time, "jump", "Jump to a mark.")
+      .travelling { screen, _ in screen.ask(.jump, "jump to which mark?") },
+    .opening(BranchesOverlay.opener),
+  ]
+
+  private static let cluster: [ScreenKey] = [
+    KeyBinding([.character("p")], .propose, .cluster, "propose", "Propose a value at the selected node.", hintRank: 3)
+      .asking {
+        $0.askingForValue
+      },
+    KeyBinding([.character("P")], .contend, .cluster, "contend", "Two nodes propose at once, for the same index.", hintRank: 4)
+      .asking {
+        $0.contention
+      },
+    KeyBinding([.character("o")], .read, .cluster, "read", "Read a key, linearizably, at the selected node.")
+      .asking { $0.askingForKey },
+    KeyBinding(
+      [.character("K")], .killLeader, .cluster, "kill leader", "Crash the leader: its memory is lost, its disk stays.", hintRank: 5
+    )
+    .asking { $0.crashOfLeader },
+    KeyBinding([.character("x")], .crash, .cluster, "crash", "Crash the selected node.", hintRank: 6)
+      .asking { $0.crash },
+    KeyBinding([.character("X")], .restart, .cluster, "restart", "Restart the selected node from its disk.", hintRank: 7)
+      .asking { $0.restart },
+    KeyBinding([.character("t")], .campaign, .cluster, "elect", "Let the selected node time out: it starts an election.", hintRank: 9)
+      .asking {
+        $0.campaign
+      },
+    KeyBinding([.character(".")], .tick, .cluster, "tick", "Let all nodes tick once: heartbeats, timeouts, retries.")
+      .asking {
+        [.act(.tick(nil), times: $0.repeatsAtOnce)]
+      },
+    KeyBinding(
+      [.character("S")], .stepNode, .cluster, "step node", "Step only the selected node: its oldest message arrives, or its clock ticks."
+    )
+    .asking { [.perform(.step($0.repeatsAtOnce, .id($0.selectedNode)))] },
+    KeyBinding(
+      [.character("f")], .fastSwitch, .cluster, "fast/classic", "Switch new proposals between the fast and the classic track.", hintRank: 10
+    )
+    .asking { $0.trackSwitch },
+    .opening(RaceMode.opener),
+    .opening(MembersOverlay.opener),
+  ]
+
+  private static let network: [ScreenKey] = [
+    .opening(LinksOverlay.opener),
+    KeyBinding([.character("C")], .heal, .network, "heal", "Mend every link.")
+      .asking { _ in [.perform(.heal())] },
+    KeyBinding([.enter], .deliver, .network, "deliver", "Deliver the selected message now.", panes: [.flow]).answeredByPane,
+    KeyBinding([.character("d")], .drop, .network, "drop", "Lose the selected message.", panes: [.flow]).answeredByPane,
+    KeyBinding([.character("D")], .duplicate, .network, "duplicate", "Send the selected message a second time.", panes: [.flow])
+      .answeredByPane,
+    KeyBinding([.character("s")], .hold, .network, "hold", "Hold the selected message back, or let it go again.", panes: [.flow])
+      .answeredByPane,
+    KeyBinding([.character("r")], .reorder, .network, "reorder", "Let the selected message arrive last.", panes: [.flow]).answeredByPane,
+    KeyBinding([.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. 5+ delays it by 50 ms.", panes: [.flow])
+      .answeredByPane,
+    KeyBinding([.character(",")], .cause, .network, "cause", "Go from the selected message to the one that led to it.", panes: [.flow])
+      .answeredByPane,
+  ]
+
+  private static let view: [ScreenKey] = [
+    KeyBinding(
+      [.character("E")], .enlarge, .view, "large",
+      "The messages as a time-space diagram on the whole screen. The same key makes it small again."
+    )
+    .once { $0.enlargeFlow() },
+    KeyBinding(
+      [.character("a")], .changeLook, .view, "events/time/list", "The messages event by event, to scale in time, or as a list.",
+      panes: [.flow]
+    ).answeredByPane,
+    KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Show fewer events, each with more room.", panes: [.flow]).answeredByPane,
+    KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Show more events.", panes: [.flow]).answeredByPane,
+    KeyBinding([.character("j"), .down], .rowDown, .view, "down", "Next row: node, message, event or index.")
+      .doing { $0.selectNode(by: $1.count ?? 1) },
+    KeyBinding([.character("k"), .up], .rowUp, .view, "up", "Previous row.")
+      .doing { $0.selectNode(by: -($1.count ?? 1)) },
+    KeyBinding([.tab], .nextPane, .view, "pane", "Next pane.", hintRank: 11)
+      .once { $0.moveFocus(by: 1) },
+    KeyBinding([.backTab], .previousPane, .view, "pane", "Previous pane.")
+      .once { $0.moveFocus(by: -1) },
+    KeyBinding([.character("<"), .pageUp], .olderIndexes, .view, "older", "Scroll the logs to lower indexes.").answeredByPane,
+    KeyBinding([.character(">"), .pageDown], .newerIndexes, .view, "newer", "Scroll the logs to higher indexes.").answeredByPane,
+    .opening(LegendOverlay.opener),
+    .opening(GlossaryOverlay.opener),
+    KeyBinding([.character("J")], .names, .view, "names", "Name messages as the Raft paper does, or as etcd/raft does.")
+      .once { $0.changeNames() },
+    KeyBinding([.character("/")], .search, .view, "search", "Search the events for a text.")
+      .once { $0.open(PromptOverlay(.search, suggestion: $0.searchText)) },
+    KeyBinding([.character("n")], .searchNext, .view, "next", "Next event with that text.")
+      .once { $0.search(forward: true) },
+    KeyBinding([.character("N")], .searchPrevious, .view, "previous", "Previous event with that text.")
+      .once { $0.search(forward: false) },
+    .opening(InspectorOverlay.opener),
+    .opening(WhyOverlay.opener),
+    .opening(WhyNotOverlay.opener),
+    .opening(RecoveryOverlay.opener),
+  ]
+
+  private static let program: [ScreenKey] = [
+    KeyBinding([.character("y")], .share, .program, "share", "A token that opens this very state in another terminal: fastraft TOKEN.")
+      .once { $0.share() },
+    KeyBinding(
+      [.character("e")], .export, .program, "export",
+      "Write the run as a web page, JSON lines, ShiViz, Mermaid or asciicast, the screen as SVG or text."
+    )
+    .once { $0.open(PromptOverlay(.command, text: "export ")) },
+    KeyBinding(
+      [.character(":")], .command, .program, "command", "The command palette. Tab completes a word, and Up brings back earlier commands.",
+      hintRank: 13
+    )
+    .once { $0.open(PromptOverlay(.command)) },
+    .opening(GalleryOverlay.opener),
+    Presenter.opener.once { $0.present(!$0.presenter.isOn) },
+    KeyBinding(
+      [.character("A")], .autoplay, .program, "autoplay",
+      "Play the recorded run by itself, with pauses at what matters. The key for play pauses and resumes."
+    )
+    .once { $0.autoplay(!$0.autoplay.isOn) },
+    KeyBinding([.character("T")], .theme, .program, "theme", "Choose a theme.")
+      .once { $0.open(ThemesOverlay(names: $0.themeNames, current: $0.themeName)) },
+    KeyBinding([.character("?"), .function(1)], .help, .program, "help", "This help.", hintRank: 14)
+      .once { $0.openHelp() },
+    KeyBinding(
+      [.character("q"), .escape], .leave, .program, "quit",
+      "Leave what is open. At the top level it quits, which Esc never does. It asks first when something is not saved."
+    )
+    .doing { $0.leave(by: $1.key) },
+    KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit at once.")
+      .once { $0.effects.append(.quit) },
+  ]
+}
+
+/// Whatever can lie on top of the panes or fill the screen.
+package enum Components {
+  static let all: [any Component.Type] = [
+    BranchesOverlay.self, ComparisonOverlay.self, ExploreOverlay.self, GalleryOverlay.self, GlossaryOverlay.self, HelpOverlay.self,
+    InspectorOverlay.self,
+    LeavingOverlay.self, LegendOverlay.self, LinksOverlay.self, MembersOverlay.self, PromptOverlay.self, QuestionOverlay.self,
+    RaceMode.self,
+    RecoveryOverlay.self, ShareOverlay.self, TextOverlay.self, ThemesOverlay.self, WhyNotOverlay.self, WhyOverlay.self,
+  ]
+
+  /// What each is called, for tests that want to see all of them.
+  package static var names: Set<String> { Set(all.map { "\($0)" }) }
+}
+
+extension ClusterScreen {
+  /// What lies on top, by its name.
+  package var nameOnTop: String? { stack.last.map { "\(type(of: $0))" } }
+
+  /// The pane that a small screen shows.
+  package var paneInSight: Pane { tab }
+}
