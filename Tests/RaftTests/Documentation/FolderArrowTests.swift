@@ -4,10 +4,9 @@ import Testing
 /// The build keeps the modules' arrows downwards. What it cannot see is a circle of folders inside a module: this looks at who names whose
 /// types there.
 @Suite struct FolderArrowTests {
-  @Test(arguments: ["RaftSimulation", "RaftSession", "RaftTeaching", "RaftInterchange", "RaftRecording", "TerminalUI"])
+  @Test(arguments: try FileManager.default.contentsOfDirectory(atPath: SourceTree.root.appending(path: "Sources").path).sorted())
   func foldersOfAModuleMakeNoCircle(module: String) throws {
     let arrows = try FolderArrows(module: module)
-    #expect(arrows.folders.count > 1)
     #expect(arrows.circle == nil)
   }
 

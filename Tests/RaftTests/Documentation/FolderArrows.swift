@@ -18,7 +18,8 @@ struct FolderArrows {
 
   /// - Parameter files: the text of each file, by its path within the module.
   init(files: [String: String]) {
-    let code = files.mapValues { $0.replacing(#/(?m)//.*$/#, with: "") }
+    // Neither a comment nor a plain text names a type.
+    let code = files.mapValues { $0.replacing(#/(?m)//.*$|"[^"\\\n]*"/#, with: "") }
     var homes: [Substring: String] = [:]
     for (path, text) in code {
       for match in text.matches(of: #/(?m)^(?:public |package |indirect |final )*(?:struct|enum|class|protocol|actor|typealias) (\w+)/#) {
@@ -30,14 +31,15 @@ struct FolderArrows {
       let folder = Self.folder(of: path)
       // A type within another may have a name that somebody else's has too.
       let own = Set(text.matches(of: #/(?:struct|enum|class|protocol|actor|typealias|case) (\w+)/#).map(\.1))
-      let named = text.matches(of: #/\b[A-Z]\w*/#).filter { !own.contains($0.0) }.compactMap { homes[$0.0] }
+      let named = text.matches(of: #/\b[A-Z]\w*/#.wordBoundaryKind(.simple)).filter { !own.contains($0.0) }.compactMap { homes[$0.0] }
       found[folder, default: []].formUnion(named.filter { $0 != folder })
     }
     folders = found.keys.sorted()
     arrows = found.mapValues { $0.sorted() }
   }
 
-  private static func folder(of path: String) -> String { String(path.prefix { $0 != "/" }) }
+  /// The files at the top of a module are a folder too.
+  private static func folder(of path: String) -> String { path.contains("/") ? String(path.prefix { $0 != "/" }) : "." }
 
   /// Folders that lead back to the first of them; nil when there are none.
   var circle: [String]? {

@@ -48,15 +48,8 @@ struct ShareCommand: ParsableCommand {
     do { return try ShareToken(run).text } catch { throw Failure.unusable(error.description) }
   }
 
-  /// The run of a token.
-  ///
-  /// - Throws: ``Failure`` with status 2 when the text is no token, or not a whole one.
-  static func opened(_ token: String) throws -> ShareToken.Opened {
-    do { return try ShareToken.open(token) } catch { throw Failure.unusable(error.description) }
-  }
-
   private func printRun(of token: String) throws {
-    let opened = try Self.opened(token)
+    let opened = try Start.opened(token)
     let run = opened.run
     let digest = String(run.stateDigest(), radix: 16)
     let title = "Shared at event \(run.cursor) of \(run.eventCount); the state there is \(digest)"

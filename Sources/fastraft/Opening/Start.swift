@@ -22,7 +22,7 @@ struct Start {
       return
     }
     if file.hasPrefix("fastraft1.") {
-      let opened = try ShareCommand.opened(file)
+      let opened = try Self.opened(file)
       run = opened.run
       title = "shared at event \(run.cursor) of \(run.eventCount)" + (opened.isOfOtherVersion ? " by another version" : "")
       problem = opened.difference
@@ -40,5 +40,14 @@ struct Start {
       // Where something is meant to go wrong, that is what one wants to see.
       run.seek(to: run.cluster.violations.first?.event ?? 0)
     }
+  }
+}
+
+extension Start {
+  /// The run of a token.
+  ///
+  /// - Throws: ``Failure`` with status 2 when the text is no token, or not a whole one.
+  static func opened(_ token: String) throws -> ShareToken.Opened {
+    do { return try ShareToken.open(token) } catch { throw Failure.unusable(error.description) }
   }
 }
