@@ -44,7 +44,9 @@ struct Painter {
   private mutating func paint(_ row: ArraySlice<Cell>, over before: ArraySlice<Cell>?, y: Int, width: Int) {
     // Neighbours mostly look alike.
     var last: (style: Style, look: Look)?
-    for (x, cell) in row.prefix(width).enumerated() where !cell.isContinuation {
+    for x in 0..<min(width, row.count) {
+      let cell = row[row.startIndex + x]
+      if cell.isContinuation { continue }
       if let before, before[before.startIndex + x] == cell { continue }
       let look = last.flatMap { $0.style == cell.style ? $0.look : nil } ?? look(of: cell.style)
       last = (cell.style, look)

@@ -13,7 +13,7 @@ import Testing
     var settings = ClusterSettings(nodeCount: 3)
     settings.isRecorded = true
     let steps = try Stage(nodes: 3).application.run.cluster.nodes.map {
-      RecordedStep(node: $0.id, time: 0, event: .begins(RecordedNode(try #require($0.raft)), .first))
+      RecordedStep(node: $0.id, time: 0, event: .begins(RecordedNode(try #require($0.raft?.raw)), .first))
     }
     stage = Stage(ClusterScreen(run: Run(settings: settings)))
     _ = stage.application.follow(steps, LiveState(lagMilliseconds: 0, missingInputCount: 0, takesOrders: true))

@@ -20,7 +20,7 @@ import Testing
       }
       // Not only what is noted: everything, down to the last message that waits, and what is on disk.
       for node in run.cluster.nodes where node.isAlive {
-        if let raft = node.raft { #expect(last[node.id]?.replay.isSame(as: raft) == true, "seed \(seed), node \(node.id)") }
+        if let raft = node.raft?.raw { #expect(last[node.id]?.replay.isSame(as: raft) == true, "seed \(seed), node \(node.id)") }
       }
     }
     #expect(comparedCount > 1000)
@@ -40,7 +40,7 @@ import Testing
       if life.isEmpty { continue }
       let replayed = try Replayed(life)
       #expect(replayed.difference == nil, "node \(node.id)")
-      if let raft = node.raft { #expect(replayed.replay.isSame(as: raft), "node \(node.id)") }
+      if let raft = node.raft?.raw { #expect(replayed.replay.isSame(as: raft), "node \(node.id)") }
     }
     #expect(recordings.contains { $0.heading.inputCount > 0 })
   }

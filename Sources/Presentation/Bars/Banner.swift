@@ -8,7 +8,7 @@ import TerminalUI
 /// start who leads.
 struct Banner {
   let run: Run
-  let view: ClusterView
+  @Boxed var view: ClusterView
 
   func draw(in rect: Rect, on canvas: inout Canvas) {
     guard !rect.isEmpty else { return }

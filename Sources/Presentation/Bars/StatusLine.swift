@@ -5,7 +5,7 @@ import TerminalUI
 
 /// The first line: what runs, where in time it stands, and whether it is safe.
 struct StatusLine {
-  let view: ClusterView
+  @Boxed var view: ClusterView
   let play: PlayState
   let autoplay: Autoplay
   /// What is to be said of a cluster that runs, or of a lesson that plays.

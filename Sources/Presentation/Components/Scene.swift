@@ -44,7 +44,7 @@ struct Scene: Sendable {
   /// Which key does what; it stays the same as long as the screen does.
   let keys: KeyMap
   /// Everything else.
-  var circumstances: Circumstances
+  @Boxed var circumstances: Circumstances
   private let sight: Sight?
 
   /// - Parameter sight: what is seen of the run, where that was computed already.

@@ -16,7 +16,7 @@ struct Sight: Sendable {
 
   let source: Source
   /// The cluster.
-  let view: ClusterView
+  @Boxed private(set) var view: ClusterView
   /// The last messages; nil where nobody draws them.
   private(set) var messages: TimeSpaceView?
 

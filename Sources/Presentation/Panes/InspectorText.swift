@@ -6,7 +6,7 @@ import TerminalUI
 /// Everything about the selected node and the selected message, in lines.
 struct InspectorText {
   let scene: Scene
-  private let view: ClusterView
+  @Boxed private var view: ClusterView
   private var glyphs: GlyphSet { scene.glyphs }
 
   init(_ scene: Scene) {

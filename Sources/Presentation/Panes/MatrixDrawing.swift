@@ -7,7 +7,7 @@ import TerminalUI
 struct MatrixDrawing {
   let rect: Rect
   let scene: Scene
-  let view: ClusterView
+  @Boxed var view: ClusterView
   let layout: ScreenLayout
 
   private var fieldsWidth: Int { MatrixColumns.fieldsWidth(layout.kind) }

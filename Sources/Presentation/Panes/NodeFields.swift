@@ -5,7 +5,7 @@ import TerminalUI
 
 /// What stands before a node's log: its name, its role, its timer, its term, its vote, its commit index.
 struct NodeFields {
-  let view: ClusterView
+  @Boxed var view: ClusterView
   let kind: ScreenLayout.Kind
   let glyphs: GlyphSet
 

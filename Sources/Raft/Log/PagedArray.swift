@@ -5,15 +5,16 @@
 /// pages    [ 64 elements ] [ 64 elements ] [ 17 elements ]
 /// a copy   ──── shared ─── ──── shared ─── changed: its own
 /// ```
+@usableFromInline
 package struct PagedArray<Element> {
-  private static var pageShift: Int { 6 }
-  private static var pageMask: Int { (1 << pageShift) - 1 }
+  @inlinable static var pageShift: Int { 6 }
+  @inlinable static var pageMask: Int { (1 << pageShift) - 1 }
 
-  private var pages: [[Element]] = []
+  @usableFromInline var pages: [[Element]] = []
   /// How many elements at the start of the first page were removed.
-  private var skipped = 0
+  @usableFromInline var skipped = 0
   /// How many elements there are.
-  package private(set) var count = 0
+  @usableFromInline package internal(set) var count = 0
 
   package init() {}
 
@@ -22,6 +23,7 @@ package struct PagedArray<Element> {
   }
 
   /// Adds an element at the end. Complexity: constant, or a page's size when the last page is shared.
+  @inlinable
   package mutating func append(_ element: Element) {
     let position = skipped + count
     if position & Self.pageMask == 0 {
@@ -75,9 +77,10 @@ package struct PagedArray<Element> {
 }
 
 extension PagedArray: RandomAccessCollection, MutableCollection {
-  package var startIndex: Int { 0 }
-  package var endIndex: Int { count }
+  @inlinable package var startIndex: Int { 0 }
+  @inlinable package var endIndex: Int { count }
 
+  @inlinable
   package subscript(position: Int) -> Element {
     _read {
       let place = skipped + position
@@ -93,10 +96,12 @@ extension PagedArray: RandomAccessCollection, MutableCollection {
 extension PagedArray: Sendable where Element: Sendable {}
 
 extension PagedArray: Equatable where Element: Equatable {
+  @usableFromInline
   package static func == (left: Self, right: Self) -> Bool { left.count == right.count && left.elementsEqual(right) }
 }
 
 extension PagedArray: Hashable where Element: Hashable {
+  @usableFromInline
   package func hash(into hasher: inout Hasher) {
     hasher.combine(count)
     for element in self { hasher.combine(element) }

@@ -61,3 +61,10 @@ extension StorageBox {
 extension AnyStorage: StateEncodable {
   package func encode(into encoder: inout StateEncoder) { encodeStored(into: &encoder) }
 }
+
+extension AnyStorage {
+  /// The storage of a simulated node. Whoever asks the node for it from another module copies the whole node.
+  ///
+  /// - Precondition: it is a ``MemoryStorage``.
+  package var memory: MemoryStorage { unsafeDowncast(self, to: StorageBox<MemoryStorage>.self).stored }
+}

@@ -20,7 +20,7 @@ extension Replica {
       return .forwarded(leader: leader)
     }
     defer { giveBack(leadership) }
-    try handleProposal(entries, &leadership.value)
+    try handleProposal(entries, &leadership.wrappedValue)
     return receiptForAppended(count)
   }
 

@@ -3,7 +3,7 @@ extension Replica {
   package var fastTrackClosure: FastTrackClosure? {
     guard fastPath, case .leader(var leadership) = state else { return .notLeader }
     var copy = self
-    return copy.closure(&leadership.value)
+    return copy.closure(&leadership.wrappedValue)
   }
 
   /// See ``fastTrackClosure``. The leader asks with each vote.

@@ -11,7 +11,7 @@ extension Replica {
     case .candidate:
       try invariant(vote == id, "is a candidate in term \(term), but votes for node \(vote)")
       try invariant(leader == noNode, "is a candidate, but follows node \(leader)")
-    case .leader(let leadership): try checkLeader(leadership.value)
+    case .leader(let leadership): try checkLeader(leadership.wrappedValue)
     case .leading: throw BrokenInvariant(description: "a leader's function has kept the leadership")
     }
   }

@@ -69,7 +69,7 @@ extension Replica {
     trace(.becomeLeader, in: .full, .grants(voters.voters.filter { candidacy.votes.vote(of: $0) == true }))
     for entry in recovered { appendRecovered(entry, &leadership) }
     appendNoop(cause: .noop, &leadership)
-    state = .leader(Boxed(leadership))
+    state = .leader(Boxed(wrappedValue: leadership))
     note(.info, "\(name) became leader at term \(term)")
   }
 }

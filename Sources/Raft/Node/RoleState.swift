@@ -44,12 +44,12 @@ extension Replica {
 
   /// What only a leader has; nil in every other role.
   package var leadership: Leadership? {
-    if case .leader(let leadership) = state { leadership.value } else { nil }
+    if case .leader(let leadership) = state { leadership.wrappedValue } else { nil }
   }
 
   /// Whom the leadership is being transferred to; `noNode` when it is not, and at nodes that do not lead.
   package var transferee: NodeID {
-    if case .leader(let leadership) = state { leadership.value.transferee } else { noNode }
+    if case .leader(let leadership) = state { leadership.wrappedValue.transferee } else { noNode }
   }
 
   /// How a node answered the campaign that is under way here; nil when it has not, or when there is none.
@@ -61,7 +61,7 @@ extension Replica {
   mutating func lead<Failure: Error>(_ function: (inout Self, inout Leadership) throws(Failure) -> Void) throws(Failure) {
     guard var leadership = takeLeadership() else { return }
     defer { giveBack(leadership) }
-    try function(&self, &leadership.value)
+    try function(&self, &leadership.wrappedValue)
   }
 
   /// Takes the leadership out of a leader's state, to be given back; nil at a node that does not lead.
@@ -94,7 +94,7 @@ extension RoleState: StateEncodable {
     switch self {
     case .preCandidate(let votes): encoder.encode(votes)
     case .candidate(let candidacy): encoder.encode(candidacy)
-    case .leader(let leadership): encoder.encode(leadership.value)
+    case .leader(let leadership): encoder.encode(leadership.wrappedValue)
     case .follower, .leading: break
     }
   }
@@ -115,9 +115,9 @@ extension RoleState: StateArchivable {
       archive.pass(&candidacy)
       self = .candidate(candidacy)
     case .leader:
-      var leadership = if case .leader(let leadership) = self { leadership.value } else { Leadership(pendingConfIndex: 0, noop: 0) }
+      var leadership = if case .leader(let leadership) = self { leadership.wrappedValue } else { Leadership(pendingConfIndex: 0, noop: 0) }
       archive.pass(&leadership)
-      self = .leader(Boxed(leadership))
+      self = .leader(Boxed(wrappedValue: leadership))
     }
   }
 }

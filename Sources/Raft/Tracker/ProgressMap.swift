@@ -36,7 +36,7 @@ public struct ProgressMap: Hashable, Sendable {
   func isPaused(at position: Int) -> Bool { values[position].state == .snapshot || values[position].messageAppendFlowPaused }
 
   /// Whether a member's window is full, so that it gets empty appends only.
-  func isThrottled(at position: Int) -> Bool { values[position].state == .replicate && values[position].inflights.isFull }
+  package func isThrottled(at position: Int) -> Bool { values[position].state == .replicate && values[position].inflights.isFull }
 
   /// Up to where a member's log is known to be the leader's.
   func match(at position: Int) -> LogIndex { values[position].match }

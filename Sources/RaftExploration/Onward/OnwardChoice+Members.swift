@@ -5,7 +5,7 @@ extension OnwardChoice {
   /// What can become of the membership next: a node comes or goes, one takes another's place through a joint configuration, or such a
   /// configuration is left.
   static func changes(in cluster: Cluster) -> [OnwardChoice] {
-    guard let leader = cluster.leader, let configuration = cluster.node(leader)?.raft?.status.config.voters else { return [] }
+    guard let leader = cluster.leader, let configuration = cluster.running(leader)?.raw.status.config.voters else { return [] }
     func choice(_ input: Input) -> OnwardChoice { OnwardChoice(kind: .change, inputs: [input], node: leader) }
     if configuration.isJoint { return [choice(.leaveJoint)] }
     let voters = Array(configuration.voters)

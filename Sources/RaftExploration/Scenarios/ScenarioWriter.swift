@@ -69,7 +69,7 @@ struct ScenarioWriter {
     writeQuickDisks()
   }
 
-  private func node(_ id: NodeID) -> RawNode<MemoryStorage>? { run.cluster.node(id)?.raft }
+  private func node(_ id: NodeID) -> RawNode<MemoryStorage>? { run.cluster.running(id)?.raw }
 
   /// Every learner proposes its values for all indexes in order, since each aims behind what it has proposed before.
   private mutating func proposeAll() {

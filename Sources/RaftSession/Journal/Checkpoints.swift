@@ -1,3 +1,4 @@
+import Raft
 import RaftSimulation
 
 /// States kept along the branches, from which others are computed. A state shares its unchanged parts with its neighbours.
@@ -41,14 +42,14 @@ struct Checkpoints: Sendable {
   }
 
   /// Keeps a state if it is far enough from the ones that are there.
-  mutating func offer(_ cluster: Cluster, on branch: Branch.ID) {
-    let event = cluster.eventCount
+  mutating func offer(_ cluster: Boxed<Cluster>, on branch: Branch.ID) {
+    let event = cluster.wrappedValue.eventCount
     let apart = eventsApart[branch] ?? Self.eventsApart
     guard event % apart == 0 else { return }
     var kept = byBranch[branch] ?? []
     let place = kept.firstIndex { $0.event >= event } ?? kept.count
     if place < kept.count && kept[place].event == event { return }
-    kept.insert(Checkpoint(event: event, cluster: cluster), at: place)
+    kept.insert(Checkpoint(event: event, cluster: cluster.wrappedValue), at: place)
     if kept.count > countMax {
       eventsApart[branch] = apart * 2
       kept = kept.filter { $0.event % (apart * 2) == 0 }

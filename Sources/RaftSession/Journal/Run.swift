@@ -6,14 +6,18 @@ import RaftSimulation
 /// Acting at the end of a branch extends it; acting in the past begins a new branch, and the old future stays reachable.
 public struct Run: Sendable {
   /// The cluster at the cursor.
-  public private(set) var cluster: Cluster
+  public private(set) var cluster: Cluster {
+    _read { yield box.wrappedValue }
+    _modify { yield &box.wrappedValue }
+  }
+  private var box: Boxed<Cluster>
   /// The branch that the cursor is on.
   public private(set) var branch: Branch.ID = 0
 
   /// Whether the main branch belongs to a cluster that runs: only ``follow(_:staying:)`` adds to it, and whoever acts begins a branch.
   public private(set) var isLive = false
   /// The cluster at the end of the main branch, while a cluster runs and the cursor is elsewhere.
-  private var live: Cluster?
+  @Boxed private var live: Cluster?
 
   private var journal = Journal()
   private var checkpoints: Checkpoints
@@ -22,7 +26,7 @@ public struct Run: Sendable {
   /// Starts a run: all nodes up, no leader, logs empty.
   public init(settings: ClusterSettings) {
     let start = Cluster(settings: settings)
-    cluster = start
+    box = Boxed(wrappedValue: start)
     checkpoints = Checkpoints(start: start)
   }
 
@@ -61,7 +65,7 @@ extension Run {
     let record = cluster.apply(input)
     journal.append(input, milestones: record.milestones, to: branch)
     window.append(record)
-    checkpoints.offer(cluster, on: branch)
+    checkpoints.offer(box, on: branch)
     return record
   }
 
@@ -124,7 +128,7 @@ extension Run {
       live = nil
       let record = cluster.apply(input)
       window.append(record)
-      checkpoints.offer(cluster, on: 0)
+      checkpoints.offer(box, on: 0)
       journal.append(input, milestones: record.milestones, to: 0)
       return record
     }
@@ -132,7 +136,7 @@ extension Run {
     var end = live ?? mainEnd
     live = nil
     let record = end.apply(input)
-    checkpoints.offer(end, on: 0)
+    checkpoints.offer(Boxed(wrappedValue: end), on: 0)
     live = end
     journal.append(input, milestones: record.milestones, to: 0)
     return record
@@ -168,7 +172,7 @@ extension Run {
     checkpoints.expect(target, from: cursor, on: branch)
     while cursor < target, let input = journal.input(of: cursor + 1, on: branch) {
       window.append(cluster.apply(input))
-      checkpoints.offer(cluster, on: journal.owner(of: cursor, on: branch))
+      checkpoints.offer(box, on: journal.owner(of: cursor, on: branch))
       checkpoints.offerNear(cluster, target: target)
     }
   }

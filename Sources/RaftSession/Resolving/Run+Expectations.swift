@@ -96,7 +96,7 @@ extension Run {
   }
 
   private func checkProgress(_ id: NodeID, _ index: LogIndex) throws(CommandFailure) -> ExpectationOutcome {
-    guard let leader = cluster.leader, let replica = cluster.node(leader)?.raft?.replica else { throw impossible("nobody leads") }
+    guard let leader = cluster.leader, let replica = cluster.running(leader)?.replica else { throw impossible("nobody leads") }
     guard let found = replica.tracker.progress[id]?.match else { throw impossible("\(nodeName(id)) is no member") }
     return .when(found == index, "\(nodeName(leader)) knows its log to match up to \(found)")
   }
@@ -120,7 +120,7 @@ extension Run {
   }
 
   private func checkFastTrack(_ isOpen: Bool) -> ExpectationOutcome {
-    guard let leader = cluster.leader, let raft = cluster.node(leader)?.raft else { return .fails("nobody leads") }
+    guard let leader = cluster.leader, let raft = cluster.running(leader) else { return .fails("nobody leads") }
     guard settings.fastPath else { return .when(!isOpen, "the fast path is off") }
     let closure = raft.fastStatus.closure
     return .when((closure == nil) == isOpen, closure.map { "the fast track is closed: \($0.words)" } ?? "it is open")

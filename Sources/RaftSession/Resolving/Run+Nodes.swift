@@ -83,7 +83,7 @@ extension Run {
   /// Throws unless a leader is in a joint configuration.
   func requireJointConfiguration() throws(CommandFailure) {
     let leader = try leader()
-    guard cluster.node(leader)?.raft?.replica.tracker.config.voters.isJoint == true else {
+    guard cluster.running(leader)?.replica.tracker.config.voters.isJoint == true else {
       throw impossible("the configuration of \(nodeName(leader)) is not joint")
     }
   }

@@ -51,7 +51,7 @@ struct DurablePromises: Checker {
 
   private mutating func note(_ entries: [Entry], of node: NodeID) {
     for entry in entries where leaderLogs[entry.term]?.leader == node {
-      guard let log = leaderLogs[entry.term], entry.index == log.firstIndex + LogIndex(log.entries.count) else { continue }
+      guard entry.index == leaderLogs[entry.term].map({ $0.firstIndex + LogIndex($0.entries.count) }) else { continue }
       leaderLogs[entry.term]?.entries.append(entry)
     }
   }

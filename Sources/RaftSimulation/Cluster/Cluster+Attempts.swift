@@ -11,7 +11,7 @@ extension Cluster {
     _ input: (inout RawNode<MemoryStorage>) throws(RaftError) -> Void
   ) {
     do throws(RaftError) {
-      try input(&nodes[position].raft!)
+      try input(&nodes[position].raft!.raw)
     } catch {
       collectDecisions(at: position)
       let denial = settings.recordsDecisions ? denial(for: error, at: position, message, proposing: bytes) : nil

@@ -1,23 +1,22 @@
 import Raft
 
 extension Cluster {
-  /// What is so before an event.
-  var circumstances: Circumstances {
-    var circumstances = Circumstances()
-    guard settings.recordsDecisions else { return circumstances }
-    circumstances.standings.reserveCapacity(nodes.count)
-    for position in nodes.indices where nodes[position].isAlive {
-      circumstances.standings[nodes[position].id] = nodes[position].observed.standing
+  /// Notes what is so before an event.
+  mutating func noteCircumstancesBefore() {
+    guard settings.recordsDecisions else { return }
+    draft.circumstances.standings.reserveCapacity(nodes.count)
+    for position in nodes.indices {
+      let id = nodes[position].id
+      if nodes[position].isAlive { draft.circumstances.standings.append(.init(node: id, standing: nodes[position].observed.standing)) }
+      if nodes[position].isDiskLying { draft.circumstances.lyingDisks.append(id) }
     }
-    circumstances.newestLeader = newestLeader
-    circumstances.lyingDisks = nodes.indices.filter { nodes[$0].isDiskLying }.map { nodes[$0].id }
-    return circumstances
+    draft.circumstances.newestLeader = newestLeader
   }
 
   /// Adds what is so when the event has happened.
   mutating func noteCircumstances() {
     guard settings.recordsDecisions else { return }
-    draft.circumstances.lies = lies
+    if nodes.indices.contains(where: { nodes[$0].isDiskLying }) { draft.circumstances.lies = lies }
     for position in nodes.indices {
       if let backlog = backlog(at: position) { draft.circumstances.backlogs[nodes[position].id] = backlog }
     }
@@ -30,12 +29,10 @@ extension Cluster {
     }
   }
 
-  private mutating func backlog(at position: Int) -> Backlog? {
+  private func backlog(at position: Int) -> Backlog? {
     let applied = nodes[position].application.appliedIndex
-    guard let (frontier, written) = inspect(position, { ($0.replica.log.frontier, $0.storage.lastIndex()) }), frontier > applied else {
-      return nil
-    }
-    return Backlog(applied: applied, written: written, isHeld: nodes[position].isApplicationHeld)
+    guard let raft = nodes[position].raft, max(raft.replica.log.committed, raft.replica.log.fast) > applied else { return nil }
+    return Backlog(applied: applied, written: raft.storage.lastIndex(), isHeld: nodes[position].isApplicationHeld)
   }
 
   /// What disks have acknowledged and not written, and would lose by a crash.

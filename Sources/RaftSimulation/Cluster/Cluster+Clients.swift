@@ -47,7 +47,7 @@ extension Cluster {
       nodes[position].reads[which].ticksWaited = 0
       draft.add(.readRepeated(nodes[position].reads[which]))
       let context = nodes[position].reads[which].context
-      nodes[position].raft?.readIndex(context: context)
+      nodes[position].raft?.raw.readIndex(context: context)
       notePassing(of: .readIndex, at: position)
     }
   }

@@ -63,7 +63,7 @@ extension Cluster {
     do {
       try nodes[position].start(
         settings: settings, seed: seed, fastProposalsSuspended: !fastProposalsOn, traceLogger: traceLogger)
-      if let recorder { nodes[position].raft?.record(to: recorder(id)) }
+      if let recorder { nodes[position].raft?.raw.record(to: recorder(id)) }
       nodes[position].observed = ObservedState()
       if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStanding($0.replica) } }
       judge(.started(id, applied: nodes[position].application.appliedIndex))

@@ -7,7 +7,7 @@ extension Cluster {
       draft.add(.impossible(reason: "message \(number) is not in flight"))
       return
     }
-    let receiver = nodeName(waiting.message.to)
+    var receiver: String { nodeName(waiting.message.to) }
     // A person may deliver what is held back; a cut link or a node that is down still stops it.
     switch network.passage(of: waiting) {
     case .cutOff: draft.add(.impossible(reason: "the link from \(nodeName(waiting.sender)) to \(receiver) is cut"))

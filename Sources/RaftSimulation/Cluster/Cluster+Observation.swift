@@ -73,7 +73,7 @@ extension Cluster {
   /// Looks at whether a node asks for votes, before anything of that is durable.
   mutating func noteCampaign(at position: Int) {
     guard inspect(position, { $0.replica.role == .candidate }) == true, let raft = nodes[position].raft else { return }
-    let term = raft.basicStatus.hardState.term
+    let term = raft.replica.term
     guard term != nodes[position].observed.candidateTerm else { return }
     nodes[position].observed.candidateTerm = term
     judge(.campaigned(nodes[position].id, term: term, slots: raft.replica.slots.entries))
@@ -104,7 +104,7 @@ extension Cluster {
 
   private mutating func noteCommitted(_ entry: Entry, track: CommitTrack, at position: Int) {
     let id = nodes[position].id
-    let term = nodes[position].raft?.basicStatus.hardState.term ?? entry.term
+    let term = nodes[position].raft?.replica.term ?? entry.term
     judge(.committed(id, entry, term: term))
     if commits.note(entry, track: track, node: id, event: eventCount, cause: cause) {
       draft.mark(track == .fast ? .commitFast : .commitClassic)

@@ -41,7 +41,7 @@ extension Cluster {
   mutating func switchFastProposals(_ isOn: Bool) {
     fastProposalsOn = isOn
     draft.add(.fastProposalsSwitched(isOn))
-    for position in nodes.indices { nodes[position].raft?.fastProposalsSuspended = !isOn }
+    for position in nodes.indices { nodes[position].raft?.raw.fastProposalsSuspended = !isOn }
   }
 
   /// Whom a node is handing over to, where somebody watches.

@@ -1,17 +1,21 @@
 import Raft
 
 extension Cluster {
-  /// Looks at a running node in place. Optional chaining would copy the whole of it, which is what most of the time of an event went into.
+  /// Looks at a running node in place. That makes it this cluster's own, so it is for a node that the event changes anyway.
   @inline(__always)
   mutating func inspect<Value>(_ position: Int, _ look: (inout RawNode<MemoryStorage>) -> Value) -> Value? {
-    nodes[position].isAlive ? look(&nodes[position].raft!) : nil
+    nodes[position].isAlive ? look(&nodes[position].raft!.raw) : nil
   }
+
+  /// Not inlined, or the recorded state would be copied for each message of every cluster.
+  @inline(never)
+  private func isFollowingRecording(_ position: Int) -> Bool { nodes[position].recorded?.isFollowing == true }
 
   /// Carries out everything that a node wants done, in the order in which a ready asks for it, until it wants nothing more.
   mutating func pump(at position: Int) {
     while inspect(position, { $0.hasReady() }) == true {
       let hasty = inspect(position) { $0.messagesBeforeDurable } ?? []
-      let ready = nodes[position].raft!.ready()
+      let ready = nodes[position].raft!.raw.ready()
       collectDecisions(at: position)
       noteCampaign(at: position)
       noteLed(ready.entries, at: position)
@@ -34,7 +38,7 @@ extension Cluster {
         takeSnapshot(at: position, .newcomer)
         publishSnapshot(at: position)
       }
-      nodes[position].raft?.advance()
+      nodes[position].raft?.raw.advance()
     }
     guard nodes[position].isAlive else { return }
     collectDecisions(at: position)
@@ -79,7 +83,7 @@ extension Cluster {
 
   private mutating func traceWrite(at position: Int) {
     // A simulated disk can always be read.
-    if traceLogger != nil { try? nodes[position].raft?.traceWrite() }
+    if traceLogger != nil { try? nodes[position].raft?.raw.traceWrite() }
   }
 
   mutating func send(_ messages: [Message], from position: Int) {
@@ -90,7 +94,7 @@ extension Cluster {
       guard !message.to.isLocalThread, self.position(of: message.to) != nil, self.position(of: message.from) != nil else { continue }
       network.send(
         message, from: nodes[position].id, at: time, cause: cause, event: eventCount,
-        isReal: settings.isRecorded && nodes[position].recorded?.isFollowing == true)
+        isReal: settings.isRecorded && isFollowingRecording(position))
       if settings.recordsDecisions {
         draft.circumstances.sent.append(
           Circumstances.Sending(number: network.sentCount, kind: message.kind, link: Link(from: nodes[position].id, to: message.to)))
@@ -139,7 +143,7 @@ extension Cluster {
     let successor = inspect(position) { $0.replica.transferee } ?? noNode
     defer { noteSuccessor(successor, at: position) }
     do throws(RaftError) {
-      guard let change = try entry.confChange(), let confState = try nodes[position].raft?.applyConfChange(change) else { return }
+      guard let change = try entry.confChange(), let confState = try nodes[position].raft?.raw.applyConfChange(change) else { return }
       nodes[position].confState = confState
       if settings.isApplicationDurable { nodes[position].raft?.storage.appliedConfState = confState }
       draft.mark(.membership)

@@ -56,7 +56,7 @@ extension Cluster {
     }
   }
 
-  private func hasCaughtUp(_ node: SimulatedNode, with leader: RawNode<MemoryStorage>) -> Bool {
+  private func hasCaughtUp(_ node: SimulatedNode, with leader: RunningNode) -> Bool {
     guard let raft = node.raft else { return false }
     let log = raft.replica.log
     let last = leader.replica.log.lastPosition

@@ -13,7 +13,7 @@ extension Cluster {
   mutating func noteReadRound(_ record: EventRecord) {
     guard readCount > 0, case .delivered(let item)? = record.facts.first, item.message.kind == .heartbeatResponse else { return }
     for case .decision(let leader, .readIndexed(_, let asker)) in record.facts {
-      guard let replica = node(leader)?.raft?.replica, let leadership = replica.leadership,
+      guard let replica = running(leader)?.replica, let leadership = replica.leadership,
         let request = confirmedRead(of: asker, by: leader)
       else { continue }
       let rounds = leadership.readOnly

@@ -46,7 +46,7 @@ extension Cluster {
       let changes = nodes[position].recorded?.unappliedChanges ?? []
       nodes[position].recorded?.unappliedChanges = []
       for entry in changes { applyConfChange(entry, at: position) }
-      if settings.hasSlowDisks { applyWaiting(at: position) } else { nodes[position].raft?.advance() }
+      if settings.hasSlowDisks { applyWaiting(at: position) } else { nodes[position].raft?.raw.advance() }
       pump(at: position)
     }
   }
@@ -152,7 +152,7 @@ extension Cluster {
     default: break
     }
     let ready: Ready?
-    do throws(BrokenInvariant) { ready = try nodes[position].raft!.follow(input) } catch {
+    do throws(BrokenInvariant) { ready = try nodes[position].raft!.raw.follow(input) } catch {
       draft.add(.impossible(reason: "\(nodeName(nodes[position].id)) cannot have done that: \(error)"))
       return
     }

@@ -79,7 +79,7 @@ extension Cluster {
     let id = nodes[position].id
     for response in responses where response.to == id {
       // The node's own answers are refused when they have come too late; that is no fault.
-      try? nodes[position].raft?.step(response)
+      try? nodes[position].raft?.raw.step(response)
     }
     collectDecisions(at: position)
     send(responses.filter { $0.to != id }, from: position)
@@ -90,7 +90,7 @@ extension SimulatedNode {
   /// What a write that waits makes durable, without the parts of the hard state that an earlier write or the disk holds already.
   package func news(inWrite position: Int) -> StorageWrite {
     var write = waitingWrites[position].storageWrite
-    let before = waitingWrites[..<position].reversed().lazy.compactMap(\.storageWrite.hardState).first ?? disk.hardState
+    let before = waitingWrites[..<position].last { $0.storageWrite.hardState != nil }?.storageWrite.hardState ?? disk.hardState
     guard let state = write.hardState, state.term == before.term, state.vote == before.vote else { return write }
     let rest = HardState(
       commit: state.commit == before.commit ? 0 : state.commit, incarnation: state.incarnation == before.incarnation ? 0 : state.incarnation

@@ -17,7 +17,7 @@ extension Cluster {
   /// Drops the node's log up to an index, after a snapshot if there is none that reaches so far.
   mutating func compact(_ id: NodeID, to wanted: LogIndex?) {
     guard let position = runningPosition(of: id), let raft = nodes[position].raft else { return }
-    let most = min(raft.compactionIndexMax, nodes[position].application.appliedIndex)
+    let most = min(raft.raw.compactionIndexMax, nodes[position].application.appliedIndex)
     let index = wanted ?? most
     if index > most {
       let limits = "it has applied \(nodes[position].application.appliedIndex), and commit is \(raft.replica.log.committed)"

@@ -11,7 +11,7 @@ extension Cluster {
   private var hardStates: [HardState] { nodes.map { $0.raft?.basicStatus.hardState ?? $0.disk.hardState } }
 
   private func votes(for candidate: NodeID, in term: Term, ignoring fresh: [NodeID], _ states: [HardState]) -> QuorumCount? {
-    let core = node(candidate)?.raft ?? nodes.lazy.compactMap(\.raft).first
+    let core = running(candidate) ?? nodes.lazy.compactMap(\.raft).first
     return core?.replica.count { voter in
       guard let position = position(of: voter), !fresh.contains(voter) else { return nil }
       let state = states[position]

@@ -5,7 +5,7 @@ extension Cluster {
   package var unrest: [String] {
     let writing = nodes.filter(\.isWriting)
     if !writing.isEmpty { return writing.map { "\(nodeName($0.id)) has \(counted($0.waitingWrites.count, "write")) waiting for its disk" } }
-    guard let id = leader, let leader = node(id)?.raft else { return [leaderless] }
+    guard let id = leader, let leader = running(id) else { return [leaderless] }
     if !isQuorumAlive { return ["\(nodeName(id)) leads, but reaches no quorum"] }
     var reasons: [String] = []
     let config = leader.replica.tracker.config
@@ -41,7 +41,7 @@ extension Cluster {
       : "nobody leads in term \(term); \(nodeNames(standing.map(\.id))) stood for election"
   }
 
-  private func lag(of node: SimulatedNode, behind leader: RawNode<MemoryStorage>) -> String? {
+  private func lag(of node: SimulatedNode, behind leader: RunningNode) -> String? {
     guard let replica = node.raft?.replica else { return nil }
     let last = leader.replica.log.lastIndex
     if replica.term != leader.replica.term { return "is in term \(replica.term), the leader in \(leader.replica.term)" }

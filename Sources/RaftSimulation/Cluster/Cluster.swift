@@ -6,7 +6,7 @@ import Raft
 /// settings and inputs give the same cluster on any machine.
 public struct Cluster: Sendable {
   /// How it was set up.
-  public let settings: ClusterSettings
+  @Boxed package private(set) var settings: ClusterSettings
   /// The nodes, ascending by identifier.
   public internal(set) var nodes: [SimulatedNode]
   /// Messages and links.
@@ -20,13 +20,13 @@ public struct Cluster: Sendable {
   /// Which indexes are committed.
   public internal(set) var commits = CommitHistory()
   /// The values behind the identifiers in the core's records.
-  public internal(set) var values = ValueRegistry()
+  @Boxed package internal(set) var values = ValueRegistry()
   /// What clients proposed, in order.
   package internal(set) var requests = PagedArray<Request>()
   /// The answers to reads, in order.
   package internal(set) var readAnswers = PagedArray<ReadAnswer>()
   /// The round that has confirmed a read last.
-  package internal(set) var lastReadRound: ReadRound?
+  @Boxed package internal(set) var lastReadRound: ReadRound?
   /// The safety properties that were broken, in order.
   public internal(set) var violations: [Violation] = []
   /// What disks did that no disk may, in order.
@@ -36,9 +36,9 @@ public struct Cluster: Sendable {
   /// The elections so far.
   public internal(set) var elections = ElectionHistory()
   /// What clients did with the store, as they saw it.
-  public internal(set) var clientHistory = ClientHistory()
+  @Boxed package internal(set) var clientHistory = ClientHistory()
   /// The safety properties.
-  public internal(set) var invariants = Invariants()
+  @Boxed package internal(set) var invariants = Invariants()
 
   /// When all clocks tick next in play mode, in microseconds.
   package var nextTickAt: UInt64
@@ -98,7 +98,7 @@ public struct Cluster: Sendable {
   /// Gives a new node the founding members as the head of its log.
   private mutating func found(with members: [NodeID], at position: Int) {
     do throws(RaftError) {
-      try nodes[position].raft?.bootstrap(peers: members.map { Peer(id: $0) })
+      try nodes[position].raft?.raw.bootstrap(peers: members.map { Peer(id: $0) })
     } catch {
       judge(.halted(nodes[position].id, reason: "it cannot be bootstrapped: \(error)"))
     }
@@ -127,8 +127,11 @@ extension Cluster {
     position(of: id).map { nodes[$0] }
   }
 
+  /// The protocol of the node with this identifier, while it is up.
+  package func running(_ id: NodeID) -> RunningNode? { position(of: id).flatMap { nodes[$0].raft } }
+
   func position(of id: NodeID) -> Int? {
-    nodes.firstIndex { $0.id == id }
+    nodes.indices.first { nodes[$0].id == id }
   }
 
   /// The highest term that has had a leader.
@@ -137,9 +140,10 @@ extension Cluster {
   /// The live leader of the highest term, if there is one.
   public var leader: NodeID? {
     var best: (term: Term, id: NodeID)?
-    for position in nodes.indices where nodes[position].isAlive && nodes[position].raft!.replica.role == .leader {
-      let term = nodes[position].raft!.replica.term
-      if best == nil || term > best!.term { best = (term, nodes[position].id) }
+    for position in nodes.indices {
+      guard let raft = nodes[position].raft, raft.role == .leader else { continue }
+      let term = raft.term
+      if best.map({ term > $0.term }) ?? true { best = (term, nodes[position].id) }
     }
     return best?.id
   }
@@ -150,15 +154,13 @@ extension Cluster {
   @discardableResult
   public mutating func apply(_ input: Input) -> EventRecord {
     eventCount += 1
-    draft = EventDraft()
-    draft.circumstances = circumstances
+    noteCircumstancesBefore()
     cause = .input
     if settings.isRecorded { leaveRecordings(for: input) }
     carryOut(input)
     noteSplitVote()
     noteCircumstances()
-    let record = EventRecord(number: eventCount, input: input, time: time, draft: draft)
-    draft = EventDraft()
+    let record = EventRecord(number: eventCount, input: input, time: time, draft: exchange(&draft, with: EventDraft()))
     elections.note(record)
     noteReadRound(record)
     let nodes = nodes

@@ -5,11 +5,11 @@ public struct SimulatedNode: Sendable {
   /// Its identifier.
   public let id: NodeID
   /// The protocol; nil while the node is down. The storage inside is the disk.
-  public internal(set) var raft: RawNode<MemoryStorage>?
+  package internal(set) var raft: RunningNode?
   /// The application.
-  public internal(set) var application = Application()
+  @Boxed package internal(set) var application = Application()
   /// The membership that the application has applied.
-  public internal(set) var confState: ConfState
+  @Boxed package internal(set) var confState: ConfState
   /// How often the node was started.
   public internal(set) var startCount = 0
   /// Where it crashes at its next write, if it does.
@@ -35,20 +35,20 @@ public struct SimulatedNode: Sendable {
   /// The event in which its disk first acknowledged what it did not write.
   var firstLieEvent: Int?
   /// A copy of its disk from earlier.
-  var keptDisk: KeptDisk?
+  @Boxed var keptDisk: KeptDisk?
   /// The event in which the copy was made.
   var keptDiskEvent: Int?
   /// A snapshot that waits until the classic frontier has reached it (rule R15).
-  package internal(set) var unpublishedSnapshot: UnpublishedSnapshot?
+  @Boxed package internal(set) var unpublishedSnapshot: UnpublishedSnapshot?
   /// What it has of its recording, in a cluster that comes from recordings.
-  package internal(set) var recorded: RecordedState?
+  @Boxed package internal(set) var recorded: RecordedState?
   /// What the checkers were last told.
   package var observed = ObservedState()
 
-  /// Whether it runs. Kept beside ``raft``, since to look at that is to copy it.
-  public private(set) var isAlive = false
+  /// Whether it runs.
+  public var isAlive: Bool { raft != nil }
 
-  private var diskWhileDown: MemoryStorage
+  @Boxed private var diskWhileDown: MemoryStorage
 
   init(id: NodeID, confState: ConfState) {
     self.id = id
@@ -80,8 +80,7 @@ extension SimulatedNode {
     var node = try RawNode(
       config: config(settings: settings, seed: seed), storage: diskWhileDown, traceLogger: traceLogger, broken: broken)
     node.fastProposalsSuspended = fastProposalsSuspended
-    raft = node
-    isAlive = true
+    raft = RunningNode(raw: node)
     diskWhileDown = MemoryStorage()
   }
 
@@ -94,9 +93,8 @@ extension SimulatedNode {
 
   /// Becomes the node that a recording begins with. What its application stores is not in a recording.
   mutating func follow(_ node: RawNode<MemoryStorage>, isSameLife: Bool) {
-    raft = node
+    raft = RunningNode(raw: node)
     raft?.storage.appliedConfState = node.replica.tracker.confState
-    isAlive = true
     diskWhileDown = MemoryStorage()
     var state = isSameLife ? recorded ?? RecordedState() : RecordedState()
     (state.isKnown, state.hasDisk, state.isFollowing, state.config) = (true, true, true, node.replica.config)
@@ -124,7 +122,6 @@ extension SimulatedNode {
   mutating func crash() {
     diskWhileDown = disk
     raft = nil
-    isAlive = false
     isDiskStalled = false
     crashPoint = nil
     reads = []

@@ -21,8 +21,13 @@ public struct Circumstances: Hashable, Sendable {
     public var term: Term
   }
 
-  /// What each node was before the event that was up then.
-  public internal(set) var standings: [NodeID: NodeStanding] = [:]
+  struct Standing: Hashable, Sendable {
+    var node: NodeID
+    var standing: NodeStanding?
+  }
+
+  /// Each event makes them and few are read, so nothing is hashed.
+  var standings: [Standing] = []
   /// Who was elected in the highest term that had had a leader before the event, up or not.
   public internal(set) var newestLeader: Leader?
   /// Whose disks only pretended to write when the event began.
@@ -43,9 +48,12 @@ public struct Circumstances: Hashable, Sendable {
   /// Nothing is known.
   package init() {}
 
+  /// What a node was before the event; nil where it was down.
+  public func standing(of node: NodeID) -> NodeStanding? { standings.first { $0.node == node }?.standing }
+
   /// Who has been elected in a later term than the one that a node leads, or takes part in.
   public func successor(of node: NodeID) -> Leader? {
-    guard let newestLeader, newestLeader.node != node, let term = standings[node]?.term, newestLeader.term > term else { return nil }
+    guard let newestLeader, newestLeader.node != node, let term = standing(of: node)?.term, newestLeader.term > term else { return nil }
     return newestLeader
   }
 }

@@ -9,6 +9,8 @@ struct EventDraft: Sendable {
   var circumstances = Circumstances()
 
   mutating func add(_ fact: Fact) {
+    // Most events have a few, and to grow is to move them.
+    if facts.isEmpty { facts.reserveCapacity(4) }
     facts.append(fact)
   }
 

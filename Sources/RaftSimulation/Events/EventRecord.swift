@@ -27,7 +27,7 @@ public struct EventRecord: Hashable, Sendable {
   }
 
   init(number: Int, input: Input, time: UInt64, draft: EventDraft) {
-    self.init(number: number, input: input, time: time, facts: draft.facts)
+    (self.number, self.input, self.time, facts) = (number, input, time, draft.facts)
     touched = draft.touched
     milestones = draft.milestones
     violations = draft.violations

@@ -33,13 +33,13 @@ public struct NodeStanding: Hashable, Sendable {
 }
 
 extension NodeStanding {
-  package init(_ replica: Replica) {
+  package init(_ replica: borrowing Replica) {
     self.init(
       role: replica.role, term: replica.term, leader: replica.leader, isLearner: replica.isLearner,
       isVoter: replica.tracker.config.voters.contains(replica.id),
       isJoint: replica.tracker.config.voters.isJoint)
     (last, applied) = (replica.log.lastIndex, replica.log.applied)
-    if replica.config.checkQuorum && leader != noNode && replica.electionElapsed < replica.config.electionTicks {
+    if replica.config.checkQuorum, leader != noNode, replica.electionElapsed < replica.config.electionTicks {
       leaseTicks = replica.config.electionTicks - replica.electionElapsed
     }
   }

@@ -91,8 +91,8 @@ extension Coverage {
 
   /// Counts that a leader may send some follower nothing more before it answers.
   private mutating func countInflight(in cluster: Cluster) {
-    guard let progress = cluster.leader.flatMap({ cluster.node($0)?.raft?.replica.tracker.progress.pairs }) else { return }
-    count(.inflightFull, if: progress.contains { $0.1.state == .replicate && $0.1.inflights.isFull })
+    guard let progress = cluster.leader.flatMap({ cluster.running($0)?.replica.tracker.progress }) else { return }
+    count(.inflightFull, if: progress.indices.contains(where: progress.isThrottled))
   }
 
   /// Counts a proposal that a leader dropped for its size.
@@ -101,7 +101,7 @@ extension Coverage {
     case .propose, .put, .deliver: break
     default: return
     }
-    guard cluster.settings.limits.uncommittedBytesMax > 0, let replica = cluster.node(node)?.raft?.replica else { return }
+    guard cluster.settings.limits.uncommittedBytesMax > 0, let replica = cluster.running(node)?.replica else { return }
     count(.uncommittedFull, if: replica.role == .leader && replica.transferee == noNode)
   }
 
@@ -139,7 +139,7 @@ extension Coverage {
       count(.recoveryOfFastCommit, if: cluster.commits[index]?.track == .fast)
     case .demoted: count(.demotion)
     case .slotFilled(let index, _, _, _, _):
-      guard let replica = cluster.node(node)?.raft?.replica else { return }
+      guard let replica = cluster.running(node)?.replica else { return }
       count(.gap, if: index > replica.log.lastIndex + 1 && replica.slots.entry(at: index - 1) == nil)
     case .slotTaken: count(.contention)
     case .slotRefused(_, _, .beyondWindow), .classicProposed(_, .windowFull), .classicProposed(_, .proposalsFull):

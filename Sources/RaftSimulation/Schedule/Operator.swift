@@ -99,7 +99,7 @@ extension Operator {
   /// higher one. (Or somebody turns on pre-votes, as etcd does since 3.4.)
   private mutating func overtakingOrder(_ cluster: Cluster, _ settling: Settling) -> Input? {
     guard !cluster.settings.preVote, !cluster.settings.checkQuorum, let leader = cluster.leader,
-      let leading = cluster.node(leader)?.raft?.replica
+      let leading = cluster.running(leader)?.replica
     else { return nil }
     let config = leading.tracker.config
     let isIgnored = cluster.nodes.contains { node in
@@ -118,7 +118,7 @@ extension Operator {
 
   /// Whether a node's log is as up to date as a leader's, so that whoever grants the leader a vote grants the node one.
   private func isAsFar(_ id: NodeID, as leader: EntryPosition, in cluster: Cluster) -> Bool {
-    guard let last = cluster.node(id)?.raft?.replica.log.lastPosition else { return false }
+    guard let last = cluster.running(id)?.replica.log.lastPosition else { return false }
     return (last.term, last.index) >= (leader.term, leader.index)
   }
 

@@ -100,7 +100,7 @@ extension RandomSchedule {
     happens(draw, 300) ? .put(node: node, key: "k", value: nextValue()) : .propose(node: node, value: nextValue())
   }
 
-  private func leads(_ node: NodeID) -> Bool { cluster.node(node)?.raft?.replica.role == .leader }
+  private func leads(_ node: NodeID) -> Bool { cluster.running(node)?.replica.role == .leader }
 
-  private func frontier(of node: NodeID) -> LogIndex { cluster.node(node)?.raft?.replica.log.frontier ?? 0 }
+  private func frontier(of node: NodeID) -> LogIndex { cluster.running(node)?.replica.log.frontier ?? 0 }
 }

@@ -80,7 +80,7 @@ extension RandomSchedule {
 
   /// If the node leads now, it proposes something, and some others take it.
   private mutating func leadBriefly(_ node: NodeID) {
-    guard failure == nil, let replica = cluster.node(node)?.raft?.replica, replica.role == .leader else { return }
+    guard failure == nil, let replica = cluster.running(node)?.replica, replica.role == .leader else { return }
     add(.propose(node: node, value: nextValue()))
     exchange(.append) { $0.from == node }
   }

@@ -61,6 +61,7 @@ public struct RandomSchedule: Sendable {
   }
 
   /// Carries out an input, and notes what it did.
+  @inline(never)
   mutating func act(_ input: Input) {
     inputs.append(input)
     let record = cluster.apply(input)
@@ -79,8 +80,8 @@ extension RandomSchedule {
   /// Whether an application away from the leader has applied what is committed on the fast track only, so that its client knows of it.
   private func hasToldOfFastCommit(_ record: EventRecord) -> Bool {
     record.facts.contains { fact in
-      guard case .applied(let node, let index, _) = fact, let replica = cluster.node(node)?.raft?.replica else { return false }
-      return index > replica.log.committed && replica.role != .leader
+      guard case .applied(let node, let index, _) = fact, let raft = cluster.running(node) else { return false }
+      return index > raft.replica.log.committed && raft.role != .leader
     }
   }
 
@@ -112,7 +113,7 @@ extension RandomSchedule {
 
   /// Whether the leader counts a node among its members.
   private func isMember(_ id: NodeID) -> Bool {
-    guard let config = cluster.leader.flatMap({ cluster.node($0)?.raft?.replica.tracker.config }) else { return true }
+    guard let config = cluster.leader.flatMap({ cluster.running($0)?.replica.tracker.config }) else { return true }
     return config.voters.contains(id) || config.learners.contains(id)
   }
 

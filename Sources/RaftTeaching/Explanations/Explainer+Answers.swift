@@ -61,7 +61,7 @@ extension Explainer {
   /// What a node does with entries that it knows to be committed.
   private func application(_ node: NodeID, upTo last: LogIndex) -> String {
     let name = nodeName(node)
-    if let applied = circumstances.standings[node]?.applied, applied >= last {
+    if let applied = circumstances.standing(of: node)?.applied, applied >= last {
       let track = settings.fastPath ? ", when it was committed on the fast track. From now on \(name) may also cut it from its log" : ""
       return "It has applied all up to \(last) before\(track)."
     }

@@ -15,7 +15,7 @@ extension Explainer {
   /// Whether a node led a term when the event began; without a term, that of the message that arrived.
   func leads(_ node: NodeID, _ term: Term? = nil) -> Bool {
     guard let term = term ?? arrived?.term, term > 0 else { return true }
-    return circumstances.standings[node].map { $0.role == .leader && $0.term == term } ?? false
+    return circumstances.standing(of: node).map { $0.role == .leader && $0.term == term } ?? false
   }
 
   /// `which leads`, or `which led term 1` of a leader that is down or leads no more.
@@ -62,7 +62,7 @@ extension Explainer {
 
   /// What a node counts itself when a write of it has reached its disk. Followers count nothing.
   private func ownCount(_ node: NodeID, _ write: StorageWrite) -> String? {
-    guard let standing = circumstances.standings[node], standing.isVoter else { return nil }
+    guard let standing = circumstances.standing(of: node), standing.isVoter else { return nil }
     let name = nodeName(node)
     if standing.role == .leader, let last = write.entries.last, last.term == standing.term {
       return "\(name) leads, and counts itself among those that have all up to \(last.index)."
@@ -76,7 +76,7 @@ extension Explainer {
   /// What becomes of the answer to a leader whose term is over.
   func answerToOldTerm(from node: NodeID, to leader: NodeID) -> String {
     let (name, who) = (nodeName(node), nodeName(leader))
-    guard let standing = circumstances.standings[leader] else { return "\(name) answers with its own term, but \(who) is down." }
+    guard let standing = circumstances.standing(of: leader) else { return "\(name) answers with its own term, but \(who) is down." }
     if circumstances.isReceiverMember == false {
       return "\(name) answers with its own term. But \(name) is no member for \(who), which takes no answer from it and carries on."
     }

@@ -112,7 +112,7 @@ extension Explainer {
 
   /// Whether a node had all up to an index before the event, and has cut nothing of it since.
   func knew(_ last: LogIndex, _ node: NodeID) -> Bool {
-    guard let standing = circumstances.standings[node], standing.last >= last else { return false }
+    guard let standing = circumstances.standing(of: node), standing.last >= last else { return false }
     return !happened.contains { if case .decision(node, .entriesCut) = $0 { true } else { false } }
   }
 

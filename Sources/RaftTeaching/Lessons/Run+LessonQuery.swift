@@ -42,7 +42,7 @@ extension Run {
     case .delays(let isEverywhere): return delays(isEverywhere) ?? "unknown"
     case .votes(let index, let tag): return "\(votes(index, tag))"
     case .fastTrack:
-      let closure = cluster.leader.flatMap { cluster.node($0)?.raft?.fastStatus.closure }
+      let closure = cluster.leader.flatMap { cluster.running($0)?.fastStatus.closure }
       return settings.fastPath && cluster.leader != nil && closure == nil ? "open" : "closed"
     case .broken:
       let names = cluster.violations.map(\.checker)
@@ -122,7 +122,7 @@ extension Run {
   }
 
   private func votes(_ index: LogIndex, _ tag: String?) -> Int {
-    let tallies = cluster.leader.flatMap { cluster.node($0)?.raft?.fastStatus.tallies } ?? []
+    let tallies = cluster.leader.flatMap { cluster.running($0)?.fastStatus.tallies } ?? []
     let candidates = tallies.first { $0.index == index }?.candidates ?? []
     return candidates.filter { tag == nil || EntryValue($0.entry).tag == tag }.reduce(0) { $0 + $1.voters.count }
   }

@@ -30,7 +30,7 @@ struct RecoveryReporter {
 
   /// What the core would take over if the campaign were won with the answers that have come so far.
   private func preview(of election: Election) -> ([Election.Recovery], LogIndex?) {
-    guard let replica = cluster.node(election.candidate)?.raft?.replica, replica.role == .candidate, replica.term == election.term,
+    guard let replica = cluster.running(election.candidate)?.replica, replica.role == .candidate, replica.term == election.term,
       cluster.settings.fastPath
     else { return ([], nil) }
     var recoveries: [Election.Recovery] = []
@@ -58,7 +58,7 @@ struct RecoveryReporter {
   /// How many entries a voter reported. The candidate's own are those that it has in slots: they are in the core's records.
   private func reportedCount(by voter: NodeID, _ answers: [Election.Answer], _ election: Election) -> Int {
     if voter != election.candidate { return Set(answers.flatMap(\.indexes)).count }
-    if election.isRunning { return cluster.node(voter)?.raft?.replica.slots.entries.count ?? 0 }
+    if election.isRunning { return cluster.running(voter)?.replica.slots.entries.count ?? 0 }
     return election.recoveries.count { recovery in recovery.reports.contains { $0.voter == voter && !$0.content.isNone } }
   }
 }

@@ -81,7 +81,7 @@ extension Lane {
 extension Lane {
   /// Why an index that was voted on was committed on the classic track first.
   func reason(for record: CommitRecord) -> FallBack {
-    let voters = cluster.node(record.committedBy)?.raft?.replica.tracker.config.voters.incoming.voters.ids ?? []
+    let voters = cluster.running(record.committedBy)?.replica.tracker.config.voters.incoming.voters.ids ?? []
     let quorum = QuorumSize.fast(voters: voters.count)
     let votes = votes[record.index] ?? []
     let own = votes.count { $0.content == record.entry.content }

@@ -8,7 +8,7 @@ extension Cluster {
 
   /// The voters that have seen a higher term than a leader's, where the rest is no quorum; empty as long as the rest is one.
   func deserters(of leader: NodeID) -> [NodeID] {
-    guard let replica = node(leader)?.raft?.replica else { return [] }
+    guard let replica = running(leader)?.replica else { return [] }
     let count = replica.count { voter in
       guard let node = node(voter) else { return nil }
       return (node.raft?.replica.term ?? node.disk.hardState.term) > replica.term ? false : nil
@@ -25,7 +25,7 @@ extension Cluster {
   /// `S2 and S3 have seen a higher term than its 1`; nil as long as a leader can reach a quorum.
   func deposal(of leader: NodeID) -> String? {
     let others = deserters(of: leader)
-    guard let term = node(leader)?.raft?.replica.term, !others.isEmpty else { return nil }
+    guard let term = running(leader)?.replica.term, !others.isEmpty else { return nil }
     return "\(nodeNames(others)) \(others.count == 1 ? "has" : "have") seen a higher term than its \(term)"
   }
 }

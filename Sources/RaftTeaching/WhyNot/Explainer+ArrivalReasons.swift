@@ -61,7 +61,7 @@ extension Explainer {
     let (from, to) = (nodeName(message.from), nodeName(message.to))
     switch message.kind {
     case .heartbeat:
-      let standing = circumstances.standings[message.to]
+      let standing = circumstances.standing(of: message.to)
       let end =
         standing?.isVoter != false
         ? "so \(to) waits a whole election timeout again before it would start an election."

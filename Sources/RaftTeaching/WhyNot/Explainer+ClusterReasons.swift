@@ -109,7 +109,7 @@ extension Explainer {
     case .compacted(let node, let index):
       return Reason(
         "All up to \(index) is applied, and a snapshot stands for it. "
-          + (circumstances.standings[node]?.role == .leader
+          + (circumstances.standing(of: node)?.role == .leader
             ? "A node that still lacks one of these entries gets the snapshot from \(nodeName(node)) instead."
             : "\(nodeName(node)) does not lead, so it sends its log to nobody, and this changes nothing for the others.")
       )

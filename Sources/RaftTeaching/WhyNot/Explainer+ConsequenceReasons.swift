@@ -75,7 +75,7 @@ extension Explainer {
   private func forgot(_ node: NodeID, _ leader: NodeID) -> String {
     let (name, who) = (nodeName(node), nodeName(leader))
     let vote =
-      circumstances.standings[node]?.isVoter == false
+      circumstances.standing(of: node)?.isVoter == false
       ? "\(name) has no vote"
       : "No lease keeps \(name) from voting, so it would have voted in a later term as well while it followed \(who)"
     return "\(vote). It only forgets where to send proposals and reads, and learns that again from the next message of a leader."
@@ -122,7 +122,7 @@ extension Explainer {
 
   private func denied(_ node: NodeID, _ denial: Denial) -> Reason {
     let name = nodeName(node)
-    let leadsOn = circumstances.standings[node]?.role == .leader ? ", and \(name) leads on" : ""
+    let leadsOn = circumstances.standing(of: node)?.role == .leader ? ", and \(name) leads on" : ""
     return switch denial {
     case .noLeader(let term):
       Reason(

@@ -31,7 +31,7 @@ extension Explainer {
   /// The term that a candidate stands for.
   private func termOfElection(at node: NodeID) -> Term {
     for case .decision(node, .campaignStarted(let term, preVote: false, _)) in happened { return term }
-    return circumstances.standings[node]?.term ?? 0
+    return circumstances.standing(of: node)?.term ?? 0
   }
 
   /// What comes of the count, as this core counts.

@@ -41,8 +41,8 @@ extension Cluster {
       }
     }
     loss.uncommitted.sort { $0.index < $1.index }
-    let known = node(leader)?.raft?.replica.log.frontier ?? 0
-    if let log = end.node(leader)?.raft?.replica.log, known < commits.lastIndex {
+    let known = running(leader)?.replica.log.frontier ?? 0
+    if let log = end.running(leader)?.replica.log, known < commits.lastIndex {
       loss.committed = (known + 1...commits.lastIndex).compactMap { commits[$0]?.entry }.filter { entry in
         !entry.data.isEmpty && entry.index >= log.firstIndex && log.entry(at: entry.index)?.data != entry.data
       }

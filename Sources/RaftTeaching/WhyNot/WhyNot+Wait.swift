@@ -45,7 +45,7 @@ extension WhyNotBuilder {
   /// The value that a question about an index means: what the leader has placed there, or, while nobody leads, the only one that anybody holds there or that
   /// waits for a leader that is gone.
   func expected(at index: LogIndex) -> Entry? {
-    if let leader = cluster.leader { return cluster.node(leader)?.raft?.replica.log.entry(at: index) }
+    if let leader = cluster.leader { return cluster.running(leader)?.replica.log.entry(at: index) }
     let held = cluster.nodes.compactMap { $0.entry(at: index) }.filter { !$0.data.isEmpty }
     if held.isEmpty { return stuckProposal?.message.entries.first }
     return Set(held.map(\.data)).count == 1 ? held.first : nil

@@ -23,7 +23,7 @@ extension WhyNotBuilder {
   /// The answer that an approach leads to; nil where it leads to no election.
   private func attempt(_ approach: ElectionApproach, _ answer: WhyNot, _ id: NodeID) -> WhyNot? {
     // A follower's campaign is what was tried first.
-    if approach == .plain && cluster.node(id)?.raft?.replica.role == .follower { return nil }
+    if approach == .plain && cluster.running(id)?.replica.role == .follower { return nil }
     guard let (inputs, state) = opening(of: approach, for: id) else { return nil }
     var other = answer
     other.opening = inputs
@@ -54,7 +54,7 @@ extension WhyNotBuilder {
         if inputs.isEmpty { return nil }
       }
       take(.transfer(to: id))
-      return state.node(leader)?.raft?.replica.transferee == id ? (inputs, state) : nil
+      return state.running(leader)?.replica.transferee == id ? (inputs, state) : nil
     }
     if approach.takesEntries {
       for item in cluster.network.messages where item.message.to == id && bringsEntries(item, in: state) { take(.deliver(item.number)) }
@@ -86,7 +86,7 @@ extension WhyNotBuilder {
     guard [.append, .snapshot].contains(item.message.kind), state.network.passage(of: item) == .inFlight else { return false }
     var next = state
     next.apply(.deliver(item.number))
-    let last = [state, next].map { $0.node(item.message.to)?.raft?.replica.log.lastPosition }
+    let last = [state, next].map { $0.running(item.message.to)?.replica.log.lastPosition }
     return last[0] != last[1]
   }
 

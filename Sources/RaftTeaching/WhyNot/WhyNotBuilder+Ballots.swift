@@ -27,7 +27,7 @@ extension WhyNotBuilder {
       guard case .decision(voter, let decision) = fact else { continue }
       switch decision {
       case .voteGranted, .voteRefused:
-        let words = explainer.sentence(for: decision, of: voter, state.node(voter)?.raft.map { NodeStanding($0.replica) }).text
+        let words = explainer.sentence(for: decision, of: voter, state.running(voter).map { NodeStanding($0.replica) }).text
         let isSent = request.number <= cluster.network.sentCount
         var stall = ""
         if case .voteGranted = decision, trial.node(voter)?.isDiskStalled == true, trial.hasWaitingWrites(voter) {
@@ -52,7 +52,7 @@ extension WhyNotBuilder {
   /// Why a voter has not answered a candidate, and does not before its leader's lease is over; nil when no lease is behind it.
   private func lease(of voter: NodeID, _ standing: Replica, _ state: Cluster) -> String? {
     let term = standing.role == .preCandidate ? standing.term + 1 : standing.term
-    guard let replica = state.node(voter)?.raft?.replica, replica.term < term, replica.config.checkQuorum, replica.leader != noNode,
+    guard let replica = state.running(voter)?.replica, replica.term < term, replica.config.checkQuorum, replica.leader != noNode,
       replica.electionElapsed < replica.config.electionTicks, !state.network.isCut(Link(from: standing.id, to: voter))
     else { return nil }
     let ticks = replica.config.electionTicks - replica.electionElapsed

@@ -6,7 +6,7 @@ extension WhyNotBuilder {
     let subject = WhyNot.Subject.commit(index: index, content: content)
     if let record = cluster.commits[index] { return happened(subject, record, content) }
     let name = content.map { "\(index) = \(explainer.tag($0))" } ?? "index \(index)"
-    guard let leader = cluster.actingLeader, let replica = cluster.node(leader)?.raft?.replica else {
+    guard let leader = cluster.actingLeader, let replica = cluster.running(leader)?.replica else {
       var answer = WhyNot(
         subject: subject, hasHappened: false,
         headline: "\(name) is not committed, and \(cluster.leaderless): only a leader commits\(elections)",
@@ -32,7 +32,7 @@ extension WhyNotBuilder {
     if counted != index { explainOlderTerm(&answer, index, counted, leader, replica) }
     let steps = commitSteps(index, counted: counted)
     addWays(to: &answer, from: cluster, steps)
-    if isVotedOn(index, leader) || cluster.node(leader)?.raft?.fastStatus.closure != nil {
+    if isVotedOn(index, leader) || cluster.running(leader)?.fastStatus.closure != nil {
       addFastNeed(to: &answer, index, leader, replica)
     } else if cluster.settings.fastPath {
       answer.rule = answer.rule == .r5 ? .r6 : answer.rule
@@ -43,7 +43,7 @@ extension WhyNotBuilder {
 
   /// A leader whose term is over still commits by answers that were given before, as long as it has not heard of the higher term.
   private func lateCommit(_ answer: WhyNot, _ index: LogIndex, _ name: String) -> WhyNot? {
-    guard let leader = cluster.leader, let replica = cluster.node(leader)?.raft?.replica else { return nil }
+    guard let leader = cluster.leader, let replica = cluster.running(leader)?.replica else { return nil }
     var answer = answer
     findWays(for: &answer, from: cluster, commitSteps(index, counted: indexCounted(for: index, replica)), isBroad: false)
     answer.headline =
@@ -135,7 +135,7 @@ extension WhyNotBuilder {
 
   /// What the leader has counted for the index and everything before it: a delivery that changes nothing of it cannot help.
   private static func commitEffect(_ cluster: Cluster, _ index: LogIndex, _ leader: NodeID) -> [UInt64] {
-    guard let raft = cluster.node(leader)?.raft, raft.replica.role == .leader else { return [] }
+    guard let raft = cluster.running(leader), raft.replica.role == .leader else { return [] }
     var effect = [min(raft.replica.log.lastIndex, index), min(raft.replica.log.frontier, index)]
     for voter in raft.replica.tracker.voterNodes { effect.append(min(raft.replica.tracker.progress[voter]?.match ?? 0, index)) }
     for tally in raft.fastStatus.tallies where tally.index <= index {

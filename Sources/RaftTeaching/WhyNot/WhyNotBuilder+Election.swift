@@ -22,11 +22,11 @@ extension WhyNotBuilder {
     // What the candidate has now; where it is none yet, what it would have.
     let now = replica.role == .follower ? nil : cluster
     // Beside a slow disk the requests for votes leave only once the candidate's own vote is written (rule R18).
-    while state.canWrite(id), state.node(id)?.raft?.replica.role != .leader {
+    while state.canWrite(id), state.running(id)?.replica.role != .leader {
       state.apply(.persist(id))
       answer.opening.append(.persist(id))
     }
-    guard let standing = state.node(id)?.raft?.replica, standing.role == .candidate || standing.role == .preCandidate else {
+    guard let standing = state.running(id)?.replica, standing.role == .candidate || standing.role == .preCandidate else {
       return state.leader == id ? wins(answer, id) : denied(answer, id, replica)
     }
     if let lost = lostVotes(of: id, standing) {
@@ -36,7 +36,7 @@ extension WhyNotBuilder {
         : "\(name) does not lead, and cannot win term \(standing.term) any more: \(lost)"
       answer.rule = .oneVote
     }
-    addBallots(to: &answer, state, id, standing, counted: now?.node(id)?.raft?.replica ?? standing)
+    addBallots(to: &answer, state, id, standing, counted: now?.running(id)?.replica ?? standing)
     if let writes = waitingWrites(of: id) ?? unwrittenVote(of: id, state) {
       answer.obstacles.insert(WhyNot.Obstacle(node: id, text: writes), at: 0)
     }
@@ -46,7 +46,7 @@ extension WhyNotBuilder {
 
   /// Says of a leader that another one leads a higher term, which it has not heard of.
   private func successor(of id: NodeID, _ replica: Replica) -> String {
-    guard let newer = cluster.leader, newer != id, let term = cluster.node(newer)?.raft?.replica.term, term > replica.term else {
+    guard let newer = cluster.leader, newer != id, let term = cluster.running(newer)?.replica.term, term > replica.term else {
       return cluster.deposal(of: id).map { ", but can commit nothing new any more: \($0)" } ?? ""
     }
     return ", and has not heard yet that \(nodeName(newer)) leads term \(term): it can commit nothing new any more"
@@ -98,7 +98,7 @@ extension WhyNotBuilder {
     }
     var state = cluster
     for input in answer.opening { state.apply(input) }
-    return state.node(id)?.raft?.replica.role == .follower ? openAfterWriting(&answer, for: id) ?? state : state
+    return state.running(id)?.replica.role == .follower ? openAfterWriting(&answer, for: id) ?? state : state
   }
 
   /// The same for a node that starts no election before its disk has written something, a snapshot for example; nil where that does not help.
@@ -109,7 +109,7 @@ extension WhyNotBuilder {
       inputs.append(.persist(id))
     }
     state.apply(.campaign(id))
-    guard !inputs.isEmpty, state.node(id)?.raft?.replica.role != .follower else { return nil }
+    guard !inputs.isEmpty, state.running(id)?.replica.role != .follower else { return nil }
     answer.opening = inputs + [.campaign(id)]
     return state
   }
@@ -128,13 +128,13 @@ extension WhyNotBuilder {
   func findElectionWays(for answer: inout WhyNot, _ state: Cluster, _ id: NodeID, isBroad: Bool = true) {
     let steps = WhyNotSteps(
       cluster: state, receiver: id, direct: [.voteResponse, .preVoteResponse], answered: [.vote, .preVote],
-      isFollowed: state.node(id)?.raft?.replica.role == .preCandidate
+      isFollowed: state.running(id)?.replica.role == .preCandidate
     ).steps { Self.electionEffect($0, id) }
     findWays(for: &answer, from: state, steps, isBroad: isBroad)
   }
 
   private static func electionEffect(_ cluster: Cluster, _ id: NodeID) -> [UInt64] {
-    guard let replica = cluster.node(id)?.raft?.replica else { return [] }
+    guard let replica = cluster.running(id)?.replica else { return [] }
     let votes = replica.tracker.voterNodes.map { voter -> UInt64 in
       switch replica.campaignVote(of: voter) {
       case true?: 2

@@ -9,7 +9,7 @@ extension WhyNotBuilder {
         subject: .fastTrack, hasHappened: false, isOutOfQuestion: true, headline: "the fast path is off for the life of this cluster",
         rule: .r17)
     }
-    guard let leader = cluster.actingLeader, let raft = cluster.node(leader)?.raft else {
+    guard let leader = cluster.actingLeader, let raft = cluster.running(leader) else {
       return leaderless(
         WhyNot(
           subject: .fastTrack, hasHappened: false, headline: "\(cluster.leaderless): only a leader counts votes\(elections)", rule: .r3))
@@ -42,7 +42,7 @@ extension WhyNotBuilder {
   }
 
   private static func openingEffect(_ cluster: Cluster, _ leader: NodeID) -> [UInt64] {
-    guard let replica = cluster.node(leader)?.raft?.replica, replica.role == .leader else { return [] }
+    guard let replica = cluster.running(leader)?.replica, replica.role == .leader else { return [] }
     return [replica.log.committed, replica.log.applied] + replica.tracker.voterNodes.map { replica.tracker.progress[$0]?.match ?? 0 }
   }
 }

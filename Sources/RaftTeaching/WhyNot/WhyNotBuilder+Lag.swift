@@ -11,7 +11,7 @@ extension WhyNotBuilder {
       answer.isOutOfQuestion = true
       return answer
     }
-    guard let leader = cluster.actingLeader, let replica = cluster.node(leader)?.raft?.replica else {
+    guard let leader = cluster.actingLeader, let replica = cluster.running(leader)?.replica else {
       if isRemoved(id) {
         answer.headline = "\(name) is no member, and no leader sends it anything (add \(id) makes it one)"
         answer.rule = .oneChange
@@ -83,7 +83,7 @@ extension WhyNotBuilder {
 
   /// How the log of a node that is down differs from the leader's.
   private func difference(of node: SimulatedNode, from leader: NodeID, held: LogIndex) -> String {
-    let (leading, last) = (nodeName(leader), cluster.node(leader)?.raft?.replica.log.lastIndex ?? 0)
+    let (leading, last) = (nodeName(leader), cluster.running(leader)?.replica.log.lastIndex ?? 0)
     if let conflict = conflict(of: node, with: leader, after: 0) {
       return "what it holds from \(conflict) on differs from \(leading)'s log"
     }
@@ -93,7 +93,7 @@ extension WhyNotBuilder {
 
   /// The first index behind the match at which a node's log differs from the leader's; nil when it does not.
   private func conflict(of node: SimulatedNode, with leader: NodeID, after match: LogIndex) -> LogIndex? {
-    guard let other = cluster.node(leader)?.raft?.replica.log else { return nil }
+    guard let other = cluster.running(leader)?.replica.log else { return nil }
     let own = node.raft?.replica.log
     let shared = min(own?.lastIndex ?? node.disk.lastIndex(), other.lastIndex)
     let from = max(match + 1, own?.firstIndex ?? node.disk.firstIndex(), other.firstIndex)
@@ -138,7 +138,7 @@ extension WhyNotBuilder {
   /// What keeps the node where it is, or what would move it.
   private func movement(of id: NodeID, _ leader: NodeID, _ progress: PeerProgress, last: LogIndex) -> String {
     if let obstruction = obstruction(of: id, to: leader) { return obstruction }
-    if let own = cluster.node(id)?.raft?.replica.term, let term = cluster.node(leader)?.raft?.replica.term, own > term {
+    if let own = cluster.running(id)?.replica.term, let term = cluster.running(leader)?.replica.term, own > term {
       return "is in term \(own), and takes nothing from a leader of term \(term): it needs a leader of term \(own) or later"
     }
     if let writes = waitingWrites(of: id) { return writes }
@@ -167,7 +167,7 @@ extension WhyNotBuilder {
     let steps = WhyNotSteps(
       cluster: start, receiver: leader, direct: [.appendResponse, .heartbeatResponse], answered: [.append, .snapshot, .heartbeat]
     ).steps { state in
-      guard let now = state.node(leader)?.raft?.replica, now.role == .leader, let follower = state.node(id) else { return [] }
+      guard let now = state.running(leader)?.replica, now.role == .leader, let follower = state.node(id) else { return [] }
       let progress = now.tracker.progress[id]
       return [progress?.match ?? 0, follower.application.appliedIndex, follower.raft?.replica.log.frontier ?? 0]
     }.filter { $0.peer(of: leader) == id }

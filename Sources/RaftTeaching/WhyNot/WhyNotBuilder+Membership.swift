@@ -5,7 +5,7 @@ import RaftSimulation
 extension WhyNotBuilder {
   /// The first change that waits at a leader before an index.
   func waitingChange(at leader: NodeID, before index: LogIndex = .max) -> Entry? {
-    guard let log = cluster.node(leader)?.raft?.replica.log else { return nil }
+    guard let log = cluster.running(leader)?.replica.log else { return nil }
     let last = min(log.lastIndex, index - 1)
     return log.applied >= last ? nil : (log.applied + 1...last).lazy.compactMap(log.entry).first(where: \.kind.isConfChange)
   }
@@ -61,10 +61,10 @@ extension WhyNotBuilder {
   /// The change that makes a node a member or a voter, and what it waits for: `+S4 stands at 2, and is not committed yet`. Nil where none waits.
   func admission(of id: NodeID) -> String? {
     guard let leader = authority, let change = waitingChange(at: leader), let after = membership(after: change, at: leader),
-      let now = cluster.node(leader)?.raft?.replica.tracker.config,
+      let now = cluster.running(leader)?.replica.tracker.config,
       after.voters.contains(id) && !now.voters.contains(id) || after.learners.contains(id) && !now.learners.contains(id)
     else { return nil }
-    let isCommitted = cluster.node(leader)?.raft.map { $0.replica.log.committed >= change.index } == true
+    let isCommitted = cluster.running(leader).map { $0.replica.log.committed >= change.index } == true
     return
       "\(EntryValue(change).quoted) stands at \(change.index), and \(isCommitted ? "\(nodeName(leader)) has not applied it yet" : "is not committed yet")"
   }
@@ -90,7 +90,7 @@ extension WhyNotBuilder {
 
   /// The membership to which a change leads; the core applies it.
   private func membership(after change: Entry, at leader: NodeID) -> TrackerConfig? {
-    guard var raft = cluster.node(leader)?.raft, let change = try? change.confChange() else { return nil }
+    guard var raft = cluster.running(leader)?.raw, let change = try? change.confChange() else { return nil }
     return (try? raft.applyConfChange(change)).map { _ in raft.replica.tracker.config }
   }
 }

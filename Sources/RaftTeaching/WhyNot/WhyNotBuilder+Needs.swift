@@ -45,7 +45,7 @@ extension WhyNotBuilder {
         let match = replica.tracker.progress[voter]?.match ?? 0
         let kinds = Self.replicating + [.propose] + (isOpen ? [.fastProposal, .fastVote] : [])
         let decisive = decisiveSteps(of: steps, voter, leader) { state in
-          state.node(leader)?.raft?.replica.tracker.progress.hasMatched(index, voter) == true
+          state.running(leader)?.replica.tracker.progress.hasMatched(index, voter) == true
             || isOpen && WhyNotBuilder(state).votersHeard(at: index, by: leader).contains(voter)
         }
         let silence = silence(of: voter, to: leader, endedBy: decisive, through: kinds) { $0.brings(index) || $0.bringsCloser(match) }
@@ -82,7 +82,7 @@ extension WhyNotBuilder {
       if !isVotedOn(index, leader) { return nothing + adrift }
       let (heard, voters) = (votersHeard(at: index, by: leader), replica.tracker.voterNodes.count)
       let quorum = replica.decisionQuorum(voters: voters)
-      if heard.count >= quorum || cluster.node(leader)?.raft?.fastStatus.closure != nil { return nothing }
+      if heard.count >= quorum || cluster.running(leader)?.fastStatus.closure != nil { return nothing }
       let names = heard.isEmpty ? "" : " (\(nodeNames(heard)))"
       return "\(nothing): it decides by \(quorum) of \(voters) votes, and has \(heard.count)\(names)"
     }

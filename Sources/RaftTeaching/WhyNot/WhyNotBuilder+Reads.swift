@@ -48,7 +48,7 @@ extension WhyNotBuilder {
       addWays(to: &answer, from: cluster)
       return answer
     }
-    guard let leader = holder ?? cluster.leader, let replica = cluster.node(leader)?.raft?.replica, let leadership = replica.leadership
+    guard let leader = holder ?? cluster.leader, let replica = cluster.running(leader)?.replica, let leadership = replica.leadership
     else {
       answer.headline += ": nobody leads, and only a leader knows how far the log is committed"
       answer.rule = .throughLeader
@@ -74,7 +74,7 @@ extension WhyNotBuilder {
       + "\(replica.log.committed)\(noWayBack(from: leader, to: read.node))"
     answer.rule = .noop
     let steps = WhyNotSteps(cluster: cluster, receiver: leader, direct: [.appendResponse], answered: [.append]).steps { state in
-      guard let now = state.node(leader)?.raft?.replica else { return [] }
+      guard let now = state.running(leader)?.replica else { return [] }
       return [now.log.committed] + now.tracker.voterNodes.map { now.tracker.progress[$0]?.match ?? 0 }
     }
     addWays(to: &answer, from: cluster, steps)
@@ -88,7 +88,7 @@ extension WhyNotBuilder {
   {
     var answer = answer
     guard let pending = readOnly.pending.first(where: { $0.request.carries(read) }) else {
-      let knowsLeader = cluster.node(read.node)?.raft?.replica.leader != noNode
+      let knowsLeader = cluster.running(read.node)?.replica.leader != noNode
       let why =
         knowsLeader
         ? "\(nodeName(leader)), which leads, does not know of it, and nothing is on its way for it"
@@ -99,7 +99,7 @@ extension WhyNotBuilder {
       return answer
     }
     answer.headline += ": \(nodeName(leader)) has to hear from a quorum that it still leads"
-    if let newer = cluster.leader, newer != leader, let term = cluster.node(newer)?.raft?.replica.term, term > replica.term {
+    if let newer = cluster.leader, newer != leader, let term = cluster.running(newer)?.replica.term, term > replica.term {
       answer.headline += ", but it does not any more: \(nodeName(newer)) leads term \(term)"
     } else if let deposal = cluster.deposal(of: leader) {
       answer.headline += ", but it does not any more: \(deposal)"
@@ -107,7 +107,7 @@ extension WhyNotBuilder {
     answer.headline += noWayBack(from: leader, to: read.node)
     let count = replica.count { $0 == leader || readOnly.acknowledged(by: $0) >= pending.number ? true : nil }
     let steps = WhyNotSteps(cluster: cluster, receiver: leader, direct: [.heartbeatResponse], answered: [.heartbeat]).steps { state in
-      guard let now = state.node(leader)?.raft?.replica.leadership else { return [] }
+      guard let now = state.running(leader)?.replica.leadership else { return [] }
       return [UInt64(now.readOnly.pending.count)] + replica.tracker.voterNodes.map(now.readOnly.acknowledged)
     }
     addWays(to: &answer, from: cluster, steps)

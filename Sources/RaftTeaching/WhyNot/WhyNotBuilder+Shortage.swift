@@ -27,7 +27,7 @@ extension WhyNotBuilder {
 
   /// Whether a word of the leader is on its way to a voter that will take it.
   private func isAboutToHear(_ voter: NodeID, from leader: NodeID) -> Bool {
-    let term = cluster.node(voter)?.raft?.replica.term ?? 0
+    let term = cluster.running(voter)?.replica.term ?? 0
     return cluster.network.messages.contains { item in
       item.link == Link(from: leader, to: voter) && [.append, .heartbeat].contains(item.message.kind) && item.message.term >= term
         && cluster.network.status(of: item) == .inFlight

@@ -12,7 +12,7 @@ extension WhyNotBuilder {
   func silence(
     of node: NodeID, to receiver: NodeID, carried kinds: [MessageKind], asked requests: [MessageKind], reason: String?
   ) -> String {
-    let term = cluster.node(receiver)?.raft?.replica.term ?? 0
+    let term = cluster.running(receiver)?.replica.term ?? 0
     let answer = cluster.network.messages.first {
       kinds.contains($0.message.kind) && $0.link == Link(from: node, to: receiver) && $0.message.term >= term
     }
@@ -33,7 +33,7 @@ extension WhyNotBuilder {
   ) -> String {
     let helpful = steps.filter { $0.message != nil && $0.speaks(for: node, to: receiver) }
     if let item = helpful.first(where: { $0.link.from == node })?.message.flatMap(cluster.network.message) { return travels(item) }
-    let term = cluster.node(receiver)?.raft?.replica.term ?? 0
+    let term = cluster.running(receiver)?.replica.term ?? 0
     let answer = cluster.network.messages.first {
       concerns($0.message) && $0.link == Link(from: node, to: receiver) && $0.message.term >= term
         && cluster.network.passage(of: $0) != .inFlight
@@ -63,7 +63,7 @@ extension WhyNotBuilder {
 
   /// Why a message will come to nothing when it arrives: its receiver has seen a higher term.
   private func futility(of message: Message) -> String? {
-    guard let term = cluster.node(message.to)?.raft?.replica.term, message.term > 0, message.term < term else { return nil }
+    guard let term = cluster.running(message.to)?.replica.term, message.term > 0, message.term < term else { return nil }
     return ", but counts for nothing: it is of term \(message.term), and \(nodeName(message.to)) is in term \(term)"
   }
 

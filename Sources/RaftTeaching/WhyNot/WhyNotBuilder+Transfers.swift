@@ -7,7 +7,7 @@ extension WhyNotBuilder {
   func campaignOrder(to id: NodeID) -> InFlightMessage? {
     cluster.network.messages.first {
       $0.message.kind == .timeoutNow && $0.message.to == id && cluster.network.passage(of: $0) == .inFlight
-        && $0.message.term == cluster.node(id)?.raft?.replica.term
+        && $0.message.term == cluster.running(id)?.replica.term
     }
   }
 
@@ -22,7 +22,7 @@ extension WhyNotBuilder {
 
   /// How far a leader is that hands over to the node without having reached it; nil where none does.
   func transfer(to id: NodeID) -> String? {
-    guard let leader = cluster.leader, successor(of: leader) == id, let replica = cluster.node(leader)?.raft?.replica else { return nil }
+    guard let leader = cluster.leader, successor(of: leader) == id, let replica = cluster.running(leader)?.replica else { return nil }
     let (sender, last, match) = (nodeName(leader), replica.log.lastIndex, replica.tracker.progress[id]?.match ?? 0)
     let order = cluster.network.messages.first { $0.message.kind == .timeoutNow && $0.link == Link(from: leader, to: id) }
     let obstacle =
@@ -45,12 +45,12 @@ extension WhyNotBuilder {
     answer.headline = "\(nodeName(id)) does not lead yet: \(transfer)"
     addWays(to: &answer, from: cluster)
     if answer.ways.isEmpty && (answer.ticks ?? .max) > cluster.settings.electionTicks { return nil }
-    let match = cluster.node(leader)?.raft?.replica.tracker.progress[id]?.match ?? 0
+    let match = cluster.running(leader)?.replica.tracker.progress[id]?.match ?? 0
     let silence = silence(of: id, to: leader, endedBy: answer.helpful, through: Self.replicating + [.timeoutNow]) { $0.bringsCloser(match) }
     answer.obstacles.append(WhyNot.Obstacle(node: id, text: silence))
     return answer
   }
 
   /// Whom a leader hands over to.
-  private func successor(of leader: NodeID) -> NodeID { cluster.node(leader)?.raft?.replica.transferee ?? noNode }
+  private func successor(of leader: NodeID) -> NodeID { cluster.running(leader)?.replica.transferee ?? noNode }
 }

@@ -6,7 +6,7 @@ extension WhyNotBuilder {
   /// Whether votes can bring an index about: some were given or are on their way, or somebody proposes straight to all nodes. What a leader appends by itself
   /// nobody votes on.
   func isVotedOn(_ index: LogIndex, _ leader: NodeID) -> Bool {
-    guard cluster.settings.fastPath, let raft = cluster.node(leader)?.raft else { return false }
+    guard cluster.settings.fastPath, let raft = cluster.running(leader) else { return false }
     if raft.fastStatus.tallies.contains(where: { $0.index == index && !$0.candidates.isEmpty }) { return true }
     let kinds: [MessageKind] = [.fastProposal, .fastVote]
     return cluster.network.messages.contains { kinds.contains($0.message.kind) && $0.message.entries.contains { $0.index == index } }
@@ -15,7 +15,7 @@ extension WhyNotBuilder {
 
   /// Who has told a leader what stands at an index.
   func votersHeard(at index: LogIndex, by leader: NodeID) -> [NodeID] {
-    let tally = cluster.node(leader)?.raft?.fastStatus.tallies.first { $0.index == index }
+    let tally = cluster.running(leader)?.fastStatus.tallies.first { $0.index == index }
     return (tally?.candidates.flatMap(\.voters) ?? []).sorted()
   }
 
@@ -29,7 +29,7 @@ extension WhyNotBuilder {
   }
 
   func addFastNeed(to answer: inout WhyNot, _ index: LogIndex, _ leader: NodeID, _ replica: Replica) {
-    guard cluster.settings.fastPath, let raft = cluster.node(leader)?.raft else { return }
+    guard cluster.settings.fastPath, let raft = cluster.running(leader) else { return }
     if let closure = raft.fastStatus.closure {
       answer.needs.append(
         WhyNot.Need(what: "the fast track", nodes: [], needed: 1, text: "the fast track is closed at \(nodeName(leader)): \(closure.words)")
@@ -69,7 +69,7 @@ extension WhyNotBuilder {
   /// Whether a voter holds another value at an index than one, or has voted for another.
   private func holdsOther(than content: ContentID, at index: LogIndex, _ voter: NodeID, _ tally: FastTally?) -> Bool {
     if tally?.candidates.contains(where: { $0.content != content && $0.voters.contains(voter) }) == true { return true }
-    guard let replica = cluster.node(voter)?.raft?.replica else { return false }
+    guard let replica = cluster.running(voter)?.replica else { return false }
     let held = replica.log.entry(at: index) ?? replica.slots.entries.first { $0.index == index }
     return held.map { $0.content != content } ?? false
   }

@@ -117,7 +117,7 @@ struct WhyNotBuilder {
 
   /// What a leader does that hands over: it appends and decides nothing meanwhile. Nil where none is handing over.
   var handingOver: String? {
-    guard let leader = cluster.leader, let successor = cluster.node(leader)?.raft?.replica.transferee, successor != noNode else {
+    guard let leader = cluster.leader, let successor = cluster.running(leader)?.replica.transferee, successor != noNode else {
       return nil
     }
     return "\(nodeName(leader)) is handing over to \(nodeName(successor)), and appends and decides nothing meanwhile"

@@ -8,10 +8,10 @@ extension WhyNot.Subject {
     switch self {
     case .commit(let index, let content):
       return cluster.commits[index].map { content == nil || $0.entry.content == content } ?? false
-    case .elect(let node): return cluster.node(node)?.raft?.replica.role == .leader
+    case .elect(let node): return cluster.running(node)?.replica.role == .leader
     case .fastTrack:
       return cluster.settings.fastPath
-        && cluster.actingLeader.flatMap { cluster.node($0)?.raft }.map { $0.fastStatus.closure == nil } ?? false
+        && cluster.actingLeader.flatMap { cluster.running($0) }.map { $0.fastStatus.closure == nil } ?? false
     case .read(let number): return cluster.readAnswers.contains { $0.request.number == number }
     case .lag(let node): return cluster.hasCaughtUp(node)
     }
@@ -29,7 +29,7 @@ extension WhyNot.Subject {
       guard let answer = end.readAnswers.last(where: { $0.request.number == number }) else { return "" }
       return "\(nodeName(answer.request.node)) reads \(answer.value.map { "‘\($0)’" } ?? "that ‘\(answer.request.key)’ has no value")"
     case .lag(let node):
-      guard let leader = end.actingLeader, leader != node, let last = end.node(leader)?.raft?.replica.log.lastIndex else {
+      guard let leader = end.actingLeader, leader != node, let last = end.running(leader)?.replica.log.lastIndex else {
         return "\(nodeName(node)) leads, and the others follow its log"
       }
       return "\(nodeName(node)) has all of \(nodeName(leader))'s log, up to \(last)"
@@ -46,10 +46,10 @@ extension Cluster {
   /// Whether a node has all of the leader's log, knows as much of it to be committed as the leader, and has applied that; and whether the leader knows
   /// that it has the log.
   fileprivate func hasCaughtUp(_ id: NodeID) -> Bool {
-    guard let leader = actingLeader, let log = node(leader)?.raft?.replica.log else { return false }
+    guard let leader = actingLeader, let log = running(leader)?.replica.log else { return false }
     if id == leader { return true }
     guard let follower = node(id), let own = follower.raft?.replica.log, own.lastIndex >= log.lastIndex else { return false }
-    return node(leader)?.raft?.replica.tracker.progress[id]?.match == log.lastIndex && own.frontier >= log.frontier
+    return running(leader)?.replica.tracker.progress[id]?.match == log.lastIndex && own.frontier >= log.frontier
       && follower.application.appliedIndex >= log.frontier
   }
 }

@@ -64,7 +64,7 @@ public enum WhyQuestion: Hashable, Sendable {
   /// The node whose log the leader knows least of.
   private static func laggard(in cluster: Cluster) -> NodeID {
     let builder = WhyNotBuilder(cluster)
-    let progress = cluster.leader.flatMap { cluster.node($0)?.raft?.replica.tracker.progress }
+    let progress = cluster.leader.flatMap { cluster.running($0)?.replica.tracker.progress }
     let rest = cluster.nodes.map(\.id).filter { $0 != cluster.leader }
     let members = rest.filter { !builder.isRemoved($0) }
     let others = members.isEmpty ? rest : members

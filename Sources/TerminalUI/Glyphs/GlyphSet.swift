@@ -73,8 +73,11 @@ public struct GlyphSet: Hashable, Sendable {
   /// A number in low digits behind a word, `a₁₂`; behind a colon where there are none, `a:12`.
   public func low(_ number: UInt64) -> String {
     if isASCII || isConsole { return ":\(number)" }
-    return String(String.UnicodeScalarView("\(number)".unicodeScalars.compactMap { Unicode.Scalar($0.value - 0x30 + 0x2080) }))
+    let last = Self.lowDigits[Int(number % 10)]
+    return number < 10 ? last : low(number / 10) + last
   }
+
+  private static let lowDigits = ["₀", "₁", "₂", "₃", "₄", "₅", "₆", "₇", "₈", "₉"]
 
   /// `▅` how much is left of something, in eighths; in tenths by a digit where there is only ASCII.
   public func level(_ part: Int, of whole: Int) -> String {

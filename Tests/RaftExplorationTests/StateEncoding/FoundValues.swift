@@ -38,7 +38,9 @@ struct FoundValues {
       }
     }
     let name = typeName(type)
-    for child in Mirror(reflecting: value).children where !skipped.contains("\(name).\(child.label ?? "")") { search(child.value) }
+    for child in Mirror(reflecting: value).children where !skipped.contains("\(name).\(fieldName(child.label ?? ""))") {
+      search(child.value)
+    }
   }
 
   private static func wrapped(_ value: Any) -> [Any] {

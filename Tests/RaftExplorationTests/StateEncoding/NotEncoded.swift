@@ -1,7 +1,7 @@
 /// Fields that the encoding of a state leaves out, each with the reason.
 enum NotEncoded {
-  /// Types whose fields make sense together only. They are exchanged whole.
-  static let wholes = ["FrontTrimmedArray", "PagedArray", "LinkTable", "Inflights", "SnapshotContent"]
+  /// Types whose fields make sense together only. They are exchanged whole. What a box holds is tried by itself.
+  static let wholes = ["Boxed", "FrontTrimmedArray", "PagedArray", "LinkTable", "Inflights", "SnapshotContent"]
 
   /// What no encoding has.
   static let always = [

@@ -3,6 +3,9 @@
 /// What a type is called within its module, such as `Replica` or `FastProposer.Pending`.
 func typeName(_ type: Any.Type) -> String { String(reflecting: type).replacing(/Raft[A-Za-z]*\./, with: "") }
 
+/// What a stored field is called in the sources: one in a box is stored with an underscore.
+func fieldName(_ stored: String) -> String { String(stored.trimmingPrefix("_")) }
+
 /// A stored field of a type, found by reflection, so that nobody can forget one.
 struct StoredField {
   /// Its name; behind dots where it lies in a struct within the type.
@@ -15,7 +18,7 @@ struct StoredField {
   static func all(of type: Any.Type, isTakenApart: (Any.Type) -> Bool) -> [StoredField] {
     var fields: [StoredField] = []
     _ = _forEachField(of: type, options: _EachFieldOptions(rawValue: type is AnyClass ? 1 : 0)) { name, offset, type, kind in
-      let field = StoredField(name: String(cString: name), offset: offset, type: type)
+      let field = StoredField(name: fieldName(String(cString: name)), offset: offset, type: type)
       if kind == .struct && isTakenApart(type) {
         fields += all(of: type, isTakenApart: isTakenApart).map {
           StoredField(name: "\(field.name).\($0.name)", offset: offset + $0.offset, type: $0.type)

@@ -14,7 +14,7 @@ import TerminalUI
 /// ```
 struct TimeSpaceDiagram {
   let run: Run
-  let view: ClusterView
+  @Boxed var view: ClusterView
   let scale: DiagramScale
   /// The message that is selected.
   let selected: MessageNumber?

@@ -50,9 +50,8 @@ extension CountBuilder {
 
   private func ballots(_ count: QuorumCount, _ state: (NodeID) -> Ballot.State) -> [Ballot] {
     let voters = Set(count.halves.flatMap(\.voters)).sorted()
-    return voters.map { voter in
-      Ballot(voter: voter, state: count.agreeing.contains(voter) ? .agrees : state(voter))
-    }
+    let agreeing = count.agreeing
+    return voters.map { Ballot(voter: $0, state: agreeing.contains($0) ? .agrees : state($0)) }
   }
 }
 
@@ -97,7 +96,7 @@ extension CountBuilder {
 
   /// Before anybody has been counted, a candidate's own vote waits for its disk.
   private func firstCount(of election: Election) -> QuorumCount? {
-    guard election.isRunning, let replica = cluster.node(election.candidate)?.raft?.replica else { return nil }
+    guard election.isRunning, let replica = cluster.running(election.candidate)?.replica else { return nil }
     return replica.count { replica.campaignVote(of: $0) }
   }
 
