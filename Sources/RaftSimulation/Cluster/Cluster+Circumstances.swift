@@ -31,7 +31,7 @@ extension Cluster {
 
   private func backlog(at position: Int) -> Backlog? {
     let applied = nodes[position].application.appliedIndex
-    guard let raft = nodes[position].raft, max(raft.replica.log.committed, raft.replica.log.fast) > applied else { return nil }
+    guard let raft = nodes[position].raft, raft.replica.log.frontier > applied else { return nil }
     return Backlog(applied: applied, written: raft.storage.lastIndex(), isHeld: nodes[position].isApplicationHeld)
   }
 

@@ -59,7 +59,7 @@ extension Network {
 
   /// The message that play mode would deliver next. Complexity: linear in the number of undeliverable ones.
   public var nextDeliverable: InFlightMessage? {
-    messages.indices.first { status(of: messages[$0]) == .inFlight }.map { messages[$0] }
+    messages.first { status(of: $0) == .inFlight }
   }
 
   private func position(of number: MessageNumber) -> Int? {
@@ -196,17 +196,7 @@ extension Network {
   mutating func removeBlocked(dueBy time: UInt64) -> [InFlightMessage] {
     let positions = positionsOfBlocked(dueBy: time)
     let lost = positions.map { messages[$0] }
-    guard let first = positions.first else { return [] }
-    var (end, next) = (first, 0)
-    for position in first..<messages.count {
-      if next < positions.count && positions[next] == position {
-        next += 1
-      } else {
-        messages.swapAt(end, position)
-        end += 1
-      }
-    }
-    messages.removeLast(lost.count)
+    if !lost.isEmpty { messages.removeSubranges(RangeSet(positions, within: messages)) }
     return lost
   }
 

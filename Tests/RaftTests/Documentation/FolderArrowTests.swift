@@ -10,6 +10,11 @@ import Testing
     #expect(arrows.circle == nil)
   }
 
+  /// Many modules have one folder, so a reader that finds nothing would pass above.
+  @Test func theArrowsOfRealFoldersAreSeen() throws {
+    #expect(try FolderArrows(module: "RaftSimulation").arrows["Cluster"]?.contains("Network") == true)
+  }
+
   @Test func aCircleIsFound() {
     var arrows = FolderArrows(files: [
       "Disk/Disk.swift": "public struct Disk { var node: Node }", "Node/Node.swift": "struct Node {}\n// a Disk in a comment is no arrow",
