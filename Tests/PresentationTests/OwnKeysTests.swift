@@ -64,7 +64,7 @@ import Presentation
       (":", "Tab completes"), ("p", "Enter proposes"), ("/", "Enter searches"), ("F", "q back"), ("?", "j k scroll"),
     ] {
       stage.type(key)
-      #expect(stage.keyBar.contains(hint) && !stage.keyBar.contains("K kill leader  x crash  X restart  c cut"), "\(key): \(stage.keyBar)")
+      #expect(stage.keyBar.contains(hint) && stage.keyBar != main, "\(key): \(stage.keyBar)")
       stage.press(.escape)
       #expect(stage.keyBar == main, "\(key)")
     }
@@ -100,6 +100,58 @@ import Presentation
     #expect(stage.shows("is down already; Z restarts it"))
     stage.type("h.")
     #expect(stage.shows("the old future stays (b)"))
+  }
+
+  @Test("an action without a key is not called by a command that does not exist")
+  func unbound() throws {
+    let stage = try Stage(keys: [("branches", [])])
+    stage.type("h.")
+    #expect(stage.shows("[branches: no key]"))
+  }
+
+  @Test("the help tells each key once, with what it does in the pane that has the keys")
+  func helpOfPanes() throws {
+    func help(after prepare: (Stage) -> Void) throws -> String {
+      let stage = try Stage()
+      prepare(stage)
+      stage.type("?")
+      return stage.picture(120, 250)
+    }
+    let (nodes, messages, lesson) = try (help { _ in }, help { $0.press(.tab) }, help { $0.command("lesson what-is-a-log") })
+    #expect(nodes.contains("i Enter") && nodes.contains("Scroll the logs to lower indexes") && !nodes.contains("In this pane"))
+    #expect(messages.contains("Deliver the selected message now") && !messages.contains("i Enter"))
+    #expect(messages.contains("back and forward by a screenful") && !messages.contains("Scroll the logs to lower indexes"))
+    #expect(lesson.contains("play the events up to the next text") && !lesson.contains("Forward to the next election"))
+  }
+
+  @Test("while a list is searched, letters are letters, and the bar tells the keys that are left", arguments: ["O", "V"])
+  func filter(key: String) throws {
+    let stage = try Stage(keys: [("choose", ["z"])])
+    stage.type(key + "/log")
+    #expect(stage.keyBar.contains("↑ ↓ select  Enter ") && !stage.keyBar.contains("j k") && !stage.keyBar.contains("? help"))
+    stage.press(.enter)
+    #expect(stage.application.nameOnTop == nil)
+  }
+
+  @Test("while a mark waits for its letter, the bar says so")
+  func mark() throws {
+    let stage = try Stage()
+    stage.type("m")
+    #expect(stage.keyBar.contains("a-z names the mark  Esc cancels") && !stage.keyBar.contains("propose"))
+  }
+
+  @Test("the wheel scrolls and a click beside a question answers it, whatever keys do that")
+  func mouse() throws {
+    let stage = try Stage(keys: [("row-down", ["j"]), ("stay", ["z"])])
+    stage.type("?")
+    let before = stage.picture(120, 36)
+    stage.application.handle(.mouse(MouseEvent(.wheelDown, at: Point(x: 60, y: 10))))
+    #expect(stage.picture(120, 36) != before)
+    stage.press(.escape)
+    stage.type("xq")
+    #expect(stage.shows("not saved") && stage.application.nameOnTop == "LeavingOverlay")
+    stage.application.handle(.mouse(MouseEvent(.press(.left), at: Point(x: 0, y: 2))))
+    #expect(stage.application.nameOnTop == nil && stage.effects().isEmpty)
   }
 
   @Test("a cluster of one node has an empty link matrix, which says why and closes")

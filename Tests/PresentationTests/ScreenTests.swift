@@ -219,11 +219,21 @@ import UserFiles
     }
   }
 
+  /// How many properties are judged stands in the first status line only. Another count anywhere else would show.
+  private func withCountOnce(_ text: String) -> String {
+    guard let first = text.firstMatch(of: /(\d+) checks ok/) else { return text }
+    let mask = String(repeating: "#", count: first.1.count)
+    let rest = ["checks ok", "invariants hold", "hold"].reduce(text[first.range.upperBound...]) {
+      $0.replacing(" \(first.1) \($1)", with: " \(mask) \($1)")
+    }
+    return String(text[..<first.range.upperBound] + rest)
+  }
+
   @Test("each moment, from the second row to the last but one; the status lines and the bars of keys of all in one record each")
   func golden() throws {
     let screens = try Moment.allCases.flatMap { try self.screens(of: $0) }
     for (name, record) in screens { try Recording.expect(record.text, as: name) }
-    try Recording.expect(SharedRows(screens) { _ in 0 }.record.text, as: "status")
+    try Recording.expect(withCountOnce(SharedRows(screens) { _ in 0 }.record.text), as: "status")
     try Recording.expect(SharedRows(screens) { $0.unicode.size.height - 1 }.record.text, as: "keys")
   }
 

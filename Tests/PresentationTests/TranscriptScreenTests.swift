@@ -42,6 +42,15 @@ import Testing
     #expect(picture.contains("1 differ"))
   }
 
+  @Test("Ctrl-c quits, whatever a person has bound")
+  func interrupt() throws {
+    var keys = KeyMap.standard
+    try keys.rebind("quit", to: ["Z"])
+    var application = try TranscriptScreen(try TranscriptFile(parsing: text, name: "example.txt"), keyMap: keys)
+    application.handle(.control("c"))
+    #expect(application.takeEffects() == [.quit])
+  }
+
   @Test("in the help, many keys do not run into what they do")
   func manyKeys() throws {
     var application = try application()

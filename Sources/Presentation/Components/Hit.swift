@@ -28,6 +28,8 @@ struct Hit: Hashable, Sendable {
     case action(Action)
     /// The same as pressing a key.
     case key(KeyEvent)
+    /// What is left of the screen beside what lies on top.
+    case beside
     case message(MessageNumber)
     /// A row of a list.
     case choice(Int)

@@ -1,9 +1,9 @@
 import TerminalUI
 
 extension KeyMap {
-  /// The name of the first key that does something, as messages call it; the action's own name where it has no key.
+  /// The name of the first key that does something, as messages call it; where it has no key, that is said.
   func name(of action: Action) -> String {
-    guard let key = keys(of: action).first else { return ":\(action.name)" }
+    guard let key = keys(of: action).first else { return "[\(action.name): no key]" }
     return KeyName.text(key)
   }
 

@@ -22,6 +22,8 @@ struct KeyOffer: Sendable {
   var fixedKeys: String
   /// Where it is told.
   var place: Place
+  /// Whether its keys do what the table of keys says of them, so that the help of the main screen need not tell them again.
+  private(set) var isAsInTable = false
 
   init(_ actions: Action..., label: String, help: String? = nil, place: Place = .everywhere) {
     self.actions = actions
@@ -38,5 +40,12 @@ struct KeyOffer: Sendable {
     self.label = label
     help = label
     self.place = place
+  }
+
+  /// The same offer, by a pane that gives the keys no meaning of its own.
+  var asInTable: KeyOffer {
+    var offer = self
+    offer.isAsInTable = true
+    return offer
   }
 }

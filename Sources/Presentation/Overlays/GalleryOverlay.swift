@@ -40,6 +40,7 @@ struct GalleryOverlay: ListComponent {
   private var filter = ListFilter()
 
   var isTyping: Bool { filter.isTyping }
+  var offers: [KeyOffer] { filter.offers(enter: "opens it") ?? Self.allOffers }
 
   private var items: [GalleryItem] { GalleryItem.all.filter { filter.accepts("\($0.kind) \($0.name) \($0.summary)") } }
 
@@ -56,11 +57,11 @@ struct GalleryOverlay: ListComponent {
       cursor = ListCursor()
       return []
     }
-    if !filter.isTyping && press.action == .search {
+    if press.action == .search {
       filter.begin()
       return []
     }
-    return handleRow(press, scene)
+    return handleRow(filter.forList(press), scene)
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {

@@ -25,6 +25,7 @@ struct GlossaryOverlay: ListComponent {
   }
 
   var isTyping: Bool { filter.isTyping }
+  var offers: [KeyOffer] { filter.offers(enter: "closes") ?? Self.allOffers }
 
   private var entries: [Glossary.Entry] {
     Glossary.entries.filter { entry in
@@ -62,7 +63,7 @@ struct GlossaryOverlay: ListComponent {
       filter.begin()
       return []
     }
-    return handleRow(press, scene)
+    return handleRow(filter.forList(press), scene)
   }
 
   /// A click on a word shows it, and one on a word that belongs to it goes there.

@@ -8,8 +8,8 @@ struct HelpOverlay: ReadingComponent {
 
   /// What it is about.
   enum Subject: Sendable {
-    /// The main screen, while a pane has the keys.
-    case main(Pane)
+    /// The main screen, while a pane has the keys and makes these offers.
+    case main(Pane, [KeyOffer])
     /// What lies below.
     case component(place: String, [KeyOffer])
   }
@@ -26,25 +26,34 @@ struct HelpOverlay: ReadingComponent {
 
   func lines(width: Int, _ scene: Scene) -> [StyledText] {
     switch subject {
-    case .main(let pane): Self.lines(pane, scene)
+    case .main(let pane, let offers): Self.lines(pane, offers, scene)
     case .component(_, let offers): Self.lines(offers, scene.keys, scene.glyphs)
     }
   }
 
-  private static func lines(_ pane: Pane, _ scene: Scene) -> [StyledText] {
+  private static func lines(_ pane: Pane, _ offers: [KeyOffer], _ scene: Scene) -> [StyledText] {
     var lines = [
       StyledText(
         "Each row is a node's log. A follower's proposal goes straight to all nodes, which keep it self-approved (round brackets) and vote to "
           + "the leader. The leader decides, and what it appends is leader-approved (square brackets).", .explanation), StyledText(),
     ].flatMap { $0.isEmpty ? [$0] : $0.wrapped(toColumns: 72) }
+    let own = offers.filter { !$0.isAsInTable }
+    lines += section("In this pane", Self.lines(own, scene.keys, scene.glyphs))
     for group in KeyBinding.Group.allCases {
-      let bindings = scene.keys.bindings(in: pane).filter { $0.group == group }
-      if bindings.isEmpty { continue }
-      lines.append(StyledText(group.rawValue, .heading, .bold))
-      for binding in bindings { lines += line(binding.keyText, binding.help, scene.glyphs) }
-      lines.append(StyledText())
+      let told = scene.keys.bindings(in: pane).filter { $0.group == group }.flatMap { binding -> [StyledText] in
+        // A key is told once, with what it does here.
+        let keys = binding.keys.filter {
+          scene.keys.action(for: $0, among: own) == nil && scene.keys.action(for: $0, in: pane) == binding.action
+        }
+        return line(keys, binding.help, scene.glyphs)
+      }
+      lines += section(group.rawValue, told)
     }
     return lines + Legend.groups.prefix(1).flatMap { $0.lines(scene.glyphs) }
+  }
+
+  private static func section(_ heading: String, _ lines: [StyledText]) -> [StyledText] {
+    lines.isEmpty ? [] : [StyledText(heading, .heading, .bold)] + lines + [StyledText()]
   }
 
   /// What the keys do where these offers are made.
@@ -52,8 +61,12 @@ struct HelpOverlay: ReadingComponent {
     offers.flatMap { offer -> [StyledText] in
       if !offer.fixedKeys.isEmpty { return line(offer.fixedKeys, offer.help, glyphs) }
       let keys = offer.actions.flatMap { action in map.keys(of: action).filter { map.action(for: $0, among: offers) == action } }
-      return keys.isEmpty ? [] : line(keys.map(KeyName.text).joined(separator: " "), offer.help, glyphs)
+      return line(keys, offer.help, glyphs)
     }
+  }
+
+  private static func line(_ keys: [KeyEvent], _ help: String, _ glyphs: GlyphSet) -> [StyledText] {
+    keys.isEmpty ? [] : line(keys.map(KeyName.text).joined(separator: " "), help, glyphs)
   }
 
   private static func line(_ keys: String, _ help: String, _ glyphs: GlyphSet) -> [StyledText] {

@@ -71,7 +71,7 @@ package enum Legend {
   private static let messages = [
     LegendEntry("14", "a message's number: :deliver 14, :drop 14", .message),
     LegendEntry("2nd delay", "how many messages, one after the other, it took to get here", .dim),
-    LegendEntry("held", "kept back until s lets it go", .messageHeld),
+    LegendEntry("held", "kept back until it is released", .messageHeld),
     LegendEntry("S3-/-S5", "the link is cut both ways", .linkCut), LegendEntry("S3-/>S5", "nothing passes from S3 to S5", .linkCut),
   ]
 

@@ -31,6 +31,19 @@ struct ListFilter: Hashable, Sendable {
     return true
   }
 
+  /// What the keys do while they are letters, whatever a person has bound; nil at other times.
+  func offers(enter label: String) -> [KeyOffer]? {
+    guard isTyping else { return nil }
+    return [
+      KeyOffer(fixed: "↑ ↓", label: "select"), KeyOffer(fixed: "Enter", label: label), KeyOffer(fixed: "Esc", label: "ends the search"),
+    ]
+  }
+
+  /// A key that was left to the list, with what it means there.
+  func forList(_ press: Press) -> Press {
+    isTyping ? Press(key: press.key, action: [.up: .rowUp, .down: .rowDown, .enter: .choose][press.key]) : press
+  }
+
   /// What stands beside the list's name: ` /snap`.
   var title: String { text.map { " /\($0)" } ?? "" }
 }

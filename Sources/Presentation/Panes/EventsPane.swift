@@ -6,7 +6,7 @@ import TerminalUI
 struct EventsPane: Component, Hashable {
   static let place = "the events"
   static let sees: Scene.Aspects = []
-  static let allOffers = [KeyOffer.rows("events", place: .help)]
+  static let allOffers = [KeyOffer.rows("events", place: .help).asInTable]
 
   /// How many events before the newest are left out.
   private var back = 0

@@ -15,9 +15,10 @@ struct FlowPane: Component, Hashable {
   private static let lookOffers = [
     KeyOffer(.cause, label: "cause", place: .help), KeyOffer(.enlarge, label: "large", place: .help),
     KeyOffer(.changeLook, label: "events, time or list", place: .help), KeyOffer(.zoomOut, .zoomIn, label: "zoom", place: .help),
-    KeyOffer(.olderIndexes, .newerIndexes, label: "back and forward by a screenful", place: .help),
   ]
-  static let allOffers = messageOffers + [KeyOffer.rows("messages", place: .help)] + lookOffers
+  static let allOffers =
+    (messageOffers + [KeyOffer.rows("messages", place: .help)] + lookOffers).map(\.asInTable)
+    + [KeyOffer(.olderIndexes, .newerIndexes, label: "back and forward by a screenful", place: .help)]
 
   /// How much later a message arrives for each time that its key is pressed.
   private static let delayMicroseconds: UInt64 = 10_000
@@ -162,7 +163,8 @@ extension FlowPane {
     case .duplicate: return .act(.duplicate(item.number))
     case .hold: return .act(item.status == .held ? .release(item.number) : .hold(item.number))
     case .reorder: return .act(.reorder(item.number, .last))
-    default: return .act(.delay(item.number, microseconds: UInt64(min(count, 1000)) * delayMicroseconds))
+    case .delay: return .act(.delay(item.number, microseconds: UInt64(min(count, 1000)) * delayMicroseconds))
+    default: preconditionFailure("\(action.name) does nothing to a message")
     }
   }
 

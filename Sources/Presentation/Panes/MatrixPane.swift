@@ -6,7 +6,7 @@ import TerminalUI
 struct MatrixPane: Component, Hashable {
   static let place = "the logs"
   static let sees = Scene.Aspects.node
-  static let allOffers = [KeyOffer(.olderIndexes, .newerIndexes, label: "indexes", place: .help)]
+  static let allOffers = [KeyOffer(.olderIndexes, .newerIndexes, label: "indexes", place: .help).asInTable]
 
   /// The last index that is shown; nil follows the end of the logs.
   private var indexLast: LogIndex?

@@ -86,7 +86,7 @@ extension ClusterScreen {
     case .checkout(let branch):
       run.checkout(branch)
       settle()
-    case .compare(let branch): _ = compare("\(branch)")
+    case .compare(let branch): compare(branch: branch)
     case .carryOut(let way, let opening): carryOut(way, opening: opening)
     case .follow(let found): follow(found)
     case .select(let node): selectedNode = node

@@ -1,4 +1,5 @@
 import RaftExploration
+import RaftSession
 import RaftSimulation
 import RaftTeaching
 
@@ -55,8 +56,13 @@ extension ClusterScreen {
       problem("there is no branch \"\(words)\"; there are \(run.branches.map(\.name).joined(separator: ", "))")
       return true
     }
-    if let comparison = run.compare(branch: branch.id) { show(comparison) }
+    compare(branch: branch.id)
     return true
+  }
+
+  /// Shows in what another branch differs from this one.
+  mutating func compare(branch: Branch.ID) {
+    if let comparison = run.compare(branch: branch) { show(comparison) }
   }
 
   private mutating func show(_ comparison: StateComparison) {

@@ -168,12 +168,10 @@ extension ClusterScreen {
   private mutating func drawOnTop(_ position: Int, _ scene: Scene, on canvas: inout Canvas) {
     canvas.owner = .top(position)
     var component = stack[position]
-    // A click beside what lies on top closes it.
-    let isClosed = component.offers.contains { $0.actions == [.close] }
     if !component.isWhole {
       // What lies below steps back.
       canvas.buffer.restyle(canvas.bounds) { $0 = Style(.dim, on: $0.surface) }
-      canvas.hit(canvas.bounds, .key(isClosed ? keyMap.keys(of: .close).first ?? .escape : .escape))
+      canvas.hit(canvas.bounds, .beside)
     }
     component.draw(in: canvas.bounds, on: &canvas, scene)
     stack[position] = component
@@ -187,7 +185,7 @@ extension ClusterScreen {
       if scene.layout?.kind == .stage, let rect = scene.layout?.hints {
         presenter.draw(in: rect, on: &canvas, autoplay)
       } else if let rect = scene.layout?.hints {
-        canvas.drawKeyBar(mainOffers(scene), last: help, in: rect)
+        canvas.drawKeyBar(pendingLetter?.offers ?? mainOffers(scene), last: pendingLetter == nil ? help : nil, in: rect)
       }
       return
     }

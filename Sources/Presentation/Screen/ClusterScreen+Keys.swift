@@ -61,11 +61,13 @@ extension ClusterScreen {
   }
 
   /// Gives a key to what lies on top; what it does not know is help.
-  private mutating func handleOnTop(_ key: KeyEvent) {
+  ///
+  /// - Parameter meant: what the mouse means by it, whatever key a person has bound to that.
+  mutating func handleOnTop(_ key: KeyEvent, as meant: Action? = nil) {
     let top = stack.count - 1
     if stack[top].isWhole { notice = nil }
     if stack[top].takesCounts && addDigit(key) { return }
-    let action = keyMap.action(for: key, among: stack[top].offers)
+    let action = meant ?? keyMap.action(for: key, among: stack[top].offers)
     let press = Press(key: key, action: action, count: count)
     count = nil
     // The scene must be gone before the run changes: a run that two hold is copied.
@@ -98,7 +100,7 @@ extension ClusterScreen {
   /// Opens the help of whatever has the keys.
   mutating func openHelp() {
     guard let top = stack.last else {
-      open(HelpOverlay(subject: .main(focus)))
+      open(HelpOverlay(subject: .main(focus, self[focus].offers)))
       return
     }
     if top is HelpOverlay { return }

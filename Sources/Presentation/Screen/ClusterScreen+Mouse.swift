@@ -20,15 +20,16 @@ extension ClusterScreen {
 
   /// The wheel scrolls what lies on top, or the pane under the pointer.
   private mutating func turnWheel(_ key: KeyEvent, at position: Point) {
-    guard stack.isEmpty else {
-      if !isTyping { handle(key) }
+    let action = key == .down ? Action.rowDown : .rowUp
+    if let top = stack.last {
+      if top.offers.contains(where: { $0.actions.contains(action) }) { handleOnTop(key, as: action) }
       return
     }
     let pane = hits.last { hit in
       if case .pane = hit.target { hit.rect.contains(position) } else { false }
     }
     if case .pane(let pane)? = pane?.target { focus = pane }
-    perform(key == .down ? .rowDown : .rowUp)
+    perform(action)
   }
 
   private mutating func press(at position: Point) {
@@ -42,9 +43,16 @@ extension ClusterScreen {
     case .pane(let pane): focus = pane
     case .action(let action): perform(action)
     case .key(let key): handle(key)
+    case .beside: closeByClick()
     case .node, .cell, .message, .choice, .link: click(hit)
     case .nothing: break
     }
+  }
+
+  /// A click beside what lies on top closes it, and answers a question with no.
+  private mutating func closeByClick() {
+    guard let top = stack.last else { return }
+    handleOnTop(.escape, as: top.offers.flatMap(\.actions).first { $0 == .close || $0 == .stay })
   }
 
   /// Gives a click to whoever has drawn there.

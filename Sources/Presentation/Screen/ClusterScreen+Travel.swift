@@ -154,13 +154,3 @@ extension ClusterScreen {
     return nil
   }
 }
-
-extension Input {
-  /// Whether a person chose this, rather than time or the network going their way.
-  var isIntervention: Bool {
-    switch self {
-    case .deliver, .tick, .recorded: false
-    default: true
-    }
-  }
-}

@@ -85,6 +85,11 @@ public struct ClusterScreen: Sendable {
   enum PendingLetter: Hashable, Sendable {
     case mark
     case jump
+
+    /// Until the letter has come, no key does anything else.
+    var offers: [KeyOffer] {
+      [KeyOffer(fixed: "a-z", label: self == .mark ? "names the mark" : "jumps to the mark"), KeyOffer(fixed: "Esc", label: "cancels")]
+    }
   }
 
   /// The screen of a run, at its cursor.

@@ -16,7 +16,7 @@ extension ScreenKey {
       "One event forward. At the end of the run, the oldest message arrives, or all clocks tick.", hintRank: 0
     )
     .travelling { $0.stepForward($1 ?? 1) },
-    KeyBinding([.character("h"), .left], .back, .time, "back", "One event back. A number before it repeats: 10h.", hintRank: 1)
+    KeyBinding([.character("h"), .left], .back, .time, "back", "One event back. A number before the key repeats it.", hintRank: 1)
       .travelling { $0.run.seek(to: $0.run.cursor - ($1 ?? 1)) },
     KeyBinding(
       [.character("L")], .nextMilestone, .time, "next milestone",
@@ -25,7 +25,7 @@ extension ScreenKey {
     .travelling { $0.goForward(milestones: $1 ?? 1) },
     KeyBinding([.character("H")], .previousMilestone, .time, "previous milestone", "Back to the previous one.")
       .travelling { $0.goBack(milestones: $1 ?? 1) },
-    KeyBinding([.character("g"), .home], .start, .time, "start", "To the start of the run. 41g goes to event 41.")
+    KeyBinding([.character("g"), .home], .start, .time, "start", "To the start of the run. With a number, to that event.")
       .travelling { $0.run.seek(to: $1 ?? 0) },
     KeyBinding([.character("G"), .end], .end, .time, "end", "To the end of the run.")
       .travelling { $0.goToEnd(or: $1) },
@@ -96,8 +96,10 @@ extension ScreenKey {
     KeyBinding([.character("s")], .hold, .network, "hold", "Hold the selected message back, or let it go again.", panes: [.flow])
       .answeredByPane,
     KeyBinding([.character("r")], .reorder, .network, "reorder", "Let the selected message arrive last.", panes: [.flow]).answeredByPane,
-    KeyBinding([.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. 5+ delays it by 50 ms.", panes: [.flow])
-      .answeredByPane,
+    KeyBinding(
+      [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. A number multiplies that.", panes: [.flow]
+    )
+    .answeredByPane,
     KeyBinding([.character(",")], .cause, .network, "cause", "Go from the selected message to the one that led to it.", panes: [.flow])
       .answeredByPane,
   ]

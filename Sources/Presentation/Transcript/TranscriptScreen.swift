@@ -52,6 +52,7 @@ public struct TranscriptScreen: ScreenModel, Sendable {
     switch key {
     case .mouse(let event): return handle(event)
     case .resize, .paste: return
+    case .control("c"): effects.append(.quit)
     default: press(keyMap.meant(key))
     }
   }

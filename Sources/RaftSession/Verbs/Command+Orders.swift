@@ -26,7 +26,7 @@ extension Command {
   ) { if case .forgetLeader(let node) = $0 { node } else { nil } }
 
   package static let tick = InputVerb(
-    "tick", .count, .atNode, help: "all clocks tick, or one node's", codes: 12, input: { .tick($1) }
+    "tick", .count, .atNode, help: "all clocks tick, or one node's", codes: 12, happensByItself: true, input: { .tick($1) }
   ) { if case .tick(let node) = $0 { ((), node) } else { nil } }
 
   package static let step = RunVerb(

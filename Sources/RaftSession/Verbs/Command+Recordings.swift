@@ -7,7 +7,6 @@ extension Command {
 
   package static let recorded = InputVerb(
     "recorded", .step, help: "something that a recording says, written by fastraft open alone", codes: 57,
-    isForOneRun: true,
-    input: Input.recorded
+    isForOneRun: true, happensByItself: true, input: Input.recorded
   ) { if case .recorded(let step) = $0 { step } else { nil } }
 }

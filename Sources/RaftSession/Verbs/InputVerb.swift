@@ -7,6 +7,7 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   package let help: String
   package let codes: [UInt8]
   package let isForOneRun: Bool
+  package let happensByItself: Bool
 
   private let parameters: (repeat each Part)
   private let input: @Sendable (repeat (each Part).Held) -> Input
@@ -21,7 +22,7 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   ///   - condition: what has to be so beside what the parameters ask for; false when there is nothing to do.
   ///   - held: what an input of this verb holds; nil for all others.
   init(
-    _ name: String, _ parameters: repeat each Part, help: String, codes: UInt8..., isForOneRun: Bool = false,
+    _ name: String, _ parameters: repeat each Part, help: String, codes: UInt8..., isForOneRun: Bool = false, happensByItself: Bool = false,
     input: @escaping @Sendable (repeat (each Part).Held) -> Input,
     condition: (@Sendable (Run, repeat (each Part).Held) throws(CommandFailure) -> Bool)? = nil,
     held: @escaping @Sendable (Input) -> (repeat (each Part).Held)?
@@ -31,6 +32,7 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
     self.help = help
     self.codes = codes
     self.isForOneRun = isForOneRun
+    self.happensByItself = happensByItself
     self.input = input
     self.condition = condition
     self.held = held
@@ -64,6 +66,8 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
     }
     return inputs
   }
+
+  package func gives(_ input: Input) -> Bool { held(input) != nil }
 
   package func command(for input: Input, lastingIn run: Run?) -> Command? {
     guard let held = held(input) else { return nil }

@@ -22,6 +22,11 @@ package protocol Verb: Sendable {
 package protocol RecordedVerb: Verb {
   /// The bytes that stand for its inputs in a journal.
   var codes: [UInt8] { get }
+  /// Whether its inputs also happen as time and the network go their way. Undo goes back to before the last input that does not.
+  var happensByItself: Bool { get }
+
+  /// Whether an input is one of its own.
+  func gives(_ input: Input) -> Bool
 
   /// The command for an input; nil when the input is another verb's.
   ///

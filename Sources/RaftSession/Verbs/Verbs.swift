@@ -25,3 +25,8 @@ package enum Verbs {
     preconditionFailure("no verb gives the input \(input)")
   }
 }
+
+extension Input {
+  /// Whether a person chose this, rather than time or the network going their way.
+  package var isIntervention: Bool { !Verbs.find(for: self) { $0.gives(self) ? $0.happensByItself : nil } }
+}

@@ -17,8 +17,8 @@ struct Start {
     guard let file else {
       run = Run(settings: settings)
       // The first screen is alive: a leader has been elected.
-      _ = try? run.perform(line: "campaign 1")
-      _ = try? run.perform(line: "settle")
+      run.act(.campaign(1))
+      _ = try? run.perform(.settle())
       return
     }
     if file.hasPrefix("fastraft1.") {

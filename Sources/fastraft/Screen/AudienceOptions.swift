@@ -10,7 +10,7 @@ struct AudienceOptions: ParsableArguments {
 
   @Flag(
     name: .long,
-    help: "Play a scenario or a lesson by itself, with pauses. Space stops it. Without a file, play the scenario first-steps.")
+    help: "Play a scenario or a lesson by itself, with pauses. Without a file, play the scenario first-steps.")
   var autoplay = false
 
   @Flag(name: .long, help: "Show each step at once, without messages that travel.")

@@ -10,7 +10,7 @@ struct TallyPane: Component, Hashable {
   static let sees: Scene.Aspects = []
   static let allOffers = [
     KeyOffer(.whyNot, label: "what is missing", place: .frame), KeyOffer(.why, label: "why this happened", place: .frame),
-  ]
+  ].map(\.asInTable)
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? { nil }
 
