@@ -11,6 +11,6 @@ struct TrialRandom {
   /// A number from 0 up to, not including, `bound`.
   mutating func draw(below bound: Int) -> Int {
     count += 1
-    return Int((seed &* 0x9E37_79B9_7F4A_7C15 &+ count &* 0xD1B5_4A32_D192_ED03).mixed % UInt64(bound))
+    return Int(UInt64.drawn(seed: seed, ordinal: count) % UInt64(bound))
   }
 }

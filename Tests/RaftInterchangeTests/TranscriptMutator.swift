@@ -79,7 +79,7 @@ struct TranscriptMutator {
 
   private mutating func below(_ bound: Int) -> Int {
     state &+= 1 << 32
-    var digest = Digest()
+    var digest = RunningSum()
     digest.combine(state)
     return Int(digest.value % UInt64(bound))
   }

@@ -95,7 +95,8 @@ import RaftTLS
   }
 
   private func door(beside address: String) throws -> OrderDoor? {
-    allowFaults ? OrderDoor(address: NodeTask.address(beside: address, by: 300), token: try Token(path: tokenFile ?? "\(data)/token")) : nil
+    allowFaults
+      ? OrderDoor(address: NodeTask.address(beside: address, by: 300), token: try OrderSecret(path: tokenFile ?? "\(data)/token")) : nil
   }
 
   private func security() throws -> TLSFiles? {

@@ -12,7 +12,7 @@ import RaftServer
 /// The answer names the nodes that the door stands for. What an order says about others is left to their doors.
 struct OrderDoor {
   var address: String
-  var token: Token
+  var token: OrderSecret
 
   /// Listens, and passes on what is ordered with the token.
   func listener(for nodes: [NodeID], obey: @escaping @Sendable (ClusterOrder) async throws -> Void) -> HTTPListener {

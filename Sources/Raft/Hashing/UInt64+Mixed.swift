@@ -9,3 +9,10 @@ extension UInt64 {
     return mixed ^ (mixed >> 31)
   }
 }
+
+extension UInt64 {
+  /// The random number of a seed that has so many before it. Each subject, such as a node, gets others.
+  package static func drawn(seed: UInt64, ordinal: UInt64, subject: UInt64 = 0) -> UInt64 {
+    (seed &* 0x9E37_79B9_7F4A_7C15 &+ ordinal &* 0xD1B5_4A32_D192_ED03 &+ subject).mixed
+  }
+}

@@ -10,6 +10,8 @@ package struct Leadership: Hashable, Sendable {
   var heartbeatElapsed = 0
   /// Reads that wait for a quorum's confirmation.
   package var readOnly = ReadOnlyRequests()
+  /// The index of the snapshot that a member cannot take, once a newer one was asked for; else 0.
+  var snapshotOutgrown: LogIndex = 0
   /// The fast track's part.
   package var fast: FastLeadership
 
@@ -36,6 +38,7 @@ extension Leadership: StateEncodable {
     encoder.encode(heartbeatElapsed)
     encoder.encode(readOnly)
     encoder.encode(fast)
+    if snapshotOutgrown > 0 { encoder.encode(snapshotOutgrown) }
   }
 }
 

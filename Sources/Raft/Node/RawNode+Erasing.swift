@@ -26,7 +26,7 @@ extension RawNode where Store == MemoryStorage {
   package mutating func eraseFlowControl() {
     // Behind a closed gate a node has nothing to tell its leader.
     if !replica.isGateOpen { replica.leader = noNode }
-    replica.snapshotOutgrown = 0
+    replica.lead { $1.snapshotOutgrown = 0 }
     for position in replica.tracker.progress.indices {
       let progress = replica.tracker.progress[at: position]
       // What is committed needs no more acknowledgements.

@@ -147,7 +147,7 @@ extension Replica {
         // Rule R10: the candidate is one of those who decide what is recovered. With asynchronous writes its own vote may come last; until
         // then neither its term nor the incarnation in the names that it would give out is durable.
         becomeLeader()
-        if role == .leader { broadcastAppend() }
+        lead { $0.broadcastAppend(&$1) }
       }
     case .lost:
       // Answers to a pre-vote carry a term of the future; the own one stays.

@@ -91,7 +91,7 @@ extension Replica {
       settleProposals()
       releasePostponedReads(&leadership)
     }
-    if log.lastIndex != lastBefore || log.fast != fastBefore { broadcastAppend() }
+    if log.lastIndex != lastBefore || log.fast != fastBefore { broadcastAppend(&leadership) }
   }
 
   /// Rule R4: with a classic quorum of votes the leader appends the value with most of them. The tally cannot make this unsafe, since a
@@ -121,7 +121,7 @@ extension Replica {
   mutating func decideForLoser(_ leadership: inout Leadership) {
     let last = log.lastIndex
     _ = decideAllHeld(cause: .askedAlone, &leadership)
-    if log.lastIndex != last { broadcastAppend() }
+    if log.lastIndex != last { broadcastAppend(&leadership) }
   }
 
   /// The highest index for which the leader holds a slot or a vote, or 0.
@@ -242,7 +242,7 @@ extension Replica {
       leadership.fast.undecided.stand()
       break
     }
-    if log.lastIndex != last { broadcastAppend() }
+    if log.lastIndex != last { broadcastAppend(&leadership) }
     advanceFastTrack(&leadership)
   }
 }

@@ -10,9 +10,6 @@ extension Replica {
   @inline(__always)
   func windowEnd(behind last: LogIndex) -> LogIndex { broken.contains(.windowUnbounded) ? .max : last + config.fastWindow }
 
-  /// The leader of this term whom the node has told of all its slots, if there is one.
-  package var votedForSlotsOf: NodeID { lastVotingOccasion.flatMap { $0.term == term ? $0.leader : nil } ?? noNode }
-
   /// Takes a fast proposal: fills empty slots, then votes (rules R2, L4, L5).
   mutating func handleFastProposal(_ message: Message) {
     guard fastPath else { return }

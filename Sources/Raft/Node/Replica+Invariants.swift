@@ -55,7 +55,7 @@ extension Replica {
 /// What is checked where it happens, because the state afterwards does not show it.
 extension Replica {
   /// Rule R5: the next index commits fast, whose entry is of the leader's term, and which a fast quorum of voters holds, each counted once.
-  func checkFastCommit(of entry: Entry, _ possibleEntries: PossibleEntries) throws(BrokenInvariant) {
+  package func checkFastCommit(of entry: Entry, _ possibleEntries: PossibleEntries) throws(BrokenInvariant) {
     try invariant(entry.index == log.frontier + 1, "commits index \(entry.index) fast, but the one before it is not committed (R5)")
     try invariant(entry.term == term, "commits index \(entry.index) of term \(entry.term) fast, but leads term \(term) (R5)")
     let holders = holders(of: entry.content, at: entry.index, possibleEntries)
@@ -65,7 +65,7 @@ extension Replica {
   }
 
   /// Rule R10: a quorum has granted, and what more than half of it reports at an index is recovered there.
-  func checkRecovery(_ recovered: [Entry], from candidacy: Candidacy) throws(BrokenInvariant) {
+  package func checkRecovery(_ recovered: [Entry], from candidacy: Candidacy) throws(BrokenInvariant) {
     try invariant(tracker.tally(candidacy.votes).result == .won, "leads term \(term) without a quorum of grants")
     let grants = tracker.voterNodes.filter { candidacy.votes.vote(of: $0) == true }
     var index = log.lastIndex + 1
@@ -74,6 +74,7 @@ extension Replica {
       if reports.isEmpty { return }
       let position = Int(index - log.lastIndex - 1)
       let choice = position < recovered.count ? recovered[position].content : .none
+      // Counted without ``QuorumSize``, so that a fault there is noticed here.
       for report in reports where 2 * reports.count(where: { $0.content == report.content }) > grants.count {
         try invariant(
           choice == report.content,

@@ -46,10 +46,10 @@ extension Replica {
       try admitAndAppend(entries, &leadership)
     } catch {
       // What was decided before it stays decided, and need not wait for a heartbeat.
-      if log.lastIndex != lastBefore { broadcastAppend() }
+      if log.lastIndex != lastBefore { broadcastAppend(&leadership) }
       throw error
     }
-    broadcastAppend()
+    broadcastAppend(&leadership)
   }
 
   private mutating func admitAndAppend(_ entries: consuming [Entry], _ leadership: inout Leadership) throws(RaftError) {

@@ -44,7 +44,7 @@ extension Replica {
       if config.stepDownOnRemoval { return becomeFollower(term: term, leader: noNode) }
       if fastPath {
         raiseBarrier(&leadership)
-        broadcastAppend()
+        broadcastAppend(&leadership)
       }
       return
     }
@@ -56,12 +56,12 @@ extension Replica {
 
   private mutating func replicateToChangedMembers(_ leadership: inout Leadership) {
     if maybeCommit(&leadership) {
-      broadcastAppend()
+      broadcastAppend(&leadership)
       return
     }
     // New members need not wait for the next heartbeat.
     for position in tracker.progress.indices where tracker.progress.ids[position] != id {
-      _ = maybeSendAppend(position, evenIfEmpty: false)
+      _ = maybeSendAppend(position, evenIfEmpty: false, &leadership)
     }
   }
 

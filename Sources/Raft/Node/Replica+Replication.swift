@@ -1,25 +1,29 @@
 extension Replica {
   /// Sends each follower what it lacks, or at least the frontiers.
-  mutating func broadcastAppend() {
+  mutating func broadcastAppend(_ leadership: inout Leadership) {
     var batch = AppendBatch()
     for position in tracker.progress.indices where tracker.progress.ids[position] != id {
-      _ = maybeSendAppend(position, evenIfEmpty: true, batch: &batch)
+      _ = maybeSendAppend(position, evenIfEmpty: true, batch: &batch, &leadership)
     }
   }
 
   /// Sends a follower what it lacks, or at least the frontiers.
-  mutating func sendAppend(_ position: Int) { _ = maybeSendAppend(position, evenIfEmpty: true) }
+  mutating func sendAppend(_ position: Int, _ leadership: inout Leadership) {
+    _ = maybeSendAppend(position, evenIfEmpty: true, &leadership)
+  }
 
   /// Sends a follower the next entries, unless flow control forbids it.
   ///
   /// - Returns: whether a message was sent.
-  mutating func maybeSendAppend(_ position: Int, evenIfEmpty: Bool) -> Bool {
+  mutating func maybeSendAppend(_ position: Int, evenIfEmpty: Bool, _ leadership: inout Leadership) -> Bool {
     var batch = AppendBatch()
-    return maybeSendAppend(position, evenIfEmpty: evenIfEmpty, batch: &batch)
+    return maybeSendAppend(position, evenIfEmpty: evenIfEmpty, batch: &batch, &leadership)
   }
 
   /// Sends a follower the next entries; followers that are equally far get the same batch.
-  private mutating func maybeSendAppend(_ position: Int, evenIfEmpty: Bool, batch: inout AppendBatch) -> Bool {
+  private mutating func maybeSendAppend(_ position: Int, evenIfEmpty: Bool, batch: inout AppendBatch, _ leadership: inout Leadership)
+    -> Bool
+  {
     if tracker.progress.isPaused(at: position) { return false }
     let next = tracker.progress.next(at: position)
     let isThrottled = tracker.progress.isThrottled(at: position)
@@ -33,7 +37,7 @@ extension Replica {
         batch = AppendBatch(first: next, previousTerm: previousTerm, entries: entries, isCut: isThrottled)
       } catch {
         // What cannot be read now is not gone, and no reason for a snapshot.
-        if !error.isTransient { return sendSnapshot(position) }
+        if !error.isTransient { return sendSnapshot(position, &leadership) }
         noteUnreadable("entries that a peer lacks", error)
         return false
       }
@@ -70,7 +74,7 @@ extension Replica {
   mutating func handleAppendResponse(_ message: Message, _ position: Int, _ leadership: inout Leadership) {
     tracker.progress[at: position].recentActive = true
     if message.reject && !broken.contains(.refusedAppendCounts) {
-      handleAppendRejection(message, position)
+      handleAppendRejection(message, position, &leadership)
       return
     }
     let isProbing = tracker.progress[at: position].state == .probe
@@ -80,15 +84,15 @@ extension Replica {
     let isOwn = message.from == id
     if maybeCommit(&leadership) {
       releasePostponedReads(&leadership)
-      broadcastAppend()
+      broadcastAppend(&leadership)
     } else if !isOwn && canBumpFrontiers(position) {
       // The follower may lack the latest frontiers; this reaches it before the next heartbeat.
-      sendAppend(position)
+      sendAppend(position, &leadership)
     }
     if fastPath { advanceFastTrack(&leadership) }
     // Freed flow control may allow several messages.
     guard !isOwn, let position = tracker.progress.position(of: message.from) else { return }
-    while maybeSendAppend(position, evenIfEmpty: false) {}
+    while maybeSendAppend(position, evenIfEmpty: false, &leadership) {}
     if message.from == leadership.transferee && maySucceed(position) {
       note(.info, "\(name) sent MsgTimeoutNow to \(message.from.hexadecimalName) after received MsgAppResp")
       send(Message(kind: .timeoutNow, to: message.from))
@@ -116,7 +120,7 @@ extension Replica {
   }
 
   /// Finds out where the logs part, skipping whole terms (Raft thesis, section 3.5).
-  private mutating func handleAppendRejection(_ message: Message, _ position: Int) {
+  private mutating func handleAppendRejection(_ message: Message, _ position: Int, _ leadership: inout Leadership) {
     let from = message.from.hexadecimalName
     note(
       .debug,
@@ -128,7 +132,7 @@ extension Replica {
     guard tracker.progress[at: position].maybeDecrease(rejected: message.index, matchHint: hint) else { return }
     note(.debug, "\(name) decreased progress of \(from) to [\(tracker.progress[at: position])]")
     if tracker.progress[at: position].state == .replicate { tracker.progress[at: position].becomeProbe() }
-    sendAppend(position)
+    sendAppend(position, &leadership)
   }
 
   /// Rule R6: commits what a quorum matches, if it is of the leader's term (Raft thesis, section 3.6.2).
@@ -159,7 +163,9 @@ extension Replica {
     tracker.progress[at: position].recentActive = true
     tracker.progress[at: position].messageAppendFlowPaused = false
     // A full window may be full of messages that were lost; an empty one finds out.
-    if tracker.progress[at: position].match < log.lastIndex || tracker.progress[at: position].state == .probe { sendAppend(position) }
+    if tracker.progress[at: position].match < log.lastIndex || tracker.progress[at: position].state == .probe {
+      sendAppend(position, &leadership)
+    }
     confirmReads(message, &leadership)
   }
 

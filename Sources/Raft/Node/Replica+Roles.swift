@@ -10,7 +10,6 @@ extension Replica {
     leader = noNode
     state = newState
     electionElapsed = 0
-    snapshotOutgrown = 0
     randomizedElectionTimeout = config.electionTicks + (broken.contains(.timeoutsNotRandom) ? 0 : draw(below: config.electionTicks))
     let last = log.lastIndex
     let inflights = tracker.emptyInflights

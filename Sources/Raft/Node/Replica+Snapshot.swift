@@ -2,7 +2,7 @@ extension Replica {
   /// Sends a follower a snapshot, because what it lacks is compacted.
   ///
   /// - Returns: whether one was sent.
-  mutating func sendSnapshot(_ position: Int) -> Bool {
+  mutating func sendSnapshot(_ position: Int, _ leadership: inout Leadership) -> Bool {
     let to = tracker.progress.ids[position]
     if !tracker.progress[at: position].recentActive {
       note(.debug, "ignore sending snapshot to \(to.hexadecimalName) since it is not recently active")
@@ -19,7 +19,7 @@ extension Replica {
       return false
     }
     if !config.sendsOutgrownSnapshots && !snapshot.confState.names(to) {
-      withhold(snapshot, from: position)
+      withhold(snapshot, from: position, &leadership)
       return false
     }
     note(
@@ -47,10 +47,10 @@ extension Replica {
 
   /// Keeps a snapshot back from a member that joined after it was taken, which would refuse it and be sent it again for ever. The application is
   /// asked for a newer one, once. Until then the leader looks at the latest snapshot at each of the member's signs of life.
-  private mutating func withhold(_ snapshot: Snapshot, from position: Int) {
+  private mutating func withhold(_ snapshot: Snapshot, from position: Int, _ leadership: inout Leadership) {
     tracker.progress[at: position].messageAppendFlowPaused = true
-    if snapshotOutgrown == snapshot.index { return }
-    snapshotOutgrown = snapshot.index
+    if leadership.snapshotOutgrown == snapshot.index { return }
+    leadership.snapshotOutgrown = snapshot.index
     let member = tracker.progress.ids[position]
     snapshotRequest = SnapshotRequest(node: member, newerThan: snapshot.index)
     record(.snapshotWithheld(to: member, position: snapshot.position))
@@ -63,13 +63,13 @@ extension Replica {
   /// Sends the snapshot that was asked for, if it is there.
   mutating func sendAwaitedSnapshot() {
     guard let latest = try? latestSnapshot(), latest.index > snapshotOutgrown else { return }
-    snapshotOutgrown = 0
-    lead { replica, _ in
+    lead { replica, leadership in
+      leadership.snapshotOutgrown = 0
       for position in replica.tracker.progress.indices where latest.confState.names(replica.tracker.progress.ids[position]) {
         let progress = replica.tracker.progress[at: position]
         guard replica.tracker.progress.ids[position] != replica.id, progress.next < replica.log.firstIndex else { continue }
         replica.tracker.progress[at: position].messageAppendFlowPaused = false
-        replica.sendAppend(position)
+        replica.sendAppend(position, &leadership)
       }
     }
   }

@@ -43,7 +43,7 @@ extension Replica {
       send(Message(kind: .timeoutNow, to: successor))
       note(.info, "\(name) sends MsgTimeoutNow to \(successorName) immediately as \(successorName) already has up-to-date log")
     } else {
-      sendAppend(position)
+      sendAppend(position, &leadership)
     }
   }
 

@@ -49,8 +49,6 @@ package struct Replica: Sendable {
   var fastOutcomes: [FastOutcome] = []
   /// What the application is to be asked for.
   var snapshotRequest: SnapshotRequest?
-  /// At a leader: the index of the snapshot that a member cannot take, once a newer one was asked for; else 0.
-  package internal(set) var snapshotOutgrown: LogIndex = 0
 
   /// Ticks since the last contact with the leader, or, at a leader, since the last quorum check.
   package var electionElapsed = 0
@@ -221,7 +219,7 @@ extension Replica {
     lead { replica, leadership in
       if replica.maybeCommit(&leadership) { replica.releasePostponedReads(&leadership) }
       replica.advanceFastTrack(&leadership)
-      replica.broadcastAppend()
+      replica.broadcastAppend(&leadership)
     }
   }
 
@@ -235,8 +233,7 @@ extension Replica {
   /// A random number below `bound`, a function of the node's seed and the number of draws before it.
   mutating func draw(below bound: Int) -> Int {
     draws += 1
-    let number = config.seed &* 0x9E37_79B9_7F4A_7C15 &+ draws &* 0xD1B5_4A32_D192_ED03 &+ id.value
-    return Int(number.mixed % UInt64(bound))
+    return Int(UInt64.drawn(seed: config.seed, ordinal: draws, subject: id.value) % UInt64(bound))
   }
 
   /// Queues a message: at once, or, if it promises something, behind the writes that it promises (rules R11, R18).
@@ -305,7 +302,6 @@ extension Replica: StateEncodable {
     encoder.encode(messagesAfterAppend)
     encoder.encode(postponedReads)
     encoder.encode(haltReason != nil)
-    if snapshotOutgrown > 0 { encoder.encode(snapshotOutgrown) }
     encodeClocks(into: &encoder)
   }
 
@@ -333,7 +329,10 @@ extension Replica: StateArchivable {
     archive.pass(&isLearner)
     archive.pass(&lastVotingOccasion, blank: VotingOccasion(term: 0, leader: noNode)) { $0.pass(&$1) }
     passQueues(through: &archive)
-    archive.pass(counter: &snapshotOutgrown)
+    // Recordings have it here, whatever the role.
+    var outgrown = snapshotOutgrown
+    archive.pass(counter: &outgrown)
+    lead { $1.snapshotOutgrown = outgrown }
     archive.pass(natural: &electionElapsed)
     archive.pass(natural: &randomizedElectionTimeout)
     archive.pass(counter: &draws)

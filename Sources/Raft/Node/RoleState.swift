@@ -52,6 +52,11 @@ extension Replica {
     if case .leader(let leadership) = state { leadership.wrappedValue.transferee } else { noNode }
   }
 
+  /// The index of the snapshot that a leader waits to see replaced by a newer one; 0 when it does not, and at nodes that do not lead.
+  package var snapshotOutgrown: LogIndex {
+    if case .leader(let leadership) = state { leadership.wrappedValue.snapshotOutgrown } else { 0 }
+  }
+
   /// How a node answered the campaign that is under way here; nil when it has not, or when there is none.
   package func campaignVote(of voter: NodeID) -> Bool? { state.votes?.vote(of: voter) }
 

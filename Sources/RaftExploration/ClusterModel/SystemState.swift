@@ -1,7 +1,7 @@
 import Raft
 
 /// A state of the whole cluster between two macro steps.
-struct SystemState: Sendable {
+package struct SystemState: Sendable {
   /// What voters granted, as long as a candidate can still use it.
   struct Grant: Hashable, Sendable {
     var term: UInt8

@@ -85,6 +85,11 @@ public struct Explorer: Sendable {
   /// The states of single nodes that were met, on one core.
   package var nodeStates: [NodeState] { table?.states ?? [] }
 
+  /// The states along so many ways from the start, and what tells any such state from others.
+  package func samples(wayCount: Int) -> (states: [SystemState], fingerprint: (SystemState) -> Fingerprint)? {
+    macroSteps?.beginning.model.samples(wayCount: wayCount) ?? singleMessages?.beginning.model.samples(wayCount: wayCount)
+  }
+
   /// What tells the state of a node from others, with all names of nodes in it.
   package func fingerprint(of node: NodeState) -> Fingerprint? {
     table?.fingerprinter(of: node).exact
@@ -92,6 +97,24 @@ public struct Explorer: Sendable {
 }
 
 extension ClusterModel {
+  fileprivate func samples(wayCount: Int) -> (states: [SystemState], fingerprint: (SystemState) -> Fingerprint) {
+    var model = self
+    let starts = model.initialStates()
+    var states: [SystemState] = []
+    for way in 0..<wayCount {
+      var state = starts[way % starts.count]
+      for ordinal in 0..<40 as Range<UInt64> {
+        var actions: [Action] = []
+        model.listActions(in: state, into: &actions)
+        if actions.isEmpty { break }
+        let action = actions[Int(UInt64.drawn(seed: UInt64(way), ordinal: ordinal) % UInt64(actions.count))]
+        if let next = model.next(after: action, from: state), model.isWithinBoundary(next) { state = next }
+        states.append(state)
+      }
+    }
+    return (states, model.fingerprint)
+  }
+
   /// The values in the log of a node.
   fileprivate func log(of node: NodeID, _ state: SystemState) -> [String] {
     let entries = table.log(summary(state, Int(node) - 1).log).entries

@@ -223,8 +223,8 @@ extension ScenarioWriter {
 
   /// What a message without entries does where a shortcut answers before it looks at them, one with entries does as well.
   private mutating func answersEarly(_ term: Term, _ behind: Int, _ id: NodeID) -> Bool {
-    guard
-      let append = messages(.append, from: leaders[term] ?? 0, to: id).first(where: {
+    guard let leader = leaders[term],
+      let append = messages(.append, from: leader, to: id).first(where: {
         $0.message.term == term && Int($0.message.index) == behind
       })
     else { return false }
@@ -235,7 +235,7 @@ extension ScenarioWriter {
   private func holds(_ term: Term, _ through: Int, _ id: NodeID) -> Bool {
     guard let own = node(id)?.replica, own.term == term, own.leader == leaders[term] else { return false }
     return own.log.lastIndex >= LogIndex(through)
-      && messages(.append, from: leaders[term] ?? 0, to: id).allSatisfy { $0.message.term != term || $0.message.index >= through }
+      && messages(.append, from: own.leader, to: id).allSatisfy { $0.message.term != term || $0.message.index >= through }
   }
 
   private mutating func exchangeHeartbeat(_ leader: NodeID, _ id: NodeID) {

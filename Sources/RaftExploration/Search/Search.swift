@@ -1,6 +1,7 @@
 import Dispatch
 
-/// Goes through every state that a model leads to, until a step breaks something: the one loop behind every search.
+/// Goes through every state that a model leads to, until a step breaks something: the one loop behind every search in
+/// memory. Shards keep their frontier in files, level by level (``ModelShard``); they step with the same function.
 ///
 /// On several cores it meets the same states in the same order as on one. It goes in rounds: the cores look into so many states of the
 /// frontier, each into some; then what they found is taken over in the order of the frontier, one after the other. So the first way that

@@ -31,8 +31,10 @@ struct ShardFile: Sendable {
 
   /// The search's title and the name are in it, so that no file can stand for another.
   private func checkSum(_ title: String) -> [UInt8] {
-    func add(_ sum: UInt64, _ byte: UInt8) -> UInt64 { (sum ^ UInt64(byte)) &* 0x100_0000_01B3 }
-    return withUnsafeBytes(of: bytes.reduce((title + name).utf8.reduce(1, add), add).mixed.littleEndian, Array.init)
+    var encoder = StateEncoder()
+    encoder.encode(title + name)
+    encoder.encode(bytes)
+    return withUnsafeBytes(of: encoder.fingerprint.high.littleEndian, Array.init)
   }
 }
 

@@ -22,22 +22,16 @@ struct Mail: Sendable {
   /// What tells a message from others.
   func key(of message: Message) -> UInt64 {
     var encoder = StateEncoder()
-    if comparesPayloads {
-      encoder.encode(message)
-      return encoder.fingerprint.high
-    }
-    for number in [
-      UInt64(message.kind.rawValue), message.from.value, message.to.value, message.term.value, message.logTerm.value, message.index,
-      message.commit,
-      message.fastCommit, message.rejectHint, message.snapshot?.index ?? 0, message.slotSequence, UInt64(message.hintPart),
-    ] { encoder.encode(number) }
-    encoder.encode(message.reject)
-    encoder.encode(message.context)
-    for entry in message.entries {
-      for number in [entry.term.value, entry.index, UInt64(entry.data.count)] { encoder.encode(number) }
-      encoder.encode(entry.content)
-    }
+    encoder.encode(comparesPayloads ? message : Self.withoutPayloads(message))
     return encoder.fingerprint.high
+  }
+
+  /// Of an entry's payload every recording has the length.
+  private static func withoutPayloads(_ message: Message) -> Message {
+    var message = message
+    for position in message.entries.indices { message.entries[position].data = message.entries[position].data.map { _ in 0 } }
+    message.snapshot?.data = []
+    return message
   }
 
   /// Notes that a message has left its sender.

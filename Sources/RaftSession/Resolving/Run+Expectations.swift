@@ -80,12 +80,6 @@ extension Run {
     guard let node = cluster.node(id) else { throw CommandFailure(.impossible, "there is no \(nodeName(id))") }
     return node
   }
-
-  private func upNode(_ selector: NodeSelector) throws(CommandFailure) -> SimulatedNode {
-    let node = try node(selector)
-    guard node.isAlive else { throw CommandFailure(.impossible, "\(nodeName(node.id)) is down") }
-    return node
-  }
 }
 
 extension Run {

@@ -14,7 +14,7 @@ public struct MessagePattern: Hashable, Sendable {
   /// Whether everything else is meant.
   public var isNegated = false
 
-  /// Makes a pattern; without arguments it fits every message.
+  /// Without arguments it fits every message.
   public init(
     from: NodeSelector? = nil, to: NodeSelector? = nil, kind: MessageKind? = nil, index: LogIndex? = nil, isNegated: Bool = false
   ) {

@@ -18,7 +18,7 @@ public struct ShareToken: Hashable, Sendable {
   /// The version of the format.
   static let formatVersion: UInt64 = 1
   /// Raised whenever the same inputs come to give another state, or the same state another fingerprint.
-  static let behaviourVersion: UInt64 = 2
+  static let behaviourVersion: UInt64 = 3
   private static let prefix = "fastraft1."
   /// The most events of a run that is made from a token.
   static let eventCountMax = 1_000_000
@@ -100,7 +100,7 @@ public struct ShareToken: Hashable, Sendable {
   package static func text(of bytes: [UInt8]) -> String { prefix + Base64URL.text(of: bytes + checkSum(of: bytes)) }
 
   private static func checkSum(of bytes: [UInt8]) -> [UInt8] {
-    var digest = Digest()
+    var digest = RunningSum()
     digest.combine(bytes: bytes)
     return (0..<4).map { UInt8(truncatingIfNeeded: digest.value >> ($0 * 8)) }
   }

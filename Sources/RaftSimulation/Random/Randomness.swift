@@ -8,7 +8,6 @@ public struct Randomness: Hashable, Sendable {
   /// The seed of the run.
   public var seed: UInt64
 
-  /// Makes the draws of a seed.
   public init(seed: UInt64) {
     self.seed = seed
   }

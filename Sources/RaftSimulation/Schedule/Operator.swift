@@ -14,7 +14,6 @@ package struct Operator: Sendable {
   /// The node that was stopped only to be started again.
   private var restarting: NodeID = noNode
 
-  /// Makes somebody who has not looked yet.
   package init() {}
 
   /// Tells the operator of an event.

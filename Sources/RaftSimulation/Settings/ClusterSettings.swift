@@ -55,7 +55,7 @@ public struct ClusterSettings: Hashable, Sendable {
   /// Whether the cores record their decisions, which explanations are made from. Soak runs go without.
   public var recordsDecisions = true
 
-  /// Makes settings for a cluster.
+  /// The usual cluster, but for what is named.
   ///
   /// - Precondition: `nodeCount` is from 1 to ``nodeCountMax``.
   public init(nodeCount: Int = 5, seed: UInt64 = 1, fastPath: Bool = true) {

@@ -19,7 +19,6 @@ public struct NodeLimits: Hashable, Sendable {
   /// How many bytes of payload may be uncommitted before proposals are dropped, or 0 for any number (`Config.uncommittedEntriesSizeMax`).
   public var uncommittedBytesMax = 0
 
-  /// Makes the usual limits.
   public init() {}
 
   /// Whether less may be in flight to a follower than usual.

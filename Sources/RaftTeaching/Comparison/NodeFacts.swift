@@ -57,6 +57,7 @@ struct NodeFacts {
     guard let replica = node.raft?.replica else { return [] }
     return [
       Field("votes counted", tallies(replica)), Field("acknowledged", matches(replica)),
+      Field("writes that wait", "\(node.waitingWrites.count)"),
       Field("election clock", "\(replica.electionElapsed) of \(replica.randomizedElectionTimeout) ticks"),
     ]
   }
@@ -71,6 +72,7 @@ struct NodeFacts {
 
   private func matches(_ replica: Replica) -> String {
     guard replica.role == .leader else { return "none" }
-    return replica.tracker.voterNodes.map { "\(nodeName($0)) \(replica.tracker.progress[$0]?.match ?? 0)" }.joined(separator: ", ")
+    let voters = replica.tracker.progress.pairs.filter { replica.tracker.voterNodes.contains($0.id) }
+    return voters.map { "\(nodeName($0.id)) \($0.progress.match)" }.joined(separator: ", ")
   }
 }

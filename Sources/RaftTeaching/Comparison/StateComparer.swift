@@ -19,7 +19,7 @@ struct StateComparer {
     note(nil, "time", milliseconds(one.time), milliseconds(other.time))
     // What has no words, such as the delays that messages will be given: whoever finds no difference may rely on it.
     if differences.isEmpty && one.digest != other.digest {
-      note(nil, "what follows", "one course", "another course: the same draws will give other delays or timeouts")
+      note(nil, "what follows", "one course", "another course: links, delays or counts differ")
     }
   }
 
@@ -38,6 +38,7 @@ extension StateComparer {
       note(id, "process", one == nil ? "not started" : "there", other == nil ? "not started" : "there")
       return
     }
+    let countBefore = differences.count
     note(id, "process", one.isAlive ? "up" : "down", other.isAlive ? "up" : "down")
     let (mine, theirs) = (NodeFacts(one), NodeFacts(other))
     note(id, mine.diskFields, theirs.diskFields)
@@ -46,6 +47,8 @@ extension StateComparer {
     compareLogs(id, one, other)
     note(id, mine.applicationFields, theirs.applicationFields)
     if one.isAlive == other.isAlive { note(id, mine.innerFields, theirs.innerFields) }
+    // The encoding says what belongs to a node; the fields above are only those that have words.
+    if differences.count == countBefore && one.fingerprint() != other.fingerprint() { note(id, "inner state", "one", "another") }
   }
 
   private mutating func note(_ id: NodeID, _ mine: [NodeFacts.Field], _ theirs: [NodeFacts.Field]) {

@@ -19,12 +19,15 @@ extension Explainer {
   }
 
   /// `which leads`, or `which led term 1` of a leader that is down or leads no more.
-  func whichLeads(_ leader: NodeID) -> String { leads(leader) ? "which leads" : "which led term \(arrived?.term ?? 0)" }
+  func whichLeads(_ leader: NodeID) -> String { formerTerm(of: leader).map { "which led term \($0)" } ?? "which leads" }
 
   /// `S1 leads`, or `S1 led term 1 when it sent this`.
   func leading(_ leader: NodeID) -> String {
-    "\(nodeName(leader)) " + (leads(leader) ? "leads" : "led term \(arrived?.term ?? 0) when it sent this")
+    "\(nodeName(leader)) " + (formerTerm(of: leader).map { "led term \($0) when it sent this" } ?? "leads")
   }
+
+  /// The term of the message that arrived, if its leader leads it no more.
+  private func formerTerm(of leader: NodeID) -> Term? { leads(leader) ? nil : arrived?.term }
 
   /// What left in the event, sender by sender and kind by kind: `S1 sends MsgHeartbeat to S2 and S3`.
   func sendings(where fits: (Circumstances.Sending) -> Bool = { _ in true }) -> String? {

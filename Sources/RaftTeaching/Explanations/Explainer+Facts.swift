@@ -138,7 +138,7 @@ extension Explainer {
         : counted(share.count.agreeing.count, "vote")
       return "\(nodeName(share.candidate)) has \(votes)"
     }
-    let needed = isJoint ? "" : "; \(split.shares.first?.count.incoming.needed ?? 0) are needed"
+    let needed = isJoint ? "" : split.shares.prefix(1).map { "; \($0.count.incoming.needed) are needed" }.joined()
     return Sentence(
       nil, "nobody can win term \(split.term) any more: \(shares.joined(separator: isJoint ? "; " : ", "))\(needed)", .election,
       isJoint ? .jointQuorums : .oneVote)

@@ -46,7 +46,7 @@ struct TestProgram {
     var arguments = ["--testing-library", "swift-testing", "--filter", Self.suites]
     for suite in Self.others { arguments += ["--skip", suite] }
     let names = mutant.fault.replacing("+", with: ",")
-    let result = try ChildProcess.run(path, arguments, environment: ["FASTRAFT_MUTANT": names], readsErrors: true)
+    let result = try Subprogram.run(path, arguments, environment: ["FASTRAFT_MUTANT": names], readsErrors: true)
     if result.isTrap { return "trap" }
     if result.status == 0 { return nil }
     let failed = result.output.split(separator: "\n").count {

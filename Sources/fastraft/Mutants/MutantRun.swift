@@ -41,7 +41,7 @@ struct MutantRun {
   private static func notice(
     _ mutant: Mutant, _ instrument: MutantInstrument, _ command: Mutants, _ program: String
   ) throws -> String? {
-    let result = try ChildProcess.run(program, instrument.arguments(mutant, command))
+    let result = try Subprogram.run(program, instrument.arguments(mutant, command))
     if result.isTrap { return "trap" }
     guard result.status == 0 || result.status > 128 else {
       throw Failure.unusable("\(program) ended with status \(result.status) on \(mutant.name)")

@@ -21,7 +21,7 @@ struct ModelChecker {
     guard SystemFile.isDirectory(jar) == false else {
       throw Failure.unusable("\(jar): no such file; expected the model checker TLC, whose file tla2tools.jar FASTRAFT_TLC names")
     }
-    _ = try ChildProcess.run("java", ["-version"])
+    _ = try Subprogram.run("java", ["-version"])
   }
 
   /// A verdict for each trace.
@@ -49,7 +49,7 @@ struct ModelChecker {
       }
       let java = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xss64m", "-Xmx2g", "-Djava.io.tmpdir=\(directory)", "-cp", jar]
       let options = ["-deadlock", "-nowarning", "-difftrace", "-checkpoint", "0", "-metadir", "\(directory)/states"]
-      return try ChildProcess.run("java", java + ["tlc2.TLC"] + options + ["\(directory)/\(TraceSpecification.module)"]).output
+      return try Subprogram.run("java", java + ["tlc2.TLC"] + options + ["\(directory)/\(TraceSpecification.module)"]).output
     }
   }
 

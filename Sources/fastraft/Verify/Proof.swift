@@ -21,7 +21,7 @@ struct Proof {
   /// Runs the command in a process of its own, so that a trap is a result too.
   func attempt() throws -> (result: Result, evidence: String) {
     if let obstacle { return (.notShown, obstacle) }
-    let ending = try ChildProcess.run(CommandLine.arguments[0], arguments)
+    let ending = try Subprogram.run(CommandLine.arguments[0], arguments)
     let lines = ending.output.split(separator: "\n")
     if ending.status == status && !ending.isTrap { return (.shown, evidence(lines)) }
     let command = "fastraft \(arguments.prefix { $0 != "--output" }.prefix(10).joined(separator: " "))"

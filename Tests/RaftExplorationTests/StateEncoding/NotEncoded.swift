@@ -32,7 +32,8 @@ enum NotEncoded {
     "ReadRequest.node": "the node where the request waits", "ReadRequest.event": record,
     "InFlightMessage.sentAt": record, "InFlightMessage.sentByEvent": record, "InFlightMessage.delay": record,
     "InFlightMessage.request": record, "InFlightMessage.copyOf": record,
-    "Network.latency": setting,
+    "Network.latency.randomness": setting, "Network.latency.baseMicroseconds": setting, "Network.latency.jitterMicroseconds": setting,
+    "Network.latency.matrix": setting,
     "Cluster.settings": setting, "Cluster.randomness": setting, "Cluster.traceLogger": listener, "Cluster.recorder": listener,
     "Cluster.eventCount": record, "Cluster.commits": record, "Cluster.values": record, "Cluster.requests": record,
     "Cluster.readAnswers": record, "Cluster.lastReadRound": record, "Cluster.violations": record, "Cluster.unpromised": record,
@@ -45,7 +46,7 @@ enum NotEncoded {
   /// What the search on from any state does not tell states apart by.
   static let onward = [
     "InFlightMessage.number": anyOrder, "InFlightMessage.dueAt": anyOrder,
-    "Network.sentCount": anyOrder, "Network.carried": anyOrder, "Network.lastDue": anyOrder,
+    "Network.sentCount": anyOrder, "Network.carried": anyOrder, "Network.lastDue": anyOrder, "Network.latency.own": anyOrder,
     "Cluster.time": still, "Cluster.nextTickAt": still, "ReadRequest.ticksWaited": still, "FastProposer.Pending.ticks": still,
     "Replica.randomizedElectionTimeout": still, "Replica.draws": still,
     "SimulatedNode.startCount": count, "MessageAttachments.slotSequence": count,

@@ -30,7 +30,7 @@ struct StateEncodingTests {
     }
     let contention = ["propose 3 y", "propose 4 z", "step 9", "tick", "propose 2 w", "step 5"]
     let later = ["crash 1", "campaign 2", "step 6", "step 2", "step 2", "cut 2 3"]
-    let faults = ["block 2>3 MsgApp", "backup 2", "backup 3"]
+    let faults = ["block 2>3 MsgApp", "backup 2", "backup 3", "latency 2>3 40"]
     for line in contention + later + faults {
       try run.perform(line: line)
       states.append(run.cluster)

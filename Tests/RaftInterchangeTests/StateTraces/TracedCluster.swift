@@ -13,7 +13,7 @@ struct TracedCluster {
   init(_ count: Int, members: Int? = nil) throws {
     self.members = members ?? count
     for id in 1...NodeID(count) {
-      nodes.append(try RawNode(config: Self.config(id), storage: MemoryStorage(), traceLogger: recorder))
+      nodes.append(try RawNode(config: Self.config(id), storage: MemoryStorage(), traceLogger: recorder, broken: []))
       if id <= NodeID(self.members) {
         try nodes[nodes.count - 1].bootstrap(peers: (1...NodeID(self.members)).map { Peer(id: $0) })
       }
@@ -67,7 +67,7 @@ struct TracedCluster {
   /// Starts a node again from its disk.
   mutating func restart(_ id: NodeID) throws {
     let disk = nodes[Int(id) - 1].storage
-    nodes[Int(id) - 1] = try RawNode(config: Self.config(id), storage: disk, traceLogger: recorder)
+    nodes[Int(id) - 1] = try RawNode(config: Self.config(id), storage: disk, traceLogger: recorder, broken: [])
     try carryOut(Int(id) - 1)
   }
 

@@ -19,11 +19,11 @@ extension Replica {
   ) -> (entry: Entry, supporters: Int)? {
     if broken.contains(.ownSlotWins), let own { return (own, 1) }
     guard let choice else { return nil }
-    let hasMajority = 2 * choice.supporters > grants
+    let hasMajority = choice.supporters >= QuorumSize.reports(grants: grants)
     if broken.contains(.recoveryStopsWithoutMajority) && !hasMajority { return nil }
     if broken.contains(.recoveryFillsWithoutMajority) && !hasMajority { return (Entry(), 0) }
     if broken.contains(.recoveryByMajorityOfAllVoters) {
-      if 2 * choice.supporters > tracker.voterNodes.count { return choice }
+      if choice.supporters >= QuorumSize.classic(voters: tracker.voterNodes.count) { return choice }
       let best = entries.reduce(entries[0]) { best, entry in
         (entry.content < best.content) != broken.highestWins(at: best.index) ? entry : best
       }

@@ -12,8 +12,15 @@ public struct InteractionEnvironment: TranscriptInterpreter, Sendable {
   public package(set) var logLevel: LogLevel? = .debug
   /// The output of the command that is being carried out. Each command gets its own, so that copies of the environment share nothing.
   private(set) var output = TranscriptOutput()
+  /// Whether nodes check their state after each step, and stop where it is broken. etcd/raft's do not: a transcript may misuse them.
+  package var checksNodes = false
 
   public init() {}
+
+  /// Starts a node whose log lines go to the output.
+  func start(_ config: Config, on storage: InteractionStorage) throws -> RawNode<InteractionStorage> {
+    try RawNode(config: config, storage: storage, logger: output, broken: [], checksItself: checksNodes)
+  }
 
   /// Carries out a command.
   ///

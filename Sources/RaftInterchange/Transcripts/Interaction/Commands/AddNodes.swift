@@ -30,7 +30,9 @@ extension InteractionEnvironment {
     }
     let raft: RawNode<InteractionStorage>
     // etcd/raft panics on a configuration or a membership that no node can have: the transcript is unusable.
-    do { raft = try RawNode(config: config, storage: storage, logger: output) } catch { throw .malformed(directive.error("\(error)")) }
+    do { raft = try start(config, on: storage) } catch {
+      throw .malformed(directive.error("\(error)"))
+    }
     nodes.append(InteractionNode(raft: raft, config: config))
   }
 }

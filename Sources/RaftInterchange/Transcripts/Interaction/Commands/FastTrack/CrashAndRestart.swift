@@ -28,7 +28,7 @@ extension InteractionEnvironment {
     config.seed = config.id.value + 1000 * UInt64(nodes[position].startCount)
     let disk = nodes[position].raft.storage
     config.applied = max(disk.history.last?.index ?? 0, disk.memory.snapshot().index)
-    nodes[position].raft = try refusing { try RawNode(config: config, storage: disk, logger: output) }
+    nodes[position].raft = try refusing { try start(config, on: disk) }
     nodes[position].isDown = false
     nodes[position].isReadyUnfinished = false
   }

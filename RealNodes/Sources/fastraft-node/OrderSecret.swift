@@ -1,7 +1,7 @@
 import Foundation
 
 /// The secret that whoever gives orders has to show. It stands in a file, since everybody on a machine sees the arguments of a process.
-struct Token {
+struct OrderSecret {
   private static let lengthMin = 16
 
   let path: String

@@ -1,7 +1,7 @@
 import Platform
 
 /// Another program, run to its end.
-enum ChildProcess {
+enum Subprogram {
   /// What it wrote, and how it ended.
   struct Result {
     var output: String
