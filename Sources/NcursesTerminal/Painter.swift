@@ -45,12 +45,20 @@ struct Painter {
     // Neighbours mostly look alike.
     var last: (style: Style, look: Look)?
     for x in 0..<min(width, row.count) {
+      if let before, Self.hasSameBytes(row, before, at: x) { continue }
       let cell = row[row.startIndex + x]
       if cell.isContinuation { continue }
-      if let before, before[before.startIndex + x] == cell { continue }
       let look = last.flatMap { $0.style == cell.style ? $0.look : nil } ?? look(of: cell.style)
       last = (cell.style, look)
       put(cell, look, x: x, y: y, width: width)
+    }
+  }
+
+  /// Most cells are as they were, and to compare characters takes long. Equal ones with other bytes are only painted again.
+  @inline(__always)
+  private static func hasSameBytes(_ one: ArraySlice<Cell>, _ other: ArraySlice<Cell>, at x: Int) -> Bool {
+    one.withUnsafeBufferPointer { one in
+      other.withUnsafeBufferPointer { other in memcmp(one.baseAddress! + x, other.baseAddress! + x, MemoryLayout<Cell>.size) == 0 }
     }
   }
 
@@ -58,8 +66,10 @@ struct Painter {
   private func put(_ cell: Cell, _ look: Look, x: Int, y: Int, width: Int) {
     let isCut = x + Int(cell.width) > width
     let scalars = cell.character.unicodeScalars
-    if isCut || scalars.dropFirst().isEmpty {
-      var scalar = isCut ? 0x20 : scalars.first?.value ?? 0x20
+    var rest = scalars.makeIterator()
+    let first = rest.next()
+    if isCut || rest.next() == nil {
+      var scalar = isCut ? 0x20 : first?.value ?? 0x20
       terminal_put(Int32(y), Int32(x), &scalar, 1, isCut ? 1 : Int32(cell.width), look.attributes, look.pair)
     } else {
       let values = scalars.map(\.value)

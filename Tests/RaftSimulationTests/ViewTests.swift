@@ -44,14 +44,14 @@ import Testing
     #expect(try entry(view, 5, 2).differsFromLeader)
     #expect(try entry(view, 4, 2).changedByEvent)
     #expect(try entry(view, 5, 2).changedByEvent == false)
-    #expect(view.rows[0].fastAhead == 0)
+    #expect(view.rows[0].fast <= view.rows[0].commit)
   }
 
   @Test("After a fast commit the leader shows 1+1, and the others do not know yet") func twoFrontiers() throws {
     let run = try run(["campaign 1", "settle", "propose 3 a", "deliver all MsgFastProp", "deliver all MsgFastVote"])
     let view = run.view()
-    #expect(view.rows[0].commit == 1 && view.rows[0].fast == 2 && view.rows[0].fastAhead == 1 && view.rows[0].applied == 2)
-    #expect(view.rows[1].commit == 1 && view.rows[1].fastAhead == 0)
+    #expect(view.rows[0].commit == 1 && view.rows[0].fast == 2 && view.rows[0].applied == 2)
+    #expect(view.rows[1].commit == 1 && view.rows[1].fast <= 1)
     #expect(try entry(view, 1, 2).track == .fast)
     #expect(try entry(view, 2, 2).track == nil)
     #expect(view.commits.map(\.track) == [.classic, .fast])
@@ -70,9 +70,9 @@ import Testing
     #expect(tally.candidates[1].voters == [])
     #expect(Set(tally.candidates[1].incoming.map(\.voter)) == [3, 5])
     #expect(tally.silent.map(\.node) == [4] && tally.silent.map(\.reason) == ["down"])
-    #expect(tally.votesShortToDecide == 1)
+    #expect(tally.classicQuorum - tally.voteCount == 1)
     #expect(tally.votesShortToCommitFast == 2)
-    #expect(tally.canCommitFast)
+    #expect(tally.votesShortToCommitFast <= tally.voterCount - tally.voteCount)
     for vote in tally.candidates[1].incoming { #expect(run.cluster.network.message(vote.message)?.message.kind == .fastVote) }
   }
 

@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 /// What is known of a kind of terminal before a screen is opened on it.
 struct terminal_description {

@@ -47,6 +47,11 @@ public struct MemoryStorage: Storage, Hashable {
     return log.elements(in: Int(first - offset)..<Int(end - offset)).prefix(sizeInBytesMax: sizeInBytesMax)
   }
 
+  /// The entry at an index; nil where it is compacted, or behind the log.
+  package func entry(at index: LogIndex) -> Entry? {
+    index > log[0].index && index <= lastIndex() ? log[Int(index - log[0].index)] : nil
+  }
+
   /// The term of the entry at `index`.
   public func term(at index: LogIndex) throws(StorageError) -> Term {
     let offset = log[0].index

@@ -14,7 +14,7 @@
 /// ```
 public struct RawNode<Store: Storage>: Sendable {
   /// The state machine, for those who look into it.
-  package var replica: Replica
+  @usableFromInline package var replica: Replica
 
   let isAsync: Bool
   var previousSoftState: SoftState

@@ -13,6 +13,7 @@
 ///
 /// One file for each concern: election, replication, following, snapshots, reads, transfer, membership; and for the fast track: proposing,
 /// voting, deciding, recovering.
+@usableFromInline
 package struct Replica: Sendable {
   package let config: Config
   /// The node.

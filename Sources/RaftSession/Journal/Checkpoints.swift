@@ -44,6 +44,8 @@ struct Checkpoints: Sendable {
   /// Keeps a state if it is far enough from the ones that are there.
   mutating func offer(_ cluster: Boxed<Cluster>, on branch: Branch.ID) {
     let event = cluster.wrappedValue.eventCount
+    // Most events end here, before anything is looked up.
+    guard event % Self.eventsApart == 0 else { return }
     let apart = eventsApart[branch] ?? Self.eventsApart
     guard event % apart == 0 else { return }
     var kept = byBranch[branch] ?? []
@@ -64,11 +66,11 @@ struct Checkpoints: Sendable {
   }
 
   /// Keeps a state on the way to a place if it is one of the last before it.
-  mutating func offerNear(_ cluster: Cluster, target: Int) {
-    let event = cluster.eventCount
+  mutating func offerNear(_ cluster: Boxed<Cluster>, target: Int) {
+    let event = cluster.wrappedValue.eventCount
     guard event % Self.eventsApartNear == 0, target - event < Self.countNearMax * Self.eventsApartNear else { return }
     guard event > near.kept.last?.event ?? 0 else { return }
-    near.kept.append(Checkpoint(event: event, cluster: cluster))
+    near.kept.append(Checkpoint(event: event, cluster: cluster.wrappedValue))
     if near.kept.count > 2 * Self.countNearMax { near.kept.removeFirst(Self.countNearMax) }
   }
 }

@@ -35,10 +35,9 @@ struct Journal: Hashable, Sendable {
   }
 
   /// Records an event at the end of a branch.
-  mutating func append(_ input: Input, milestones: [MilestoneKind], to branch: Branch.ID) {
+  mutating func append(_ input: consuming Input, milestones: [MilestoneKind], to branch: Branch.ID) {
     branches[branch].inputs.append(input)
-    let event = branches[branch].eventCount
-    branches[branch].ownMilestones.append(contentsOf: milestones.map { Milestone(event: event, kind: $0) })
+    for kind in milestones { branches[branch].ownMilestones.append(Milestone(event: branches[branch].eventCount, kind: kind)) }
   }
 
   /// Begins a branch behind an event of another.

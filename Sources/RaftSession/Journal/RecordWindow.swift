@@ -12,9 +12,9 @@ struct RecordWindow: Sendable {
   }
 
   /// Adds the record that follows the last one; anything else starts the window anew.
-  mutating func append(_ record: EventRecord) {
+  mutating func append(_ record: consuming EventRecord) {
     if let first = records.first?.number, record.number >= first, record.number <= first + records.count {
-      records.removeSubrange((record.number - first)...)
+      if record.number < first + records.count { records.removeSubrange((record.number - first)...) }
     } else {
       records = []
     }

@@ -5,12 +5,12 @@ import RaftSimulation
 ///
 /// Acting at the end of a branch extends it; acting in the past begins a new branch, and the old future stays reachable.
 public struct Run: Sendable {
-  /// The cluster at the cursor.
-  public private(set) var cluster: Cluster {
+  /// The cluster at the cursor. It is inlined, or whoever looks at one field would copy all of them.
+  @inlinable public internal(set) var cluster: Cluster {
     _read { yield box.wrappedValue }
     _modify { yield &box.wrappedValue }
   }
-  private var box: Boxed<Cluster>
+  @usableFromInline var box: Boxed<Cluster>
   /// The branch that the cursor is on.
   public private(set) var branch: Branch.ID = 0
 
@@ -72,11 +72,11 @@ extension Run {
   /// Goes one event forward: to the one that is recorded, or, at the end, to the oldest write that waits for a slow disk, or else the oldest
   /// deliverable message; when there is none, all clocks tick.
   @discardableResult
-  public mutating func stepForward() -> EventRecord { redo() ?? act(nextStepInput()) }
+  public mutating func stepForward() -> EventRecord { redo() ?? act(looking { $0.nextStepInput }) }
 
   /// Goes one event forward as play mode does: to the one that is recorded, or, at the end, to whatever is due next.
   @discardableResult
-  public mutating func playForward() -> EventRecord { redo() ?? act(nextPlayInput()) }
+  public mutating func playForward() -> EventRecord { redo() ?? act(looking { $0.nextDueInput }) }
 
   /// Steps on from the end of the branch until an event has happened that a timeline marks. Where none would, nothing happens at all: heartbeats
   /// of a cluster at rest are nothing to keep.
@@ -105,6 +105,9 @@ extension Run {
   public func nextPlayInput() -> Input {
     cluster.nextDueInput
   }
+
+  /// Asks the cluster in place, before an event changes it anyway. Asked otherwise, it is copied.
+  private mutating func looking(_ look: (inout Cluster) -> Input) -> Input { look(&cluster) }
 
   private mutating func redo() -> EventRecord? {
     guard let input = journal.input(of: cursor + 1, on: branch) else { return nil }
@@ -173,7 +176,7 @@ extension Run {
     while cursor < target, let input = journal.input(of: cursor + 1, on: branch) {
       window.append(cluster.apply(input))
       checkpoints.offer(box, on: journal.owner(of: cursor, on: branch))
-      checkpoints.offerNear(cluster, target: target)
+      checkpoints.offerNear(box, target: target)
     }
   }
 

@@ -72,7 +72,8 @@ extension Scenario {
     return comment.isEmpty ? nil : comment
   }
 
-  private static func trimmed(_ line: String) -> String {
+  /// A line of a scenario or a lesson without the white space around it.
+  package static func trimmed(_ line: String) -> String {
     let start = line.drop(while: \.isWhitespace)
     guard let end = start.lastIndex(where: { !$0.isWhitespace }) else { return "" }
     return String(start[...end])

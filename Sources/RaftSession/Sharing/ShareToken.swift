@@ -18,7 +18,7 @@ public struct ShareToken: Hashable, Sendable {
   /// The version of the format.
   static let formatVersion: UInt64 = 1
   /// Raised whenever the same inputs come to give another state, or the same state another fingerprint.
-  static let behaviourVersion: UInt64 = 3
+  package static let behaviourVersion: UInt64 = 3
   private static let prefix = "fastraft1."
   /// The most events of a run that is made from a token.
   static let eventCountMax = 1_000_000

@@ -123,7 +123,7 @@ extension DurablePromises {
     if Self.lastTerm(on: disk) > message.term { return nil }
     if disk.lastIndex() < message.index { return "acknowledges \(message.index), but its disk ends at \(disk.lastIndex())" }
     guard let sent = leaderLogs[message.term]?.entry(at: message.index), message.index >= disk.firstIndex() else { return nil }
-    guard let held = try? disk.entries(from: message.index, to: message.index + 1, sizeInBytesMax: .max).first else { return nil }
+    guard let held = disk.entry(at: message.index) else { return nil }
     if held.term == sent.term && held.hasSameValue(as: sent) { return nil }
     let promised = "acknowledges \(message.index) of term \(message.term)"
     if held.term == sent.term && EntryValue(held) == EntryValue(sent) {
@@ -153,7 +153,7 @@ extension DurablePromises {
     if entry.index <= disk.lastIndex() && lastTerm(on: disk) >= term { return true }
     if disk.slots.contains(where: { $0.index == entry.index && $0.hasSameValue(as: entry) }) { return true }
     guard entry.index >= disk.firstIndex(), entry.index <= disk.lastIndex() else { return entry.index < disk.firstIndex() }
-    let stored = try? disk.entries(from: entry.index, to: entry.index + 1, sizeInBytesMax: .max).first
+    let stored = disk.entry(at: entry.index)
     return stored?.hasSameValue(as: entry) ?? false
   }
 }

@@ -1,6 +1,16 @@
 import Raft
 
 extension Cluster {
+  /// Says why an input comes to nothing.
+  mutating func noteImpossible(_ reason: String) { draft.add(.impossible(reason: reason)) }
+
+  /// The position of the node that an input names; where there is no such node, that is said.
+  mutating func knownPosition(of id: NodeID) -> Int? {
+    let position = position(of: id)
+    if position == nil { noteImpossible("there is no \(nodeName(id))") }
+    return position
+  }
+
   /// Hands an input to a core and carries out what it wants done. An input that the core refuses is a fact, not an end.
   ///
   /// - Parameters:

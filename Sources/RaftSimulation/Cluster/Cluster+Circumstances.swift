@@ -4,12 +4,13 @@ extension Cluster {
   /// Notes what is so before an event.
   mutating func noteCircumstancesBefore() {
     guard settings.recordsDecisions else { return }
-    draft.circumstances.standings.reserveCapacity(nodes.count)
     for position in nodes.indices {
       let id = nodes[position].id
-      if nodes[position].isAlive { draft.circumstances.standings.append(.init(node: id, standing: nodes[position].observed.standing)) }
+      let now = Circumstances.Standing(node: id, standing: nodes[position].isAlive ? nodes[position].observed.standing : nil)
+      if position == standings.count { standings.append(now) } else if standings[position] != now { standings[position] = now }
       if nodes[position].isDiskLying { draft.circumstances.lyingDisks.append(id) }
     }
+    draft.circumstances.standings = standings
     draft.circumstances.newestLeader = newestLeader
   }
 
@@ -31,7 +32,7 @@ extension Cluster {
 
   private func backlog(at position: Int) -> Backlog? {
     let applied = nodes[position].application.appliedIndex
-    guard let raft = nodes[position].raft, raft.replica.log.frontier > applied else { return nil }
+    guard let raft = nodes[position].raft, raft.frontier > applied else { return nil }
     return Backlog(applied: applied, written: raft.storage.lastIndex(), isHeld: nodes[position].isApplicationHeld)
   }
 

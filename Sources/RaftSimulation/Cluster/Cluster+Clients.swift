@@ -101,12 +101,9 @@ extension Cluster {
 extension Cluster {
   /// Where the node is, if it runs; otherwise the event says why nothing happens.
   mutating func runningPosition(of id: NodeID) -> Int? {
-    guard let position = position(of: id) else {
-      draft.add(.impossible(reason: "there is no \(nodeName(id))"))
-      return nil
-    }
+    guard let position = knownPosition(of: id) else { return nil }
     guard nodes[position].isAlive else {
-      draft.add(.impossible(reason: "\(nodeName(id)) is down"))
+      noteImpossible("\(nodeName(id)) is down")
       return nil
     }
     return position

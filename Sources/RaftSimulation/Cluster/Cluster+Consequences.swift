@@ -14,7 +14,7 @@ extension Cluster {
     guard settings.recordsDecisions else { return nil }
     let count = draft.facts.count
     if let sender = self.position(of: message.from) {
-      draft.circumstances.isReceiverMember = nodes[sender].raft.map { $0.replica.tracker.progress[message.to] != nil }
+      draft.circumstances.isReceiverMember = nodes[sender].raft.map { $0.replica.tracker.progress.position(of: message.to) != nil }
     }
     return inspect(position) { node in
       Arrival(

@@ -6,7 +6,7 @@ extension Cluster {
     guard let position = runningPosition(of: id) else { return }
     guard settings.hasSlowDisks, nodes[position].isDiskStalled != isStalled else {
       let state = settings.hasSlowDisks ? isStalled ? "is stalled already" : "is not stalled" : "writes at once, and cannot stall"
-      draft.add(.impossible(reason: "the disk of \(nodeName(id)) \(state)"))
+      noteImpossible("the disk of \(nodeName(id)) \(state)")
       return
     }
     nodes[position].isDiskStalled = isStalled
@@ -16,10 +16,7 @@ extension Cluster {
 
   /// Keeps a copy of a disk; one that lies goes back to it with the next crash.
   mutating func keepDisk(_ id: NodeID, isLying: Bool) {
-    guard let position = position(of: id) else {
-      draft.add(.impossible(reason: "there is no \(nodeName(id))"))
-      return
-    }
+    guard let position = knownPosition(of: id) else { return }
     nodes[position].keptDisk = nodes[position].copyOfDisk
     nodes[position].isDiskLying = isLying && nodes[position].isAlive
     nodes[position].firstLieEvent = nil
@@ -32,7 +29,7 @@ extension Cluster {
   mutating func replaceDisk(_ id: NodeID, byCopy: Bool) {
     guard let position = position(of: id), !nodes[position].isAlive, !byCopy || nodes[position].keptDisk != nil else {
       let reason = node(id).map { $0.isAlive ? "\(nodeName(id)) is up; crash it first" : "no copy of the disk of \(nodeName(id)) was kept" }
-      draft.add(.impossible(reason: reason ?? "there is no \(nodeName(id))"))
+      noteImpossible(reason ?? "there is no \(nodeName(id))")
       return
     }
     let empty = KeptDisk(

@@ -35,18 +35,9 @@ extension Cluster {
 
   /// Starts a node again from its disk.
   mutating func restart(_ id: NodeID) {
-    guard let position = position(of: id) else {
-      draft.add(.impossible(reason: "there is no \(nodeName(id))"))
-      return
-    }
-    guard !nodes[position].isAlive else {
-      draft.add(.impossible(reason: "\(nodeName(id)) is up already"))
-      return
-    }
-    if nodes[position].recorded?.hasDisk == false {
-      draft.add(.impossible(reason: "nobody has recorded what is on the disk of \(nodeName(id))"))
-      return
-    }
+    guard let position = knownPosition(of: id) else { return }
+    guard !nodes[position].isAlive else { return noteImpossible("\(nodeName(id)) is up already") }
+    if nodes[position].recorded?.hasDisk == false { return noteImpossible("nobody has recorded what is on the disk of \(nodeName(id))") }
     start(at: position)
     guard nodes[position].isAlive else { return }
     nodes[position].recorded?.isKnown = true

@@ -6,8 +6,7 @@ extension Cluster {
   mutating func setLoss(_ links: [Link], percent: Int) {
     let changed = network.setLoss(links, percent: percent)
     guard !changed.isEmpty else {
-      draft.add(.impossible(reason: percent == 0 ? "no message is lost there" : "\(percent) of 100 messages are lost there already"))
-      return
+      return noteImpossible(percent == 0 ? "no message is lost there" : "\(percent) of 100 messages are lost there already")
     }
     draft.add(.lossSet(changed, percent: percent))
     draft.mark(percent == 0 ? .heal : .fault)
@@ -17,8 +16,7 @@ extension Cluster {
   mutating func setLatency(_ links: [Link], microseconds: UInt64) {
     let changed = links.filter { network.ownLatencyMicroseconds(on: $0) ?? 0 != microseconds }
     guard !changed.isEmpty else {
-      draft.add(.impossible(reason: microseconds == 0 ? "no message is slower there" : "messages take as long there already"))
-      return
+      return noteImpossible(microseconds == 0 ? "no message is slower there" : "messages take as long there already")
     }
     network.setLatency(changed, microseconds: microseconds)
     draft.add(.latencySet(changed, microseconds: microseconds))
@@ -26,13 +24,10 @@ extension Cluster {
 
   /// Lets a node's clock run faster or slower than the others.
   mutating func setClock(_ id: NodeID, percent: Int) {
-    guard let position = position(of: id) else {
-      draft.add(.impossible(reason: "there is no \(nodeName(id))"))
-      return
-    }
+    guard let position = knownPosition(of: id) else { return }
     guard nodes[position].clockPercent != percent else {
       let speed = percent == 100 ? "is right" : "runs at \(percent) %"
-      draft.add(.impossible(reason: "the clock of \(nodeName(id)) \(speed) already"))
+      noteImpossible("the clock of \(nodeName(id)) \(speed) already")
       return
     }
     nodes[position].clockPercent = percent
@@ -43,14 +38,8 @@ extension Cluster {
 
   /// Gives a node a setting of its own, which it reads when it starts next.
   mutating func configure(_ id: NodeID, _ setting: NodeSetting) {
-    guard let position = position(of: id) else {
-      draft.add(.impossible(reason: "there is no \(nodeName(id))"))
-      return
-    }
-    if let objection = objection(to: setting) {
-      draft.add(.impossible(reason: objection))
-      return
-    }
+    guard let position = knownPosition(of: id) else { return }
+    if let objection = objection(to: setting) { return noteImpossible(objection) }
     nodes[position].ownSettings.removeAll { $0.name == setting.name }
     nodes[position].ownSettings.append(setting)
     nodes[position].ownSettings.sort { $0.name.rawValue < $1.name.rawValue }

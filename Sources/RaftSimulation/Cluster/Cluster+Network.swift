@@ -3,36 +3,34 @@ import Raft
 extension Cluster {
   /// Delivers a message. Time moves on to the moment when it was due.
   mutating func deliver(_ number: MessageNumber) {
-    guard let waiting = network.message(number) else {
-      draft.add(.impossible(reason: "message \(number) is not in flight"))
-      return
-    }
-    var receiver: String { nodeName(waiting.message.to) }
+    guard let item = network.message(number) else { return noteImpossible("message \(number) is not in flight") }
+    var receiver: String { nodeName(item.message.to) }
     // A person may deliver what is held back; a cut link or a node that is down still stops it.
-    switch network.passage(of: waiting) {
-    case .cutOff: draft.add(.impossible(reason: "the link from \(nodeName(waiting.sender)) to \(receiver) is cut"))
-    case .receiverDown: draft.add(.impossible(reason: "\(receiver) is down"))
-    case .swallowed: draft.add(.impossible(reason: "the link from \(nodeName(waiting.sender)) to \(receiver) has lost it"))
-    case .inFlight, .held:
-      guard let message = network.take(number), let position = position(of: message.message.to) else { return }
-      time = max(time, message.dueAt)
-      draft.add(.delivered(message))
-      cause = Cause(request: message.request, delay: message.delay)
-      let before = arrival(of: message.message, at: position)
-      let (former, count) = (message.message.kind == .transferLeader ? successor(at: position) : nil, draft.facts.count)
-      attempt(at: position, with: message.message) { node throws(RaftError) in try node.step(message.message) }
-      noteReplaced(successor: former, at: position, factCount: count)
-      if let before { noteConsequence(of: message.message, before, at: position) }
-      reportSnapshot(message, hasArrived: true)
+    switch network.passage(of: item) {
+    case .cutOff: noteImpossible("the link from \(nodeName(item.sender)) to \(receiver) is cut")
+    case .receiverDown: noteImpossible("\(receiver) is down")
+    case .swallowed: noteImpossible("the link from \(nodeName(item.sender)) to \(receiver) has lost it")
+    case .inFlight, .held: arrive(item)
     }
+  }
+
+  private mutating func arrive(_ item: InFlightMessage) {
+    network.remove(item.number)
+    guard let position = position(of: item.message.to) else { return }
+    time = max(time, item.dueAt)
+    draft.add(.delivered(item))
+    cause = Cause(request: item.request, delay: item.delay)
+    let before = arrival(of: item.message, at: position)
+    let (former, count) = (item.message.kind == .transferLeader ? successor(at: position) : nil, draft.facts.count)
+    attempt(at: position, with: item.message) { node throws(RaftError) in try node.step(item.message) }
+    noteReplaced(successor: former, at: position, factCount: count)
+    if let before { noteConsequence(of: item.message, before, at: position) }
+    reportSnapshot(item, hasArrived: true)
   }
 
   /// A message is thrown away.
   mutating func drop(_ number: MessageNumber) {
-    guard let message = network.take(number) else {
-      draft.add(.impossible(reason: "message \(number) is not in flight"))
-      return
-    }
+    guard let message = network.take(number) else { return noteImpossible("message \(number) is not in flight") }
     draft.add(.dropped(message))
     reportSnapshot(message, hasArrived: false)
   }
@@ -84,10 +82,7 @@ extension Cluster {
   /// Lets messages of a kind pass no more, or again.
   mutating func setBlocked(_ links: [Link], _ kind: MessageKind, _ isBlocked: Bool) {
     let changed = network.setBlocked(links, kind, isBlocked)
-    guard !changed.isEmpty else {
-      draft.add(.impossible(reason: isBlocked ? "\(kind) does not pass there already" : "\(kind) passes there"))
-      return
-    }
+    guard !changed.isEmpty else { return noteImpossible(isBlocked ? "\(kind) does not pass there already" : "\(kind) passes there") }
     draft.add(.kindBlocked(changed, kind, isBlocked))
     draft.mark(isBlocked ? .fault : .heal)
   }
@@ -102,17 +97,14 @@ extension Cluster {
     if !network.cutLinks.isEmpty {
       setCut(network.cutLinks, false)
     } else if !hadBlocked && !wasImpaired {
-      draft.add(.impossible(reason: "all links let everything pass already"))
+      noteImpossible("all links let everything pass already")
     }
   }
 
   /// Cuts or mends links.
   mutating func setCut(_ links: [Link], _ isCut: Bool) {
     let changed = network.setCut(links, isCut)
-    guard !changed.isEmpty else {
-      draft.add(.impossible(reason: isCut ? "the link is cut already" : "no link is cut"))
-      return
-    }
+    guard !changed.isEmpty else { return noteImpossible(isCut ? "the link is cut already" : "no link is cut") }
     draft.add(isCut ? .linksCut(changed) : .linksMended(changed))
     draft.mark(isCut ? .fault : .heal)
   }

@@ -82,7 +82,8 @@ extension Cluster {
   /// Looks at a message that is about to leave. Rules R11 and R18: what it promises must be on disk.
   mutating func judgeSending(_ message: Message, at position: Int) {
     if message.kind == .fastProposal { for entry in message.entries { values.learn(entry) } }
-    if message.kind.isJudgedByDisk && !message.reject { judge(.promised(message, disk: nodes[position].disk)) }
+    guard message.kind.isJudgedByDisk && !message.reject else { return }
+    judge(.promised(message, disk: disk(at: position)))
   }
 
   /// Looks at how far a node knows values to be fixed, and which.

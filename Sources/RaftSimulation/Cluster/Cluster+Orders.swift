@@ -59,7 +59,7 @@ extension Cluster {
   private mutating func asked(_ id: NodeID?) -> (NodeID, Int)? {
     if let id { return runningPosition(of: id).map { (id, $0) } }
     guard let leader, let position = position(of: leader) else {
-      draft.add(.impossible(reason: "nobody leads"))
+      noteImpossible("nobody leads")
       return nil
     }
     return (leader, position)
@@ -69,7 +69,7 @@ extension Cluster {
   mutating func changeMembers(_ changes: [MemberChange], _ confChange: AnyConfChange, at asked: NodeID? = nil, fact: (NodeID) -> Fact) {
     let last = NodeID(ClusterSettings.nodeCountMax)
     if changes.contains(where: { !(1...last).contains($0.node) }) {
-      return draft.add(.impossible(reason: "a simulated cluster has the nodes S1 to \(nodeName(last)) only"))
+      return noteImpossible("a simulated cluster has the nodes S1 to \(nodeName(last)) only")
     }
     guard let (leader, position) = self.asked(asked) else { return }
     draft.add(fact(leader))

@@ -7,6 +7,12 @@ extension Cluster {
     nodes[position].isAlive ? look(&nodes[position].raft!.raw) : nil
   }
 
+  /// A node's disk. To ask a running node for it would copy the node.
+  func disk(at position: Int) -> MemoryStorage {
+    if let raft = nodes[position].raft { return raft.storage }
+    return nodes[position].disk
+  }
+
   /// Not inlined, or the recorded state would be copied for each message of every cluster.
   @inline(never)
   private func isFollowingRecording(_ position: Int) -> Bool { nodes[position].recorded?.isFollowing == true }

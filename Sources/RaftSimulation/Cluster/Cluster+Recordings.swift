@@ -7,10 +7,7 @@ extension Cluster {
 
   /// Lets happen what a recording says.
   mutating func follow(_ step: RecordedStep) {
-    guard settings.isRecorded else {
-      draft.add(.impossible(reason: "this cluster is simulated from its beginning, and follows no recording"))
-      return
-    }
+    guard settings.isRecorded else { return noteImpossible("this cluster is simulated from its beginning, and follows no recording") }
     time = max(time, step.time)
     nextTickAt = max(nextTickAt, time + settings.tickMicroseconds)
     defer { giveUpMessages() }
@@ -22,8 +19,7 @@ extension Cluster {
       if let links { carryOutOrdered(links) }
     case .takes(let inputs):
       guard let position = position(of: step.node), nodes[position].isAlive, nodes[position].recorded?.isFollowing == true else {
-        draft.add(.impossible(reason: "\(nodeName(step.node)) follows no recording"))
-        return
+        return noteImpossible("\(nodeName(step.node)) follows no recording")
       }
       let tickCount = inputs.prefix { $0 == .tick }.count
       // Ticks are worth a word where something came of them, or nothing else happened.
@@ -153,8 +149,7 @@ extension Cluster {
     }
     let ready: Ready?
     do throws(BrokenInvariant) { ready = try nodes[position].raft!.raw.follow(input) } catch {
-      draft.add(.impossible(reason: "\(nodeName(nodes[position].id)) cannot have done that: \(error)"))
-      return
+      return noteImpossible("\(nodeName(nodes[position].id)) cannot have done that: \(error)")
     }
     collectDecisions(at: position)
     if case .applyConfChange = input {

@@ -30,14 +30,8 @@ extension Cluster {
   /// Lets the oldest write that waits at a node reach its disk, and what it promises leave.
   mutating func persist(_ id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
-    if nodes[position].isDiskStalled {
-      draft.add(.impossible(reason: "the disk of \(nodeName(id)) is stalled"))
-      return
-    }
-    guard !nodes[position].waitingWrites.isEmpty else {
-      draft.add(.impossible(reason: "no write waits for the disk of \(nodeName(id))"))
-      return
-    }
+    if nodes[position].isDiskStalled { return noteImpossible("the disk of \(nodeName(id)) is stalled") }
+    guard !nodes[position].waitingWrites.isEmpty else { return noteImpossible("no write waits for the disk of \(nodeName(id))") }
     let news = nodes[position].news(inWrite: 0)
     let message = nodes[position].waitingWrites.removeFirst()
     draft.add(.persisted(id, news, waiting: nodes[position].waitingWrites.count))
@@ -53,8 +47,7 @@ extension Cluster {
   mutating func holdApplication(_ id: NodeID, _ isHeld: Bool) {
     guard let position = runningPosition(of: id) else { return }
     guard settings.hasSlowDisks, nodes[position].isApplicationHeld != isHeld else {
-      draft.add(.impossible(reason: "the application of \(nodeName(id)) cannot be \(isHeld ? "held" : "let go")"))
-      return
+      return noteImpossible("the application of \(nodeName(id)) cannot be \(isHeld ? "held" : "let go")")
     }
     nodes[position].isApplicationHeld = isHeld
     draft.add(.applicationHeld(id, isHeld))

@@ -21,7 +21,7 @@ extension Cluster {
     let index = wanted ?? most
     if index > most {
       let limits = "it has applied \(nodes[position].application.appliedIndex), and commit is \(raft.replica.log.committed)"
-      draft.add(.impossible(reason: "\(nodeName(id)) may drop its log up to \(most) only: \(limits)"))
+      noteImpossible("\(nodeName(id)) may drop its log up to \(most) only: \(limits)")
       return
     }
     if index >= raft.storage.snapshot().index && nodes[position].application.appliedIndex <= most {
@@ -29,16 +29,13 @@ extension Cluster {
       publishSnapshot(at: position)
     }
     let reach = min(index, nodes[position].disk.snapshot().index)
-    guard reach >= nodes[position].disk.firstIndex() else {
-      draft.add(.impossible(reason: "\(nodeName(id)) \(reasonToKeep(index, at: position))"))
-      return
-    }
+    guard reach >= nodes[position].disk.firstIndex() else { return noteImpossible("\(nodeName(id)) \(reasonToKeep(index, at: position))") }
     do throws(StorageError) {
       try nodes[position].raft?.storage.compact(to: reach)
       draft.add(.compacted(id, reach))
       draft.mark(.snapshot)
     } catch {
-      draft.add(.impossible(reason: "\(nodeName(id)) cannot drop its log: \(error)"))
+      noteImpossible("\(nodeName(id)) cannot drop its log: \(error)")
     }
     pump(at: position)
   }

@@ -45,6 +45,8 @@ public struct Cluster: Sendable {
   package var readCount = 0
   /// Who was elected in the highest term that has had a leader.
   var newestLeader: Circumstances.Leader?
+  /// What the nodes were before the last event. Most events change none of it, and their records share one array.
+  var standings: [Circumstances.Standing] = []
   /// How many requests the client at each node has made; counting them anew would cost more with each.
   var requestCounts = [UInt64](repeating: 0, count: ClusterSettings.nodeCountMax + 1)
   /// What the current event has done so far.
@@ -224,6 +226,6 @@ extension Cluster {
   }
 
   private mutating func note(_ message: InFlightMessage?, _ number: MessageNumber, as fact: (InFlightMessage) -> Fact) {
-    if let message { draft.add(fact(message)) } else { draft.add(.impossible(reason: "message \(number) is not in flight")) }
+    if let message { draft.add(fact(message)) } else { noteImpossible("message \(number) is not in flight") }
   }
 }

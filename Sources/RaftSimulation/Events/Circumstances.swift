@@ -26,7 +26,7 @@ public struct Circumstances: Hashable, Sendable {
     var standing: NodeStanding?
   }
 
-  /// Each event makes them and few are read, so nothing is hashed.
+  /// Each event has them and few are read, so nothing is hashed.
   var standings: [Standing] = []
   /// Who was elected in the highest term that had had a leader before the event, up or not.
   public internal(set) var newestLeader: Leader?

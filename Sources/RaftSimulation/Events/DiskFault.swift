@@ -36,7 +36,7 @@ public struct DiskFault: Hashable, Sendable {
       let log = after.storage
       let isInLog =
         slot.index >= log.firstIndex() && slot.index <= log.lastIndex()
-        && (try? log.entries(from: slot.index, to: slot.index + 1, sizeInBytesMax: .max))?.first?.content == slot.content
+        && log.entry(at: slot.index)?.content == slot.content
       return !isInLog && !after.storage.slots.contains { $0.index == slot.index && $0.content == slot.content }
     }
     let (vote, now) = (before.storage.hardState, after.storage.hardState)

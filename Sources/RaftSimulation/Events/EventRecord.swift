@@ -26,7 +26,7 @@ public struct EventRecord: Hashable, Sendable {
     self.facts = facts
   }
 
-  init(number: Int, input: Input, time: UInt64, draft: EventDraft) {
+  init(number: Int, input: Input, time: UInt64, draft: consuming EventDraft) {
     (self.number, self.input, self.time, facts) = (number, input, time, draft.facts)
     touched = draft.touched
     milestones = draft.milestones

@@ -63,7 +63,7 @@ extension Network {
   }
 
   private func position(of number: MessageNumber) -> Int? {
-    messages.firstIndex { $0.number == number }
+    messages.indices.first { messages[$0].number == number }
   }
 }
 
@@ -88,6 +88,11 @@ extension Network {
   /// Takes a message out, to deliver or to lose it.
   package mutating func take(_ number: MessageNumber) -> InFlightMessage? {
     position(of: number).map { messages.remove(at: $0) }
+  }
+
+  /// The same for whoever has the message already.
+  mutating func remove(_ number: MessageNumber) {
+    if let position = position(of: number) { messages.remove(at: position) }
   }
 
   /// Puts a second copy right behind a message.
@@ -207,10 +212,10 @@ extension Network {
   }
 
   /// Keeps the array ordered by arrival; a message that arrives with others comes last.
-  private mutating func insert(_ message: InFlightMessage) {
+  private mutating func insert(_ message: consuming InFlightMessage) {
     var position = messages.count
     while position > 0 && messages[position - 1].dueAt > message.dueAt { position -= 1 }
-    messages.insert(message, at: position)
+    if position == messages.count { messages.append(message) } else { messages.insert(message, at: position) }
   }
 }
 

@@ -11,14 +11,14 @@ struct LessonParser {
   private(set) var lineOfProblem: Int?
 
   mutating func read(_ rawLine: String, number: Int) throws(CommandSyntaxError) {
-    let line = Self.trimmed(rawLine)
+    let line = Scenario.trimmed(rawLine)
     defer { isInParagraph = line.hasPrefix("|") && line != "|" }
     guard let first = line.first else { return }
     switch first {
-    case "#": if lesson.title.isEmpty { lesson.title = Self.trimmed(String(line.drop { $0 == "#" })) }
-    case "|": try readNarration(Self.trimmed(String(line.dropFirst())), number: number)
-    case "?": try readQuestion(Self.trimmed(String(line.dropFirst())), number: number)
-    case "-", "+": try readOption(Self.trimmed(String(line.dropFirst())), isRight: first == "+")
+    case "#": if lesson.title.isEmpty { lesson.title = Scenario.trimmed(String(line.drop { $0 == "#" })) }
+    case "|": try readNarration(Scenario.trimmed(String(line.dropFirst())), number: number)
+    case "?": try readQuestion(Scenario.trimmed(String(line.dropFirst())), number: number)
+    case "-", "+": try readOption(Scenario.trimmed(String(line.dropFirst())), isRight: first == "+")
     default: try readWords(line, number: number)
     }
   }
@@ -48,13 +48,7 @@ struct LessonParser {
 
   static func rest(of line: String, behind word: String) -> String? {
     guard line == word || line.hasPrefix(word + " ") else { return nil }
-    return trimmed(String(line.dropFirst(word.count)))
-  }
-
-  static func trimmed(_ line: String) -> String {
-    let start = line.drop(while: \.isWhitespace)
-    guard let end = start.lastIndex(where: { !$0.isWhitespace }) else { return "" }
-    return String(start[...end])
+    return Scenario.trimmed(String(line.dropFirst(word.count)))
   }
 }
 
@@ -97,7 +91,7 @@ extension LessonParser {
         "the question does not say what answers it", expected: "? QUESTION ABOUT THE CLUSTER: TEXT, such as ? delays: …")
     }
     let query = try LessonQuery.parse(String(text[..<colon]))
-    let words = Self.trimmed(String(text[text.index(after: colon)...]))
+    let words = Scenario.trimmed(String(text[text.index(after: colon)...]))
     if words.isEmpty { throw CommandSyntaxError("the question asks nothing", expected: "a text behind the colon") }
     try add(.question(LessonQuestion(line: number, text: words, query: query, options: [], isPointedAt: query.namesNodes)))
   }

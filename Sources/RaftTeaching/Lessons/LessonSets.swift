@@ -53,8 +53,8 @@ extension LessonSets {
     var groups: [Group] = []
     for part in text.split(separator: ";") {
       guard let colon = part.firstIndex(of: ":") else { throw CommandSyntaxError("a group has no name", expected: usage) }
-      let name = LessonParser.trimmed(String(part[..<colon]))
-      let members = LessonParser.trimmed(String(part[part.index(after: colon)...]))
+      let name = Scenario.trimmed(String(part[..<colon]))
+      let members = Scenario.trimmed(String(part[part.index(after: colon)...]))
       let nodes = members.split(separator: " ").map { NodeID($0.hasPrefix("S") ? $0.dropFirst() : $0) }
       if !nodes.isEmpty && !nodes.contains(nil) {
         groups.append(Group(name: name, query: nil, nodes: Set(nodes.compactMap(\.self))))

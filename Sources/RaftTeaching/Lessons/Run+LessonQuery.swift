@@ -88,7 +88,7 @@ extension Run {
   private static func held(_ node: SimulatedNode, _ index: LogIndex) -> String? {
     let disk = node.disk
     let isApproved = index >= disk.firstIndex() && index <= disk.lastIndex()
-    let approved = isApproved ? try? disk.entries(from: index, to: index + 1, sizeInBytesMax: .max).first : nil
+    let approved = isApproved ? disk.entry(at: index) : nil
     return approved.map { EntryValue($0).tag } ?? slot(node, index)
   }
 

@@ -54,9 +54,6 @@ public struct NodeRow: Sendable {
 
   /// Whether the leader's configuration has it, as a voter or a learner.
   public var isMember: Bool { standing != .none }
-
-  /// How far the fast frontier is ahead of the commit index: the 1 of `6+1`.
-  public var fastAhead: LogIndex { fast > commit ? fast - commit : 0 }
 }
 
 /// How close a node is to campaigning.

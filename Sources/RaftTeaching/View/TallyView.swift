@@ -48,12 +48,6 @@ public struct TallyView: Hashable, Sendable {
   /// Who is missing.
   public var silent: [SilentVoter]
 
-  /// How many more votes let the leader choose.
-  public var votesShortToDecide: Int { max(0, classicQuorum - voteCount) }
-
   /// How many more votes for the leading value commit it on the fast track.
   public var votesShortToCommitFast: Int { max(0, fastQuorum - (candidates.first?.voters.count ?? 0)) }
-
-  /// Whether the leading value can still get there, with everybody who has not voted voting for it.
-  public var canCommitFast: Bool { votesShortToCommitFast <= voterCount - voteCount }
 }

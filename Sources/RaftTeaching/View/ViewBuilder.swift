@@ -124,7 +124,7 @@ extension ViewBuilder {
   }
 
   private func cells(of node: SimulatedNode, in window: ClosedRange<LogIndex>) -> [CellView] {
-    let frontier = max(node.raft?.replica.log.frontier ?? node.disk.hardState.commit, node.application.appliedIndex)
+    let frontier = max(node.raft?.frontier ?? node.disk.hardState.commit, node.application.appliedIndex)
     let first = node.raft?.replica.log.firstIndex ?? node.disk.firstIndex()
     return window.map { index in
       if index < first { return .compacted }
@@ -153,8 +153,7 @@ extension ViewBuilder {
 
   private static func approved(at index: LogIndex, in node: SimulatedNode) -> Entry? {
     if let log = node.raft?.replica.log { return log.entry(at: index) }
-    guard index >= node.disk.firstIndex(), index <= node.disk.lastIndex() else { return nil }
-    return try? node.disk.entries(from: index, to: index + 1, sizeInBytesMax: .max).first
+    return node.disk.entry(at: index)
   }
 
   private static func slot(at index: LogIndex, in node: SimulatedNode) -> Entry? {

@@ -28,6 +28,6 @@ extension SimulatedNode {
   /// What the node's log holds at an index; of a node that is down, what its disk does.
   func logEntry(at index: LogIndex) -> Entry? {
     if let replica = raft?.replica { return replica.log.entry(at: index) }
-    return try? disk.entries(from: index, to: index + 1, sizeInBytesMax: .max).first
+    return disk.entry(at: index)
   }
 }

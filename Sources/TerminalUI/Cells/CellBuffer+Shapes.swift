@@ -26,7 +26,14 @@ extension CellBuffer {
 
   /// Draws a character over every cell of a rectangle, keeping the surfaces: rules and gauges.
   public mutating func draw(_ character: Character, _ style: Style, over rect: Rect) {
-    for row in 0..<rect.height { write(String(repeating: character, count: rect.width), style, row: row, in: rect) }
+    guard let glyph = CellGlyph.single(character), glyph.width == 1 else {
+      for row in 0..<rect.height { write(String(repeating: character, count: rect.width), style, row: row, in: rect) }
+      return
+    }
+    let area = rect.intersection(bounds)
+    for y in area.y..<area.maxY {
+      for x in area.x..<area.maxX { place(glyph, style, x: x, y: y) }
+    }
   }
 
   /// Shows the cursor on a rectangle: its cells take the look of the selection and keep their own attributes, so that bold and underlined

@@ -18,9 +18,6 @@ public struct Style: Hashable, Sendable {
   /// Ordinary text.
   public static let text = Style(.text)
 
-  /// The same style with more attributes.
-  public func adding(_ more: Attributes) -> Style { Style(role, attributes.union(more), on: surface) }
-
   /// The same style on another surface.
   public func on(_ surface: StyleRole?) -> Style { Style(role, attributes, on: surface) }
 }

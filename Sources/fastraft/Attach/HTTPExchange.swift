@@ -38,7 +38,7 @@ final class HTTPExchange {
     do { try sendRequest() } catch {
       socket?.hangUp()
       socket = nil
-      return places.isEmpty ? .failed((error as? Failure)?.message ?? "\(error)") : nil
+      return places.isEmpty ? .failed("\(error)") : nil
     }
     switch request == nil ? socket?.receive(countMax: 1 << 16) : nil {
     case .bytes(let bytes): answer += bytes

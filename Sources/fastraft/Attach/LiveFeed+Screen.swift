@@ -25,7 +25,7 @@ extension LiveFeed {
         let hasChanged = model.follow(try feed.events(), feed.state)
         return feed.isBehind ? .changesOn : hasChanged ? .changed : .same
       } catch {
-        model.report(problem: (error as? Failure)?.message ?? "\(error)")
+        model.report(problem: "\(error)")
         return .changed
       }
     }
@@ -33,7 +33,7 @@ extension LiveFeed {
       do {
         try orders?.send(order)
         model.obeyed(order)
-      } catch { model.report(problem: (error as? Failure)?.message ?? "\(error)") }
+      } catch { model.report(problem: "\(error)") }
     }
     try loop.run()
   }

@@ -38,7 +38,7 @@ struct NodeConnection {
       if now < time { return .nothing }
       defer { attemptCount += 1 }
       do { state = .connecting(try open()) } catch {
-        return end(because: (error as? Failure)?.message ?? "\(error)", at: now)
+        return end(because: "\(error)", at: now)
       }
       return .nothing
     case .connecting(let socket):
@@ -47,7 +47,7 @@ struct NodeConnection {
         socket.send(ObserverGreeting.line)
         state = .greeted(socket)
         return .nothing
-      } catch { return end(because: (error as? Failure)?.message ?? "\(error)", at: now) }
+      } catch { return end(because: "\(error)", at: now) }
     case .greeted(let socket): return take(from: socket, isFirst: true, at: now)
     case .streaming(let socket): return take(from: socket, isFirst: false, at: now)
     }

@@ -55,9 +55,7 @@ struct Mutants: ParsableCommand {
     if events < 1 { throw ValidationError("--events \(events): expected a number from 1 on") }
     if states < 1 { throw ValidationError("--states \(states): expected a number from 1 on") }
     if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number from 1 on") }
-    for name in names where Mutant.named(name) == nil {
-      throw ValidationError("--only \(name): expected one of \(Mutant.all.map(\.name).joined(separator: " "))")
-    }
+    try Mutant.requireKnown(names, behind: "--only")
     if let tests, !FileManager.default.isExecutableFile(atPath: tests) {
       throw ValidationError("--tests \(tests): expected a program that can be run")
     }

@@ -174,13 +174,13 @@ struct ScreenLoop<Model: ScreenModel> {
       if !isReplacing && file.obstacle == .exists { return application.askToReplace(file: name, with: text) }
       if isReplacing { try TextFile.replace(name, text) } else { try TextFile.writeNew(name, text) }
       application.report("saved \(file.path)")
-    } catch { application.report(problem: (error as? Failure)?.message ?? "\(error)") }
+    } catch { application.report(problem: "\(error)") }
   }
 
   private mutating func open(_ path: String) {
     do {
       let text = try TextFile.read(path, expected: "a scenario file or the name of a built-in scenario")
       try application.load(scenario: text, from: path)
-    } catch { application.report(problem: (error as? Failure)?.message ?? "\(error)") }
+    } catch { application.report(problem: "\(error)") }
   }
 }

@@ -95,9 +95,7 @@ struct Explore: ParsableCommand {
 
   func validate() throws {
     if let objection = limits.bounds.objection { throw ValidationError("--\(objection)") }
-    for name in `break` where Mutant.named(name) == nil {
-      throw ValidationError("--break \(name): expected one of \(Mutant.all.map(\.name).joined(separator: " "))")
-    }
+    try Mutant.requireKnown(`break`, behind: "--break")
     for mutant in eachMutant ? [] : `break`.compactMap(Mutant.named) {
       guard let reason = mutant.beyondSearch(bounds: limits.bounds) else { continue }
       throw ValidationError(

@@ -44,9 +44,7 @@ struct OnwardCommand: ParsableCommand {
   func validate() throws {
     try limits.bounds.validate()
     if let states = limits.states, states < 1 { throw ValidationError("--states \(states): expected a number from 1 on") }
-    for name in `break` where Mutant.named(name) == nil {
-      throw ValidationError("--break \(name): expected one of \(Mutant.all.map(\.name).joined(separator: " "))")
-    }
+    try Mutant.requireKnown(`break`, behind: "--break")
   }
 
   func run() throws {

@@ -70,9 +70,7 @@ struct Soak: ParsableCommand {
     if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number from 1 on") }
     if let nodes, !(1...9).contains(nodes) { throw ValidationError("--nodes \(nodes): expected a number from 1 to 9") }
     if Shard(shard) == nil { throw ValidationError("--shard \(shard): expected i/n with 1 ≤ i ≤ n, such as 2/8") }
-    for name in `break` where Mutant.named(name) == nil {
-      throw ValidationError("--break \(name): expected one of \(Mutant.all.map(\.name).joined(separator: " "))")
-    }
+    try Mutant.requireKnown(`break`, behind: "--break")
     for name in passOver where !Self.properties.contains(name) {
       throw ValidationError("--pass-over \(name): expected one of \(Self.properties.joined(separator: " "))")
     }

@@ -1,4 +1,5 @@
 import Raft
+import RaftInterchange
 import Synchronization
 
 /// Records the trace events of a cluster as newline-delimited JSON, in the form of etcd/raft's recorded traces.
@@ -15,7 +16,7 @@ import Synchronization
 /// ```
 ///
 /// The specification starts from nodes whose members came by ``RawNode/bootstrap(peers:)``, and knows the classic track only.
-public final class StateTraceRecorder: TraceLogger {
+final class StateTraceRecorder: TraceLogger {
   private struct State {
     var timeMicroseconds: UInt64 = 0
     var writer = StateTraceWriter()
@@ -24,21 +25,19 @@ public final class StateTraceRecorder: TraceLogger {
 
   private let state = Mutex(State())
 
-  public init() {}
-
   /// The simulated time of what happens from now on, in microseconds.
-  public var timeMicroseconds: UInt64 {
+  var timeMicroseconds: UInt64 {
     get { state.withLock { $0.timeMicroseconds } }
     set { state.withLock { $0.timeMicroseconds = newValue } }
   }
 
   /// Takes an event.
-  public func trace(_ event: TraceEvent) {
+  func trace(_ event: TraceEvent) {
     state.withLock { $0.text += $0.writer.line(event, timeMicroseconds: $0.timeMicroseconds) }
   }
 
   /// Gives out the lines since the last call, each ended by a line feed.
-  public func take() -> String {
+  func take() -> String {
     state.withLock { state in
       defer { state.text = "" }
       return state.text
