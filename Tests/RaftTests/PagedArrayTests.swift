@@ -35,7 +35,7 @@ import Testing
       default:
         let new = (0..<draws.next(below: 50)).map { step * 100 + $0 }
         model.append(contentsOf: new)
-        paged.append(contentsOf: new)
+        paged.append(contentsOf: new[...])
       }
       #expect(paged.count == model.count && Array(paged) == model)
       let first = draws.next(below: model.count + 1)

@@ -132,7 +132,7 @@ extension MemoryStorage {
     let start = max(firstNew.index, first)
     let position = Int(start - log[0].index)
     log.truncate(to: position)
-    if skipped == 0 { log.append(contentsOf: entries) } else { log.append(contentsOf: entries[skipped...]) }
+    if entries.count == 1 { log.append(firstNew) } else { log.append(contentsOf: entries[skipped...]) }
   }
 
   /// Rule R12: with the fast track on, nothing beyond the classic commit index is compacted or snapshotted, since an electable candidate
@@ -200,7 +200,7 @@ extension MemoryStorage {
     latest = try storage.snapshot()
     let (first, last) = (storage.firstIndex(), storage.lastIndex())
     log = PagedArray([Entry(term: try storage.term(at: first - 1), index: first - 1)])
-    if last >= first { log.append(contentsOf: try storage.entries(from: first, to: last + 1, sizeInBytesMax: .max)) }
+    if last >= first { log.append(contentsOf: try storage.entries(from: first, to: last + 1, sizeInBytesMax: .max)[...]) }
   }
 
   /// Makes another snapshot the latest one, whatever it is: a recording says which one a node has read.

@@ -34,9 +34,16 @@ package struct PagedArray<Element> {
     count += 1
   }
 
-  /// Adds elements at the end.
-  package mutating func append(contentsOf elements: some Sequence<Element>) {
-    for element in elements { append(element) }
+  /// Adds elements at the end, page by page.
+  package mutating func append(contentsOf elements: ArraySlice<Element>) {
+    var start = elements.startIndex
+    while start < elements.endIndex {
+      let position = skipped + count
+      let end = Swift.min(start + Self.pageMask + 1 - (position & Self.pageMask), elements.endIndex)
+      if position & Self.pageMask == 0 { pages.append([]) }
+      pages[position >> Self.pageShift].append(contentsOf: elements[start..<end])
+      (count, start) = (count + end - start, end)
+    }
   }
 
   /// Keeps the first elements only.

@@ -26,7 +26,7 @@ final class StorageBox<Store: Storage>: AnyStorage, @unchecked Sendable {
 
   override func encodeStored(into encoder: inout StateEncoder) {
     // The one that simulations use is found without a search.
-    if let memory = stored as? MemoryStorage {
+    if Store.self == MemoryStorage.self {
       memory.encode(into: &encoder)
     } else if let state = stored as? any StateEncodable {
       state.encode(into: &encoder)

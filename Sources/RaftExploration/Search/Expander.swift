@@ -57,18 +57,16 @@ extension Expander {
     var expansion = Expansion(position: position)
     let start = candidates.count
     model.listActions(in: state, into: &actions)
-    let (triedCount, breaking) = model.tryAll(actions, from: state) { next, model in
-      expansion.counts.noteChange(model.kind(of: next.action))
-      let (fingerprint, spent) = (model.fingerprint(of: next.state), model.spent(in: next.state))
+    let (triedCount, breaking) = model.tryAll(actions, from: state) { next, action, successor, model in
+      expansion.counts.noteChange(model.kind(of: action))
+      let (fingerprint, spent) = (model.fingerprint(of: next), model.spent(in: next))
       if visited.covers(fingerprint, spent: spent) { return }
       candidates.append(
         Candidate(
-          state: model.waiting(next.state), fingerprint: fingerprint, spent: spent, step: model.step(to: next.state, by: next.action),
-          triedCount: Int32(next.triedCount)))
+          state: model.waiting(next), fingerprint: fingerprint, spent: spent, step: model.step(to: next, by: action),
+          triedCount: Int32(successor.triedCount)))
     }
-    if let breaking, let violation = model.violation {
-      expansion.violation = (model.step(to: breaking.state, by: breaking.action), violation)
-    }
+    if let breaking, let violation = model.violation { expansion.violation = (breaking.step, violation) }
     expansion.counts.tried = triedCount
     expansion.candidateCount = candidates.count - start
     expansions.append(expansion)

@@ -27,7 +27,7 @@ struct Frontier<State: Sendable>: Sendable {
     _read { yield items[position] }
   }
 
-  mutating func append(_ item: Item) {
+  mutating func append(_ item: consuming Item) {
     if order == .depthFirst { items.append(item) } else { later.append(item) }
   }
 

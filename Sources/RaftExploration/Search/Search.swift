@@ -190,7 +190,7 @@ extension Search {
   }
 
   /// Lets a state wait, unless it is as many steps away from the start as schedules may have.
-  private mutating func wait(_ item: Frontier<Model.Waiting>.Item) {
+  private mutating func wait(_ item: consuming Frontier<Model.Waiting>.Item) {
     if item.depth < stepsMax { frontier.append(item) } else { progress.statesCut += 1 }
   }
 }

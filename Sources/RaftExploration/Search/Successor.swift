@@ -1,12 +1,10 @@
-/// A state that an action leads to.
-struct Successor<Model: SearchModel> {
-  var state: Model.State
-  var action: Model.Action
-  /// The position of the action among those of the state before it.
+/// Which of the ways from a state leads to another.
+struct Successor {
+  /// The position of the action among those that are listed.
   var position: Int
-  /// In which of its ways the action has ended, from 0.
+  /// The way in which the action ended; 0 is the first.
   var ending: Int
-  /// How many ways of all actions were tried so far, with this one.
+  /// How many ways were tried, this one included.
   var triedCount: Int
 }
 
@@ -17,19 +15,19 @@ extension SearchModel {
   /// - Returns: how many ways were tried, and the one that breaks something. ``violation`` says what.
   @inline(__always)
   mutating func tryAll(
-    _ actions: [Action], from state: State, found: (Successor<Self>, inout Self) -> Void
-  ) -> (triedCount: Int, breaking: Successor<Self>?) {
+    _ actions: [Action], from state: State, found: (State, Action, Successor, inout Self) -> Void
+  ) -> (triedCount: Int, breaking: (successor: Successor, step: Step)?) {
     var triedCount = 0
-    for (position, first) in actions.enumerated() {
-      var (ending, pending) = (0, Optional(first))
+    for position in actions.indices {
+      var (ending, pending) = (0, Optional(actions[position]))
       while let action = pending {
         triedCount += 1
         if let next = next(after: action, from: state) {
-          let successor = Successor<Self>(state: next, action: action, position: position, ending: ending, triedCount: triedCount)
-          if violation != nil { return (triedCount, successor) }
-          if isWithinBoundary(next) { found(successor, &self) }
+          let successor = Successor(position: position, ending: ending, triedCount: triedCount)
+          if violation != nil { return (triedCount, (successor, step(to: next, by: action))) }
+          if isWithinBoundary(next) { found(next, action, successor, &self) }
         }
-        (ending, pending) = (ending + 1, otherWay(of: first))
+        (ending, pending) = (ending + 1, otherWay(of: actions[position]))
       }
     }
     return (triedCount, nil)

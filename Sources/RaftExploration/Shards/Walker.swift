@@ -63,9 +63,11 @@ struct Walker<Model: SearchModel>: Sendable {
   /// - Parameter found: hears of each choice that leads to a state within the boundary.
   /// - Returns: how many were tried, and the one that breaks something.
   mutating func expand(found: (UInt32, Model.State, Model) -> Void) -> (triedCount: Int, breaking: UInt32?) {
-    func choice(of next: Successor<Model>) -> UInt32 { UInt32(next.position) * Self.endingsMax + UInt32(next.ending) }
-    let (triedCount, breaking) = model.tryAll(actions[way.count - 1], from: states[way.count - 1]) { found(choice(of: $0), $0.state, $1) }
-    return (triedCount, breaking.map(choice))
+    func choice(of next: Successor) -> UInt32 { UInt32(next.position) * Self.endingsMax + UInt32(next.ending) }
+    let (triedCount, breaking) = model.tryAll(actions[way.count - 1], from: states[way.count - 1]) { next, _, successor, model in
+      found(choice(of: successor), next, model)
+    }
+    return (triedCount, breaking.map { choice(of: $0.successor) })
   }
 
   /// The counterexample at the end of a way; nil where nothing breaks there.

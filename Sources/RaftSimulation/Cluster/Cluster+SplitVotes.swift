@@ -8,7 +8,13 @@ extension Cluster {
   }
 
   /// Of each node, by position.
-  private var hardStates: [HardState] { nodes.map { $0.raft?.basicStatus.hardState ?? $0.disk.hardState } }
+  private var hardStates: [HardState] {
+    nodes.indices.map { position in
+      // Only the term and the vote count; to ask for more would copy the node.
+      guard let raft = nodes[position].raft else { return disk(at: position).hardState }
+      return HardState(term: raft.replica.term, vote: raft.replica.vote.ifAny)
+    }
+  }
 
   private func votes(for candidate: NodeID, in term: Term, ignoring fresh: [NodeID], _ states: [HardState]) -> QuorumCount? {
     let core = running(candidate) ?? nodes.lazy.compactMap(\.raft).first
@@ -45,6 +51,9 @@ extension Cluster {
 
   private func canAnybodyWin(_ term: Term, ignoring fresh: [NodeID]) -> Bool {
     let states = hardStates
-    return nodes.indices.contains { votes(for: nodes[$0].id, in: term, ignoring: fresh, states)?.isOutOfReach == false }
+    func canWin(_ position: Int) -> Bool { votes(for: nodes[position].id, in: term, ignoring: fresh, states)?.isOutOfReach == false }
+    // Mostly the first candidate can, and nobody else need be counted for.
+    let first = nodes.indices.first { states[$0].term == term && states[$0].vote == nodes[$0].id }
+    return first.map(canWin) == true || nodes.indices.contains(where: canWin)
   }
 }

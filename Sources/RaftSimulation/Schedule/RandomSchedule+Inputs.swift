@@ -4,31 +4,25 @@ extension RandomSchedule {
   /// What the seed does next.
   mutating func nextInput() -> Input {
     let ordinal = UInt64(inputs.count)
-    var drawn = randomness.draw(.action, ordinal: ordinal, below: 1000)
-    /// Whether the draw falls into the next `share` of a thousand.
-    func falls(_ share: UInt64) -> Bool {
-      if drawn < share { return true }
-      drawn -= share
-      return false
-    }
+    var draw = ShareDraw(rest: randomness.draw(.action, ordinal: ordinal, below: 1000))
     if isFastCommitNews, let input = electionAfterFastCommit() { return input }
     if !isCalm && happens(.isCrashAfterPromise, swarm.crashAfterPromise), let input = crashAfterPromise() { return input }
     if hasNews && happens(.isNewsFollowed, swarm.curiosity), let input = duel() { return input }
     if inputs.count < readAfterElectionEnd, let input = readAfterElection() { return input }
     let isWriting = cluster.settings.hasSlowDisks && cluster.nodes.contains { !$0.waitingWrites.isEmpty }
-    if isWriting && falls(isCalm ? 500 : swarm.persist), let input = persist() { return input }
-    if isCalm { return falls(swarm.propose / 2) ? proposal() ?? delivery() : delivery() }
-    if falls(swarm.tick) { return .tick(nil) }
-    if falls(swarm.propose), let input = proposal() { return input }
-    if falls(swarm.contend), let input = contention() { return input }
-    if falls(swarm.drop), let item = anyMessage() { return .drop(item.number) }
-    if falls(swarm.duplicate), let item = anyMessage() { return .duplicate(item.number) }
-    if falls(swarm.crash), let input = crash() { return input }
-    if falls(swarm.restart), let input = restart() { return input }
-    if falls(swarm.cut), let input = cut() { return input }
-    if falls(swarm.partition), let input = partition() { return input }
-    if falls(swarm.heal), !cluster.network.cutLinks.isEmpty { return .heal }
-    if let input = rareInput(falls) { return input }
+    if isWriting && draw.falls(isCalm ? 500 : swarm.persist), let input = persist() { return input }
+    if isCalm { return draw.falls(swarm.propose / 2) ? proposal() ?? delivery() : delivery() }
+    if draw.falls(swarm.tick) { return .tick(nil) }
+    if draw.falls(swarm.propose), let input = proposal() { return input }
+    if draw.falls(swarm.contend), let input = contention() { return input }
+    if draw.falls(swarm.drop), let item = anyMessage() { return .drop(item.number) }
+    if draw.falls(swarm.duplicate), let item = anyMessage() { return .duplicate(item.number) }
+    if draw.falls(swarm.crash), let input = crash() { return input }
+    if draw.falls(swarm.restart), let input = restart() { return input }
+    if draw.falls(swarm.cut), let input = cut() { return input }
+    if draw.falls(swarm.partition), let input = partition() { return input }
+    if draw.falls(swarm.heal), !cluster.network.cutLinks.isEmpty { return .heal }
+    if let input = rareInput(&draw) { return input }
     return delivery()
   }
 
@@ -44,28 +38,28 @@ extension RandomSchedule {
     !isCalm && randomness.happens(.stalledKind, of: UInt64(kind.rawValue), ordinal: phase, permille: swarm.stall)
   }
 
-  private mutating func rareInput(_ falls: (UInt64) -> Bool) -> Input? {
-    if falls(swarm.skew), let node = anyLive() {
+  private mutating func rareInput(_ draw: inout ShareDraw) -> Input? {
+    if draw.falls(swarm.skew), let node = anyLive() {
       // Half of the time it is the clock that runs too fast throughout the run.
       let fastest = cluster.nodes[Int(randomness.draw(.fastestClock, ordinal: 0, below: UInt64(cluster.nodes.count)))]
       return .tick(fastest.isAlive && happens(.isClockFastest, 500) ? fastest.id : node)
     }
-    if falls(swarm.read), let node = anyLive() { return .read(node: node, key: key()) }
-    if falls(swarm.campaign), let node = anyLive() { return .campaign(node) }
-    if falls(swarm.transfer), cluster.leader != nil { return .transfer(to: any(cluster.nodes.map(\.id), .transferee)) }
-    if falls(swarm.compact), let node = anyLive() {
+    if draw.falls(swarm.read), let node = anyLive() { return .read(node: node, key: key()) }
+    if draw.falls(swarm.campaign), let node = anyLive() { return .campaign(node) }
+    if draw.falls(swarm.transfer), cluster.leader != nil { return .transfer(to: any(cluster.nodes.map(\.id), .transferee)) }
+    if draw.falls(swarm.compact), let node = anyLive() {
       return happens(.isSnapshotOnly, 500) ? .snapshot(node) : .compact(node, nil)
     }
-    if falls(swarm.secondLife), let input = secondLife() { return input }
-    if falls(swarm.riseAndFall), let input = riseAndFall() { return input }
-    if falls(swarm.duel), let input = duel() { return input }
-    if falls(2 * swarm.hold), let input = holdOrRelease() { return input }
-    if cluster.settings.hasSlowDisks, falls(swarm.lag), let node = anyLive(), let state = cluster.node(node) {
+    if draw.falls(swarm.secondLife), let input = secondLife() { return input }
+    if draw.falls(swarm.riseAndFall), let input = riseAndFall() { return input }
+    if draw.falls(swarm.duel), let input = duel() { return input }
+    if draw.falls(2 * swarm.hold), let input = holdOrRelease() { return input }
+    if cluster.settings.hasSlowDisks, draw.falls(swarm.lag), let node = anyLive(), let state = cluster.node(node) {
       return .holdApplication(node, !state.isApplicationHeld)
     }
-    if falls(swarm.member), cluster.leader != nil, let input = membershipInput() { return input }
-    if falls(swarm.reconfigure), cluster.leader != nil, let input = reconfiguration() { return input }
-    if falls(swarm.fast) { return .fastProposals(!cluster.fastProposalsOn) }
+    if draw.falls(swarm.member), cluster.leader != nil, let input = membershipInput() { return input }
+    if draw.falls(swarm.reconfigure), cluster.leader != nil, let input = reconfiguration() { return input }
+    if draw.falls(swarm.fast) { return .fastProposals(!cluster.fastProposalsOn) }
     return nil
   }
 
@@ -83,7 +77,7 @@ extension RandomSchedule {
   func happens(_ draw: EventDraw, _ permille: UInt64, of element: UInt64 = 0) -> Bool { drawn(draw, below: 1000, of: element) < permille }
 
   private func anyLive(_ draw: EventDraw = .node) -> NodeID? {
-    let live = cluster.nodes.filter(\.isAlive).map(\.id)
+    let live = cluster.nodes.indices.filter { cluster.nodes[$0].isAlive }.map { cluster.nodes[$0].id }
     return live.isEmpty ? nil : any(live, draw)
   }
 
@@ -158,7 +152,7 @@ extension RandomSchedule {
   private func persist() -> Input? {
     let laggard = cluster.nodes[Int(randomness.draw(.slowestDisk, ordinal: 0, below: UInt64(cluster.nodes.count)))].id
     let passesOver = !isCalm && happens(.isSlowestDiskPassedOver, swarm.laggard)
-    let writing = cluster.nodes.filter { !$0.waitingWrites.isEmpty && !(passesOver && $0.id == laggard) }.map(\.id)
+    let writing = cluster.nodes.compactMap { $0.waitingWrites.isEmpty || passesOver && $0.id == laggard ? nil : $0.id }
     return writing.isEmpty ? nil : .persist(any(writing, .writingNode))
   }
 
@@ -250,5 +244,17 @@ extension RandomSchedule {
   /// The kinds of messages that travel slowly now, a bit for each.
   private var stalledKinds: UInt64 {
     MessageKind.allCases.reduce(0) { isStalled($1) ? $0 | 1 << UInt64($1.rawValue) : $0 }
+  }
+}
+
+/// A number below a thousand, held against one share after the other.
+private struct ShareDraw {
+  var rest: UInt64
+
+  /// Whether it falls into the next `share` of the thousand.
+  mutating func falls(_ share: UInt64) -> Bool {
+    if rest < share { return true }
+    rest -= share
+    return false
   }
 }

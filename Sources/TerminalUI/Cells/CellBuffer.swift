@@ -79,6 +79,7 @@ public struct CellBuffer: Hashable, Sendable {
   /// Puts scalars of one column each beside each other, those that stand in some columns; see ``place(_:_:x:y:)``.
   mutating func place(_ scalars: String.UnicodeScalarView, _ style: Style, from start: Int, y: Int, in columns: Range<Int>) {
     var x = start
+    let ascii = Self.ascii
     for scalar in scalars {
       if x >= columns.upperBound { return }
       if x >= columns.lowerBound {
@@ -86,11 +87,14 @@ public struct CellBuffer: Hashable, Sendable {
         if cells[index].width != 1 { blankPartner(ofColumn: x, row: y) }
         var style = style
         if style.surface == nil { style.surface = cells[index].style.surface }
-        cells[index] = Cell(character: Character(scalar), style: style, width: 1)
+        cells[index] = Cell(character: scalar.isASCII ? ascii[Int(scalar.value)] : Character(scalar), style: style, width: 1)
       }
       x += 1
     }
   }
+
+  /// To make a character of a scalar takes longer than all else that a cell needs.
+  private static let ascii = (0..<128 as Range<UInt8>).map { Character(Unicode.Scalar($0)) }
 
   /// Makes every cell of a rectangle inside the grid the same one, of one column.
   mutating func cover(_ area: Rect, with cell: Cell) {

@@ -8,7 +8,7 @@ import Testing
   private static let always = [
     "crashes": spent, "compactions": spent,
     "introduced": "values that nobody holds are all alike",
-    "ledTerms": "a term has a log from the moment when somebody leads it",
+    "ledTerms": "by macro steps a term has one candidate; by single messages it has a log from its election until every node has left it",
     "asleep": "tells of the way here",
   ]
 
