@@ -124,6 +124,18 @@ import Presentation
     #expect(lesson.contains("play the events up to the next text") && !lesson.contains("Forward to the next election"))
   }
 
+  @Test("in a lesson the help says what Enter does at this very stop")
+  func helpAtLastStop() throws {
+    let stage = try Stage()
+    stage.command("lesson what-is-a-log")
+    stage.type("G")
+    _ = stage.picture(120, 250)
+    stage.type("?")
+    let help = stage.picture(120, 250)
+    #expect(help.contains("Enter       opens the next lesson") && help.contains("select a node"))
+    #expect(!help.contains("play the events up to the next text"))
+  }
+
   @Test("while a list is searched, letters are letters, and the bar tells the keys that are left", arguments: ["O", "V"])
   func filter(key: String) throws {
     let stage = try Stage(keys: [("choose", ["z"])])

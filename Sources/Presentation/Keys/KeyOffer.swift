@@ -14,8 +14,10 @@ struct KeyOffer: Sendable {
 
   /// The actions, one key of each of which is shown.
   var actions: [Action]
-  /// What they do, in a word or two.
-  var label: String
+  /// What they do, in a word or two. When that changes, what the help said is no longer true.
+  var label: String {
+    didSet { help = label }
+  }
   /// The same for the help, in a sentence; the label where that says it all.
   var help: String
   /// The keys as they are shown that nobody can change, such as `1-9`.

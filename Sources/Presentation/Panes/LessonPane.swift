@@ -78,7 +78,10 @@ struct LessonPane: Component, Hashable {
   var offers: [KeyOffer] {
     if isAway { return [KeyOffer(.choose, label: "back to the lesson. What you did stays as a branch")] }
     var offers = Self.allOffers
-    if !scrolls, let rows = offers.firstIndex(where: { $0.actions.contains(.rowDown) }) { offers[rows].label = "node" }
+    if !scrolls, let rows = offers.firstIndex(where: { $0.actions.contains(.rowDown) }) {
+      offers[rows].label = "node"
+      offers[rows].help = "select a node"
+    }
     if let question = stop?.question {
       let way = question.isPointedAt ? KeyOffer.rows("select a node") : KeyOffer(fixed: Self.letters(of: question), label: "answers")
       if question.isPointedAt {

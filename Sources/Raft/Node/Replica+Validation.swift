@@ -34,7 +34,9 @@ extension Replica {
       try Self.require(message.entries.last.map { $0.index <= log.applying } ?? true, message, "confirms entries that were not handed out")
     case .storageAppendResponse:
       try Self.require(message.snapshot.map { $0.index <= log.committed } ?? true, message, "confirms a snapshot that was not handed out")
-    default: break
+    case .hup, .beat, .vote, .heartbeat, .heartbeatResponse, .unreachable, .snapshotStatus, .checkQuorum, .transferLeader, .timeoutNow,
+      .readIndexResponse, .preVote, .preVoteResponse, .storageAppend, .storageApply, .forgetLeader:
+      break
     }
   }
 
@@ -113,7 +115,9 @@ extension MessageKind {
     switch self {
     case .append, .appendResponse, .vote, .voteResponse, .preVote, .preVoteResponse, .snapshot, .heartbeat, .heartbeatResponse, .timeoutNow:
       true
-    default: false
+    case .hup, .beat, .propose, .unreachable, .snapshotStatus, .checkQuorum, .transferLeader, .readIndex, .readIndexResponse,
+      .storageAppend, .storageAppendResponse, .storageApply, .storageApplyResponse, .forgetLeader, .fastProposal, .fastVote:
+      false
     }
   }
 

@@ -280,7 +280,10 @@ extension MessageKind {
   fileprivate var carriesSenderTerm: Bool {
     switch self {
     case .vote, .preVote, .voteResponse, .preVoteResponse, .propose, .readIndex, .fastProposal: false
-    default: true
+    case .hup, .beat, .append, .appendResponse, .snapshot, .heartbeat, .heartbeatResponse, .unreachable, .snapshotStatus, .checkQuorum,
+      .transferLeader, .timeoutNow, .readIndexResponse, .storageAppend, .storageAppendResponse, .storageApply, .storageApplyResponse,
+      .forgetLeader, .fastVote:
+      true
     }
   }
 }

@@ -16,7 +16,6 @@ extension ClusterOrder {
     case .heal: self = .heal
     case .crash(let node, .now): self = .node(node, .crash)
     case .restart(let node): self = .node(node, .restart)
-    case .stallDisk(let node, let isStalled): self = .node(node, .stall(isStalled))
     case .campaign(let node): self = .node(node, .campaign)
     case .transfer(let node): self = .node(node, .transfer)
     case .propose(let node, let value): self = .node(node, .propose(value))

@@ -65,7 +65,10 @@ struct DurablePromises: Checker {
     case .appendResponse: objection(toAcknowledgement: message, disk)
     case .fastProposal: objection(toName: message, disk)
     case .fastVote: objection(toVote: message, disk)
-    default: nil
+    case .hup, .beat, .propose, .heartbeatResponse, .unreachable, .snapshotStatus, .checkQuorum, .transferLeader, .readIndex,
+      .readIndexResponse, .preVote, .preVoteResponse, .storageAppend, .storageAppendResponse, .storageApply, .storageApplyResponse,
+      .forgetLeader:
+      nil
     }
   }
 }

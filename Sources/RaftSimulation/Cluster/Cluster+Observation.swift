@@ -145,7 +145,10 @@ extension MessageKind {
   fileprivate var isJudgedByDisk: Bool {
     switch self {
     case .vote, .voteResponse, .append, .heartbeat, .timeoutNow, .snapshot, .appendResponse, .fastProposal, .fastVote: true
-    default: false
+    case .hup, .beat, .propose, .heartbeatResponse, .unreachable, .snapshotStatus, .checkQuorum, .transferLeader, .readIndex,
+      .readIndexResponse, .preVote, .preVoteResponse, .storageAppend, .storageAppendResponse, .storageApply, .storageApplyResponse,
+      .forgetLeader:
+      false
     }
   }
 }

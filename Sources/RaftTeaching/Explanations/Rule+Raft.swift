@@ -65,11 +65,12 @@ extension Rule {
       RaftRuleText(
         "leader lease", "thesis 4.2.3", "a node that heard from its leader within an election timeout does not answer other candidates.",
         "Raft thesis 4.2.3; etcd/raft raft.go, Step")
-    default:
+    case .leadershipTransfer:
       RaftRuleText(
         "leadership transfer", "thesis 3.10",
         "a leader brings its successor up to date, takes no proposals meanwhile, and lets it campaign at once.",
         "Raft thesis 3.10; etcd/raft raft.go, MsgTransferLeader and MsgTimeoutNow")
+    default: preconditionFailure("the rule \(rawValue) has no text")
     }
   }
 
@@ -109,11 +110,12 @@ extension Rule {
       RaftRuleText(
         "snapshots", "paper §7", "a log is cut only up to what is applied; a node that lacks what is cut gets the snapshot instead.",
         "Raft paper §7; thesis 5; etcd/raft raft.go, restore")
-    default:
+    case .flowControl:
       RaftRuleText(
         "flow control", "etcd/raft tracker",
         "a follower is probed, sent entries, or sent a snapshot; what may be on its way to it is limited.",
         "etcd/raft tracker/progress.go and inflights.go; thesis 10.2.1")
+    default: preconditionFailure("the rule \(rawValue) has no text")
     }
   }
 
@@ -136,11 +138,12 @@ extension Rule {
         "read index", "thesis 6.4",
         "a leader notes its commit index, confirms with a quorum that it still leads, and answers once that much is applied.",
         "Raft paper §8; thesis 6.4; etcd/raft read_only.go")
-    default:
+    case .leaseReads:
       RaftRuleText(
         "lease reads", "thesis 6.4.1",
         "a leader answers reads by its lease alone; if clocks or messages are late, or voters were restarted, the answer can be of the past.",
         "Raft thesis 6.4.1; etcd/raft raft.go, ReadOnlyLeaseBased")
+    default: preconditionFailure("the rule \(rawValue) has no text")
     }
   }
 }

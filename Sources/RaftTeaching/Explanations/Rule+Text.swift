@@ -51,11 +51,12 @@ extension Rule {
         "vote requests",
         "a request for a vote leaves only after all that it claims is on disk: the term, the candidate's own vote, its log and its slots."
       )
-    default:
+    case .r17:
       (
         "one setting",
         "the fast path is set for the whole cluster and the life of its storage; switching it off live only stops new fast proposals."
       )
+    default: preconditionFailure("the rule \(rawValue) has no text")
     }
   }
 
@@ -81,7 +82,8 @@ extension Rule {
         "pipelining",
         "a proposer aims at the first index beyond all that it holds, has in flight or knows to be taken; early ones wait in their slots."
       )
-    default: ("who is behind", "a node that does not share the leader's prefix does not vote; the classic track brings it up.")
+    case .l7: ("who is behind", "a node that does not share the leader's prefix does not vote; the classic track brings it up.")
+    default: preconditionFailure("the rule \(rawValue) has no text")
     }
   }
 }
