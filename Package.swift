@@ -2,16 +2,14 @@
 
 import PackageDescription
 
-/// Every target of ours is held to the same bar: a warning fails the build.
 let strict: [SwiftSetting] = [.treatAllWarnings(as: .error)]
 
-/// Tests spend most of their time in the state machine, the simulated cluster and the grid of cells. A variable has them optimized in debug builds too, which takes
-/// longer to build; see README. Whoever looks for a fault step by step leaves it out.
+/// With `FASTRAFT_OPTIMIZED=1`, debug builds optimize the modules in which the tests spend most of their time.
 let optimized: [SwiftSetting] =
   Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))] : []
 
-/// What a file does not import it does not see. So nobody uses the whole of Foundation because a package of others does.
-let sparing = strict + [.enableUpcomingFeature("MemberImportVisibility")]
+/// Keeps a module from using all of Foundation just because one of its dependencies imports it.
+let explicitImports: [SwiftSetting] = strict + [.enableUpcomingFeature("MemberImportVisibility")]
 
 /// The built-in scenarios, embedded in the code so that an installed program needs no files.
 let scenarios: [Resource] = [
@@ -61,191 +59,183 @@ let lessons: [Resource] = [
   "why-the-new-leader-must-ask",
 ].map { .embedInCode("Lessons/BuiltIn/\($0).lesson") }
 
-/// A product of another package. Each belongs to traits: who depends on the libraries alone turns them off, and fetches none of them.
+/// A product of another package. It is fetched only if one of `traits` is enabled.
 func product(_ name: String, of package: String, traits: Set<String>) -> Target.Dependency {
   .product(name: name, package: package, condition: .when(traits: traits))
 }
 
-let argumentParser = product("ArgumentParser", of: "swift-argument-parser", traits: ["Program"])
-let tomlKit = product("TOMLKit", of: "TOMLKit", traits: ["Program"])
-let logging = product("Logging", of: "swift-log", traits: ["Program", "Observation", "RealNodes"])
-let metrics = product("Metrics", of: "swift-metrics", traits: ["Program", "Observation", "RealNodes"])
+let argumentParser: Target.Dependency = product("ArgumentParser", of: "swift-argument-parser", traits: ["Program"])
+let tomlKit: Target.Dependency = product("TOMLKit", of: "TOMLKit", traits: ["Program"])
+let logging: Target.Dependency = product("Logging", of: "swift-log", traits: ["Program", "Observation", "RealNodes"])
+let metrics: Target.Dependency = product("Metrics", of: "swift-metrics", traits: ["Program", "Observation", "RealNodes"])
 
-/// What real nodes need beside these. Without their trait the target is empty, and none of it is fetched.
-let networking =
+/// Without the trait `RealNodes`, `RaftServer` is empty and none of these is fetched.
+let networking: [Target.Dependency] =
   ["NIOCore", "NIOHTTP1", "NIOPosix"].map { product($0, of: "swift-nio", traits: ["RealNodes"]) } + [
     product("ServiceLifecycle", of: "swift-service-lifecycle", traits: ["RealNodes"])
   ]
 
-/// The library with wide characters has a name of its own where there is one without them too.
+/// On Linux, wide-character support is a separate library.
 let ncurses: [LinkerSetting] = [
   .linkedLibrary("ncurses", .when(platforms: [.macOS])), .linkedLibrary("ncursesw", .when(platforms: [.linux])),
 ]
 
-/// What the program says it was built from. A release's script names the commit; a build that knows none stays the same from commit to commit.
+/// Only release scripts set the commit, so an ordinary build is not invalidated by every new commit.
 let commit: [CSetting] = Context.environment["FASTRAFT_COMMIT"].map { [.define("FASTRAFT_COMMIT", to: "\"\($0)\"")] } ?? []
 
-let package = Package(
+func module(
+  _ name: String, _ dependencies: [Target.Dependency], resources: [Resource]? = nil, settings: [SwiftSetting] = strict
+) -> Target {
+  .target(name: name, dependencies: dependencies, resources: resources, swiftSettings: settings)
+}
+
+func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
+  .testTarget(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict)
+}
+
+func tool(_ name: String, at path: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
+  .executableTarget(name: name, dependencies: dependencies, path: path, exclude: exclude, swiftSettings: strict)
+}
+
+func library(_ name: String) -> Product { .library(name: name, targets: [name]) }
+
+/// `Raft` and the two modules that run it in a simulated cluster.
+let session: [Target.Dependency] = ["Raft", "RaftSession", "RaftSimulation"]
+
+let libraries: [Target] = [
+  module("Raft", [], settings: strict + optimized),
+  module("RaftCoding", ["Raft"]),
+  module("RaftObservation", ["Raft", logging, metrics]),
+  module("RaftRecording", ["Raft", "RaftCoding"]),
+  module("RaftServer", ["Raft", "RaftCoding", "RaftObservation", "RaftRecording", "RaftStorage", logging, metrics] + networking),
+  module("RaftStorage", ["Raft", "RaftCoding"]),
+  module("RaftTesting", ["Raft"]),
+  // Separate from RaftServer, because BoringSSL takes longer to build than everything else.
+  module(
+    "RaftTLS",
+    [
+      "RaftServer", product("NIOCore", of: "swift-nio", traits: ["RealNodes"]),
+      product("NIOSSL", of: "swift-nio-ssl", traits: ["RealNodes"]),
+    ]),
+]
+
+let program: [Target] = [
+  .target(name: "CBuildOrigin", cSettings: commit),
+  .target(name: "CCrashGuard"),
+  .target(name: "CNcurses", linkerSettings: ncurses),
+  module("NcursesTerminal", ["CCrashGuard", "CNcurses", "TerminalUI"]),
+  module("Platform", []),
+  module(
+    "Presentation",
+    session + ["RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftTranscripts", "RaftVerification", "TerminalUI"]),
+  module("RaftExplanation", session),
+  module(
+    "RaftExport", session + ["RaftExplanation", "RaftLessons", "TextFormats"],
+    resources: ["page-look.css", "race-page.html", "run-page.html"].map { .embedInCode("WebPage/\($0)") }),
+  module("RaftLessons", session + ["RaftExplanation"], resources: lessons),
+  module("RaftSession", ["Raft", "RaftRecording", "RaftSimulation", "TextFormats"], resources: scenarios + brokenRules),
+  module("RaftSimulation", ["Raft"], settings: strict + optimized),
+  module("RaftTranscripts", ["Raft"]),
+  module(
+    "RaftVerification", session + ["TextFormats"],
+    resources: ["FastRaft.tla", "FastRaftTrace.tla"].map { .embedInCode("../../Specification/\($0)") }),
+  module("TerminalUI", [], settings: strict + optimized),
+  module("TextFormats", []),
+  module(
+    "UserFiles", ["Platform", "TerminalUI", "TextFormats", tomlKit],
+    resources: ["colorblind", "dark", "high-contrast", "light", "mono"].map { .embedInCode("../../themes/\($0).toml") },
+    settings: explicitImports),
+  .executableTarget(
+    name: "fastraft",
+    dependencies: session + [
+      "CBuildOrigin", "NcursesTerminal", "Platform", "Presentation", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording",
+      "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
+    ],
+    swiftSettings: explicitImports),
+]
+
+let tools: [Target] = [
+  .target(name: "CAllocationCounter", path: "Benchmarks/Sources/CAllocationCounter"),
+  .target(
+    name: "CPseudoTerminal", path: "Benchmarks/Sources/CPseudoTerminal",
+    linkerSettings: [.linkedLibrary("util", .when(platforms: [.linux]))]),
+  tool(
+    "fastraft-bench", at: "Benchmarks/Sources/fastraft-bench",
+    ["CAllocationCounter", "CPseudoTerminal", "NcursesTerminal", "Presentation", "RaftCoding", "UserFiles", argumentParser]),
+  tool(
+    "fuzz-inputs", at: "Tools/Fuzzing", ["Platform", "RaftCoding", "RaftExport", "RaftTranscripts", "RaftVerification", "UserFiles"],
+    exclude: ["Corpus", "fuzz"]),
+  tool("screen-monkey", at: "Tools/ScreenMonkey", ["NcursesTerminal", "Presentation"]),
+  tool("terminal-probe", at: "Tools/TerminalProbe", ["NcursesTerminal", "TerminalUI", "UserFiles"]),
+]
+
+let testTargets: [Target] = [
+  .target(name: "TestSupport", dependencies: ["Raft", "RaftSimulation"], path: "Tests/TestSupport", swiftSettings: strict),
+  tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
+  tests("NcursesTerminalTests", ["NcursesTerminal"]),
+  tests("PresentationTests", ["Presentation", "TestSupport", "UserFiles"], exclude: ["Screens"]),
+  tests("RaftCodingTests", ["RaftCoding"], exclude: ["Golden"]),
+  tests("RaftExplanationTests", ["RaftExplanation", "TestSupport"]),
+  tests("RaftExportTests", ["RaftExport", "TestSupport"]),
+  tests("RaftLessonsTests", ["RaftLessons", "TestSupport"]),
+  tests(
+    "RaftObservationTests",
+    [
+      "RaftObservation", logging, product("InMemoryLogging", of: "swift-log", traits: ["Program", "Observation"]),
+      product("MetricsTestKit", of: "swift-metrics", traits: ["Program", "Observation"]),
+    ]),
+  tests("RaftRecordingTests", ["RaftRecording", "RaftSession"]),
+  tests("RaftSessionTests", ["RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
+  tests("RaftSimulationTests", ["RaftExplanation", "RaftSession", "RaftSimulation", "TestSupport"]),
+  tests("RaftStorageTests", ["RaftStorage", "RaftTesting"]),
+  tests("RaftTests", ["Raft", "RaftTesting"]),
+  tests("RaftTranscriptsTests", ["RaftTranscripts", "TestSupport"], exclude: ["Transcripts"]),
+  tests("RaftVerificationTests", ["RaftVerification", "TestSupport"]),
+  tests("RepositoryTests", ["Raft", "TestSupport"]),
+  tests("TerminalUITests", ["TerminalUI"]),
+  tests("UserFilesTests", ["UserFiles"]),
+]
+
+/// `swift test --filter` still builds every test target. `FASTRAFT_TESTS=RaftTests,RaftStorageTests` builds only the named targets and
+/// their dependencies.
+func selected(from targets: [Target]) -> [Target] {
+  guard let list: String = Context.environment["FASTRAFT_TESTS"] else { return targets }
+  var needed: Set<String> = []
+  var pending: [String] = list.split(separator: ",").map(String.init)
+  while let name: String = pending.popLast() {
+    guard needed.insert(name).inserted, let target: Target = targets.first(where: { $0.name == name }) else { continue }
+    for case .byNameItem(let dependency, _) in target.dependencies { pending.append(dependency) }
+  }
+  return targets.filter { needed.contains($0.name) }
+}
+
+let targets: [Target] = selected(from: libraries + program + tools + testTargets)
+
+let products: [Product] = [
+  library("Raft"), library("RaftCoding"), library("RaftObservation"), library("RaftRecording"), library("RaftServer"),
+  library("RaftStorage"), library("RaftTLS"), library("RaftTesting"), .executable(name: "fastraft", targets: ["fastraft"]),
+]
+
+let package: Package = Package(
   name: "fastraft",
   platforms: [.macOS(.v15), .iOS(.v18), .tvOS(.v18), .watchOS(.v11), .visionOS(.v2)],
-  products: [
-    .library(name: "Raft", targets: ["Raft"]),
-    .library(name: "RaftCoding", targets: ["RaftCoding"]),
-    .library(name: "RaftObservation", targets: ["RaftObservation"]),
-    .library(name: "RaftRecording", targets: ["RaftRecording"]),
-    .library(name: "RaftServer", targets: ["RaftServer"]),
-    .library(name: "RaftStorage", targets: ["RaftStorage"]),
-    .library(name: "RaftTLS", targets: ["RaftTLS"]),
-    .library(name: "RaftTesting", targets: ["RaftTesting"]),
-    .executable(name: "fastraft", targets: ["fastraft"]),
-  ],
+  products: products.filter { product in targets.contains { $0.name == product.name } },
   traits: [
-    .trait(name: "Program", description: "Everything: the program fastraft too, with argument parsing, and TOML for its settings."),
-    .trait(name: "Observation", description: "The library RaftObservation: swift-log and swift-metrics."),
-    .trait(name: "RealNodes", description: "The library RaftServer, which runs nodes over a network: swift-nio and what goes with it."),
-    // One only: the compiler is told of each in an order that changes from run to run, and two would mean to build everything anew each time.
+    .trait(name: "Program", description: "The fastraft program, with its argument parser, its TOML reader and the core's mutant hooks."),
+    .trait(name: "Observation", description: "The library RaftObservation, with swift-log and swift-metrics."),
+    .trait(name: "RealNodes", description: "The libraries RaftServer and RaftTLS, with swift-nio."),
+    // Keep this to one trait. SwiftPM passes traits to the compiler in random order, so two would force a full rebuild every time.
     .default(enabledTraits: ["Program"]),
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
-    .package(url: "https://github.com/apple/swift-log", from: "1.6.0"),
-    .package(url: "https://github.com/apple/swift-metrics", from: "2.5.0"),
+    .package(url: "https://github.com/apple/swift-log", from: "1.7.0"),
+    .package(url: "https://github.com/apple/swift-metrics", from: "2.7.0"),
     .package(url: "https://github.com/apple/swift-nio", from: "2.86.0"),
     .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.34.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.8.0"),
     .package(url: "https://github.com/LebJe/TOMLKit", from: "0.6.0"),
   ],
-  targets: [
-    .target(name: "CAllocationCounter"),
-    .executableTarget(
-      name: "fastraft",
-      dependencies: [
-        "CBuildOrigin", "NcursesTerminal", "Platform", "Presentation", "RaftExploration", "RaftInterchange", "RaftRecording",
-        "RaftSession", "RaftSimulation", "RaftTeaching",
-        "TerminalUI", "UserFiles",
-        argumentParser,
-      ],
-      swiftSettings: sparing),
-    .executableTarget(
-      name: "fastraft-bench",
-      dependencies: [
-        "CAllocationCounter", "CPseudoTerminal", "NcursesTerminal", "Presentation", "Raft", "RaftCoding", "RaftRecording", "RaftSession",
-        "RaftSimulation",
-        "TerminalUI", "UserFiles",
-        argumentParser,
-      ],
-      swiftSettings: strict),
-    .target(name: "CBuildOrigin", cSettings: commit),
-    .target(name: "CCrashGuard"),
-    .target(name: "CNcurses", linkerSettings: ncurses),
-    .target(name: "CPseudoTerminal", linkerSettings: [.linkedLibrary("util", .when(platforms: [.linux]))]),
-    .target(name: "NcursesTerminal", dependencies: ["CCrashGuard", "CNcurses", "TerminalUI"], swiftSettings: strict),
-    .target(name: "Platform", swiftSettings: strict),
-    .target(
-      name: "Presentation",
-      dependencies: [
-        "Raft", "RaftExploration", "RaftInterchange", "RaftRecording", "RaftSession", "RaftSimulation", "RaftTeaching", "TerminalUI",
-      ],
-      swiftSettings: strict),
-    .testTarget(
-      name: "PresentationTests",
-      dependencies: [
-        "Presentation", "Raft", "RaftExploration", "RaftInterchange", "RaftRecording", "RaftSession", "RaftSimulation", "RaftTeaching",
-        "TerminalUI",
-        "UserFiles",
-      ],
-      exclude: ["Screens"],
-      swiftSettings: strict),
-    .target(name: "Raft", swiftSettings: strict + optimized),
-    .target(name: "RaftCoding", dependencies: ["Raft"], swiftSettings: strict),
-    .testTarget(name: "RaftCodingTests", dependencies: ["Raft", "RaftCoding"], exclude: ["Golden"], swiftSettings: strict),
-    .target(
-      name: "RaftInterchange", dependencies: ["Raft", "RaftSession", "RaftSimulation", "RaftTeaching"],
-      resources: ["page-look.css", "race-page.html", "run-page.html"].map { .embedInCode("Export/WebPage/\($0)") }, swiftSettings: strict),
-    .testTarget(
-      name: "RaftInterchangeTests", dependencies: ["Raft", "RaftInterchange", "RaftSession", "RaftSimulation", "RaftTeaching"],
-      exclude: ["Transcripts"],
-      swiftSettings: strict),
-    .target(name: "RaftObservation", dependencies: ["Raft", logging, metrics], swiftSettings: strict),
-    .testTarget(
-      name: "RaftObservationTests",
-      dependencies: [
-        "Raft", "RaftObservation", logging, product("InMemoryLogging", of: "swift-log", traits: ["Program", "Observation"]),
-        product("MetricsTestKit", of: "swift-metrics", traits: ["Program", "Observation"]),
-      ],
-      swiftSettings: strict),
-    .target(name: "RaftRecording", dependencies: ["Raft", "RaftCoding"], swiftSettings: strict),
-    .testTarget(
-      name: "RaftRecordingTests", dependencies: ["Raft", "RaftCoding", "RaftRecording", "RaftSession", "RaftSimulation"],
-      swiftSettings: strict),
-    .target(
-      name: "RaftServer",
-      dependencies: ["Raft", "RaftCoding", "RaftObservation", "RaftRecording", "RaftStorage", logging, metrics] + networking,
-      swiftSettings: strict),
-    .target(name: "RaftStorage", dependencies: ["Raft", "RaftCoding"], swiftSettings: strict),
-    .testTarget(name: "RaftStorageTests", dependencies: ["Raft", "RaftCoding", "RaftStorage", "RaftTesting"], swiftSettings: strict),
-    // By itself, since the TLS library takes longer to build than everything else.
-    .target(
-      name: "RaftTLS",
-      dependencies: [
-        "RaftServer", product("NIOCore", of: "swift-nio", traits: ["RealNodes"]),
-        product("NIOSSL", of: "swift-nio-ssl", traits: ["RealNodes"]),
-      ],
-      swiftSettings: strict),
-    .target(name: "RaftTesting", dependencies: ["Raft"], swiftSettings: strict),
-    .testTarget(name: "RaftTests", dependencies: ["Raft", "RaftTesting"], swiftSettings: strict),
-    .target(name: "RaftSimulation", dependencies: ["Raft"], swiftSettings: strict + optimized),
-    .target(
-      name: "RaftSession", dependencies: ["Raft", "RaftRecording", "RaftSimulation"],
-      resources: scenarios + brokenRules, swiftSettings: strict),
-    .target(
-      name: "RaftTeaching", dependencies: ["Raft", "RaftSession", "RaftSimulation"], resources: lessons, swiftSettings: strict),
-    .target(
-      name: "RaftExploration", dependencies: ["Raft", "RaftSession", "RaftSimulation"],
-      exclude: ["FastRaftModel.tla", "check", "searches"].map { "Specification/\($0)" },
-      resources: ["FastRaft.tla", "FastRaftTrace.tla"].map { .embedInCode("Specification/\($0)") }, swiftSettings: strict),
-    .testTarget(
-      name: "RaftExplorationTests", dependencies: ["Raft", "RaftExploration", "RaftSession", "RaftSimulation"], swiftSettings: strict),
-    .testTarget(
-      name: "RaftSimulationTests", dependencies: ["Raft", "RaftSession", "RaftSimulation", "RaftTeaching"], exclude: ["Transcripts"],
-      swiftSettings: strict),
-    .target(name: "TerminalUI", swiftSettings: strict + optimized),
-    .target(
-      name: "UserFiles",
-      dependencies: ["Platform", "TerminalUI", tomlKit],
-      resources: [
-        .embedInCode("../../themes/colorblind.toml"),
-        .embedInCode("../../themes/dark.toml"),
-        .embedInCode("../../themes/high-contrast.toml"),
-        .embedInCode("../../themes/light.toml"),
-        .embedInCode("../../themes/mono.toml"),
-      ],
-      swiftSettings: sparing),
-    .executableTarget(
-      name: "terminal-probe",
-      dependencies: ["NcursesTerminal", "TerminalUI", "UserFiles"],
-      path: "Tests/TerminalProbe",
-      swiftSettings: strict),
-    .executableTarget(
-      name: "screen-monkey",
-      dependencies: [
-        "NcursesTerminal", "Presentation", "Raft", "RaftInterchange", "RaftSession", "RaftSimulation", "RaftTeaching", "TerminalUI",
-      ],
-      path: "Tests/ScreenMonkey",
-      swiftSettings: strict),
-    .executableTarget(
-      name: "fuzz-inputs",
-      dependencies: ["Platform", "Raft", "RaftCoding", "RaftInterchange", "RaftRecording", "RaftSession", "RaftTeaching", "UserFiles"],
-      path: "Tests/Fuzzing",
-      exclude: ["Corpus", "fuzz"],
-      swiftSettings: strict),
-    .testTarget(
-      name: "FastraftTests",
-      dependencies: ["Raft", "RaftRecording", "RaftSimulation", "fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe"],
-      swiftSettings: strict),
-    .testTarget(name: "NcursesTerminalTests", dependencies: ["NcursesTerminal", "TerminalUI"], swiftSettings: strict),
-    .testTarget(name: "UserFilesTests", dependencies: ["TerminalUI", "UserFiles"], swiftSettings: strict),
-    .testTarget(name: "TerminalUITests", dependencies: ["TerminalUI"], swiftSettings: strict),
-  ],
+  targets: targets,
   swiftLanguageModes: [.v6]
 )

@@ -1,9 +1,10 @@
 import ArgumentParser
 import Platform
 import Presentation
+import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 
 /// `fastraft manual`: the manual page, made from what the help, the key table, the command language and the legend are made from.
 struct ManualCommand: ParsableCommand {

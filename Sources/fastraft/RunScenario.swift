@@ -1,9 +1,9 @@
 import ArgumentParser
 import Raft
-import RaftInterchange
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
+import RaftVerification
 
 /// `fastraft run`: a scenario without a screen.
 struct RunScenario: ParsableCommand {

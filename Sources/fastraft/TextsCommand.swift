@@ -1,8 +1,9 @@
 import ArgumentParser
 import Platform
 import Presentation
+import RaftExplanation
+import RaftLessons
 import RaftSession
-import RaftTeaching
 
 /// `fastraft texts`: what the program says, to be read in one go and checked.
 struct TextsCommand: ParsableCommand {

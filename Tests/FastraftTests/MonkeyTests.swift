@@ -7,7 +7,7 @@ import Testing
 struct MonkeyTests {
   private static let program = TerminalHarness.builtProgram("screen-monkey")
   private static let transcripts = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    .appendingPathComponent("RaftInterchangeTests/Transcripts/interaction").path
+    .appendingPathComponent("RaftTranscriptsTests/Transcripts/interaction").path
   private static let actsPerSeed = 300
   /// What a seed comes to.
   private static let eventsPerSeed = 1300

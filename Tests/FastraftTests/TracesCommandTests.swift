@@ -12,7 +12,7 @@ private let checker: [String: String]? = {
 
 @Suite(
   "fastraft traces: what nodes did, against the specification", .serialized,
-  .enabled(if: checker != nil, "TLC or Java is not here: Sources/RaftExploration/Specification/check --install fetches TLC"))
+  .enabled(if: checker != nil, "TLC or Java is not here: Specification/check --install fetches TLC"))
 struct TracesCommandTests {
   /// A fast commit that nobody hears of, its recovery, a read, a restart, a snapshot, and a joint change.
   private static let story = """

@@ -1,7 +1,7 @@
 import Presentation
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import Testing
 
 /// What long runs of the monkey have found.

@@ -1,6 +1,7 @@
 @testable import Presentation
+import RaftExplanation
+import RaftLessons
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 import Testing
 

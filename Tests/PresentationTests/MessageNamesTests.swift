@@ -1,8 +1,9 @@
 import Presentation
 import Raft
+import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 import Testing
 

@@ -1,7 +1,8 @@
 import Presentation
+import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 import Testing
 

@@ -1,5 +1,5 @@
 import Presentation
-import RaftInterchange
+import RaftTranscripts
 import TerminalUI
 import Testing
 

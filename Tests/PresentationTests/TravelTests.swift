@@ -1,6 +1,6 @@
 import Presentation
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 import Testing
 

@@ -1,7 +1,7 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import Testing
 
 /// A checker that cannot fail proves nothing: each is shown a history that breaks its property, and one that does not.

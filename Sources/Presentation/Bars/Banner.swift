@@ -1,7 +1,7 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// What happens, in letters of several rows: a value that is on its way or an election that runs; otherwise what has just happened, and at the

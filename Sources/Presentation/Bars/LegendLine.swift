@@ -1,5 +1,5 @@
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// What the marks mean, and which links and nodes are out.

@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// Who votes and who learns, where that is more than "all are voters": both halves of a joint configuration, what it waits for, the

@@ -1,7 +1,8 @@
 import Raft
+import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 
 /// Something that a person may want to do next, with the key for it.
 struct NextStep: Hashable, Sendable {

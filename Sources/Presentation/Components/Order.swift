@@ -1,9 +1,9 @@
 import Raft
-import RaftExploration
+import RaftExplanation
 import RaftRecording
 import RaftSession
 import RaftSimulation
-import RaftTeaching
+import RaftVerification
 
 /// What a component asks for. The compositor carries it out, in order.
 enum Order: Sendable {

@@ -1,7 +1,7 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// What there is to show, and how: the model that components draw from. It is read only.

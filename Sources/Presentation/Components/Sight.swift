@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSession
-import RaftTeaching
 
 /// What is seen of a run at its cursor. All panes draw from it, so it is computed once, and again only when it would be another.
 ///

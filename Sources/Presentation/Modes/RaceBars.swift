@@ -1,6 +1,7 @@
 import Raft
+import RaftExplanation
+import RaftLessons
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// The proposals of a race as pairs of bars that grow along one axis, each pair with who won it and by how much.

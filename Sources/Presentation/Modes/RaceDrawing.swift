@@ -1,7 +1,7 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// One frame of race mode: a lane for each track, and under them who is ahead, proposal by proposal.

@@ -1,5 +1,5 @@
+import RaftLessons
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// Which track is ahead with some proposals, and by how much. Badges, the standing and the banner all come from it, so they cannot disagree.

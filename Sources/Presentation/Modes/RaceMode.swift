@@ -1,7 +1,8 @@
 import Raft
+import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// Race mode: the same seed, network and proposals on both tracks, side by side.

@@ -1,5 +1,5 @@
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// Two states beside each other: where they stand, where their branches part, and all that differs, the first named in full.

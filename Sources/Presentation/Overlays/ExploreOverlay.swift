@@ -1,6 +1,6 @@
-import RaftExploration
 import RaftSession
 import RaftSimulation
+import RaftVerification
 import TerminalUI
 
 /// A search that goes on from the state under the cursor, while a person watches: how it gets on, and what it found.

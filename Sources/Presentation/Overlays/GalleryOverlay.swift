@@ -1,6 +1,7 @@
+import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// A scenario or a lesson that comes with the program, as the gallery lists it.

@@ -1,5 +1,5 @@
+import RaftExplanation
 import RaftSession
-import RaftTeaching
 import TerminalUI
 
 /// Every word of the vocabulary; below the list what the selected one means, with the words that belong to it one key away.

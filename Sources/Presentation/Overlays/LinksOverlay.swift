@@ -1,8 +1,8 @@
 import Raft
+import RaftExplanation
 import RaftRecording
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// The link matrix: a row sends, a column receives. Links are cut and mended there, and all messages of one are handled together.

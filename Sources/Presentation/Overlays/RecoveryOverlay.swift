@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// The recovery microscope: what the voters of an election reported, slot by slot, and what the new leader made of it (R9, R10).

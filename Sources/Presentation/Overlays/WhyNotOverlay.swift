@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// What is missing for something to happen: the needs, who does not help yet and why, and what would be enough.

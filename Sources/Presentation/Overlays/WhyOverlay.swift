@@ -1,6 +1,6 @@
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// Why each line of an event happened; the selected one with its numbers, causes and rule.

@@ -1,7 +1,7 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// An event in words, as several parts of the screen tell it.

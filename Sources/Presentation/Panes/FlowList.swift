@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// The messages in flight as a list, in the order of delivery; what a person may do where there are none.

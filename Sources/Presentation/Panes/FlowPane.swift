@@ -1,7 +1,7 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// The messages: a time-space diagram of those that travelled and those that are on their way, and a list of the latter, as far as there is

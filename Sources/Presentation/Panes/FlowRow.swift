@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 
 /// A row of what is on its way: messages one by one, then the writes that wait for slow disks, then all heartbeats as one.
 enum FlowRow: Hashable, Sendable {

@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// Everything about the selected node and the selected message, in lines.

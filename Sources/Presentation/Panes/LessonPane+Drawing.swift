@@ -1,5 +1,6 @@
+import RaftExplanation
+import RaftLessons
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 extension LessonPane {

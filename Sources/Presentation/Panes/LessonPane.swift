@@ -1,6 +1,7 @@
+import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// The text of a lesson beside the cluster it speaks of. What is checked by running it is drawn stronger.

@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// Where the columns of a log matrix stand: each as wide as its longest value, where there is room.

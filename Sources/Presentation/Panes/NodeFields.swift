@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// What stands before a node's log: its name, its role, its timer, its term, its vote, its commit index.

@@ -1,5 +1,5 @@
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 extension NodeRow {

@@ -1,5 +1,5 @@
+import RaftLessons
 import RaftSession
-import RaftTeaching
 
 extension ClusterScreen {
   /// Takes over what a person has chosen, where something else is opened.

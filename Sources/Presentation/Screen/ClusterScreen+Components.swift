@@ -1,5 +1,5 @@
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 
 extension ClusterScreen {
   /// A pane; the matrix in place of one that is not there.

@@ -1,7 +1,7 @@
-import RaftExploration
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
+import RaftVerification
 
 extension ClusterScreen {
   /// Searches on from the state under the cursor.

@@ -1,7 +1,7 @@
 import Raft
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 extension ClusterScreen {

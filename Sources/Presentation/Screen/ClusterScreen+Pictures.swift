@@ -1,4 +1,4 @@
-import RaftInterchange
+import RaftExport
 import RaftSession
 import RaftSimulation
 import TerminalUI

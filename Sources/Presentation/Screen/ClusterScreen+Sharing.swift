@@ -1,7 +1,8 @@
-import RaftInterchange
+import RaftExplanation
+import RaftExport
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 extension ClusterScreen {

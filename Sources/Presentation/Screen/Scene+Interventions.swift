@@ -1,7 +1,7 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 
 /// What keys do to the cluster, where that depends on how it stands.
 extension Scene {

@@ -1,5 +1,5 @@
+import RaftLessons
 import RaftSession
-import RaftTeaching
 
 /// The texts of the screen that stand in tables: what keys and commands do, and what marks mean.
 public enum ScreenTexts {

@@ -1,8 +1,9 @@
-import RaftExploration
-import RaftInterchange
+import RaftExplanation
+import RaftExport
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
+import RaftVerification
 
 extension ScreenVerb {
   /// All of them, by name.

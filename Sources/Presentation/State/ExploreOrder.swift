@@ -1,4 +1,4 @@
-import RaftExploration
+import RaftVerification
 
 /// What `:explore` was asked for.
 struct ExploreOrder: Hashable, Sendable {

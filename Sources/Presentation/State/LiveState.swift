@@ -1,5 +1,5 @@
+import RaftExplanation
 import RaftSession
-import RaftTeaching
 
 /// What is known of a cluster that runs, beside its events.
 public struct LiveState: Hashable, Sendable {

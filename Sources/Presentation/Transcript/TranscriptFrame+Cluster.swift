@@ -1,5 +1,5 @@
 import Raft
-import RaftInterchange
+import RaftTranscripts
 import TerminalUI
 
 extension TranscriptFrame {

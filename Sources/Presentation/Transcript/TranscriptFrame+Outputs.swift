@@ -1,4 +1,4 @@
-import RaftInterchange
+import RaftTranscripts
 import TerminalUI
 
 extension TranscriptFrame {

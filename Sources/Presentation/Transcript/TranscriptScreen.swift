@@ -1,4 +1,4 @@
-import RaftInterchange
+import RaftTranscripts
 import TerminalUI
 
 /// The state of `fastraft transcript --open`: an interaction file, directive after directive, with the cluster after each.

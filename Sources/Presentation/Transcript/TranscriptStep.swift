@@ -1,4 +1,4 @@
-import RaftInterchange
+import RaftTranscripts
 
 /// One directive of a transcript: what was expected, what came, and the cluster afterwards.
 struct TranscriptStep: Sendable {

@@ -1,6 +1,5 @@
 import ArgumentParser
 import RaftSession
-import RaftTeaching
 import UserFiles
 
 /// `fastraft attach`: a cluster that runs, on the screen.

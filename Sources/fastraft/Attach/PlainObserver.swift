@@ -1,7 +1,7 @@
 import Platform
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 
 /// `fastraft attach --plain`: what happens in a cluster that runs, line by line.
 struct PlainObserver {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Platform
-import RaftExploration
 import RaftSimulation
+import RaftVerification
 
 /// What may notice a mutant.
 enum MutantInstrument: String, CaseIterable, ExpressibleByArgument {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Platform
-import RaftExploration
 import RaftSimulation
+import RaftVerification
 
 /// `fastraft mutants`: which instrument notices which mutant.
 struct Mutants: ParsableCommand {

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Platform
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 
 /// What a shell offers for the arguments that are files or names of what is built in.
 enum Completions {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Platform
+import RaftLessons
 import RaftSimulation
-import RaftTeaching
 
 /// `fastraft compare`: the fast track against the classic one, in numbers.
 struct Compare: ParsableCommand {

@@ -1,6 +1,7 @@
 import Platform
+import RaftExplanation
+import RaftLessons
 import RaftSimulation
-import RaftTeaching
 
 /// What `fastraft compare` prints: a table and a chart, or JSON.
 enum CompareReport {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Presentation
-import RaftInterchange
+import RaftExport
 import RaftSession
 import RaftSimulation
 import TerminalUI

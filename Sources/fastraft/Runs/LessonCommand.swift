@@ -1,9 +1,10 @@
 import ArgumentParser
 import Presentation
-import RaftInterchange
+import RaftExplanation
+import RaftExport
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 import UserFiles
 

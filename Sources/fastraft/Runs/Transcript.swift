@@ -1,7 +1,7 @@
 import ArgumentParser
 import Platform
 import Presentation
-import RaftInterchange
+import RaftTranscripts
 import TerminalUI
 import UserFiles
 

@@ -1,8 +1,9 @@
 import ArgumentParser
-import RaftInterchange
+import RaftExplanation
+import RaftExport
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 
 /// `fastraft why`: what `w` and `W` say on the screen, without one.
 struct WhyCommand: ParsableCommand {

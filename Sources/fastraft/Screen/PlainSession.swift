@@ -1,7 +1,8 @@
 import ArgumentParser
+import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 
 /// `fastraft --plain`: the same events and explanations as lines of text, for screen readers, pipes and CI.
 struct PlainSession {

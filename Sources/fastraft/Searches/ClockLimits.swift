@@ -1,7 +1,7 @@
 import ArgumentParser
-import RaftExploration
 import RaftSession
 import RaftSimulation
+import RaftVerification
 
 /// The options of `explore` that need clocks. With any of them it takes the steps of the simulation, which has them.
 struct ClockLimits: ParsableArguments {

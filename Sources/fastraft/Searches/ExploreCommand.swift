@@ -1,7 +1,7 @@
 import ArgumentParser
-import RaftExploration
 import RaftSession
 import RaftSimulation
+import RaftVerification
 
 /// `fastraft explore`: every schedule within bounds.
 struct Explore: ParsableCommand {

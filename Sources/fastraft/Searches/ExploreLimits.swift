@@ -1,6 +1,6 @@
 import ArgumentParser
-import RaftExploration
 import RaftSimulation
+import RaftVerification
 
 /// The options that bound a search.
 struct ExploreLimits: ParsableArguments {

@@ -1,4 +1,4 @@
-import RaftExploration
+import RaftVerification
 
 extension ExploreProgress {
   /// One line, on standard error.

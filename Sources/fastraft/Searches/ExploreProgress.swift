@@ -1,6 +1,6 @@
 import Platform
-import RaftExploration
 import RaftSimulation
+import RaftVerification
 
 /// Tells how a search gets on, and what came of it.
 struct ExploreProgress {

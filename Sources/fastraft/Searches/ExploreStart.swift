@@ -1,7 +1,7 @@
 import ArgumentParser
-import RaftExploration
 import RaftSession
 import RaftSimulation
+import RaftVerification
 
 /// Where a search starts: behind the schedule of a scenario, or at the state in which the first node leads.
 struct ExploreStart {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import RaftExploration
+import RaftVerification
 
 /// The result of a search as a row of a table in Markdown, as the documentation has them.
 struct ExploreTable {

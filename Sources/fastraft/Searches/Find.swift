@@ -1,7 +1,7 @@
 import ArgumentParser
 import Presentation
+import RaftExplanation
 import RaftSession
-import RaftTeaching
 import TerminalUI
 import UserFiles
 

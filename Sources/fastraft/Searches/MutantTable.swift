@@ -1,7 +1,7 @@
 import Platform
-import RaftExploration
 import RaftSession
 import RaftSimulation
+import RaftVerification
 
 /// A search for each rule that can be switched off, as a table in Markdown.
 struct MutantTable {

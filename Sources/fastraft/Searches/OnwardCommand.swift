@@ -1,7 +1,7 @@
 import ArgumentParser
-import RaftExploration
 import RaftSession
 import RaftSimulation
+import RaftVerification
 
 /// `fastraft onward`: the search of `:explore` from the command line.
 struct OnwardCommand: ParsableCommand {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import RaftExploration
+import RaftVerification
 
 /// The options that bound a search from an event of a scenario.
 struct OnwardLimits: ParsableArguments {

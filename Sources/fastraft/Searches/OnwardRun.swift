@@ -1,7 +1,7 @@
 import ArgumentParser
-import RaftExploration
 import RaftSession
 import RaftSimulation
+import RaftVerification
 
 /// A search by the simulation's own steps, from the command line to its exit status.
 struct OnwardRun {

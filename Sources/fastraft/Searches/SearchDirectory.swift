@@ -1,5 +1,5 @@
 import Platform
-import RaftExploration
+import RaftVerification
 
 /// The directory in which the shards of a search meet.
 struct SearchDirectory: SearchFiles {

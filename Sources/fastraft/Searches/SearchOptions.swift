@@ -1,6 +1,6 @@
 import ArgumentParser
 import Platform
-import RaftExploration
+import RaftVerification
 
 /// The options that say who searches, for how long, and how a find is shown.
 struct SearchOptions: ParsableArguments {

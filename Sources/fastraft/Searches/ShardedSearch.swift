@@ -1,6 +1,6 @@
 import Dispatch
 import Platform
-import RaftExploration
+import RaftVerification
 
 /// Drives the shards of a search that this process works as, each on a core.
 struct ShardedSearch<Counterexample: Sendable> {

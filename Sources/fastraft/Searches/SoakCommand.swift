@@ -1,9 +1,9 @@
 import ArgumentParser
 import Dispatch
 import Platform
-import RaftExploration
 import RaftSession
 import RaftSimulation
+import RaftVerification
 
 /// `fastraft soak`: random schedules from seeds.
 struct Soak: ParsableCommand {

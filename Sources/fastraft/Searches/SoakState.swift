@@ -1,6 +1,6 @@
 import Platform
-import RaftExploration
 import RaftSimulation
+import RaftVerification
 import Synchronization
 
 /// What a soak has come to.

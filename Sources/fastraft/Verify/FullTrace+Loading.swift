@@ -1,7 +1,7 @@
 import Platform
-import RaftInterchange
 import RaftSession
 import RaftSimulation
+import RaftVerification
 
 extension FullTrace {
   /// The trace in a file, or that of a scenario.

@@ -1,6 +1,5 @@
 import Platform
-import RaftExploration
-import RaftInterchange
+import RaftVerification
 
 /// The model checker TLC, which holds traces against the specification.
 struct ModelChecker {

@@ -1,5 +1,5 @@
-import RaftInterchange
 import RaftSimulation
+import RaftVerification
 import TerminalUI
 
 /// What the model checker has said of traces.

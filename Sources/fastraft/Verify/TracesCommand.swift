@@ -1,7 +1,6 @@
 import ArgumentParser
-import RaftExploration
-import RaftInterchange
 import RaftSimulation
+import RaftVerification
 
 /// `fastraft traces`: what nodes did, held against the specification.
 struct TracesCommand: ParsableCommand {

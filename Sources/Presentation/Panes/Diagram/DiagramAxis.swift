@@ -1,4 +1,4 @@
-import RaftTeaching
+import RaftExplanation
 
 /// Where events and moments stand on the axis of a diagram.
 ///

@@ -1,4 +1,4 @@
-import RaftTeaching
+import RaftExplanation
 import TerminalUI
 
 /// The way of a message in a diagram, in dots: from where it was sent over how far it has come to where it arrives.

@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// How messages and marks are written in a diagram: by shape first, colour repeats it.

@@ -1,7 +1,7 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// The last events as a time-space diagram: a lane for each node, time to the right, each message a line from where it was sent to where it

@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// An election, a round of acknowledgements or a read in lines: what it is, how many agree, and where each voter stands.

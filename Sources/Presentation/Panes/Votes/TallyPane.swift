@@ -1,6 +1,6 @@
 import Raft
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// Everything that is counted: votes in elections, votes for an index on the fast track, acknowledgements, the rounds of reads. What was decided

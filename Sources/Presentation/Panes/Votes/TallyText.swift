@@ -1,5 +1,5 @@
+import RaftExplanation
 import RaftSimulation
-import RaftTeaching
 import TerminalUI
 
 /// The votes for an index on the fast track in lines: each value with its voters, then both thresholds.

@@ -1,0 +1,59 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// Reasons as JSON, one object on a line: for tests, handouts and other programs.
+///
+/// A line of an event has `event`, `part`, `node`, `headline`, `paragraph`, `arithmetic`, `causes` (each with `event`, `text`, `message`), `rule` and
+/// `citation`. What is missing has `hasHappened`, `headline`, `needs` (each with `what`, `nodes`, `needed`, `text`), `obstacles`, `opening`, `ways` (each
+/// with `steps` and `outcome`), `isComplete`, `rule` and `citation`. What does not apply is null.
+public enum WhyExport {
+  /// The answer, with a line feed behind each object.
+  public static func json(of answer: WhyAnswer) -> String {
+    switch answer {
+    case .reasons(let whys): whys.map { json(of: $0) + "\n" }.joined()
+    case .missing(let answer): json(of: answer) + "\n"
+    }
+  }
+
+  private static func json(of why: Why) -> String {
+    let causes = why.causes.map { cause in
+      JSONText.object([
+        ("event", "\(cause.event)"), ("text", JSONText.string(cause.text)), ("message", cause.message.map(String.init) ?? "null"),
+      ])
+    }
+    return JSONText.object(
+      [
+        ("event", "\(why.event)"), ("part", "\(why.part)"), ("node", why.node.map { "\($0)" } ?? "null"),
+        ("headline", JSONText.string(why.headline)), ("paragraph", JSONText.string(why.paragraph)),
+        ("arithmetic", strings(why.arithmetic)), ("causes", JSONText.array(causes)),
+      ] + rule(why.rule))
+  }
+
+  private static func json(of answer: WhyNot) -> String {
+    let needs = answer.needs.map { need in
+      JSONText.object([
+        ("what", JSONText.string(need.what)), ("nodes", numbers(need.nodes)), ("needed", "\(need.needed)"),
+        ("text", JSONText.string(need.text)),
+      ])
+    }
+    let obstacles = answer.obstacles.map { JSONText.object([("node", "\($0.node)"), ("text", JSONText.string($0.text))]) }
+    let ways = answer.ways.map { JSONText.object([("steps", strings($0.steps.map(\.text))), ("outcome", JSONText.string($0.outcome))]) }
+    return JSONText.object(
+      [
+        ("hasHappened", "\(answer.hasHappened)"), ("headline", JSONText.string(answer.headline)), ("needs", JSONText.array(needs)),
+        ("obstacles", JSONText.array(obstacles)), ("opening", strings(answer.opening.map { "\(Command(for: $0))" })),
+        ("ways", JSONText.array(ways)), ("isComplete", "\(answer.isComplete)"),
+        ("ticks", answer.ticks.map { "\($0)" } ?? "null"),
+      ] + rule(answer.rule))
+  }
+
+  private static func rule(_ rule: Rule?) -> [(String, String)] {
+    [("rule", rule.map { JSONText.string($0.name) } ?? "null"), ("citation", rule.map { JSONText.string($0.citation) } ?? "null")]
+  }
+
+  private static func strings(_ texts: [String]) -> String { JSONText.array(texts.map(JSONText.string)) }
+  private static func numbers(_ nodes: [NodeID]) -> String { JSONText.array(nodes.map { "\($0)" }) }
+}

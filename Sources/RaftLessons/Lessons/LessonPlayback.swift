@@ -1,0 +1,197 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// A lesson that was run: a run that holds all of it, and the places where the reader stops.
+///
+/// The whole lesson is recorded on the run's first branch. To show a stop, check that branch out at the stop's event. Whatever a person
+/// does there begins a branch of its own, so that free play never changes the lesson, and the way back is to check the stop out again.
+public struct LessonPlayback: Sendable {
+  /// The lesson.
+  public let lesson: Lesson
+  /// The run; its cursor is at the first stop.
+  public private(set) var run: Run
+  /// The stops, in order.
+  public private(set) var stops: [LessonStop] = []
+  /// How many claims were checked, and held.
+  public private(set) var claimCount = 0
+
+  private let file: String
+  private var pending: LessonQuestion?
+  private var numbers: LessonNumbers
+
+  /// Runs a lesson and checks every claim that it makes.
+  ///
+  /// - Parameter file: the name that errors give for it.
+  /// - Throws: ``ScenarioFailure``, naming file and line of the first sentence, expectation or answer that is wrong, command that is
+  ///   impossible, or safety property that breaks without being announced by `break=` and `expect violation`.
+  public init(_ lesson: Lesson, file: String) throws(ScenarioFailure) {
+    self.lesson = lesson
+    self.file = file
+    run = Run(settings: lesson.settings)
+    numbers = LessonNumbers(commands: lesson.commands)
+    for (number, page) in lesson.pages.enumerated() { try play(page, number: number + 1) }
+    run.seek(to: stops.first?.event ?? 0)
+  }
+
+  /// The last stop at or before an event of the lesson's branch.
+  public func stop(at event: Int) -> Int? { stops.lastIndex { $0.event <= event } }
+}
+
+/// A place where the reader of a lesson stops.
+public struct LessonStop: Hashable, Sendable {
+  /// The event of the lesson's branch.
+  public var event: Int
+  /// The page's title.
+  public var title: String
+  /// The page, counted from 1.
+  public var pageNumber: Int
+  /// How many pages there are.
+  public var pageCount: Int
+  /// The commands that lead here from the stop before.
+  public var commands: [String]
+  /// The narration.
+  public var paragraphs: [Lesson.Paragraph]
+  /// Whether it answers the question of the stop before.
+  public var isReveal: Bool
+  /// What to think about before going on.
+  public var question: LessonQuestion?
+}
+
+extension LessonPlayback {
+  private mutating func play(_ page: Lesson.Page, number: Int) throws(ScenarioFailure) {
+    var stop = emptyStop(page, number)
+    for item in page.items {
+      switch item {
+      case .paragraph(var paragraph):
+        try judgePending()
+        try check(paragraph)
+        try drawSets(of: &paragraph, line: page.line)
+        stop.paragraphs.append(run.typeset(paragraph))
+        try checkNumbers(in: paragraph.text, line: paragraph.spans.first?.line ?? page.line, of: stop)
+      case .step(let step):
+        if step.command.claim != nil {
+        } else if !stop.paragraphs.isEmpty {
+          close(stop)
+          stop = emptyStop(page, number)
+        }
+        try perform(step)
+        if step.command.claim == nil { stop.commands.append(step.text) }
+      case .question(var question):
+        try judgePending()
+        try checkNumbers(in: question.text, line: question.line, of: stop)
+        if question.isPointedAt { question.options = run.nodeIDs.map { LessonQuestion.Option(text: nodeName($0), isRight: false) } }
+        stop.question = question
+        close(stop)
+        pending = question
+        stop = emptyStop(page, number)
+      }
+    }
+    close(stop)
+  }
+
+  private func emptyStop(_ page: Lesson.Page, _ number: Int) -> LessonStop {
+    LessonStop(
+      event: run.cursor, title: page.title, pageNumber: number, pageCount: lesson.pages.count, commands: [], paragraphs: [],
+      isReveal: false, question: nil)
+  }
+
+  private mutating func close(_ stop: LessonStop) {
+    var stop = stop
+    stop.event = run.cursor
+    stop.isReveal = stops.last?.question != nil
+    if !stop.paragraphs.isEmpty || stop.question != nil { stops.append(stop) }
+  }
+
+  private mutating func perform(_ step: Scenario.Step) throws(ScenarioFailure) {
+    do throws(CommandFailure) { try run.perform(step.command) } catch { throw failure(step.line, error.message) }
+    if step.command.claim != nil { claimCount += 1 }
+    let announced = lesson.announcedViolations
+    if let violation = run.cluster.violations.first(where: { !announced.contains($0.checker) }) {
+      throw failure(step.line, "safety property broken in event \(violation.event): \(violation)")
+    }
+  }
+
+  private mutating func check(_ paragraph: Lesson.Paragraph) throws(ScenarioFailure) {
+    for span in paragraph.spans {
+      guard let query = span.claim else { continue }
+      let answer = try answer(query, line: span.line)
+      guard LessonClaim.agrees(span.text, with: answer) else {
+        throw failure(span.line, "the text says \"\(span.text)\", but it is \"\(answer)\"")
+      }
+      claimCount += 1
+    }
+  }
+
+  /// Holds what no claim covers against the run: nodes, indexes, terms, values at indexes, sizes of groups.
+  private mutating func checkNumbers(in text: String, line: Int, of stop: LessonStop) throws(ScenarioFailure) {
+    numbers.look(at: run.cluster, groupSizes: run.groupSizes)
+    let claims = stop.paragraphs.flatMap(\.spans).filter { $0.claim != nil }.map(\.text)
+    if let problem = numbers.problem(in: text, beside: stop.commands + claims) { throw failure(line, problem) }
+  }
+
+  /// Judges the options of the question that was asked last, once what answers it has been done: where the narration goes on.
+  private mutating func judgePending() throws(ScenarioFailure) {
+    guard let question = pending else { return }
+    pending = nil
+    let answer = try answer(question.query, line: question.line)
+    if question.isPointedAt { return try takeAnswer(answer, to: question) }
+    for option in question.options where LessonClaim.agrees(option.text, with: answer) != option.isRight {
+      let mark = option.isRight ? "is marked as right" : "is marked as wrong"
+      throw failure(question.line, "the option \"\(option.text)\" \(mark), but the answer is \"\(answer)\"")
+    }
+    claimCount += 1
+  }
+
+  /// The node that was to be pointed at, as the run has it.
+  private mutating func takeAnswer(_ answer: String, to question: LessonQuestion) throws(ScenarioFailure) {
+    guard let right = question.options.firstIndex(where: { $0.text == answer }), let stop = stops.indices.last else {
+      throw failure(
+        question.line, "a reader can point at one node, but the answer is \"\(answer)\"; expected options, + before the right one")
+    }
+    stops[stop].question?.options[right].isRight = true
+    claimCount += 1
+  }
+
+  /// Finds out who is in the groups of a picture, and whether those that are called a quorum are one.
+  private func drawSets(of paragraph: inout Lesson.Paragraph, line: Int) throws(ScenarioFailure) {
+    guard var sets = paragraph.sets else { return }
+    sets.nodes = run.nodeIDs
+    for (position, group) in sets.groups.enumerated() {
+      if let query = group.query { sets.groups[position].nodes = LessonSets.nodes(in: try answer(query, line: line)) }
+      let nodes = sets.groups[position].nodes
+      guard !nodes.isEmpty && nodes.isSubset(of: sets.nodes) else {
+        throw failure(line, "the group \"\(group.name)\" has nodes that do not exist, or none")
+      }
+      let track: CommitTrack? = group.name.contains("fast quorum") ? .fast : group.name.contains("majority") ? .classic : nil
+      guard let track else { continue }
+      let needed = try answer(.quorum(track, voters: nil), line: line)
+      if nodes.count < Int(needed) ?? 0 {
+        throw failure(line, "the group \"\(group.name)\" has \(nodes.count) nodes, but \(needed) are needed")
+      }
+    }
+    paragraph.sets = sets
+  }
+
+  private func answer(_ query: LessonQuery, line: Int) throws(ScenarioFailure) -> String {
+    do throws(CommandFailure) { return try run.answer(query) } catch { throw failure(line, error.message) }
+  }
+
+  private func failure(_ line: Int, _ message: String) -> ScenarioFailure {
+    ScenarioFailure(file: file, line: line, message: message, event: run.cursor)
+  }
+}
+
+extension Lesson {
+  fileprivate var commands: [String] {
+    pages.flatMap(\.items).compactMap { if case .step(let step) = $0 { step.text } else { nil } }
+  }
+
+  /// The safety properties that it says will be broken.
+  fileprivate var announcedViolations: [String] {
+    pages.flatMap(\.items).compactMap { item in
+      if case .step(let step) = item, case .violation(let name)? = step.command.claim { name } else { nil }
+    }
+  }
+}

@@ -1,0 +1,69 @@
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// A text that a person sees, with where it stands, so that all of them can be read in one go and checked.
+public struct ShownText: Hashable, Sendable {
+  /// Where it stands: `key l`, `glossary: quorum`, `the-fast-track.lesson:12`.
+  public var place: String
+  /// The text.
+  public var text: String
+  /// The values that clients propose there. In a sentence they need quotation marks.
+  public var values: Set<String>
+  /// Whether it is a line of the events, in their own notation: `COMMITS 2 = x`.
+  public var isNote: Bool
+
+  /// A text with where it stands.
+  public init(_ place: String, _ text: String, values: Set<String> = [], isNote: Bool = false) {
+    self.place = place
+    self.text = text
+    self.values = values
+    self.isNote = isNote
+  }
+
+  /// What makes it hard to read, one line for each habit; empty for a plain text.
+  public var problems: [String] { PlainEnglish.problems(in: text, values: values, isNote: isNote) }
+}
+
+extension ShownText {
+  /// Every sentence, question and answer of a lesson.
+  ///
+  /// - Throws: ``ScenarioFailure`` where the lesson does not hold: its values are those of its run.
+  public static func all(in lesson: Lesson, file: String) throws(ScenarioFailure) -> [ShownText] {
+    var run = try LessonPlayback(lesson, file: file).run
+    run.seek(to: run.eventCount)
+    let values = Set(run.cluster.requests.map(\.value.tag).filter { !$0.contains("=") })
+    let title = [ShownText("\(file): title", lesson.title), ShownText("\(file): teaches", lesson.teaches)]
+    return title
+      + lesson.pages.flatMap { page in
+        page.items.flatMap { item -> [ShownText] in
+          switch item {
+          case .paragraph(let paragraph):
+            let place = "\(file):\(paragraph.spans.first?.line ?? page.line)"
+            return paragraph.sets == nil ? [ShownText(place, paragraph.text, values: values)] : []
+          case .question(let question): return [ShownText("\(file):\(question.line)", question.text, values: values)]
+          case .step: return []
+          }
+        }
+      }
+  }
+
+  /// The comments of a scenario, those that stand together as one text.
+  public static func comments(ofScenario text: String, file: String) -> [ShownText] {
+    var texts: [ShownText] = []
+    var isOpen = false
+    for (number, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
+      guard line.hasPrefix("#") else {
+        isOpen = false
+        continue
+      }
+      let words = line.drop { $0 == "#" || $0 == " " }
+      if isOpen { texts[texts.count - 1].text += " " + words } else { texts.append(ShownText("\(file):\(number + 1)", String(words))) }
+      isOpen = true
+    }
+    return texts.filter { !$0.text.isEmpty }
+  }
+
+  /// Every word of the glossary.
+  public static let glossary = Glossary.entries.map { ShownText("glossary: \($0.word)", $0.text) }
+}

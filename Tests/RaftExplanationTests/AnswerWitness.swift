@@ -1,0 +1,151 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// Takes an answer to "why not" at its word: what would do it is done, and then it has happened; where nothing would, all that is on its way does not.
+/// It looks at states alone, and knows nothing of how the answer was found.
+struct AnswerWitness {
+  /// How many sets, waits and denials were tried.
+  private(set) var counts: [String: Int] = [:]
+
+  /// What is false in an answer, if anything is.
+  mutating func objection(to answer: WhyNot, in run: Run) -> String? {
+    guard !answer.hasHappened else {
+      return Self.hasHappened(answer.subject, in: run.cluster) ? Self.falseShortage(answer, run) : "it has not happened"
+    }
+    let meant = Self.meant(by: answer.subject, in: run.cluster)
+    for way in answer.ways.prefix(3) {
+      counts["sets", default: 0] += 1
+      var after = run
+      for input in answer.opening { after.act(input) }
+      after.carryOut(way)
+      if !Self.hasHappened(answer.subject, in: after.cluster) { return "\(answer.opening) and \(way.text) is not enough" }
+      if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) { return "\(way.text) commits \(other) instead" }
+      if let lost = Self.loss(by: answer.subject, run.cluster, after.cluster), !way.text.contains(lost), !way.text.contains(" more") {
+        return "\(answer.opening) and \(way.text) loses \(lost), and does not say so"
+      }
+    }
+    guard answer.ways.isEmpty else { return nil }
+    var after = run
+    Self.deliverAll(&after)
+    if Self.hasHappened(answer.subject, in: after.cluster), Self.replacement(of: meant, answer.subject, in: after.cluster) == nil {
+      return "all that is on its way does it, and nothing is named"
+    }
+    guard let ticks = answer.ticks else {
+      counts["none", default: 0] += 1
+      return Self.election(of: answer.subject, run)
+    }
+    counts["waits", default: 0] += 1
+    for _ in 0..<ticks {
+      after.act(.tick(nil))
+      Self.deliverAll(&after)
+    }
+    if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) { return "\(ticks) ticks commit \(other) instead" }
+    return Self.hasHappened(answer.subject, in: after.cluster) ? nil : "\(ticks) ticks are not enough"
+  }
+
+  /// What else brings an election about where nothing is said to: a transfer, or campaigns, now or after a time.
+  private static func election(of subject: WhyNot.Subject, _ run: Run) -> String? {
+    guard case .elect(let node) = subject else { return nil }
+    let attempts: [(String, [Input])] = [
+      ("a transfer", [.transfer(to: node)]), ("two campaigns", [.campaign(node), .campaign(node)]),
+      ("a wait and a campaign", Array(repeating: .tick(nil), count: run.settings.electionTicks) + [.campaign(node)]),
+    ]
+    for (name, inputs) in attempts {
+      var after = run
+      for input in inputs { after.act(input) }
+      deliverAll(&after)
+      if hasHappened(subject, in: after.cluster) { return "\(name) does it, and nothing is named" }
+    }
+    return nil
+  }
+
+  /// A value that stood in a log, and in whose place an elected node has another; nil where there is none.
+  private static func loss(by subject: WhyNot.Subject, _ before: Cluster, _ after: Cluster) -> String? {
+    guard case .elect(let id) = subject, let log = after.node(id)?.raft?.replica.log else { return nil }
+    let leading = leader(of: before)?.raft?.replica.log
+    for own in before.nodes.compactMap({ $0.raft?.replica.log }) where own.lastIndex > own.committed {
+      for index in own.committed + 1...own.lastIndex {
+        guard let entry = own.entry(at: index), !entry.data.isEmpty, let rival = log.entry(at: index), rival.data != entry.data else {
+          continue
+        }
+        // What had no future before is not lost by this.
+        let standing = [leading?.entry(at: index), before.commits[index]?.entry].compactMap { $0 }
+        if standing.allSatisfy({ $0.data == entry.data }) { return "\(index) \(EntryValue(entry).quoted)" }
+      }
+    }
+    return nil
+  }
+
+  /// What is committed fast, though nothing is said to be able to.
+  private static func falseShortage(_ answer: WhyNot, _ run: Run) -> String? {
+    guard answer.subject == .fastTrack, answer.headline.contains("nothing new can commit fast now") else { return nil }
+    for node in run.cluster.nodes where node.isAlive {
+      var after = run
+      after.act(.propose(node: node.id, value: "new"))
+      deliverAll(&after)
+      let record = after.cluster.commits.records.first { $0.tag == "new" }
+      if record?.track == .fast { return "a value of \(nodeName(node.id)) is committed fast" }
+    }
+    return nil
+  }
+
+  /// The value that a question about an index is about: what its leader has put there, or without a leader the only value that any node holds there.
+  private static func meant(by subject: WhyNot.Subject, in cluster: Cluster) -> Entry? {
+    guard case .commit(let index, nil) = subject else { return nil }
+    if let leader = cluster.leader.flatMap(cluster.node) { return leader.raft?.replica.log.entry(at: index) }
+    let held = cluster.nodes.flatMap(entries).filter { $0.index == index && !$0.data.isEmpty }
+    return held.allSatisfy { $0.data == held[0].data } ? held.first : nil
+  }
+
+  private static func entries(of node: SimulatedNode) -> [Entry] {
+    if let replica = node.raft?.replica { return replica.log.allEntries + replica.slots.entries }
+    let log = try? node.disk.entries(from: node.disk.firstIndex(), to: node.disk.lastIndex() + 1, sizeInBytesMax: .max)
+    return (log ?? []) + node.disk.slots
+  }
+
+  /// What is committed in the place of the value that is meant, if anything is.
+  private static func replacement(of meant: Entry?, _ subject: WhyNot.Subject, in cluster: Cluster) -> String? {
+    guard case .commit(let index, _) = subject, let meant, let record = cluster.commits[index] else { return nil }
+    return record.entry.data == meant.data ? nil : record.tag
+  }
+
+  private static func deliverAll(_ run: inout Run) {
+    for _ in 0..<2000 {
+      let next = run.nextStepInput()
+      if next == .tick(nil) { return }
+      run.act(next)
+    }
+  }
+
+  /// The leader, unless most of its voters have seen a higher term: nobody follows it then.
+  private static func leader(of cluster: Cluster) -> SimulatedNode? {
+    guard let leader = cluster.leader.flatMap(cluster.node), let status = leader.raft?.basicStatus else { return nil }
+    let config = leader.raft?.replica.tracker.config.voters
+    let halves = [config?.incoming.voters.ids ?? [], config?.outgoing.voters.ids ?? []]
+    let isFollowed = halves.allSatisfy { half in
+      let loyal = half.filter { id in
+        guard let node = cluster.node(id) else { return true }
+        return (node.raft?.basicStatus.hardState ?? node.disk.hardState).term <= status.hardState.term
+      }
+      return half.isEmpty || loyal.count * 2 > half.count
+    }
+    return isFollowed ? leader : nil
+  }
+
+  static func hasHappened(_ subject: WhyNot.Subject, in cluster: Cluster) -> Bool {
+    let leader = leader(of: cluster)
+    switch subject {
+    case .commit(let index, let content): return cluster.commits[index].map { content == nil || $0.entry.content == content } ?? false
+    case .elect(let node): return cluster.node(node)?.raft?.basicStatus.softState.role == .leader
+    case .fastTrack: return leader?.raft.map { $0.fastStatus.closure == nil } ?? false
+    case .read(let number): return cluster.readAnswers.contains { $0.request.number == number }
+    case .lag(let node):
+      guard let leader, let follower = cluster.node(node) else { return false }
+      let known = leader.raft?.replica.tracker.progress[node]?.match ?? 0
+      return min(follower.disk.lastIndex(), known) >= leader.disk.lastIndex()
+        && follower.application.appliedIndex >= leader.application.appliedIndex
+    }
+  }
+}

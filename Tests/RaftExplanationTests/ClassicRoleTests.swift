@@ -1,0 +1,181 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+/// What is said of nodes that lead, stand, follow or learn in classic Raft, and in which words.
+@Suite("Roles in classic Raft") struct ClassicRoleTests {
+  // MARK: - Who leaves a leadership, and why
+
+  @Test("A deposed leader is told by what deposed it, with both terms") func deposed() throws {
+    let story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 1>2 1>3\ncampaign 2\nsettle")
+    let line = try story.line { $0.hasPrefix("leads no more") }
+    #expect(line.text == "leads no more, after term 1: it has heard of term 2" && line.node == 1 && line.rule == .terms)
+    let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
+    #expect(why.paragraph.hasPrefix("S1 was the leader of term 1 and got a message of term 2.") && why.arithmetic == ["2 > 1"])
+  }
+
+  @Test("A candidate that is refused loses, one that hears of a leader gives up") func lost() throws {
+    let behind = "campaign 1\nsettle\nisolate 3\npropose 1 x\nsettle\nheal\ncampaign 3\ndeliver all MsgVote\ndeliver all MsgVoteResp"
+    let loser = try Story("nodes=3 classic", behind)
+    #expect(try loser.line { $0.contains("counts S2's refusal") }.text.hasSuffix("; it cannot win any more"))
+    #expect(try loser.line { $0.hasPrefix("loses the election") }.text == "loses the election of term 2")
+    let other = try Story("nodes=3 classic", "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 3>1 MsgVoteResp\ndeliver 1>2 MsgApp")
+    #expect(try other.line { $0.hasPrefix("gives up") }.text == "gives up its election of term 1: S1 leads term 1")
+  }
+
+  @Test("What a node lacks that has started no election is told behind its campaign, and of one that could not win why") func notYetStood()
+    throws
+  {
+    let story = try Story("nodes=4 classic", "campaign 1\ndeliver 1>2 MsgVote")
+    let possible = story.run.whyNot(.elect(4))
+    #expect(
+      possible.headline.hasPrefix(
+        "S4 does not lead, and has started no election. If it did now, it could not win term 1: S1 voted for itself"))
+    let free = try Story("nodes=3 classic", "").run.whyNot(.elect(3))
+    #expect(free.waysTitle == "after campaign 3, any one of these would do it")
+    #expect(free.obstacles.first?.text.hasPrefix("once it is asked, it grants S3 its vote") == true)
+    #expect(story.run.whyNot(.commit(index: 1, content: nil)).headline.hasSuffix("; S1 has started an election, which has to be won first"))
+  }
+
+  @Test("A pre-candidate that is refused stays in its term") func preVoteLost() throws {
+    let story = try Story(
+      "nodes=3 classic prevote",
+      "campaign 1\nsettle\nisolate 3\npropose 1 x\nsettle\nheal\ncampaign 3\ndeliver all MsgPreVote\ndeliver all MsgPreVoteResp")
+    #expect(try story.line { $0.hasPrefix("starts no") }.text == "starts no election: a quorum would not vote for it")
+    #expect(story.run.cluster.node(3)?.raft?.replica.term == 1)
+  }
+
+  @Test("Whose lease keeps a node from answering is said: its leader's, or its own") func leases() throws {
+    let story = try Story("nodes=3 classic checkquorum", "campaign 1\nsettle\ncampaign 2\ndeliver all MsgVote")
+    let own = try story.line { $0.contains("itself, and its lease") }
+    let leaders = try story.line { $0.contains("whose lease") }
+    #expect(
+      own.node == 1
+        && own.text.hasPrefix("does not answer S2, which asks for term 2: it leads term 1 itself, and its lease runs as long as it does"))
+    #expect(leaders.node == 3 && leaders.text.contains("it follows S1, whose lease runs for ") && leaders.rule == .leaderLease)
+    // Nothing was answered, as the line says.
+    #expect(!story.run.cluster.network.messages.contains { $0.message.kind == .voteResponse })
+  }
+
+  @Test("A learner is called a learner") func learner() throws {
+    let story = try Story("nodes=3 classic learners=1", "campaign 1\nsettle\ncrash 4\nrestart 4")
+    #expect(try story.line { $0.contains("knows no leader") }.text == "is a learner in term 1 and knows no leader")
+    #expect(story.run.whyNot(.elect(4)).headline == "S4 is a learner, and only voters can be elected (add 4 makes it one)")
+  }
+
+  // MARK: - Ties
+
+  @Test("A tie that nobody can win is said when the last vote is given, before any refusal has arrived") func tie() throws {
+    let story = try Story("nodes=4 classic", "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 2>4 MsgVote")
+    let line = try story.line { $0.hasPrefix("nobody can win") }
+    #expect(line.text == "nobody can win term 1 any more: S1 has 2 votes, S2 has 2 votes; 3 are needed" && line.event == story.run.cursor)
+    let answer = story.run.whyNot(.elect(1))
+    #expect(
+      answer.headline == "S1 does not lead, and cannot win term 1 any more: S2 voted for itself, S4 voted for S2, and it takes 3 of 4 votes"
+    )
+    // Another campaign asks in a new term, in which nobody has voted.
+    #expect(answer.opening == [.campaign(1)] && answer.ways.count == 3)
+  }
+
+  @Test("Three candidates of three, and six nodes in halves", arguments: [(3, "1 vote"), (6, "3 votes")]) func ties(
+    nodes: Int, votes: String
+  )
+    throws
+  {
+    let lines =
+      nodes == 3
+      ? "campaign 1\ncampaign 2\ncampaign 3"
+      : "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 1>4 MsgVote\ndeliver 2>5 MsgVote\ndeliver 2>6 MsgVote"
+    let story = try Story("nodes=\(nodes) classic", lines)
+    #expect(try story.line { $0.hasPrefix("nobody can win") }.text.contains("S1 has \(votes), S2 has \(votes)"))
+  }
+
+  @Test("As long as one vote is left that decides, nothing is said of a tie") func noTie() throws {
+    let story = try Story("nodes=5 classic", "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 2>4 MsgVote")
+    #expect(!story.texts.contains { $0.hasPrefix("nobody can win") })
+  }
+
+  // MARK: - Members without a leader
+
+  @Test("A committed member is one while nobody leads") func members() throws {
+    let story = try Story("nodes=3 classic", "campaign 1\nsettle\nadd 4\nsettle\nadd 5\nsettle\nremove 2\nsettle\ncrash 1")
+    let view = story.run.view()
+    #expect(view.leader == nil && view.members.voters == [1, 3, 4, 5])
+    #expect(view.rows.map(\.standing) == [.voter, .none, .voter, .voter, .voter])
+  }
+
+  // MARK: - Words and rules
+
+  @Test("A classic cluster is told without a word of the fast track, and cites rules of Raft only") func classicWords() throws {
+    var cited: Set<Rule> = []
+    for seed in 1...Seeds.count(usual: 3) {
+      var settings = RandomInputs.settings(seed: seed, fastPath: false)
+      (settings.preVote, settings.checkQuorum) = (seed % 3 == 0, seed % 2 == 0)
+      var run = Run(settings: settings)
+      var inputs = RandomInputs(seed: seed)
+      for _ in 0..<120 {
+        run.act(inputs.next(run.cluster))
+        let lines = run.lines(of: run.cursor)
+        let whys = lines.compactMap { run.explainWhy(event: $0.event, part: $0.part) }
+        let answers = [run.whyNot(.commit(index: run.cluster.commits.lastIndex + 1, content: nil)), run.whyNot(.elect(1))]
+        let texts = lines.map(\.text) + whys.flatMap { [$0.paragraph] + $0.arithmetic } + answers.flatMap(\.lines)
+        for text in texts {
+          for word in ["approved", "fast", "classic", "slot", "(R"] where text.contains(word) {
+            Issue.record("seed \(seed), event \(run.cursor): \"\(word)\" in \(text)")
+            return
+          }
+        }
+        let rules = lines.compactMap(\.rule) + answers.compactMap(\.rule)
+        let strangers = rules.filter { !$0.isOfRaft }
+        #expect(strangers.isEmpty, "seed \(seed), event \(run.cursor): \(strangers.map(\.name))")
+        cited.formUnion(rules)
+      }
+    }
+    #expect(cited.count >= 10, "\(cited.map(\.name).sorted())")
+  }
+
+  @Test(
+    "A rule that is switched off is named where it is broken, and by the reasons that rest on it",
+    arguments: ["break-m1", "break-m4", "break-m12"])
+  func switchedOff(name: String) throws {
+    var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
+    runner.runToEnd()
+    let mutant = try #require(runner.run.settings.mutants.first)
+    let event = try #require(runner.run.cluster.violations.first?.event)
+    let line = try #require(runner.run.lines(of: event).last)
+    #expect(line.kind == .violation && line.text.contains("is switched off here: \(mutant.title)"), "\(line.text)")
+    let why = try #require(runner.run.explainWhy(event: event, part: line.part))
+    #expect(why.rule == line.rule && why.rule?.name == mutant.rule && why.paragraph.contains(mutant.consequence))
+  }
+
+  // MARK: - Small texts
+
+  @Test("What is wrong with a line is said in the words of the line") func mistakes() throws {
+    #expect(throws: CommandSyntaxError.self) { _ = try ScenarioSettings.parse("cluster fast classic") }
+    do { _ = try Command.parse("deliver 1>2 MsgFoo") } catch {
+      #expect(error.description.hasPrefix("\"MsgFoo\" is no kind of message; expected one of MsgProp, MsgApp, MsgAppResp, "))
+      #expect(!error.description.contains("MsgHup"))
+    }
+    var run = Run(settings: ClusterSettings(nodeCount: 3, fastPath: false))
+    for line in ["campaign 1", "deliver 1>2 MsgVote"] { try run.perform(line: line) }
+    do { try run.perform(line: "expect messages 3 MsgVote") } catch { #expect(error.message.hasSuffix("but 1 such message is in flight")) }
+  }
+
+  @Test("A cluster that is not at rest says who is not, and why; one at rest says nothing") func unrest() throws {
+    var story = try Story("nodes=3 classic learners=1", "campaign 1\nsettle")
+    #expect(story.run.cluster.unrest.isEmpty && story.run.cluster.isSettled)
+    try story.perform("propose 1 x\ndeliver 1>2 MsgApp")
+    #expect(
+      story.run.cluster.unrest == [
+        "S1 knows 1 of 2 to be committed", "S2 knows 1 of 2 to be committed", "S3 holds the log up to 1, the leader up to 2",
+        "S4 holds the log up to 1, the leader up to 2",
+      ])
+    try story.perform("crash 1\ncampaign 2")
+    #expect(story.run.cluster.unrest == ["nobody leads in term 2; S2 stood for election"])
+    let slow = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle\npropose 1 x\npropose 1 y")
+    #expect(slow.run.cluster.unrest == ["S1 has 2 writes waiting for its disk"])
+  }
+}

@@ -1,0 +1,107 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+@Suite("The model of what is counted") struct CountTests {
+  @Test("Elections, acknowledgements and commits equal what arrived, after every event of random runs") func equalsMessages() {
+    var seen = CountWitness.Counts()
+    for seed in 1...Seeds.count(usual: 40) {
+      var run = Run(settings: RandomInputs.settings(seed: seed, fastPath: seed % 2 == 0))
+      var inputs = RandomInputs(seed: seed)
+      var witness = CountWitness()
+      for _ in 0..<100 {
+        witness.see(run.act(inputs.next(run.cluster)))
+        if let problem = witness.objection(to: run.view(indexes: 1...1), run.cluster, &seen) {
+          Issue.record("seed \(seed), event \(run.cursor): \(problem)")
+          return
+        }
+      }
+    }
+    // Nothing above passes by there being nothing to compare.
+    #expect(seen.elections > 100 && seen.entries > 100 && seen.commits > 400, "\(seen)")
+  }
+
+  @Test("A joint configuration is counted half by half, and a write that waits for a slow disk is no acknowledgement yet")
+  func halvesAndDisks() throws {
+    var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 1, fastPath: false))
+    try run.perform(line: "campaign 1")
+    try run.perform(line: "settle")
+    try run.perform(line: "joint add 4 add 5 remove 2 explicit")
+    try run.perform(line: "settle")
+    try run.perform(line: "propose 1 x")
+    let halves = try #require(run.view().counts.first).count.halves
+    #expect(
+      halves.map(\.voters) == [[1, 3, 4, 5], [1, 2, 3]] && halves.map(\.needed) == [3, 2] && halves.map(\.agreeing) == [[1], [1]])
+
+    var settings = ClusterSettings(nodeCount: 3, seed: 1, fastPath: false)
+    settings.hasSlowDisks = true
+    run = Run(settings: settings)
+    for line in ["campaign 1", "settle", "propose 1 a", "persist 1", "deliver 1>2 MsgApp", "deliver 1>3 MsgApp"] {
+      try run.perform(line: line)
+    }
+    let view = run.view()
+    #expect(view.counts.first?.ballots.map(\.state) == [.agrees, .writes, .writes])
+    #expect(view.rows.map(\.waitingWrites.count) == [0, 1, 1] && view.rows[1].waitingWrites[0].text.contains("2 a"))
+    let durable = view.rows.map { row in row.cells.last.map { if case .entry(let entry) = $0 { entry.isDurable } else { false } } }
+    #expect(durable == [true, false, false])
+  }
+}
+
+/// Keeps by itself what arrived at whom.
+private struct CountWitness {
+  struct Counts { var elections = 0, entries = 0, commits = 0 }
+
+  private struct Campaign: Hashable {
+    var candidate: NodeID
+    var term: Term
+  }
+
+  private var grants: [Campaign: Set<NodeID>] = [:]
+  private var matches: [Campaign: [NodeID: LogIndex]] = [:]
+  private var deciders: [LogIndex: Set<NodeID>] = [:]
+
+  mutating func see(_ record: EventRecord) {
+    for fact in record.facts {
+      switch fact {
+      case .decision(let node, .pollCounted(let voter, true, false, _)):
+        if let term = running[node] { grants[Campaign(candidate: node, term: term), default: []].insert(voter) }
+      case .decision(let node, .campaignStarted(let term, preVote: false, _)): running[node] = term
+      case .delivered(let item) where item.message.kind == .appendResponse && !item.message.reject:
+        let leader = Campaign(candidate: item.message.to, term: item.message.term)
+        matches[leader, default: [:]][item.message.from] = max(matches[leader]?[item.message.from] ?? 0, item.message.index)
+      case .decision(_, .committedFast(let index, _, let holders, _, _, _)): if deciders[index] == nil { deciders[index] = Set(holders) }
+      case .decision(_, .committedClassic(let from, let to, let count)):
+        for index in from + 1...to where deciders[index] == nil { deciders[index] = Set(count.agreeing) }
+      default: break
+      }
+    }
+  }
+
+  private var running: [NodeID: Term] = [:]
+
+  func objection(to view: ClusterView, _ cluster: Cluster, _ seen: inout Counts) -> String? {
+    for count in view.counts + (view.decided.map { [$0] } ?? []) {
+      let agreeing = Set(count.count.agreeing)
+      switch count.subject {
+      case .election(let node, let term):
+        seen.elections += 1
+        if agreeing != grants[Campaign(candidate: node, term: term)] ?? [] { return "\(count.subject) is shown with \(agreeing.sorted())" }
+      case .entries(let indexes, _) where count.outcome == .open:
+        seen.entries += 1
+        guard let leader = view.leader else { return "entries are counted without a leader" }
+        let term = view.rows.first { $0.id == leader }?.term ?? 0
+        let known = matches[Campaign(candidate: leader, term: term)] ?? [:]
+        let expected = Set(known.filter { $0.value >= indexes.upperBound && $0.key != leader }.keys)
+        if agreeing.subtracting([leader]) != expected { return "\(indexes) with \(agreeing.sorted()), not \(expected.sorted())" }
+      case .entries(let indexes, _):
+        seen.commits += 1
+        if agreeing != deciders[indexes.upperBound] { return "\(indexes) was committed by others than \(agreeing.sorted())" }
+      default: break
+      }
+    }
+    return nil
+  }
+}

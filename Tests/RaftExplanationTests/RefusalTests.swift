@@ -1,0 +1,146 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+/// Whatever comes to nothing says so, with the rule and the numbers.
+@Suite("Refusals and what comes to nothing") struct RefusalTests {
+  struct Case: Sendable, CustomTestStringConvertible {
+    let cluster: String
+    let lines: String
+    let text: String
+    let rule: Rule
+    var testDescription: String { "\(cluster): \(lines.split(separator: "\n").last ?? "")" }
+
+    init(_ cluster: String, _ lines: String, _ text: String, _ rule: Rule) {
+      (self.cluster, self.lines, self.text, self.rule) = (cluster, lines, text, rule)
+    }
+  }
+
+  static let cases = [
+    Case("nodes=3 classic", "propose 2 x", "drops it: it knows no leader in term 0", .throughLeader),
+    Case("nodes=3 classic", "read 2 k", "drops it: it knows no leader in term 0", .throughLeader),
+    Case("nodes=3 classic", "campaign 1\npropose 1 x", "drops it: it knows no leader in term 1", .throughLeader),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\ntransfer 2\npropose 1 x",
+      "drops the proposal: it is handing over to S2, and takes none meanwhile", .leadershipTransfer),
+    Case(
+      "nodes=3 classic uncommitted=20", "campaign 1\nsettle\npropose 1 first-long-value\npropose 1 second-long-value",
+      "drops the proposal: its 21 bytes and the 20 that are uncommitted make 41, and 20 is the limit", .flowControl),
+    Case(
+      "nodes=3 classic leads-when-removed", "campaign 1\nsettle\nremove 1\ndeliver all\ndeliver all\ndeliver all\npropose 1 x",
+      "drops the proposal: it still leads, but is no member any more", .oneChange),
+    Case("nodes=3 classic", "campaign 1\nsettle\ncampaign 1", "has nothing to do: it leads term 1 already", .oneVote),
+    Case(
+      "nodes=3 classic learners=1", "campaign 1\nsettle\ncampaign 4", "starts no election: it is a learner, and cannot lead",
+      .learners),
+    Case("nodes=3 classic learners=1", "campaign 1\nsettle\ntransfer 4", "remains the leader: S4 is a learner, and cannot lead", .learners),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\ntransfer 1", "is the leader already, so there is nothing to hand over", .leadershipTransfer),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nremove 3\nsettle\ntransfer 3", "remains the leader: S3 is no member of its configuration",
+      .majority
+    ),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nisolate 2\ntransfer 2\ntick 10",
+      "gives up handing over to S2, which was not elected within 10 ticks, and remains the leader", .leadershipTransfer),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nforget-leader 2", "forgets that S1 leads, until it hears from a leader again", .throughLeader),
+    Case(
+      "nodes=3 classic checkquorum", "campaign 1\nsettle\nforget-leader 2", "forgets that S1 leads, and may vote for another", .leaderLease),
+    Case("nodes=3 classic", "forget-leader 2", "knows no leader that it could forget", .terms),
+    Case("nodes=3 classic", "campaign 1\nsettle\npropose 2 x", "passes the proposal on to S1, its leader", .throughLeader),
+    Case("nodes=3 classic", "campaign 1\nsettle\nread 2 k", "asks S1, its leader, at which index it may read", .throughLeader),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nread 1 k", "asks a quorum whether it still leads; then the read may be answered at index 1",
+      .readIndex),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nsnapshot 1\nsnapshot 1", "has a snapshot at 1 already, and nothing was applied since",
+      .snapshots),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\ncompact 1 to 9",
+      "nothing happens: S1 may drop its log up to 1 only: it has applied 1, and commit is 1", .snapshots),
+    Case(
+      "nodes=3 classic", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp", "does not need the answer: it leads term 1 already",
+      .majority),
+    Case("nodes=3 classic", "campaign 1\nsettle\ntransfer 2\ntransfer 3", "gives up handing over to S2", .leadershipTransfer),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nadd 2",
+      "has its members that way already: the change goes through the log, and changes nothing", .oneChange),
+    Case("nodes=3 classic", "campaign 1\nsettle\nremove 2 at 3", "passes the proposal on to S1, its leader", .throughLeader),
+    Case("nodes=3 classic", "campaign 1\nsettle\nadd 2 at 3", "passes the proposal on to S1, its leader", .throughLeader),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nlearner 2\ntransfer 2\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp",
+      "gives up handing over to S2: it is no voter any more", .leadershipTransfer),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nremove 2\ntransfer 2\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp",
+      "gives up handing over to S2: it is no voter any more", .leadershipTransfer),
+    Case(
+      "nodes=1 classic", "campaign 1\nremove 1", "keeps its members: the committed change at 2 would leave nobody who votes", .majority),
+    Case(
+      "nodes=1 classic", "campaign 1\nlearner 1", "keeps its members: the committed change at 2 would leave nobody who votes", .majority),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nread 1 k\nread 1 l\ncrash 1", "loses the reads of ‘k’ and ‘l’: nobody will answer any more",
+      .throughLeader),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nread 1 k\nremove 1\ndeliver 1>2 MsgApp\ndeliver 2>1 MsgAppResp\ntick 10 at 1",
+      "drops it: it knows no leader in term 1", .throughLeader),
+    Case(
+      "nodes=3 classic prevote", "campaign 1\nsettle\nisolate 1\ncampaign 2\nsettle\nheal\ntick\ndeliver 1>2 MsgHeartbeat",
+      "ignores MsgHeartbeat from S1: term 1 is older than 2, and it answers with its own", .terms),
+    Case(
+      "nodes=3 classic prevote",
+      "campaign 1\nsettle\nisolate 1\ncampaign 2\nsettle\nheal\ntick\ndeliver 1>2 MsgHeartbeat\ndeliver 1>3 MsgHeartbeat\nsettle",
+      "does not need the answer: it does not lead in term 2", .terms),
+    Case(
+      "nodes=3 classic", "campaign 1\nsettle\nadd 4\nadd 5",
+      "puts an empty entry in place of the membership change: an earlier change, at 2 or before, may not be applied yet: applied is 1",
+      .oneChange),
+  ]
+
+  @Test("Each names its reason and cites its rule", arguments: cases) func told(_ refusal: Case) throws {
+    let story = try Story(refusal.cluster, refusal.lines)
+    let line = try story.line { $0 == refusal.text }
+    #expect(line.rule == refusal.rule, "\(line.rule?.name ?? "no rule")")
+    let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
+    #expect(why.paragraph.hasSuffix(".") && !why.paragraph.contains("raft proposal dropped"))
+  }
+
+  @Test("Over random runs nothing that was asked for ends without a word on what came of it") func nothingUnsaid() {
+    for seed in Seeds.range(usual: 12) {
+      var settings = RandomInputs.settings(seed: seed)
+      (settings.preVote, settings.checkQuorum, settings.hasSlowDisks) = (seed % 3 == 0, seed % 2 == 0, seed % 4 == 1)
+      settings.learnerCount = Int(seed % 2)
+      var run = Run(settings: settings)
+      var inputs = RandomInputs(seed: seed)
+      for event in 1...150 {
+        run.act(
+          event % 13 == 0 ? Self.order(event, run) : settings.hasSlowDisks && event % 3 > 0 ? run.nextStepInput() : inputs.next(run.cluster)
+        )
+        let lines = run.lines(of: run.cursor)
+        let isAsked = lines[0].text.hasPrefix("is asked to ") || lines[0].text.hasPrefix("is told to ")
+        if isAsked && lines.count < 2 { Issue.record("seed \(seed), event \(run.cursor): nothing came of: \(lines[0].plainText)") }
+        // Where the line stands alone, its reason says more than the line.
+        if lines.count == 1, case .deliver? = run.input(of: run.cursor), let why = run.explainWhy(event: run.cursor) {
+          #expect(!why.paragraph.contains(lines[0].text), "seed \(seed), event \(run.cursor): \(why.paragraph)")
+        }
+        #expect(!lines.contains { $0.text.contains("raft: ") || $0.text.contains("raft proposal") }, "seed \(seed), event \(run.cursor)")
+      }
+    }
+  }
+
+  private static func order(_ event: Int, _ run: Run) -> Input {
+    let nodes = run.cluster.nodes.filter(\.isAlive).map(\.id)
+    guard let node = nodes.isEmpty ? nil : nodes[event % nodes.count] else { return .tick(nil) }
+    switch event / 13 % 6 {
+    case 0: return .transfer(to: node)
+    case 1: return .forgetLeader(node)
+    case 2: return .read(node: node, key: "k")
+    case 3: return .campaign(node)
+    case 4: return .snapshot(node)
+    default: return .member(MemberChange(kind: .learner, node: 7))
+    }
+  }
+}

@@ -1,0 +1,141 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+/// Where a rule is switched off, no reason says that it held.
+@Suite("Reasons with a rule switched off") struct SwitchedOffTests {
+  struct Case: Sendable, CustomTestStringConvertible {
+    let name: String
+    let line: String
+    let paragraph: [String]
+    var testDescription: String { "\(name): \(line)" }
+  }
+
+  static let cases = [
+    Case(
+      name: "break-logs-not-compared", line: "grants S3 its vote in term 2: S3's log ends at 1 of term 1, its own ends at 2",
+      paragraph: [
+        "The candidate's is older, and may lack what is committed. The rule “election restriction” is switched off here: ",
+        "With that rule S2 would refuse.",
+      ]),
+    Case(
+      name: "break-vote-forgotten", line: "grants S2 its vote in term 1",
+      paragraph: [
+        "The rule “one vote a term” is switched off here: a restart forgets the vote. So this is not certain: S3 has voted for nobody else"
+      ]),
+    Case(
+      name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",
+      paragraph: ["The rule “read index” is switched off here: ", "So this is not certain: a quorum confirmed"]),
+    Case(
+      name: "break-commit-by-union", line: "COMMITS 3 = x",
+      paragraph: ["The rule “joint quorums” is switched off here: ", "index 3 would wait for 1 more acknowledgement in the outgoing half."]),
+    Case(
+      name: "break-older-terms-committed-by-count", line: "COMMITS 2 = x",
+      paragraph: [
+        "The entry at 2 is of term 1, and S1 leads term 3", "With that rule S1 would wait until an entry of its own term is committed",
+      ]),
+    Case(
+      name: "break-m14", line: "RECOVERS 2 = 2x",
+      paragraph: ["R10 is switched off here: ", "With that rule S2 would have to take ‘2y’, which a majority reported."]),
+    Case(
+      name: "break-m8", line: "hears of no value at 2",
+      paragraph: ["R9 is switched off here: voters report nothing. So this is not certain: none of S2, S3 and S4"]),
+    Case(name: "break-m12", line: "RECOVERS 2 = 2y", paragraph: ["So this is not certain: nothing can", "The entry keeps its old term."]),
+    Case(
+      name: "break-m9", line: "COMMITS 2 = 2y on the fast track",
+      paragraph: ["R2 is switched off here: a newer proposal overwrites a slot."]),
+  ]
+
+  @Test("It says that the rule is off, and what would have held", arguments: cases) func told(_ reason: Case) throws {
+    var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(reason.name)).scenario(), file: reason.name)
+    runner.runToEnd()
+    let lines = runner.run.lines(of: 1...runner.run.eventCount)
+    let line = try #require(lines.last { $0.text.hasPrefix(reason.line) })
+    let why = try #require(runner.run.explainWhy(event: line.event, part: line.part))
+    for part in reason.paragraph { #expect(why.paragraph.contains(part), "\(why.paragraph)") }
+    #expect(why.paragraph.ranges(of: " is switched off here").count == 1, "\(why.paragraph)")
+    #expect(!why.arithmetic.contains { !Comparison.holds($0) }, "\(why.arithmetic)")
+  }
+
+  @Test("Who is elected by the union of both halves does not wait for more") func union() throws {
+    let story = try Story(
+      "nodes=3 classic break=electionByUnion",
+      "campaign 1\nsettle\njoint add 4 add 5 add 6 remove 2 remove 3 explicit\nsettle\ncrash 1\ncampaign 4\ndeliver all MsgVote\n"
+        + "deliver 5>4 MsgVoteResp\ndeliver 6>4 MsgVoteResp\ndeliver 2>4 MsgVoteResp")
+    let line = try story.line { $0.hasPrefix("counts S2's vote") }
+    let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
+    #expect(why.paragraph.hasSuffix("So S4 is elected here, where it would have to wait for 1 more grant in the outgoing half."))
+    #expect(story.run.cluster.leader == 4)
+  }
+
+  @Test("Who is elected by half of the voters is told what a majority would be") func half() throws {
+    let story = try Story("nodes=4 fast break=M1", "campaign 2\ndeliver all MsgVote\ndeliver 1>2 MsgVoteResp")
+    let line = try story.line { $0.hasPrefix("counts S1's vote") }
+    let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
+    #expect(why.paragraph.contains("R1 is switched off here: half of the voters is a classic quorum."))
+    #expect(why.paragraph.contains("any two quorums of 3 share a voter"))
+    #expect(why.paragraph.hasSuffix("So S2 is elected here, where it would have to wait for 1 more grant."), "\(why.paragraph)")
+  }
+
+  @Test("In a classic cluster a broken property is told without the numbers of the fast track") func classicNames() throws {
+    let name = "break-inherited-conf-changes-forgotten"
+    var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
+    runner.runToEnd()
+    let run = runner.run
+    let line = try #require(run.lines(of: run.eventCount).last)
+    let why = try #require(run.explainWhy(event: line.event, part: line.part))
+    #expect(why.paragraph.contains("switches a rule off (one change at a time)") && !why.paragraph.contains("R14"))
+    #expect(!why.paragraph.contains("recovers"))
+  }
+
+  @Test("With any rule of the catalogue off, every comparison that a reason makes is true") func comparisons() throws {
+    var told = 0
+    for (position, mutant) in Mutant.all.enumerated() {
+      let isClassic = mutant.rules.allSatisfy { !mutant.rule.hasPrefix("R") || $0 == .inheritedConfChangesForgotten } && position % 2 == 0
+      var settings = ClusterSettings(nodeCount: 3, seed: UInt64(position + 1), fastPath: !isClassic)
+      settings.mutants = [mutant]
+      var run = Run(settings: settings)
+      var inputs = RandomInputs(seed: UInt64(position + 1))
+      try run.perform(line: "campaign 1")
+      for _ in 1...30 { run.act(inputs.next(run.cluster)) }
+      for line in run.lines(of: 1...run.cursor) where line.kind != .neutral {
+        let why = try #require(run.explainWhy(event: line.event, part: line.part))
+        told += why.arithmetic.count
+        for text in why.arithmetic where !Comparison.holds(text) { Issue.record("\(mutant.name): \(text) in \(why.headline)") }
+      }
+    }
+    #expect(told > 300, "\(told) comparisons")
+  }
+}
+
+/// Reads a comparison of numbers, such as `2·2 > 3`, `(term 1, index 2) ≥ (term 1, index 1)` or `1 < 2 (outgoing half)`, and makes it again.
+enum Comparison {
+  /// Whether it is true; a text that compares nothing is.
+  static func holds(_ text: String) -> Bool {
+    for relation in ["≥", "≤", "≠", "<", ">", "="] {
+      let sides = text.components(separatedBy: " \(relation) ")
+      guard sides.count == 2 else { continue }
+      let (left, right) = (numbers(sides[0]), numbers(sides[1]))
+      let isLess = left.lexicographicallyPrecedes(right)
+      return switch relation {
+      case "≥": !isLess
+      case "≤": isLess || left == right
+      case "≠": left != right
+      case "<": isLess
+      case ">": !isLess && left != right
+      default: left == right
+      }
+    }
+    return true
+  }
+
+  /// The numbers of a side: products and sums are carried out, pairs stay pairs.
+  private static func numbers(_ side: String) -> [Int] {
+    let numbers = side.matches(of: /\d+/).compactMap { Int($0.0) }
+    if side.contains("·") { return [numbers.reduce(1, *)] }
+    return side.contains("+") ? [numbers.reduce(0, +)] : numbers
+  }
+}

@@ -1,0 +1,74 @@
+import Raft
+import RaftExplanation
+import RaftSimulation
+
+/// What a text says of its moment: who led, and what was voted, known, written and applied then.
+extension TextWitness {
+  /// What is false in a line with its reason, if anything is.
+  mutating func objection(to why: Why, before: Cluster, after: Cluster) -> String? {
+    guard let node = why.node, after.node(node)?.isAlive == true else { return nil }
+    return decision(why, before, after) ?? idleVotes(why, node, after) ?? leaders(why, before) ?? learned(why, node, before, after)
+      ?? accepted(why, node, before, after)
+      ?? hold("causes", (!why.causes.contains { $0.event == why.event }, "the event is its own cause"))
+  }
+
+  /// `DECIDES 2: ‘x’ has 2 of 3 votes`: whoever has voted has something there on its disk.
+  private mutating func decision(_ why: Why, _ before: Cluster, _ after: Cluster) -> String? {
+    guard let match = why.headline.firstMatch(of: Patterns.once(/^DECIDES (\d+).*? has \d+ of (\d+) votes?/)) else { return nil }
+    let (index, votes) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0)
+    // Where no vote has arrived, the last one is the leader's own, whose slot was written in this very event.
+    let hasVoteArrived = before.network.messages.contains {
+      $0.message.kind == .fastVote && before.network.passage(of: $0) == .inFlight && after.network.message($0.number) == nil
+    }
+    let disks = before.nodes.compactMap { $0.id == why.node && !hasVoteArrived ? after.node($0.id)?.disk : $0.disk }
+    let holders = disks.count { disk in disk.lastIndex() >= index || disk.slots.contains { $0.index == index } }
+    return hold("decisions", (votes <= holders, "only \(holders) can have voted"))
+  }
+
+  /// `counts S3's vote at 3 for ‘y’: 3 of 3 for ‘y’, 3 voted`: a quorum leads to a decision, or the text says why not.
+  private mutating func idleVotes(_ why: Why, _ leader: NodeID, _ after: Cluster) -> String? {
+    guard let match = why.headline.firstMatch(of: Patterns.once(/^counts .* vote at (\d+) for .*: \d+ of (\d+) for .*, (\d+) voted$/))
+    else { return nil }
+    let (index, voters, votes) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0, Int(match.3) ?? 0)
+    let isDecided = (after.node(leader)?.raft?.replica.log.lastIndex ?? 0) >= index
+    return hold("votes", (votes < voters / 2 + 1 || isDecided, "a quorum has voted, and nothing is decided"))
+  }
+
+  /// `S1 leads term 1 and sends …`, `S1, which leads, has …`.
+  private mutating func leaders(_ why: Why, _ before: Cluster) -> String? {
+    let text = "\(why.headline). \(why.paragraph)"
+    for match in text.matches(of: Patterns.once(/S(\d+)(?: leads term \d+ and sends| leads, and said|, which leads, has)/)) {
+      let leader = before.node(NodeID(match.1) ?? 0)?.raft?.replica
+      if let problem = hold("leaders", (leader?.role == .leader, "S\(match.1) leads no more")) { return problem }
+    }
+    return nil
+  }
+
+  /// `learns from S1 that all up to 2 is committed`, and what the node does with that.
+  private mutating func learned(_ why: Why, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
+    guard why.headline.hasPrefix("learns from "), let was = before.node(node), let now = after.node(node) else { return nil }
+    let known = now.raft?.replica.log.frontier ?? 0
+    if why.paragraph.hasSuffix("So it applies them.") {
+      return hold("applied", (now.application.appliedIndex >= known, "it has applied \(now.application.appliedIndex)"))
+    }
+    if let match = why.paragraph.firstMatch(of: Patterns.once(/has applied all up to (\d+) before/)) {
+      return hold(
+        "applied before", (was.application.appliedIndex >= LogIndex(match.1) ?? 0, "it had applied \(was.application.appliedIndex)"))
+    }
+    if let match = why.paragraph.firstMatch(of: Patterns.once(/its log ends at (\d+) there/)) {
+      let end = now.disk.lastIndex()
+      return hold("unwritten", (end == LogIndex(match.1) && end < known, "its disk ends at \(end)"))
+    }
+    return hold("not applied", (now.isApplicationHeld || now.application.appliedIndex < known, "it has applied all"))
+  }
+
+  /// `accepts 2–3 from S1`: there is something new in it; `has 2 from S1 already`: there is not.
+  private mutating func accepted(_ why: Why, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
+    guard let match = why.headline.firstMatch(of: Patterns.once(/^(accepts|has) (?:\d+–)?(\d+) from S\d+/)), let last = LogIndex(match.2),
+      let (was, now) = before.node(node)?.raft.flatMap({ was in after.node(node)?.raft.map { (was.replica.log, $0.replica.log) } })
+    else { return nil }
+    // Entries that give way to others are new too.
+    let isNew = was.lastIndex < last || was.termOrZero(at: last) != now.termOrZero(at: last)
+    return hold("accepted", (isNew == (match.1 == "accepts"), "it \(isNew ? "lacked" : "had") \(last)"))
+  }
+}

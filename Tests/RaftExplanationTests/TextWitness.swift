@@ -1,0 +1,153 @@
+import Raft
+import RaftExplanation
+import RaftSimulation
+
+/// Reads the numbers out of what is told, and counts again: on disks, hard states and messages alone. It knows nothing of how the texts are made.
+struct TextWitness {
+  /// How many sentences were counted again, by what they tell.
+  private(set) var counts: [String: Int] = [:]
+
+  /// What is false in a line, if anything is.
+  mutating func objection(to line: EventLine, before: Cluster, after: Cluster) -> String? {
+    guard let node = line.node else { return split(line.text, after) }
+    return commit(line.text, node, before, after) ?? ballots(line.text, node, before, after) ?? quorumLost(line.text)
+      ?? deposed(line.text, node, before, after) ?? silence(line.text, node, before, after)
+  }
+
+  /// What is false in the reason of a message that nothing more came of, if anything is.
+  mutating func objection(toReason reason: String, of message: Message, before: Cluster, after: Cluster) -> String? {
+    guard let was = before.node(message.to)?.raft?.replica, let now = after.node(message.to)?.raft?.replica else { return nil }
+    if reason.hasSuffix("Nothing else came of it."), let problem = silence(after) { return problem }
+    if reason.contains("waits a whole election timeout again") {
+      return hold(
+        "heartbeats", (now.electionElapsed == 0 && now.leader == message.from, "\(now.electionElapsed) ticks have gone by"),
+        (Self.halves(of: message.to, in: after).contains { $0.contains(message.to) }, "it has no vote"))
+    }
+    if reason.contains("which leads and counts") { return hold("signs of life", (now.role == .leader, "it does not lead")) }
+    if reason.contains("knew already") {
+      let match = was.tracker.progress[message.from]?.match ?? 0
+      return hold("old news", (now.role == .leader && match >= message.index, "it knew of \(match)"))
+    }
+    return nil
+  }
+
+  /// What is false in the reason of a tick that nothing more came of, if anything is.
+  mutating func objection(toReasonOfTick reason: String, after: Cluster) -> String? {
+    reason.hasSuffix("no message is sent.") ? silence(after) : nil
+  }
+
+  /// Where nothing is said to have come of an event, no message has left in it.
+  private mutating func silence(_ after: Cluster) -> String? {
+    let sent = after.network.messages.filter { $0.sentByEvent == after.eventCount && $0.copyOf == nil }
+    return hold("nothing more", (sent.isEmpty, "\(sent.map(\.message.kind)) left"))
+  }
+
+  mutating func hold(_ name: String, _ claims: (Bool, String)...) -> String? {
+    counts[name, default: 0] += 1
+    return claims.first { !$0.0 }?.1
+  }
+
+  private static func state(_ id: NodeID, in cluster: Cluster) -> HardState {
+    cluster.node(id).map { $0.raft?.basicStatus.hardState ?? $0.disk.hardState } ?? HardState()
+  }
+
+  /// The voters of each half of a node's configuration.
+  private static func halves(of id: NodeID, in cluster: Cluster) -> [[NodeID]] {
+    guard let config = cluster.node(id)?.raft?.replica.tracker.config.voters else { return [] }
+    return config.isJoint ? [config.incoming.voters.ids, config.outgoing.voters.ids] : [config.incoming.voters.ids]
+  }
+
+  /// `COMMITS 5 = x: 2 of 3 matched, quorum is … = 2`, once for each half.
+  private mutating func commit(_ text: String, _ leader: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
+    let counts = text.matches(of: Patterns.once(/(\d+) of (\d+) matched, (?:classic )?quorum is [^=;]*?(?:= )?(\d+)(?:;|$)/)).map { match in
+      (agreeing: Int(match.1) ?? 0, voters: Int(match.2) ?? 0, needed: Int(match.3) ?? 0)
+    }
+    guard !counts.isEmpty, let index = text.firstMatch(of: Patterns.once(#/(?:COMMITS )?(?:\d+–)?(\d+) = /#)).flatMap({ LogIndex($0.1) })
+    else {
+      return nil
+    }
+    let halves = [before, after].map { Self.halves(of: leader, in: $0) }
+    // An application that applies a membership change in the same event may leave another configuration behind.
+    guard let config = halves.first(where: { $0.map(\.count) == counts.map(\.voters) }) else { return "the halves have \(halves) voters" }
+    let isDeposed = after.nodes.contains { Self.state($0.id, in: after).term > Self.state(leader, in: after).term }
+    let holders = config.map { half in half.count { (after.node($0)?.disk.lastIndex() ?? 0) >= index } }
+    return hold(
+      "commits", (counts.allSatisfy { $0.agreeing >= $0.needed && $0.needed == $0.voters / 2 + 1 }, "that is no quorum"),
+      (isDeposed || zip(holders, counts).allSatisfy { $0 >= $1.agreeing }, "only \(holders) have \(index) on disk"))
+  }
+
+  /// `counts S3's vote: 2 for, 0 against, 2 needed`, once for each half.
+  private mutating func ballots(_ text: String, _ candidate: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
+    guard text.hasPrefix("counts ") else { return nil }
+    let counts = text.matches(of: Patterns.once(/(\d+) for, (\d+) against, (\d+) needed/)).map { match in
+      (granted: Int(match.1) ?? 0, refused: Int(match.2) ?? 0, needed: Int(match.3) ?? 0)
+    }
+    // A crash in the same event takes the configuration from memory.
+    let halves = Self.halves(of: candidate, in: after.node(candidate)?.isAlive == true ? after : before)
+    guard counts.count == halves.count else { return counts.isEmpty ? nil : "there are \(halves.count) halves" }
+    let term = max(Self.state(candidate, in: before).term, 1)
+    // A pre-vote leaves no trace on a disk, and a node may give several.
+    let isPreVote = text.contains("pre-vote")
+    let possible = halves.map { half in
+      half.count { voter in
+        let state = Self.state(voter, in: after)
+        return state.term > term || state.vote == candidate
+      }
+    }
+    let isLost = zip(counts, halves).contains { $0.refused > $1.count - $0.needed }
+    return hold(
+      "ballots", (zip(counts, halves).allSatisfy { $0.needed == $1.count / 2 + 1 }, "a quorum is another number of \(halves)"),
+      (isPreVote || zip(counts, possible).allSatisfy { $0.granted <= $1 }, "only \(possible) can have voted for it"),
+      (text.hasSuffix("cannot win any more") == isLost, "it \(isLost ? "cannot" : "can") win"))
+  }
+
+  /// `hears from 1 of 3 only and steps down`.
+  private mutating func quorumLost(_ text: String) -> String? {
+    guard text.hasSuffix("and steps down") else { return nil }
+    let counts = text.matches(of: Patterns.once(/(\d+) of (\d+)/)).map { (Int($0.1) ?? 0, Int($0.2) ?? 0) }
+    return hold("quorum lost", (counts.contains { $0.0 < $0.1 / 2 + 1 }, "a quorum was heard"))
+  }
+
+  /// `leads no more, after term 1: it has heard of term 2`.
+  private mutating func deposed(_ text: String, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
+    guard let match = text.firstMatch(of: Patterns.once(/^leads no more, after term (\d+)(?:: (?:it has heard of|S\d+ leads) term (\d+))?/))
+    else {
+      return nil
+    }
+    let (old, new) = (Term(UInt64(match.1) ?? 0), match.2.flatMap { UInt64($0) }.map { Term($0) })
+    let was = before.node(node)?.raft?.replica
+    // A crash before the write takes the new term back.
+    let isDown = after.node(node)?.isAlive != true
+    let now = Self.state(node, in: after).term
+    return hold(
+      "deposed", (was?.role != .leader || was?.term == old, "it led term \(was?.term ?? 0)"),
+      (new.map { $0 > old && (isDown || now >= $0) } ?? true, "its term is \(now)"))
+  }
+
+  /// `does not answer S2, which asks for term 2`.
+  private mutating func silence(_ text: String, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
+    guard text.hasPrefix("does not answer ") else { return nil }
+    let sent = after.network.messages.contains {
+      $0.sentByEvent == after.eventCount && $0.message.from == node && $0.message.kind == .voteResponse
+    }
+    return hold(
+      "silent", (!sent, "it answers"), (Self.state(node, in: before).term == Self.state(node, in: after).term, "it takes the term over"))
+  }
+
+  /// `nobody can win term 1 any more: …`: tries every node with every vote that is left.
+  private mutating func split(_ text: String, _ after: Cluster) -> String? {
+    guard let term = text.firstMatch(of: Patterns.once(/^nobody can win term (\d+)/)).flatMap({ UInt64($0.1) }).map({ Term($0) }) else {
+      return nil
+    }
+    let winner = after.nodes.first { node in
+      Self.halves(of: node.id, in: after).allSatisfy { half in
+        let votes = half.count { voter in
+          let state = Self.state(voter, in: after)
+          return state.term < term || state.term == term && (state.vote == node.id || state.vote == nil)
+        }
+        return !half.isEmpty && votes > half.count / 2
+      } && node.isAlive
+    }
+    return hold("tie", (winner == nil, "\(winner.map { nodeName($0.id) } ?? "") can"))
+  }
+}

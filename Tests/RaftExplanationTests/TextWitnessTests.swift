@@ -1,0 +1,133 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+/// Random runs of every kind of cluster, whose texts are counted again by a witness that knows nothing of the explainer. `FASTRAFT_SEEDS=1000` runs so many
+/// seeds of each kind.
+@Suite("Texts against a witness") struct TextWitnessTests {
+  enum Kind: CaseIterable {
+    case classic, fast, fastSlowDisks, joint, slowDisks, leases
+
+    func settings(seed: UInt64) -> ClusterSettings {
+      var settings = ClusterSettings(nodeCount: 3 + Int(seed % 3), seed: seed, fastPath: self == .fast || self == .fastSlowDisks)
+      settings.learnerCount = self == .joint ? 1 : 0
+      settings.hasSlowDisks = self == .slowDisks || self == .fastSlowDisks
+      if self == .leases { (settings.preVote, settings.checkQuorum, settings.readsByLease) = (seed % 2 == 0, true, true) }
+      return settings
+    }
+  }
+
+  @Test("Each count, each half, each end of a leadership, each tie, and each \"enough\" is so", arguments: Kind.allCases) func holds(
+    kind: Kind
+  ) {
+    var witness = TextWitness()
+    var answers = (ways: 0, none: 0)
+    for seed in Seeds.range(usual: 3) {
+      var run = Run(settings: kind.settings(seed: seed))
+      var inputs = RandomInputs(seed: seed)
+      for event in 1...160 {
+        let before = run.cluster
+        run.act(Self.input(event, kind, run, &inputs))
+        for line in run.lines(of: run.cursor) {
+          let why = run.explainWhy(event: line.event, part: line.part)
+          guard
+            let problem = witness.objection(to: line, before: before, after: run.cluster)
+              ?? why.flatMap({ witness.objection(to: $0, before: before, after: run.cluster) })
+          else { continue }
+          Issue.record("\(kind), seed \(seed), event \(run.cursor): \(line.plainText): \(problem)")
+          return
+        }
+        if let problem = Self.silence(run, before: before, &witness) {
+          Issue.record("\(kind), seed \(seed), event \(run.cursor): \(problem)")
+          return
+        }
+        if event % 20 == 0, let problem = objection(toAnswerIn: run, &answers) {
+          Issue.record("\(kind), seed \(seed), event \(run.cursor): \(problem)")
+          return
+        }
+      }
+    }
+    #expect(witness.counts["commits", default: 0] > 0 && witness.counts["ballots", default: 0] > 10, "\(witness.counts)")
+    #expect(answers.ways > 0 && answers.none > 0, "\(answers)")
+    print(
+      "\(kind): sentences counted again: \(witness.counts.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }), answers \(answers)")
+  }
+
+  /// What is asked for, and every message that arrives, has a word on what came of it and why.
+  private static func silence(_ run: Run, before: Cluster, _ witness: inout TextWitness) -> String? {
+    let lines = run.lines(of: run.cursor)
+    guard lines.count == 1, let line = lines.first else { return nil }
+    if line.text.hasPrefix("is asked to ") || line.text.hasPrefix("is told to ") { return "nothing came of: \(line.plainText)" }
+    if case .tick? = run.input(of: run.cursor) {
+      let reason = run.explainWhy(event: run.cursor)?.paragraph ?? ""
+      return witness.objection(toReasonOfTick: reason, after: run.cluster).map { "\(reason) \($0)" }
+    }
+    guard case .deliver(let number)? = run.input(of: run.cursor), let message = before.network.message(number)?.message else { return nil }
+    guard let reason = run.explainWhy(event: run.cursor)?.paragraph, !reason.contains(line.text) else {
+      return "no reason for: \(line.plainText)"
+    }
+    return witness.objection(toReason: reason, of: message, before: before, after: run.cluster).map { "\(reason) \($0)" }
+  }
+
+  /// Random inputs, with writes, memberships and long silences where the kind is about them.
+  static func input(_ event: Int, _ kind: Kind, _ run: Run, _ inputs: inout RandomInputs) -> Input {
+    switch kind {
+    case .slowDisks where event % 2 == 0, .fastSlowDisks where event % 2 == 0: return run.nextStepInput()
+    case .leases where event % 3 == 0: return .tick(event % 2 == 0 ? nil : run.cluster.nodes.first(where: \.isAlive)?.id)
+    case .joint where event % 15 == 5 && run.cluster.leader != nil:
+      let node = NodeID(1 + event % run.settings.nodeCount)
+      return .joint(JointChange([MemberChange(kind: .add, node: 7), MemberChange(kind: .remove, node: node)], transition: .jointExplicit))
+    case .joint where event % 45 == 40: return .leaveJoint
+    case .joint where event % 2 == 0: return run.nextStepInput()
+    default: return inputs.next(run.cluster)
+    }
+  }
+
+  /// Every way that is named commits the index; where none is, no few messages and writes do.
+  private func objection(toAnswerIn run: Run, _ answers: inout (ways: Int, none: Int)) -> String? {
+    let index = run.cluster.commits.lastIndex + 1
+    let answer = run.whyNot(.commit(index: index, content: nil))
+    for way in answer.ways.prefix(4) {
+      answers.ways += 1
+      var after = run
+      for input in answer.opening { after.act(input) }
+      after.carryOut(way)
+      if after.cluster.commits[index] == nil { return "\(way.text) does not commit \(index)" }
+    }
+    guard answer.ways.isEmpty, answer.isComplete, !answer.hasHappened else { return nil }
+    answers.none += 1
+    let stepCount = Seeds.count(usual: 1) > 1 ? 3 : 2
+    return Schedules.committing(index, from: run.cluster, steps: stepCount).map { "\($0) commits \(index), and nothing is named" }
+  }
+}
+
+/// Tries schedules.
+enum Schedules {
+  /// A set of at most so many of the messages and writes that wait, with the answers to them, which commits the index, by trying all; nil when there is
+  /// none. What a new leader sends does not wait yet.
+  static func committing(_ index: LogIndex, from cluster: Cluster, steps: Int) -> [Input]? {
+    committing(index, from: cluster, steps: steps, last: cluster.network.sentCount, behind: 0)
+  }
+
+  /// - Parameters:
+  ///   - last: the last message that waited at first.
+  ///   - number: the last message of the set so far. Those before it were tried without it.
+  private static func committing(
+    _ index: LogIndex, from cluster: Cluster, steps: Int, last: MessageNumber, behind number: MessageNumber
+  ) -> [Input]? {
+    let writes = cluster.nodes.filter { !$0.waitingWrites.isEmpty }.map { (Input.persist($0.id), number) }
+    let deliveries = cluster.network.messages.filter {
+      $0.number > number && cluster.network.status(of: $0) == .inFlight && ($0.number <= last || $0.message.kind.isResponse)
+    }.prefix(8).map { (Input.deliver($0.number), $0.number) }
+    for (input, number) in writes + deliveries {
+      var next = cluster
+      next.apply(input)
+      if next.commits[index] != nil { return [input] }
+      if steps > 1, let rest = committing(index, from: next, steps: steps - 1, last: last, behind: number) { return [input] + rest }
+    }
+    return nil
+  }
+}

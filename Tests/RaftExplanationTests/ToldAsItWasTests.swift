@@ -1,0 +1,102 @@
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import Testing
+
+/// A line and its reason are about what came of an event: not about what its message would have meant earlier, nor about what another core would count.
+@Suite("Told as it was") struct ToldAsItWasTests {
+  struct Case: Sendable, CustomTestStringConvertible {
+    var cluster = "nodes=3 classic"
+    let lines: String
+    /// How the line begins.
+    let line: String
+    /// What the line or its reason says, and what neither does.
+    var said: [String] = []
+    var unsaid: [String] = []
+    var testDescription: String { line }
+  }
+
+  private static let deposed =
+    "campaign 1; settle; propose 1 a; deliver 1>2 MsgApp; tick 1; deliver 1>2 MsgHeartbeat; campaign 3; deliver 3>2 MsgVote; "
+    + "deliver 3>1 MsgVote; "
+
+  static let cases = [
+    // Messages of terms that are over, and answers to a leader that leads no more.
+    Case(
+      lines: deposed + "tick 1; deliver 1>3 MsgApp", line: "gets MsgApp", said: ["sent this MsgApp in term 1, and S3 does not heed it"],
+      unsaid: ["compares"]),
+    Case(lines: deposed + "deliver 2>1 MsgAppResp", line: "gets MsgAppResp", said: ["does not heed it"], unsaid: ["knew already"]),
+    Case(lines: deposed + "deliver 2>1 MsgHeartbeatResp", line: "gets MsgHeartbeatResp", unsaid: ["which leads"]),
+    // News that lets the leader commit, after which it keeps no more count of itself or of the follower.
+    Case(
+      lines: "campaign 1; settle; remove 1; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", line: "gets MsgAppResp", unsaid: ["knew already"]),
+    Case(
+      cluster: "nodes=2 classic", lines: "campaign 1; settle; remove 2; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
+      line: "gets MsgAppResp",
+      unsaid: ["knew already"]),
+    // A crash comes before the write.
+    Case(
+      cluster: "nodes=3 classic slow-disks",
+      lines: "campaign 1; settle; propose 1 a; crash 2 before write; deliver 1>2 MsgApp; persist 2", line: "begins to write 2 ‘a’",
+      said: ["crashes before that is on its disk"], unsaid: ["has written", "outlives"]),
+    // Why a proposal goes the classic way.
+    Case(
+      cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 b", line: "hands the proposal",
+      said: ["after 1 proposal in a row that met nobody else's, and has made 0 so far"], unsaid: ["Others propose"]),
+    Case(
+      cluster: "nodes=3 fast proposals=1", lines: "campaign 1; settle; propose 2 b; propose 2 c", line: "hands the proposal",
+      said: ["1 of its fast proposals may be under way"], unsaid: ["window"]),
+    Case(
+      cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 2; deliver 2>1 MsgVote", line: "does not answer S2",
+      said: ["its lease runs as long as it does"], unsaid: ["more tick"]),
+    // What is sent, given up or lost without anybody's asking.
+    Case(
+      cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3", line: "sends its proposal ‘a’ for index 2",
+      said: ["has not heard yet what is committed at 2"]),
+    Case(
+      cluster: "nodes=3 fast",
+      lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp",
+      line: "gives up ‘b’, which it held self-approved in slot 2", said: ["S1 leads"]),
+    Case(
+      cluster: "nodes=3 fast", lines: "campaign 1; settle; lie 3; propose 2 x; deliver 2>3 MsgFastProp; crash 3",
+      line: "S3's disk had not written", said: ["its fast vote for ‘x’ at 2 is lost"], unsaid: ["ends at 1 now"]),
+    Case(
+      cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 a 3 b; settle", line: "proposes ‘b’ again",
+      said: ["went to another value"], unsaid: ["messages can be lost"]),
+    Case(
+      cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "finds index 2 free",
+      said: ["It is a learner, so it has no vote that counts"], unsaid: ["votes for it", "may count"]),
+    Case(
+      cluster: "nodes=5 classic prevote",
+      lines: "campaign 1; settle; cut 1 5; cut 2 5; propose 1 a; settle; campaign 5; deliver 5>4 MsgPreVote; deliver 4>5 MsgPreVoteResp",
+      line: "gets MsgPreVoteResp", said: ["would not vote for it; is in term 1"], unsaid: ["refuses term 1"]),
+    // What a core counts that has a rule switched off.
+    Case(
+      cluster: "nodes=5 fast break=M2 message=0",
+      lines: "campaign 1; settle; propose 3 x; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastProp; deliver 3>1 MsgFastVote",
+      line: "counts S3's vote", said: ["3 for the same value commit", "2 of 3 to commit fast"]),
+    Case(
+      cluster: "nodes=3 classic break=electionByUnion",
+      lines:
+        "campaign 1; settle; joint add 4 add 5 remove 2 remove 3 explicit; deliver 1>2 MsgApp 2; deliver 2>1 MsgAppResp 2; deliver 1>3 MsgApp 2; "
+        + "deliver 1>3 MsgApp; deliver 1>2 MsgApp; campaign 2",
+      line: "counts its own vote", said: ["here a majority of both together is enough", "It waits for 2 more grants, from either half"],
+      unsaid: ["both halves have to agree"]),
+  ]
+
+  @Test("The line and its reason", arguments: ToldAsItWasTests.cases + ToldAsItWasTests.circumstances + ToldAsItWasTests.moments) func told(
+    _ example: Case
+  ) throws {
+    let story = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n"))
+    let line = try story.line { $0.hasPrefix(example.line) }
+    let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
+    let text = ([line.text] + why.lines).joined(separator: "\n")
+    for words in example.said { #expect(text.contains(words), "\(text)") }
+    for words in example.unsaid { #expect(!text.contains(words), "\(text)") }
+  }
+
+  @Test("No such line", arguments: ToldAsItWasTests.untold) func notTold(_ example: Case) throws {
+    let story = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n"))
+    #expect(!story.texts.contains { $0.hasPrefix(example.line) })
+  }
+}

@@ -1,0 +1,165 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+/// What is said of things that wait: writes for a disk, nodes that lag, reads, and answers that came too late for a lease.
+@Suite("What waits, and for what") struct WaitingTests {
+  // MARK: - Slow disks
+
+  private let waiting = "campaign 1\nsettle\npropose 1 a\npersist 1\ndeliver 1>2 MsgApp\ndeliver 1>3 MsgApp"
+
+  @Test("Entries that followers hold in memory are told so, and each write that commits them is named") func followersWrite() throws {
+    let story = try Story("nodes=3 classic slow-disks", waiting)
+    #expect(
+      try story.line { $0.contains("in memory") }.text
+        == "holds 2 ‘a’ in memory: the write waits for its disk, and so does what it promises")
+    let answer = story.run.whyNot(.commit(index: 2, content: nil))
+    #expect(answer.needs.map(\.text) == ["1 of 2 acknowledgements of 2 (S1), 1 more"])
+    #expect(answer.obstacles.map(\.text) == Array(repeating: "holds 2 ‘a’ in memory only: 1 write waits for its disk", count: 2))
+    #expect(
+      answer.ways.map { $0.steps.map(\.text) } == [
+        ["S2's disk writes 2 ‘a’ (persist 2) and its answer to S1"], ["S3's disk writes 2 ‘a’ (persist 3) and its answer to S1"],
+      ])
+    for way in answer.ways {
+      var after = story.run
+      after.carryOut(way)
+      #expect(after.cluster.commits[2]?.tag == "a")
+    }
+  }
+
+  @Test("The leader's own disk counts, as any other") func leaderWrites() throws {
+    let story = try Story(
+      "nodes=3 classic slow-disks", "campaign 1\nsettle\npropose 1 a\ndeliver 1>2 MsgApp\npersist 2\ndeliver 2>1 MsgAppResp")
+    let answer = story.run.whyNot(.commit(index: 2, content: nil))
+    #expect(answer.needs.map(\.text) == ["1 of 2 acknowledgements of 2 (S2), 1 more"])
+    #expect(answer.obstacles.first { $0.node == 1 }?.text == "holds 2 ‘a’ in memory only: 1 write waits for its disk")
+    #expect(answer.ways.first?.steps.map(\.text) == ["S1's disk writes 2 ‘a’ (persist 1)"])
+  }
+
+  @Test("A candidate's own vote has to be written before anybody is asked") func candidateWrites() throws {
+    let story = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle")
+    let answer = story.run.whyNot(.elect(2))
+    #expect(answer.opening == [.campaign(2), .persist(2)] && answer.ways.count == 2)
+    var run = story.run
+    for input in answer.opening { run.act(input) }
+    run.carryOut(try #require(answer.ways.first))
+    #expect(run.cluster.leader == 2)
+  }
+
+  @Test("Over random runs with slow disks every way does what it says, and where none is named no three steps commit the index")
+  func slowDisks() throws {
+    var wayCount = 0
+    var noWayCount = 0
+    for seed in 1...Seeds.count(usual: 16) {
+      var settings = RandomInputs.settings(seed: seed)
+      settings.hasSlowDisks = true
+      var run = Run(settings: settings)
+      var inputs = RandomInputs(seed: seed)
+      for event in 1...120 {
+        let writing = run.cluster.nodes.first { !$0.waitingWrites.isEmpty }
+        run.act(event % 3 != 0 ? inputs.next(run.cluster) : writing.map { .persist($0.id) } ?? inputs.next(run.cluster))
+        guard event % 8 == 0 else { continue }
+        let index = run.cluster.commits.lastIndex + 1
+        let answer = run.whyNot(.commit(index: index, content: nil))
+        for way in answer.ways {
+          wayCount += 1
+          var after = run
+          for input in answer.opening { after.act(input) }
+          after.carryOut(way)
+          #expect(after.cluster.commits[index] != nil, "seed \(seed), event \(run.cursor): \(way.text)")
+        }
+        if answer.ways.isEmpty && answer.isComplete && !answer.hasHappened {
+          noWayCount += 1
+          #expect(Schedules.committing(index, from: run.cluster, steps: 2) == nil, "seed \(seed), event \(run.cursor)")
+        }
+      }
+    }
+    #expect(wayCount > 20 && noWayCount > 20, "\(wayCount) ways, \(noWayCount) times none")
+  }
+
+  // MARK: - Nodes that lag
+
+  @Test("A follower behind a full window lags until it acknowledges") func fullWindow() throws {
+    let story = try Story("nodes=3 classic inflight=1 message=0", "campaign 1\nsettle\npropose 1 a\npropose 1 b\npropose 1 c")
+    let answer = story.run.whyNot(.lag(3))
+    #expect(answer.headline == "S3 lags: S1 knows its log to match up to 1 of 4; it lacks 2–4")
+    #expect(
+      answer.needs.map(\.text) == ["S1 replicates to it: match 1, next 3, 1 of at most 1 message not acknowledged, so nothing more is sent"]
+    )
+    #expect(answer.obstacles.map(\.text) == ["is sent more when it acknowledges some of that, or answers a heartbeat"])
+    #expect(answer.ways.first?.outcome == "S3 has all of S1's log, up to 4")
+  }
+
+  @Test("A follower whose entries are cut is sent a snapshot, and nothing else") func snapshot() throws {
+    let rounds = Array(repeating: "deliver all but MsgSnap", count: 4).joined(separator: "\n")
+    let story = try Story(
+      "nodes=3 classic", "campaign 1\nsettle\nisolate 3\npropose 1 a\npropose 1 b\nsettle\ndrop all\ncompact 1\nheal\ntick\n\(rounds)")
+    let answer = story.run.whyNot(.lag(3))
+    #expect(answer.needs.first?.text.hasPrefix("S1 sends it the snapshot at 3, and nothing else: match 1") == true, "\(answer.lines)")
+    #expect(answer.obstacles.first?.text.contains("ReportSnapshot") == true)
+    #expect(answer.ways.first?.steps.first?.kind == .snapshot)
+  }
+
+  @Test("Who is cut off, down, no member or up to date is told so") func otherLags() throws {
+    var story = try Story("nodes=3 classic", "campaign 1\nsettle")
+    #expect(story.run.whyNot(.lag(2)).hasHappened && story.run.whyNot(.lag(1)).headline.hasPrefix("S1 leads"))
+    try story.perform("cut 1 3\npropose 1 a\nsettle")
+    #expect(story.run.whyNot(.lag(3)).obstacles.map(\.text) == ["is cut off from S1"])
+    try story.perform("crash 3")
+    #expect(story.run.whyNot(.lag(3)).obstacles.map(\.text) == ["is down"])
+    try story.perform("remove 3\nsettle")
+    #expect(story.run.whyNot(.lag(3)).headline == "S3 is no member of S1's configuration, and is sent nothing")
+  }
+
+  @Test("An acknowledgement says what the leader learns from it") func progress() throws {
+    let story = try Story("nodes=3 classic", "campaign 1\nsettle\npropose 1 a\ndeliver 1>2 MsgApp\ndeliver 2>1 MsgAppResp")
+    #expect(try story.line { $0.contains("MsgAppResp") }.text.hasSuffix("has all up to 2 (match 1 → 2)"))
+  }
+
+  // MARK: - Reads
+
+  @Test("A read is followed from the request to the answer") func read() throws {
+    var story = try Story("nodes=3 classic", "campaign 1\nsettle\nput 1 k v\nsettle\nread 2 k")
+    #expect(story.run.whyNot(.read(1)).headline.contains("MsgReadIndex S2>S1 is on its way"))
+    try story.perform("deliver MsgReadIndex")
+    let answer = story.run.whyNot(.read(1))
+    #expect(answer.headline == "S2's read of ‘k’ is not answered: S1 has to hear from a quorum that it still leads")
+    #expect(answer.needs.map(\.text) == ["1 of 2 confirmations (S1), 1 more"] && answer.ways.count == 2 && answer.rule == .readIndex)
+    story = try Story("nodes=3 classic", "read 1 k")
+    #expect(story.run.whyNot(.read(1)).headline.hasSuffix("nobody leads, and only a leader knows how far the log is committed"))
+  }
+
+  @Test("A read before the leader's first commit waits for its no-op") func readBeforeNoop() throws {
+    let story = try Story("nodes=3 classic", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp\nread 1 k")
+    let answer = story.run.whyNot(.read(1))
+    #expect(answer.rule == .noop && answer.ways.count == 2 && answer.headline.contains("once its no-op at 1 is committed, and commit is 0"))
+  }
+
+  private let overrun = "campaign 1\nsettle\nput 1 k old\nsettle\ntransfer 2\ndeliver MsgTimeoutNow\nisolate 1\nsettle\n"
+
+  @Test("An answer by a lease that was over is told with the newer leader and what it missed; the property may be claimed") func staleRead()
+    throws
+  {
+    var story = try Story("nodes=3 classic checkquorum lease-reads", overrun + "put 2 k new\nsettle\nread 1 k\nexpect read 1 k old")
+    let line = try story.line { $0.hasPrefix("the answer is of the past") }
+    let record = try #require(story.run.cluster.commits.records.last)
+    #expect(
+      line.text
+        == "the answer is of the past: S2 leads term 2, and ‘new’ was committed at \(record.index) in event \(record.event), before the read began; "
+        + "leases do not promise otherwise")
+    #expect(line.rule == .leaseReads && story.run.cluster.violations.isEmpty)
+    try story.perform("expect violation lease-reads-current")
+  }
+
+  @Test("A lease that was over does no harm where nothing was missed, and one that holds is not mentioned") func freshRead() throws {
+    let story = try Story("nodes=3 classic checkquorum lease-reads", overrun + "read 1 k")
+    #expect(
+      try story.line { $0.hasPrefix("the lease") }.text.hasSuffix("the answer is no older for that") && story.run.cluster.unpromised.isEmpty
+    )
+    let usual = try Story("nodes=3 classic checkquorum lease-reads", "campaign 1\nsettle\nput 1 k v\nsettle\nread 1 k\nexpect read 1 k v")
+    #expect(!usual.texts.contains { $0.contains("the past") || $0.contains("the lease") })
+  }
+}

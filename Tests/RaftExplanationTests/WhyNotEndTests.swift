@@ -1,0 +1,138 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+/// An answer is about what was asked for, and about nothing less: what would do it ends the question, be it by messages that nobody has sent yet, at a
+/// node that nobody has elected yet, or by time.
+@Suite("What is offered ends the question") struct WhyNotEndTests {
+  struct Case: Sendable, CustomTestStringConvertible {
+    var cluster = "nodes=3 classic"
+    let lines: String
+    let subject: WhyNot.Subject
+    /// Whether some set of messages and writes does it.
+    var isPossible = true
+    /// What is said, and what is not.
+    var said: [String] = []
+    var unsaid: [String] = []
+    var testDescription: String { "\(cluster); \(lines): \(subject)" }
+  }
+
+  static let cases = [
+    // Nobody leads yet, and what is on its way elects somebody who does the rest.
+    Case(lines: "campaign 1", subject: .commit(index: 1, content: nil)),
+    Case(
+      cluster: "nodes=3 classic prevote", lines: "campaign 1", subject: .commit(index: 1, content: nil), unsaid: ["has started an election"]
+    ),
+    Case(
+      cluster: "nodes=3 classic prevote", lines: "campaign 1", subject: .elect(1), said: ["S1 is elected"], unsaid: ["starts its election"]),
+    Case(cluster: "nodes=5 fast", lines: "campaign 1", subject: .fastTrack),
+    Case(lines: "campaign 1", subject: .lag(2)),
+    Case(
+      lines: "campaign 1; settle; crash 1; read 2 k; tick 10; drop all; campaign 2", subject: .read(1), isPossible: false,
+      said: ["but time does"]),
+    Case(
+      lines: "campaign 1; settle; propose 1 a; drop all; crash 1", subject: .commit(index: 2, content: nil), isPossible: false,
+      said: ["2 = · commits in the place of ‘a’"], unsaid: ["but time does"]),
+    // Another value in the place of the one that is asked for is no answer.
+    Case(
+      lines: "campaign 1; settle; isolate 1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
+      said: ["2 = · commits in the place of ‘x’"], unsaid: ["but time does"]),
+    Case(
+      cluster: "nodes=5 fast", lines: "campaign 1; settle; propose 1 a; deliver 1>2 MsgApp; cut 1 3; cut 1 4; cut 1 5",
+      subject: .commit(index: 2, content: nil), isPossible: false, said: ["in the place of"], unsaid: ["but time does"]),
+    Case(
+      lines: "campaign 1; settle; propose 1 x; drop all; campaign 2; deliver 2>3", subject: .commit(index: 2, content: nil),
+      isPossible: false, said: ["in the place of"]),
+    // Entries that are on their way make a log new enough for an election, and let a transfer come to its end.
+    Case(
+      lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", subject: .elect(3),
+      said: ["after transfer 3", "14 MsgApp S1>S3"]),
+    Case(
+      lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; crash 1", subject: .elect(3),
+      said: ["after deliver 14 and campaign 3"]),
+    Case(
+      lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; transfer 3", subject: .elect(3),
+      said: ["S1 hands over to it, but it has all of S1's log up to 1 as far as S1 knows", "14 MsgApp S1>S3 with what follows from it"]),
+    // What slow disks have to write is a part of what is offered, however much waits there.
+    Case(
+      cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2),
+      said: ["after campaign 2 and persist 2 twice", "persist 3 and its answer to S2", "persist 1 twice and its answer to S2"]),
+    // Time elects too.
+    Case(
+      cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 3; deliver 3>2 MsgVote; deliver 3>1 MsgVote",
+      subject: .elect(3), isPossible: false, said: ["but time does"]),
+    // One step further is not the end.
+    Case(
+      lines: "campaign 1; settle; cut 1 3; propose 1 a; propose 1 b; mend 1 3", subject: .lag(3), said: ["S3 has all of S1's log, up to 3"]),
+    Case(
+      cluster: "nodes=1 classic learners=1 slow-disks", lines: "campaign 1; settle; propose 1 b; read 2 k", subject: .read(1),
+      said: ["S2 reads that ‘k’ has no value"], unsaid: ["one step further"]),
+    Case(
+      lines: "campaign 1; settle; read 2 k; deliver 2>1 MsgReadIndex; campaign 2", subject: .read(1), isPossible: false,
+      said: ["counts for nothing: it is of term 1, and S2 is in term 2"]),
+    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, unsaid: ["1 tick of"]),
+    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, said: ["but time does"]),
+    // A message to another node brings forth what helps.
+    Case(
+      cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),
+      said: ["MsgHeartbeat S1>S3"]),
+    // What a node knows to be committed on the fast track it knows.
+    Case(
+      cluster: "nodes=3 fast",
+      lines:
+        "campaign 1; settle; propose 3 x; deliver 3>1 MsgFastProp; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastVote; deliver 2>1 MsgFastVote; "
+        + "deliver 1>2 MsgApp; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
+      subject: .lag(2), unsaid: ["knows only 1"]),
+    Case(
+      lines: "campaign 1; settle; cut 3>1; propose 1 x; deliver 1>3 MsgApp", subject: .lag(3), isPossible: false,
+      said: ["its answers do not arrive: the link S3>S1 is cut"], unsaid: ["is cut off"]),
+  ]
+
+  @Test(
+    "Where something would do it, it does; where nothing would, nothing does", arguments: cases + standingCases + silenceCases + adviceCases
+  )
+  func ends(_ example: Case) throws {
+    let run = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n")).run
+    let answer = run.whyNot(example.subject)
+    let text = answer.lines.joined(separator: "\n")
+    var witness = AnswerWitness()
+    #expect(witness.objection(to: answer, in: run) == nil, "\(text)")
+    #expect(answer.hasHappened || answer.ways.isEmpty != example.isPossible, "\(text)")
+    for words in example.said { #expect(text.contains(words), "\(text)") }
+    for words in example.unsaid { #expect(!text.contains(words), "\(text)") }
+  }
+
+  @Test("Over random runs every answer is taken at its word") func random() {
+    var witness = AnswerWitness()
+    // In 196 a voter is about to hear of its leader.
+    for seed in [196] + Seeds.range(usual: 4) {
+      var settings = RandomInputs.settings(seed: seed)
+      (settings.hasSlowDisks, settings.checkQuorum, settings.preVote) = (seed % 3 == 0, seed % 3 == 1, seed % 5 == 1)
+      var run = Run(settings: settings)
+      var inputs = RandomInputs(seed: seed)
+      for event in 1...120 {
+        run.act(event % 17 == 0 ? .read(node: NodeID(1 + event % 3), key: "k") : inputs.next(run.cluster))
+        guard event % 12 == 0 else { continue }
+        let subject = Self.subject(event / 12, in: run.cluster)
+        guard let problem = witness.objection(to: run.whyNot(subject), in: run) else { continue }
+        Issue.record("seed \(seed), event \(run.cursor), \(subject): \(problem)\n\(run.whyNot(subject).lines.joined(separator: "\n"))")
+      }
+    }
+    #expect(witness.counts["sets", default: 0] > 5 && witness.counts["none", default: 0] > 0, "\(witness.counts)")
+    print("answers taken at their word: \(witness.counts.sorted { $0.key < $1.key })")
+  }
+
+  private static func subject(_ turn: Int, in cluster: Cluster) -> WhyNot.Subject {
+    let node = NodeID(1 + turn % cluster.nodes.count)
+    switch turn % 5 {
+    case 0: return .commit(index: cluster.commits.lastIndex + 1, content: nil)
+    case 1: return .elect(node)
+    case 2 where cluster.settings.fastPath: return .fastTrack
+    case 3: return .read(max(1, cluster.readCount))
+    default: return .lag(node)
+    }
+  }
+}

@@ -1,0 +1,223 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import Testing
+
+/// What is missing for a commit, an election, a read or a node that lags, where a disk, a link, an application or an old leader is behind it.
+@Suite("What is missing, whatever stands in the way") struct WhyNotKindTests {
+  private func answer(_ setup: String, _ lines: String, _ subject: WhyNot.Subject) throws -> WhyNot {
+    let story = try Story(setup, lines.replacingOccurrences(of: "; ", with: "\n"))
+    return story.run.whyNot(subject)
+  }
+
+  private func text(_ answer: WhyNot) -> String { answer.lines.joined(separator: "\n") }
+
+  /// Carries out the first way, and looks whether the thing has happened then.
+  private func works(_ setup: String, _ lines: String, _ subject: WhyNot.Subject) throws -> Bool {
+    var run = try Story(setup, lines.replacingOccurrences(of: "; ", with: "\n")).run
+    let answer = run.whyNot(subject)
+    for input in answer.opening { run.act(input) }
+    run.carryOut(try #require(answer.ways.first, "\(answer.lines)"))
+    return run.whyNot(subject).hasHappened
+  }
+
+  // MARK: - Disks
+
+  private let stalled = "campaign 1; settle; stall 2 on; propose 1 a; deliver 1>2 MsgApp"
+
+  @Test("A stalled disk is named, and keeps nobody waiting for an answer") func stalledDisk() throws {
+    let commit = try answer("nodes=3 classic slow-disks", stalled, .commit(index: 2, content: nil))
+    #expect(commit.obstacles.contains { $0.node == 2 && $0.text.hasSuffix("which is stalled (stall 2 off lets it go on)") })
+    #expect(try answer("nodes=3 classic slow-disks", stalled, .lag(2)).obstacles.first?.text.contains("is stalled") == true)
+    let elect = try answer("nodes=1 classic slow-disks", "stall 1 on; campaign 1", .elect(1))
+    #expect(elect.ways.isEmpty && elect.obstacles.first?.text.contains("is stalled") == true, "\(text(elect))")
+  }
+
+  @Test("The only voter's own vote waits for its disk, and that write elects it") func ownVote() throws {
+    let elect = try answer("nodes=1 classic slow-disks", "campaign 1", .elect(1))
+    #expect(elect.headline == "S1 does not lead yet: it is the only voter, and its own vote waits for its disk")
+    #expect(elect.lines.contains("persist 1 would do it") && elect.lines.contains("  S1 is elected"))
+    #expect(try works("nodes=1 classic slow-disks", "campaign 1", .elect(1)))
+    #expect(try works("nodes=1 classic", "", .elect(1)))
+  }
+
+  @Test("Of several writes that wait, no more are asked for than it takes") func severalWrites() throws {
+    let lines = "campaign 1; persist 1; persist 1; propose 1 a; propose 1 b"
+    let commit = try answer("nodes=1 classic slow-disks", lines, .commit(index: 2, content: nil))
+    #expect(commit.ways.count == 1 && !text(commit).contains("its 3 writes"), "\(text(commit))")
+    #expect(try works("nodes=1 classic slow-disks", lines, .commit(index: 2, content: nil)))
+    #expect(try works("nodes=1 classic slow-disks", lines, .commit(index: 3, content: nil)))
+  }
+
+  @Test("An acknowledgement that is on its way goes before a later write that waits") func acknowledged() throws {
+    let commit = try answer(
+      "nodes=3 classic slow-disks",
+      "campaign 1; settle; propose 1 a; propose 1 b; persist 1; persist 1; deliver 1>2 MsgApp; deliver 1>2 MsgApp; persist 2",
+      .commit(index: 2, content: nil))
+    #expect(commit.obstacles.first { $0.node == 2 }?.text.contains("MsgAppResp S2>S1 is on its way") == true, "\(text(commit))")
+  }
+
+  @Test("A node whose disk has lost what it had acknowledged does not have it", arguments: ["wipe", "rollback"])
+  func lostDisk(verb: String) throws {
+    let lag = try answer("nodes=3 classic", "campaign 1; settle; backup 3; propose 1 a; settle; crash 3; \(verb) 3; restart 3", .lag(3))
+    #expect(!lag.hasHappened && lag.headline.hasSuffix("its disk has lost what it had acknowledged"), "\(text(lag))")
+    let anew = "crash 3\nwipe 3\nrestart 3\nremove 3\nsettle\nadd 3\nsettle"
+    var story = try Story("nodes=3 classic", "campaign 1\nsettle\npropose 1 a\nsettle\n\(anew)")
+    #expect(story.run.whyNot(.lag(3)).hasHappened, "\(text(story.run.whyNot(.lag(3))))")
+    try story.perform("propose 1 b\nsettle\nexpect committed 5 b")
+  }
+
+  // MARK: - Many messages
+
+  @Test("Where every set cannot be tried, all that is on its way is", arguments: [3, 5, 9]) func manyProposals(nodes: Int) throws {
+    let lines = "campaign 1; settle" + "abcdefgh".map { "; propose 1 \($0)" }.joined()
+    let commit = try answer("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil))
+    #expect(!commit.ways.isEmpty, "\(text(commit))")
+    #expect(try works("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil)))
+  }
+
+  @Test("Seventy sets of four among eight acknowledgements are told as any four of them") func anyOf() throws {
+    let commit = try answer("nodes=9 classic", "campaign 1; settle; propose 1 a", .commit(index: 2, content: nil))
+    #expect(commit.waysTitle == "any 4 of these 8 would do it: 2 = a commits" && commit.wayTexts.count == 8)
+  }
+
+  @Test("A rejected append, and a proposal on its way to the leader, bring forth what commits") func followers() throws {
+    let retry =
+      "campaign 1; settle; isolate 3; propose 1 x; settle; drop all; heal; crash 1; campaign 2; deliver 2>3 MsgVote; deliver 3>2"
+    #expect(try works("nodes=3 classic", retry, .commit(index: 3, content: nil)))
+    let commit = try answer("nodes=3 classic", retry, .commit(index: 3, content: nil))
+    #expect(commit.obstacles.first { $0.node == 3 }?.text.contains("MsgApp S2>S3 is on its way") == true, "\(text(commit))")
+    #expect(try works("nodes=3 classic", "campaign 1; settle; propose 2 x", .commit(index: 2, content: nil)))
+  }
+
+  // MARK: - Links and applications
+
+  @Test("A link that lets one kind not pass is named") func blockedKind() throws {
+    let lines = "campaign 1; settle; block 1>2 MsgApp; block 1>3 MsgApp; propose 1 x"
+    let commit = try answer("nodes=3 classic", lines, .commit(index: 2, content: nil))
+    #expect(commit.obstacles.map(\.text) == [2, 3].map { "the link S1>S\($0) lets no MsgApp pass (unblock 1>\($0) MsgApp ends that)" })
+    #expect(
+      try answer("nodes=3 classic", lines, .lag(3)).obstacles.map(\.text) == [
+        "the link S1>S3 lets no MsgApp pass (unblock 1>3 MsgApp ends that)"
+      ])
+    let elect = try answer("nodes=3 classic", "block 1>2 MsgVote; campaign 1", .elect(1))
+    #expect(elect.obstacles.first?.text == "the link S1>S2 lets no MsgVote pass (unblock 1>2 MsgVote ends that)")
+  }
+
+  @Test("An application that takes nothing is named") func heldApplication() throws {
+    let lag = try answer("nodes=3 classic slow-disks", "campaign 1; settle; apply 2 off; propose 1 x; settle", .lag(2))
+    #expect(lag.headline == "S2 has all entries up to 2, and knows them to be committed, but has applied 1")
+    #expect(lag.obstacles.first?.text.contains("apply 2 on lets it go on") == true)
+  }
+
+  @Test("Entries that will be cut are told as that") func conflict() throws {
+    let lag = try answer(
+      "nodes=3 classic",
+      "campaign 1; settle; isolate 1; propose 1 a; propose 1 b; campaign 2; deliver 2>3; deliver 3>2; heal; deliver 2>1 MsgVote", .lag(1))
+    #expect(lag.headline.hasSuffix("what it holds from 2 on is of another term, and will be cut"))
+  }
+
+  // MARK: - Old leaders
+
+  @Test("A read at a leader that was deposed waits for a quorum that it will not get") func deposedRead() throws {
+    let before = try answer("nodes=3 classic", "campaign 1; settle; isolate 1; read 1 k", .read(1))
+    #expect(before.headline.hasSuffix("S1 has to hear from a quorum that it still leads") && before.rule == .readIndex)
+    let after = try answer("nodes=3 classic", "campaign 1; settle; isolate 1; read 1 k; campaign 2; deliver 2>3; deliver 3>2", .read(1))
+    #expect(after.headline.hasSuffix("that it still leads, but it does not any more: S2 leads term 2") && after.rule == .readIndex)
+    #expect(after.obstacles.map(\.text) == ["is cut off from S1", "is cut off from S1"])
+    let lost = try answer("nodes=3 classic", "campaign 1; settle; read 1 k; crash 1", .read(1))
+    #expect(lost.headline == "read 1 is lost: the node that asked has crashed since")
+    #expect(try answer("nodes=3 classic", "", .read(1)).headline == "there is no read 1")
+  }
+
+  @Test("Whom a leader hands over to is elected by its order, whatever the leases") func transfer() throws {
+    let setup = "nodes=3 classic checkquorum"
+    let elect = try answer(setup, "campaign 1; settle; transfer 2", .elect(2))
+    #expect(elect.headline.contains("S1 hands over to it, and") && elect.ways.count == 2)
+    #expect(!text(elect).contains("lease"), "\(text(elect))")
+    #expect(try works(setup, "campaign 1; settle; transfer 2", .elect(2)))
+    let other = try answer(setup, "campaign 1; settle", .elect(2))
+    #expect(text(other).contains("it leads term 1 itself, and its lease runs"), "\(text(other))")
+  }
+
+  @Test("In a joint configuration the rule is that of both halves") func joint() throws {
+    let lines = "campaign 1; settle; joint add 4 explicit; settle; propose 1 x"
+    #expect(try answer("nodes=3 classic", lines, .commit(index: 4, content: nil)).rule == .jointQuorums)
+    #expect(try answer("nodes=3 classic", lines + "; settle", .elect(2)).rule == .jointQuorums)
+  }
+
+  @Test("Settle says which disks are stalled, and what does not pass") func unrest() throws {
+    var story = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle\nstall 2 on\nstall 3 on\npropose 1 a\nsettle")
+    #expect(story.run.cluster.quorumlessness == "no quorum is up, connected and able to write: the disks of S2 and S3 are stalled")
+    story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 2>1\npropose 1 x")
+    #expect(story.run.cluster.unrest.contains("nothing passes from S2 to S1"), "\(story.run.cluster.unrest)")
+  }
+
+  // MARK: - What time or a command does
+
+  @Test("A leader that hands over decides nothing, and time ends that") func handingOver() throws {
+    let lines = "campaign 1; settle; crash 4; transfer 4; propose 2 b; deliver all MsgFastProp; deliver all MsgFastVote"
+    let commit = try answer("nodes=4 fast", lines, .commit(index: 2, content: nil))
+    #expect(commit.headline.hasSuffix("S1 is handing over to S4, and appends and decides nothing meanwhile"))
+    #expect(commit.ticks != nil && commit.noWay.contains("but time does"), "\(text(commit))")
+    #expect(try answer("nodes=4 fast", lines, .fastTrack).headline.contains("S1 is handing over to S4"))
+  }
+
+  @Test("What the leader decides alone after a while is told as that") func overdue() throws {
+    let commit = try answer(
+      "nodes=3 fast", "campaign 1; settle; propose 2 x; drop all MsgFastProp; deliver all MsgFastVote", .commit(index: 2, content: nil))
+    #expect(commit.ways.isEmpty && commit.ticks == 2, "\(text(commit))")
+  }
+
+  @Test("An explicit joint configuration ends with leave; a held application is named wherever it is in the way") func commands() throws {
+    let joint = try answer("nodes=3 fast", "campaign 1; settle; joint add 4 remove 3 explicit; settle", .fastTrack)
+    #expect(joint.headline.hasSuffix("; the joint configuration ends with leave"))
+    let held = try answer("nodes=3 classic slow-disks", "campaign 1; settle; apply 2 off; propose 1 x; settle; read 2 k; settle", .read(1))
+    #expect(held.obstacles.first?.text.contains("apply 2 on lets it go on") == true, "\(text(held))")
+  }
+
+  // MARK: - Nodes that do not answer
+
+  @Test("A voter that has not heard of its membership is no stranger") func newVoter() throws {
+    let elect = try answer("nodes=3 classic", "campaign 1; settle; add 4; deliver all; deliver all", .elect(4))
+    #expect(elect.headline.hasPrefix("S4 is a voter for S1, but has not applied that change yet"), "\(text(elect))")
+  }
+
+  @Test("A grant that waits for a disk, and a refusal that is on its way, are told as that") func answers() throws {
+    let grant = try answer(
+      "nodes=3 classic slow-disks", "campaign 1; settle; crash 1; stall 3 on; campaign 2; persist 2; deliver all", .elect(2))
+    #expect(grant.obstacles.first { $0.node == 3 }?.text.contains("which is stalled") == true, "\(text(grant))")
+    let refusal = try answer(
+      "nodes=3 classic", "campaign 1; settle; isolate 3; propose 1 a; settle; drop all; heal; campaign 3; deliver all", .elect(3))
+    #expect(refusal.obstacles.first { $0.node == 1 }?.text.hasSuffix("is on its way, and refuses") == true, "\(text(refusal))")
+  }
+
+  @Test("Who keeps a lease has not answered, and is told with it") func leases() throws {
+    let elect = try answer("nodes=3 classic checkquorum", "campaign 1; settle; campaign 2; deliver all", .elect(2))
+    #expect(
+      elect.obstacles.first { $0.node == 1 }?.text.hasPrefix("has not answered, and would not now: it leads term 1 itself") == true,
+      "\(text(elect))")
+    #expect(
+      elect.obstacles.first { $0.node == 3 }?.text.hasPrefix("has not answered, and would not now: it follows S1") == true, "\(text(elect))"
+    )
+  }
+
+  @Test("A node that is down takes nothing before it is restarted") func down() throws {
+    let lag = try answer("nodes=3 classic", "campaign 1; settle; crash 3; propose 1 a; settle", .lag(3))
+    #expect(lag.headline == "S3 is down: it lacks 2, and it takes nothing before it is restarted" && lag.ways.isEmpty)
+  }
+
+  @Test("A request that cannot arrive, and a node that knows no leader, keep a read waiting") func requests() throws {
+    let down = try answer("nodes=3 classic", "campaign 1; settle; crash 1; read 2 k", .read(1))
+    #expect(down.headline.hasSuffix("MsgReadIndex S2>S1 cannot arrive, since S1 is down"), "\(text(down))")
+    let unknown = try answer("nodes=3 classic", "campaign 1; settle; forget-leader 2; read 2 k", .read(1))
+    #expect(unknown.headline.contains("S2 knows no leader that it could ask"), "\(text(unknown))")
+  }
+
+  @Test("What a leader of an older term sends is refused for its term alone") func olderLeader() throws {
+    let story = try Story(
+      "nodes=3 classic", "campaign 1\nsettle\nisolate 1\npropose 1 red\ncampaign 2\nsettle\nheal\ndeliver 1>3 MsgApp")
+    #expect(!story.texts.contains { $0.contains("does not take the entries") })
+  }
+}

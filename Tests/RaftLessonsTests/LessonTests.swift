@@ -1,0 +1,211 @@
+import Raft
+import RaftExplanation
+import RaftLessons
+import RaftSession
+import RaftSimulation
+import Testing
+
+@Suite("Lessons") struct LessonTests {
+  private static let names = BuiltInLesson.all.map(\.name)
+
+  private func play(_ text: String) throws -> LessonPlayback {
+    try LessonPlayback(Lesson.parse(text, file: "l.lesson"), file: "l.lesson")
+  }
+
+  private func lines(of name: String) throws -> [String] {
+    try #require(BuiltInLesson.named(name)).text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+  }
+
+  @Test("They are a course, Raft first; each says what it teaches, asks something, and makes claims on its pages") func catalogue() throws {
+    #expect(BuiltInLesson.all.count == 19)
+    #expect(Self.names.first == "what-is-a-log" && Self.names.last == "a-rule-switched-off")
+    let isFast = try BuiltInLesson.all.map { try $0.lesson().settings.fastPath }
+    #expect(isFast == isFast.sorted { !$0 && $1 }, "lessons on Raft itself come first")
+    for builtIn in BuiltInLesson.all {
+      let lesson = try builtIn.lesson()
+      #expect(!lesson.title.isEmpty && !lesson.teaches.isEmpty)
+      #expect(lesson.pages.count >= 3)
+      #expect(lesson.claimCount >= 15)
+      let questions = lesson.pages.flatMap(\.items).filter { if case .question = $0 { true } else { false } }
+      #expect(!questions.isEmpty)
+    }
+  }
+
+  @Test("Every claim of every built-in lesson holds", arguments: names) func holds(name: String) throws {
+    let lesson = try #require(BuiltInLesson.named(name)).lesson()
+    let playback = try LessonPlayback(lesson, file: name)
+    #expect(playback.claimCount == lesson.claimCount)
+    #expect(playback.stops.map(\.event) == playback.stops.map(\.event).sorted())
+    #expect(playback.run.cursor == playback.stops[0].event)
+  }
+
+  @Test("No question is answered by the cluster beside it: it is about what comes, and no refusal is on its way", arguments: names)
+  func openQuestions(name: String) throws {
+    let playback = try LessonPlayback(try #require(BuiltInLesson.named(name)).lesson(), file: name)
+    var run = playback.run
+    for (stop, next) in zip(playback.stops, playback.stops.dropFirst()) {
+      guard let question = stop.question else { continue }
+      run.checkout(0, at: next.event)
+      let answer = try run.answer(question.query)
+      run.checkout(0, at: stop.event)
+      #expect(try run.answer(question.query) != answer || question.text.contains(" will ") || stop.event == next.event, "\(question.text)")
+      #expect(run.cluster.network.messages.allSatisfy { !$0.message.reject }, "\(question.text)")
+    }
+  }
+
+  @Test("Any sentence that is made wrong fails, and is named by its line", arguments: names) func wrongSentence(name: String) throws {
+    let lines = try lines(of: name)
+    var (met, changed) = (0, 0)
+    for (position, line) in lines.enumerated() where line.hasPrefix("|") {
+      var from = line.startIndex
+      while let open = line[from...].firstIndex(of: "{"), let bar = line[open...].firstIndex(of: "|") {
+        met += 1
+        from = line.index(after: bar)
+        // Each one means a whole lesson: every third is enough to catch a kind of claim that is not looked at.
+        guard met % 3 == 1 else { continue }
+        var wrong = lines
+        wrong[position] = line.replacingText(line.index(after: open)..<bar, with: "seventeen")
+        let error = #expect(throws: ScenarioFailure.self) { try play(wrong.joined(separator: "\n")) }
+        #expect(error?.line == position + 1)
+        #expect(error?.message.contains("seventeen") == true)
+        changed += 1
+      }
+    }
+    #expect(met >= 10 && changed >= 4)
+  }
+
+  @Test("A question whose right option is another one fails", arguments: names) func wrongOption(name: String) throws {
+    let lines = try lines(of: name)
+    for (position, line) in lines.enumerated() where line.hasPrefix("- ") {
+      // The option above or below in the same question that was right.
+      var wrong = lines
+      var other = position
+      while lines[other].hasPrefix("-") || lines[other].hasPrefix("+") { other -= 1 }
+      other += 1
+      while !lines[other].hasPrefix("+") { other += 1 }
+      wrong[position] = "+" + line.dropFirst()
+      wrong[other] = "-" + lines[other].dropFirst()
+      let error = #expect(throws: ScenarioFailure.self) { try play(wrong.joined(separator: "\n")) }
+      #expect(error?.message.contains("is marked as") == true)
+    }
+  }
+
+  @Test("A command left out makes a lesson fail", arguments: names) func missingCommand(name: String) throws {
+    let lines = try lines(of: name)
+    let position = try #require(lines.firstIndex { $0.hasPrefix("campaign") })
+    var wrong = lines
+    wrong[position] = ""
+    #expect(throws: ScenarioFailure.self) { try play(wrong.joined(separator: "\n")) }
+  }
+
+  @Test("Free play is possible at any stop, and the way back leads to the lesson unchanged") func freePlay() throws {
+    let lesson = try #require(BuiltInLesson.named("the-fast-track")).lesson()
+    let playback = try LessonPlayback(lesson, file: "the-fast-track")
+    var run = playback.run
+    let digests = playback.stops.map { stop in
+      run.checkout(0, at: stop.event)
+      return run.stateDigest()
+    }
+    for stop in playback.stops.dropLast() {
+      run.checkout(0, at: stop.event)
+      try run.perform(line: "propose 5 play")
+      try run.perform(line: "settle")
+      #expect(run.branch != 0)
+    }
+    for (stop, digest) in zip(playback.stops, digests) {
+      run.checkout(0, at: stop.event)
+      #expect(run.stateDigest() == digest)
+    }
+    #expect(playback.stop(at: playback.stops[2].event) == 2)
+  }
+
+  @Test("Stops come after narration and at questions, and the stop behind a question reveals its answer") func stops() throws {
+    let playback = try play(
+      """
+      # Short
+      teaches how lessons are cut into stops
+      cluster nodes=3 seed=1 fast
+      page One
+      | Before.
+      | Still the same paragraph.
+      |
+      | Another one.
+      campaign 1
+      settle
+      | {S1|leader} leads.
+      ? index a: Where?
+      - 1
+      + 2
+      propose 1 a
+      settle
+      | At {two|index a}.
+      page Two
+      | There are {three|voters}.
+      """)
+    #expect(playback.stops.count == 4)
+    #expect(playback.stops.map(\.pageNumber) == [1, 1, 1, 2])
+    #expect(playback.stops[0].paragraphs.map(\.text) == ["Before. Still the same paragraph.", "Another one."])
+    #expect(playback.stops[1].commands == ["campaign 1", "settle"])
+    #expect(playback.stops[1].question?.options.map(\.text) == ["1", "2"])
+    #expect(playback.stops.map(\.isReveal) == [false, false, true, false])
+    #expect(playback.claimCount == 4)
+  }
+
+  @Test("Groups of nodes are drawn above each other; one that is called a majority has to be one") func sets() throws {
+    func lesson(_ groups: String) -> String {
+      "# T\nteaches x\ncluster nodes=5 seed=7 classic\npage P\ncampaign 1\nsettle\nsets \(groups)\n| {S1|leader} leads."
+    }
+    let playback = try play(lesson("one majority: 1 2 3; know index 1: aware 1"))
+    let picture = try #require(playback.stops[0].paragraphs.first?.sets)
+    #expect(
+      picture.lines == [
+        "              S1  S2  S3  S4  S5  ", "one majority  ███████████         ", "know index 1  ███████████████████ ",
+        "in both       ███████████         ",
+      ])
+    for wrong in ["one majority: 1 2; another: 3 4 5", "a fast quorum: 1 2 3; another: 3 4 5", "one: 1 2; other: 7"] {
+      let error = #expect(throws: ScenarioFailure.self) { try play(lesson(wrong)) }
+      #expect(error?.message.contains("the group") == true)
+    }
+    #expect(throws: ScenarioError.self) { try play(lesson("one: 1 2")) }
+  }
+
+  @Test("A question whose answer is a node needs no options: the run says who is right") func pointedQuestion() throws {
+    let text = "# T\nteaches x\ncluster nodes=3 seed=7 classic\npage P\n| t\n? leader: Who wins?\ncampaign 2\nsettle\n| {S2|leader}."
+    let question = try #require(try play(text).stops[0].question)
+    #expect(question.isPointedAt && question.options.map(\.text) == ["S1", "S2", "S3"])
+    #expect(question.options.filter(\.isRight).map(\.text) == ["S2"])
+    let error = #expect(throws: ScenarioFailure.self) {
+      try play(text.replacing("campaign 2\nsettle", with: "crash 2").replacing("S2|", with: "Nobody|"))
+    }
+    #expect(error?.message.contains("can point at one node") == true, "\(String(describing: error))")
+  }
+
+  @Test(
+    "A file that is no lesson gets one line that names file, line and what was expected",
+    arguments: [
+      ("# T\nteaches x\n| text", 3, "page TITLE first"),
+      ("# T\nteaches x\npage P\n| {two|delay}", 4, "a question about the cluster"),
+      ("# T\nteaches x\npage P\n| {two delays}", 4, "{TEXT|QUESTION}"),
+      ("# T\nteaches x\npage P\nfly 3\n| t", 4, "propose, put, read"),
+      ("# T\nteaches x\npage P\n| t\nsettle", 3, "after the last command"),
+      ("# T\nteaches x\npage P\nsettle\n| t", 3, "or expect"),
+      ("# T\nteaches x\npage P\n? leader: Who?\n+ S1\n| t", 4, "one + RIGHT line"),
+      ("# T\nteaches x\npage P\n? Who?\n| t", 4, "QUESTION ABOUT THE CLUSTER"),
+      ("# T\nteaches x\npage P\n- S1\n| t", 4, "? … before it"),
+      ("# T\npage P\n| t", 3, "teaches TEXT"),
+      ("# T\nteaches x\npage P\n| t\ncluster nodes=3\n| t", 5, "before the first page"),
+    ])
+  func notALesson(text: String, line: Int, expected: String) throws {
+    let error = #expect(throws: ScenarioError.self) { try Lesson.parse(text, file: "mine.lesson") }
+    let description = error?.description ?? ""
+    #expect(description.hasPrefix("mine.lesson:\(line): "), "\(description)")
+    #expect(description.contains(expected), "\(description)")
+    #expect(!description.contains("\n"))
+  }
+}
+
+extension String {
+  fileprivate func replacingText(_ range: Range<Index>, with text: String) -> String {
+    String(self[..<range.lowerBound]) + text + String(self[range.upperBound...])
+  }
+}

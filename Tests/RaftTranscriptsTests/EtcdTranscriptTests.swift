@@ -1,0 +1,45 @@
+import Foundation
+import RaftTranscripts
+import TestSupport
+import Testing
+
+@Suite(
+  "etcd/raft's own transcripts, and its outputs for random scripts",
+  .enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not here: set FASTRAFT_ETCD_DATA to their directory"))
+struct EtcdTranscriptTests {
+  static let paths = TranscriptData.files(in: TranscriptData.etcd).filter { path in
+    let own = ["confchange/", "interaction/", "quorum/"]
+    return (own + own.map { "random/" + $0 } + ["random/minimal/"]).contains { path.hasPrefix($0) } && path != slow
+  }
+
+  /// A quorum of 400 voters, which was there for the time that it took. In place of etcd/raft's output it says `ok`, which no quorum's output is.
+  private static let slow = "random/minimal/t2-slow-quorum.txt"
+
+  private func text(_ path: String) throws -> String {
+    try String(contentsOf: TranscriptData.etcd!.appendingPathComponent(path), encoding: .utf8)
+  }
+
+  @Test("Each gives the same output, byte for byte", arguments: paths)
+  func same(path: String) throws {
+    let text = try text(path)
+    let report = try TranscriptRunner.run(text, name: path)
+    // A value of its own, so that a failure shows the difference and not the whole report.
+    let hasPassed = report.passed
+    #expect(hasPassed, "\(report.difference)")
+    #expect(report.rewritten.utf8.elementsEqual(text.utf8))
+  }
+
+  @Test("All three kinds are there")
+  func kinds() throws {
+    let kinds = try Self.paths.map { path in try TranscriptFile(parsing: try text(path), name: path).kind }
+    #expect(Set(kinds) == Set(TranscriptKind.allCases))
+  }
+
+  @Test(
+    "400 voters have a committed index like any others",
+    .enabled(if: TranscriptData.files(in: TranscriptData.etcd).contains(slow), "\(slow) is not here"))
+  func manyVoters() throws {
+    let lines = try TranscriptRunner.run(try text(Self.slow), name: Self.slow).outcomes[0].actual.split(separator: "\n")
+    #expect(lines.count == 402 && lines.last == "200")
+  }
+}

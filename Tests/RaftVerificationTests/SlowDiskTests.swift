@@ -1,0 +1,114 @@
+import RaftSession
+import RaftSimulation
+import RaftVerification
+import Testing
+
+/// Rule R18: a request for votes leaves only after what it claims is durable. Without it a candidate that crashes before its disk has written
+/// campaigns in the same term again.
+@Suite("Writes that wait, and lives that lose them")
+struct SlowDiskTests {
+  /// The rule switched off.
+  private static let withoutRule = ["M26"].compactMap(Mutant.named)
+
+  private func bounds(classic: Bool, values: Int = 1, terms: Int = 2, crashes: Int = 1) -> ExplorationBounds {
+    var bounds = ExplorationBounds(
+      userIndexMax: classic ? 3 : 2, indexMax: 4, termMax: terms, valuesPerIndex: values, crashesMax: crashes, compactionsMax: 0)
+    bounds.isClassic = classic
+    bounds.hasSlowDisks = true
+    return bounds
+  }
+
+  private func explore(
+    _ bounds: ExplorationBounds, _ mutants: [Mutant],
+    _ properties: Set<ExplorationViolation.Property> = Set(ExplorationViolation.Property.allCases), jobs: Int = 1,
+    grain: Grain = .macroSteps, statesMax: Int = 60_000
+  ) -> ExplorationReport {
+    var explorer = Explorer(bounds: bounds, mutants: mutants, properties: properties, grain: grain, coreCount: jobs)
+    explorer.explore(states: .max, statesMax: statesMax)
+    return explorer.report
+  }
+
+  @Test("A grant for a first life that held a committed value elects the second, which has lost it", arguments: [true, false])
+  func firstForm(classic: Bool) throws {
+    let found = try #require(explore(bounds(classic: classic), Self.withoutRule).counterexample)
+    #expect(found.violation.property == .leaderCompleteness)
+    #expect(
+      found.schedule.map(\.description) == [
+        "S1+2x", "AE1>1≤2→S2", "S2 campaigns", "crash S2", "S2 campaigns in term 2 again", "AE1>1≤2→S3", "S1→S2′", "win S2{S2 S1}",
+      ])
+    try replay(found, bounds(classic: classic), "leader-completeness")
+  }
+
+  @Test("A leader of three that never made its own vote durable leads the same term again, with another log")
+  func secondForm() throws {
+    let twice = try #require(explore(bounds(classic: true), Self.withoutRule, [.oneLeader]).counterexample)
+    #expect(twice.violation.description.contains("S2 leads term 2 in two lives, with 3x at 3 in the first and nothing in the second"))
+    #expect(twice.schedule.count == 8)
+    let bounds = bounds(classic: true, values: 2)
+    let matching = try #require(explore(bounds, Self.withoutRule, [.logMatching]).counterexample)
+    #expect(matching.schedule.count == 10)
+    try replay(matching, bounds, "log-matching")
+  }
+
+  @Test("On the fast track whoever leads has made its own vote durable, so that no term is led twice (rule R10)")
+  func noSecondForm() {
+    var bounds = bounds(classic: false)
+    bounds.userIndexMax = 1
+    let report = explore(bounds, Self.withoutRule, [.oneLeader], statesMax: .max)
+    #expect(report.isExhausted && report.counterexample == nil)
+  }
+
+  /// The simulation breaks the same, with the commands that are written down.
+  private func replay(_ found: ExplorationReport.Counterexample, _ bounds: ExplorationBounds, _ checker: String) throws {
+    let scenario = try #require(found.scenario(bounds: bounds, mutants: Self.withoutRule, title: "Two lives"))
+    let text = scenario.text
+    for part in ["slow-disks", "\npersist ", "\ncrash 2", "\nrestart 2"] { #expect(text.contains(part), "\(part)") }
+    let reread = try Scenario.parse(text, file: "two-lives")
+    var runner = ScenarioRunner(scenario: reread, file: "two-lives")
+    guard case .passed = runner.runToEnd() else {
+      Issue.record("\(runner.output.joined(separator: "\n"))")
+      return
+    }
+    #expect(runner.run.cluster.violations.contains { $0.checker == checker })
+  }
+
+  @Test("With the rule, the same bounds are exhausted and safe, and not by doing nothing", arguments: [true, false])
+  func safe(classic: Bool) {
+    var bounds = bounds(classic: classic)
+    bounds.userIndexMax = 2
+    bounds.indexMax = 3
+    // On the fast track only some of it: the documentation has the whole.
+    let report = explore(bounds, [], statesMax: classic ? .max : 8_000)
+    #expect(report.counterexample == nil)
+    #expect(report.isExhausted == classic)
+    for kind in [StepKind.persist, .restart, .answer, .win, .replicate] { #expect(report.stepsByKind[kind.rawValue] > 0, "\(kind)") }
+  }
+
+  @Test("Where every write waits, also at nodes that never crash, no schedule is shorter, and nothing else breaks")
+  func quickDisks() throws {
+    var every = bounds(classic: true)
+    every.indexMax = 3
+    every.userIndexMax = 2
+    every.delaysEveryWrite = true
+    let found = try #require(explore(every, Self.withoutRule, [.leaderCompleteness]).counterexample)
+    #expect(found.schedule.count { $0.step.kind != .persist } >= 8)
+    let safe = explore(every, [], statesMax: 6_000)
+    #expect(safe.counterexample == nil)
+  }
+
+  @Test("It is the same on two cores")
+  func twoCores() {
+    let bounds = bounds(classic: true, crashes: 2)
+    #expect(explore(bounds, [], [.noHalt], jobs: 2, statesMax: 8_000) == explore(bounds, [], [.noHalt], statesMax: 8_000))
+  }
+
+  @Test("By single messages it is found as well, and a step of a disk is one of them")
+  func singleMessages() throws {
+    var bounds = bounds(classic: true)
+    bounds.userIndexMax = 2
+    bounds.indexMax = 3
+    let found = try #require(
+      explore(bounds, Self.withoutRule, [.leaderCompleteness], grain: .singleMessages, statesMax: 2_000_000).counterexample)
+    #expect(found.schedule.contains { $0.description == "crash S2" })
+  }
+}

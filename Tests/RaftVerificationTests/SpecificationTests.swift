@@ -1,0 +1,50 @@
+import Foundation
+import RaftSimulation
+import Testing
+
+@Suite("The specification in TLA+") struct SpecificationTests {
+  private static let package = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
+    .deletingLastPathComponent()
+  private static let folder = package.appendingPathComponent("Specification")
+
+  /// Whether the model checker and Java are here.
+  private static let isCheckable: Bool = {
+    let environment = ProcessInfo.processInfo.environment
+    let jar = environment["FASTRAFT_TLC"] ?? package.appendingPathComponent(".build/tla2tools.jar").path
+    let folders = (environment["PATH"] ?? "").split(separator: ":")
+    return FileManager.default.fileExists(atPath: jar) && folders.contains { FileManager.default.isExecutableFile(atPath: "\($0)/java") }
+  }()
+
+  /// The names of the searches and how they must end.
+  private static func searches() throws -> [(name: String, result: String)] {
+    let text = try String(contentsOf: folder.appendingPathComponent("searches"), encoding: .utf8)
+    let rows = text.split(separator: "\n").filter { !$0.hasPrefix("#") }.map { $0.split(separator: " ").map(String.init) }
+    return rows.compactMap { row in row.last.map { (row[0], $0) } }
+  }
+
+  /// M26 is in the middle of what is one step in the specification. Traces show it.
+  private static let missing: Set = ["M26"]
+
+  @Test("Each unsafe mutant of the fast track has a search that breaks, but for one")
+  func mutants() throws {
+    let unsafe = Mutant.all.filter { $0.number != nil && $0.verdict == .unsafe }.map(\.name)
+    let broken = try Self.searches().filter { $0.result == "breaks" && !$0.name.hasSuffix("-random") }.map(\.name)
+    #expect(Set(broken) == Set(unsafe).subtracting(Self.missing))
+  }
+
+  @Test(
+    "The model checker exhausts a small search, and finds a mutant's counterexample",
+    .enabled(if: isCheckable, "TLC or Java is not here: Specification/check --install fetches TLC"))
+  func search() throws {
+    let process = Process()
+    process.executableURL = Self.folder.appendingPathComponent("check")
+    process.arguments = ["one-index", "M12"]
+    let output = Pipe()
+    process.standardOutput = output
+    try process.run()
+    let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+    process.waitUntilExit()
+    #expect(process.terminationStatus == 0, "\(text)")
+    #expect(text.contains("holds, exhausted") && text.contains("LogMatching"), "\(text)")
+  }
+}

@@ -1,0 +1,40 @@
+import Raft
+import RaftVerification
+import Testing
+
+/// `fastraft explore` tells the states of a node apart by their encoding, after it has erased some of it. If that erased a field that matters, the search would take one
+/// state for another. What it leaves out stands in a list, with the reasons. What a leader, a candidate or a member's progress has is changed as
+/// a whole.
+@Suite("The fingerprint of a node in a search notices each field", .serialized) struct NodeFingerprintTests {
+  /// Structs whose fields are changed one by one.
+  private static let takenApart: Set = [
+    "RawNode<MemoryStorage>", "Replica", "RaftLog", "FastProposer", "ProgressTracker", "SelfApprovedSlots",
+  ]
+
+  @Test("By macro steps and by single messages, with slow disks and applications", arguments: [Grain.macroSteps, .singleMessages])
+  func fields(grain: Grain) throws {
+    var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 4, termMax: 2, valuesPerIndex: 2, crashesMax: 1, compactionsMax: 1)
+    bounds.hasSlowDisks = true
+    bounds.hasSlowApplication = true
+    var explorer = Explorer(bounds: bounds, grain: grain)
+    explorer.explore(states: 300)
+    let nodes = explorer.nodeStates
+    let samples = stride(from: 0, to: nodes.count, by: max(nodes.count / 40, 1)).map { nodes[$0] }
+    var values = FoundValues(skipping: [])
+    values.search(String?("stopped") as Any)
+    for node in samples { values.search(node) }
+    var met: Set<String> = []
+    for field in StoredField.all(of: NodeState.self, isTakenApart: { Self.takenApart.contains(typeName($0)) }) {
+      met.insert(field.name)
+      if NotInNodeFingerprint.reasons[field.name] != nil { continue }
+      let isNoticed = samples.contains { node in
+        let before = explorer.fingerprint(of: node)
+        return values.values(of: field.type).contains { other in
+          field.withValue(other, in: node) { explorer.fingerprint(of: $0) } != before
+        }
+      }
+      #expect(isNoticed, "\(field.name): no other value changes the fingerprint")
+    }
+    for name in NotInNodeFingerprint.reasons.keys { #expect(met.contains(name), "\(name) is excepted, and there is no such field") }
+  }
+}

@@ -1,0 +1,115 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import RaftVerification
+import Testing
+
+/// What belongs to a state is said by hand, so something may be forgotten: here every stored field is changed, whatever it is called.
+// One after the other, since objects are changed where they are.
+@Suite("The encoding of a state notices each field", .serialized)
+struct StateEncodingTests {
+  /// States that random schedules lead to: all settings, members and faults.
+  private static let randomStates: [Cluster] = (1...6 as ClosedRange<UInt64>).flatMap { seed in
+    var schedule = RandomSchedule(seed: seed)
+    return [60, 150].map { count in
+      schedule.run(eventCount: count)
+      return schedule.cluster
+    }
+  }
+
+  /// States in the midst of reads, a fast commit, snapshots that wait for the classic one, a contention, a decision and an election.
+  private static func statesOnTheWay() throws -> [Cluster] {
+    var run = Run(settings: ClusterSettings(nodeCount: 5))
+    var states: [Cluster] = []
+    for line in ["campaign 1", "settle", "read 1 k", "propose 2 x"] { try run.perform(line: line) }
+    for _ in 1...40 {
+      try run.perform(line: "step")
+      var other = run
+      try other.perform(line: "snapshot 1")
+      states.append(other.cluster)
+    }
+    let contention = ["propose 3 y", "propose 4 z", "step 9", "tick", "propose 2 w", "step 5"]
+    let later = ["crash 1", "campaign 2", "step 6", "step 2", "step 2", "cut 2 3"]
+    let faults = ["block 2>3 MsgApp", "backup 2", "backup 3", "latency 2>3 40"]
+    for line in contention + later + faults {
+      try run.perform(line: line)
+      states.append(run.cluster)
+    }
+    return states.reversed()
+  }
+
+  /// Proposals on their way to a leader: gone by the end of most events.
+  private static var passedProposals: ContentionWatch {
+    var watch = ContentionWatch()
+    watch.pass(2)
+    return watch
+  }
+
+  private static var lossyLinks: LinkTable<Int> {
+    var losses = LinkTable(repeating: 0)
+    losses[Link(from: 1, to: 2)] = 30
+    return losses
+  }
+
+  /// What no run of correct nodes has, or hardly ever.
+  private nonisolated(unsafe) static let rareValues: [Any] = [
+    String?("stopped") as Any, CrashPoint?(.beforeWrite) as Any, Snapshot?(Snapshot(index: 3, term: 1)) as Any,
+    passedProposals, lossyLinks, [NodeSetting(.preVote, 1), NodeSetting(.inflightBytes, 5)],
+    ConfState?(ConfState()) as Any, UInt32(7), EntryKind.confChange,
+    SlotWrite.insert(Entry(index: 9)), CampaignVotes(),
+  ]
+
+  /// A failure is kept, so that each test fails by it.
+  private nonisolated(unsafe) static let foundValues = Result {
+    var values = FoundValues(skipping: NotEncoded.always.keys)
+    for value in rareValues { values.search(value) }
+    for cluster in try statesOnTheWay() { values.search(cluster) }
+    for cluster in randomStates { values.search(cluster) }
+    return values
+  }
+
+  @Test("The digest of a run, and with it the check of a share token and the comparison of two states")
+  func digest() throws { try check(omitting: [], NotEncoded.always) }
+
+  @Test("The fingerprint of the search on from any state, but for what does not matter to it")
+  func onward() throws {
+    try check(omitting: OnwardSearch.omissions, NotEncoded.always.merging(NotEncoded.onward) { first, _ in first })
+  }
+
+  private func check(omitting omissions: StateOmissions, _ exceptions: [String: String]) throws {
+    let values = try Self.foundValues.get()
+    var met: Set<String> = []
+    var typeCount = 0
+    for found in values.byType.values {
+      let states = found.compactMap { $0.value as? any StateEncodable }
+      guard let first = states.first, !(first is UInt64) else { continue }
+      typeCount += 1
+      for field in StoredField.all(of: type(of: first), isTakenApart: Self.isTakenApart) {
+        let name = "\(typeName(type(of: first))).\(field.name)"
+        if let exception = exceptions.keys.first(where: { name == $0 || name.hasPrefix($0 + ".") }) {
+          met.insert(exception)
+          continue
+        }
+        let isNoticed = states.contains { Self.notices(field, in: $0, values, omissions) }
+        #expect(isNoticed, "\(name): no other value changes the encoding")
+      }
+    }
+    #expect(typeCount > 25)
+    for name in exceptions.keys { #expect(met.contains(name), "\(name) is excepted, and there is no such field") }
+  }
+
+  /// Structs of ours that do not say themselves what belongs to them.
+  private static func isTakenApart(_ type: Any.Type) -> Bool {
+    String(reflecting: type).hasPrefix("Raft") && !(type is any StateEncodable.Type) && !(type is any Collection.Type)
+      && !NotEncoded.wholes.contains { typeName(type).hasPrefix($0) }
+  }
+
+  private static func notices<State: StateEncodable>(
+    _ field: StoredField, in state: State, _ values: FoundValues, _ omissions: StateOmissions
+  ) -> Bool {
+    let before = state.fingerprint(omitting: omissions)
+    return values.values(of: field.type).contains { other in
+      field.withValue(other, in: state) { $0.fingerprint(omitting: omissions) } != before
+    }
+  }
+}

@@ -1,0 +1,49 @@
+import Raft
+import RaftSimulation
+import RaftVerification
+import Testing
+
+/// `fastraft explore` keeps a cluster as numbers: of its nodes' states, of messages, of logs. Each field of that is changed here.
+@Suite("The fingerprint of a cluster in a search notices each field") struct SystemFingerprintTests {
+  private static let always = [
+    "crashes": spent, "compactions": spent,
+    "introduced": "values that nobody holds are all alike",
+    "ledTerms": "by macro steps a term has one candidate; by single messages it has a log from its election until every node has left it",
+    "asleep": "tells of the way here",
+  ]
+
+  private static let reasons: [Grain: [String: String]] = [
+    .macroSteps: ["requests": "a request tells of its candidate's log; those of earlier lives are among the messages in flight"],
+    .singleMessages: [
+      "requests": unused, "commits": unused, "fasts": unused, "origins": unused, "electing": unused, "grants": unused, "votes": unused,
+    ],
+  ]
+
+  private static let spent = "kept beside the fingerprint: with fewer, a state is looked into again"
+  private static let unused = "only macro steps read it; here the messages themselves are in flight"
+
+  /// The fields that no value of another state, nor a rare one, makes a difference to.
+  private func unnoticed(by explorer: Explorer) throws -> Set<String> {
+    let (states, fingerprint) = try #require(explorer.samples(wayCount: 60))
+    let samples = stride(from: 0, to: states.count, by: 17).map { states[$0] }
+    let fields = StoredField.all(of: SystemState.self) { _ in false }.filter { field in
+      var values = samples.map { state in
+        var state = state
+        return withUnsafeMutablePointer(to: &state) { field.value(in: $0) }
+      }
+      if field.type == SIMD8<UInt8>.self { values.append(SIMD8<UInt8>(repeating: 2)) }
+      return !samples.contains { state in values.contains { field.withValue($0, in: state, fingerprint) != fingerprint(state) } }
+    }
+    return Set(fields.map(\.name))
+  }
+
+  @Test(arguments: [Grain.macroSteps, .singleMessages]) func fields(grain: Grain) throws {
+    var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 5, termMax: 3, valuesPerIndex: 2, crashesMax: 2, compactionsMax: 1)
+    // Only this mutant lets votes of older terms count, so that they are kept.
+    let mutants = Mutant.all.filter { [$0].broken == [.votesOfOlderTermsCount] }
+    let withOldVotes = try unnoticed(by: Explorer(bounds: bounds, mutants: mutants, grain: grain))
+    bounds.hasSlowDisks = true
+    let excepted = Set(Self.always.keys).union(try #require(Self.reasons[grain]).keys)
+    #expect(try unnoticed(by: Explorer(bounds: bounds, grain: grain)).intersection(withOldVotes) == excepted)
+  }
+}

@@ -1,0 +1,75 @@
+import Platform
+import Raft
+import RaftCoding
+import RaftExplanation
+import RaftLessons
+import RaftRecording
+import RaftSession
+import RaftTranscripts
+import RaftVerification
+import UserFiles
+
+/// Something that comes from outside and is read: whatever its bytes are, reading it ends in a value or in an error.
+enum FuzzTarget: String, CaseIterable {
+  case scenario, lesson, transcript, token, theme, configuration, trace, message, order
+
+  /// Reads the bytes, and does with the value what the program does.
+  func take(_ bytes: [UInt8]) {
+    if self == .message { return Self.takeMessage(bytes) }
+    // What is damaged ends at its check sum; so each input gets a right one, and is read to its end.
+    if self == .token { return Self.open(ShareToken.text(of: bytes)) }
+    // Files that are no text are refused before anybody reads them.
+    guard let text = String(validating: bytes, as: UTF8.self) else { return }
+    switch self {
+    case .scenario:
+      guard let scenario = try? Scenario.parse(text, file: "input") else { return }
+      var runner = ScenarioRunner(scenario: scenario, file: "input")
+      Self.advance(&runner)
+    case .lesson: if let lesson = try? Lesson.parse(text, file: "input") { _ = try? LessonPlayback(lesson, file: "input") }
+    case .transcript: _ = try? TranscriptRunner.run(text, name: "input")
+    case .theme: _ = try? ThemeLibrary.read(text, file: "input.toml")
+    case .configuration: _ = try? Configuration.read(text, file: "input.toml")
+    case .trace: Self.takeTrace(text)
+    case .order: if let order = ClusterOrder(text) { precondition(ClusterOrder("\(order)") == order, "passed on, it is another order") }
+    case .message, .token: break
+    }
+  }
+
+  /// A scenario whose trace is written, or a trace that is read for the model checker.
+  private static func takeTrace(_ text: String) {
+    if let scenario = try? Scenario.parse(text, file: "input") { _ = try? StateTrace.text(ofCommandsIn: scenario) }
+    let lines = text.split(separator: "\n").compactMap { try? JSONDecoder().decode(TraceValue.self, from: Data($0.utf8)) }
+    _ = TraceModule.text(of: [FullTrace(lines: lines)])
+  }
+
+  /// A few lines are enough to meet what a line can do; that many events take long is known.
+  private static func advance(_ runner: inout ScenarioRunner) {
+    for _ in 0..<40 where runner.run.eventCount < 400 {
+      if runner.advance() != nil { return }
+    }
+  }
+
+  /// What was opened can be shared again, and is the same run.
+  private static func open(_ text: String) {
+    guard let opened = try? ShareToken.open(text), opened.run.eventCount < 400, let token = try? ShareToken(opened.run) else { return }
+    precondition((try? ShareToken.open(token.text))?.difference == nil, "shared again, it is another run")
+  }
+
+  private static func takeMessage(_ bytes: [UInt8]) {
+    check(Message.self, bytes)
+    check(StorageWrite.self, bytes)
+    check(SlotWrite.self, bytes)
+    check(Snapshot.self, bytes)
+    check(ConfState.self, bytes)
+    check(HardState.self, bytes)
+    check(Entry.self, bytes)
+  }
+
+  /// What could be read is written and read back the same.
+  private static func check<Value: WireValue & Equatable>(_ type: Value.Type, _ bytes: [UInt8]) {
+    for value in [try? Value(decoding: bytes), try? Value(decodingProtobuf: bytes)] {
+      guard let value else { continue }
+      precondition((try? Value(decoding: value.encoded())) == value, "\(Value.wireName) is another one after it was written")
+    }
+  }
+}

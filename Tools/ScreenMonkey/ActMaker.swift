@@ -1,0 +1,76 @@
+import NcursesTerminal
+import RaftSession
+import TerminalUI
+
+/// Makes up what to do. It does not look at the screen, so that acts mean the same when others are left out.
+struct ActMaker {
+  var dice: Dice
+  /// What lies on top belongs together: a thing is opened, and then gets keys.
+  private static let openers = [
+    "?", "c", "w", "W", "R", "B", "T", "M", "O", "I", "i", ":", "p", "P", "o", "/", "F", "y", "e", "v", "A", "m", "'", "q",
+  ]
+  private static let named: [KeyEvent] = [
+    .enter, .enter, .escape, .tab, .tab, .backTab, .backspace, .delete, .insert, .up, .down, .left, .right, .home, .end, .pageUp, .pageDown,
+    .function(1), .function(7), .control("r"), .control("u"), .control("w"), .control("k"), .control("\\"), .control("s"), .alt("b"),
+    .alt("x"),
+    .modified(.shift, .right), .modified(.control, .left), .modified([.control, .shift], .character("e")),
+  ]
+
+  mutating func act() -> Act {
+    switch dice.number(1...100) {
+    case 1...46: .press((1...dice.number(1...4)).map { _ in key() })
+    case 47...62: .press([.character(Character(dice.one(of: Self.openers)))] + (0...dice.number(0...5)).map { _ in key() })
+    case 63...78: .command(CommandMaker.line(&dice))
+    case 79...82: .press([.mouse(mouse())])
+    case 83...84: .send(bytes())
+    case 85...86: .paste(text())
+    case 87...88: .resize(size())
+    case 89...92: .wait(milliseconds: dice.one(of: [0, 1, 20, 200, 1000, 5000]))
+    default: .draw
+    }
+  }
+
+  mutating func size() -> Size {
+    if dice.once(in: 3) { return dice.one(of: [Size(width: 80, height: 24), Size(width: 120, height: 36), Size(width: 200, height: 60)]) }
+    return Size(width: dice.number(0...220), height: dice.number(0...70))
+  }
+
+  private mutating func key() -> KeyEvent {
+    switch dice.number(1...10) {
+    case 1...3: dice.one(of: Self.named)
+    case 4: .character(dice.one(of: Array("0123")))
+    case 5: .character(dice.one(of: Array("lljjkkhh")))
+    default: .character(Character(Unicode.Scalar(UInt8(dice.number(0x20...0x7E)))))
+    }
+  }
+
+  private mutating func mouse() -> MouseEvent {
+    let button: MouseEvent.Button = dice.one(of: [.left, .left, .left, .middle, .right])
+    let action: MouseEvent.Action = dice.one(of: [
+      .press(button), .press(button), .press(button), .release(button), .drag, .wheelUp, .wheelDown,
+    ])
+    return MouseEvent(action, at: Point(x: dice.number(0...223), y: dice.number(0...80)))
+  }
+
+  /// Lines as they are in a clipboard: commands, prose, and what nobody means to have there.
+  private mutating func text() -> String {
+    let parts = [
+      "The Quick brown fox", "crash 2\n", "settle\n", "\n", "\u{1B}[2J", "界é\u{301}", "\t", "q", String(repeating: "x", count: 3000),
+    ]
+    return (0...dice.number(0...4)).map { _ in dice.one(of: parts) }.joined()
+  }
+
+  /// Sequences of terminals, some whole, some broken off, some nobody's.
+  private mutating func bytes() -> [[UInt8]] {
+    let starts = [
+      "\u{1B}[", "\u{1B}O", "\u{1B}]", "\u{1B}P", "\u{1B}_", "\u{1B}", "\u{1B}\u{1B}[", "\u{1B}[<", "\u{1B}[M", "\u{1B}[200~", "\u{1B}[[",
+    ]
+    var bytes = Array(dice.one(of: starts).utf8)
+    for _ in 0...dice.number(0...12) {
+      bytes.append(dice.once(in: 8) ? UInt8(dice.number(0...255)) : dice.one(of: Array("0123456789;:~ABCDHFZuMm".utf8)))
+    }
+    if dice.once(in: 2) { bytes += Array(dice.one(of: ["\u{7}", "\u{1B}\\", "\u{1B}[201~", "\u{3}"]).utf8) }
+    let cut = dice.number(0...bytes.count)
+    return [Array(bytes[..<cut]), Array(bytes[cut...])]
+  }
+}

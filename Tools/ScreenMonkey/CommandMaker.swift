@@ -1,0 +1,45 @@
+import RaftLessons
+import RaftSession
+
+/// Makes up lines for the palette: mostly some that mean something, with nodes and numbers that may be wrong, and some that mean nothing.
+enum CommandMaker {
+  private static let templates = [
+    "propose N V", "put N V V", "read N V", "contend N V N V", "deliver I", "deliver all", "deliver all to N", "drop I", "drop all from N",
+    "duplicate I", "hold I", "hold all", "release all", "reorder I first", "delay I by 20", "crash N", "crash N before write",
+    "crash N after write", "crash all", "restart N", "restart all", "persist N", "apply N off", "apply N on", "cut N N", "cut N>N",
+    "mend N N",
+    "partition N N | N N", "isolate N", "heal", "campaign N", "transfer N", "forget-leader N", "tick I", "tick I at N", "step I",
+    "step 3 at N",
+    "play I", "settle", "settle", "fast off", "fast on", "snapshot N", "compact N", "compact N to I", "add N", "remove N", "learner N",
+    "joint add N remove N", "joint add N remove N explicit", "leave", "expect leader N", "expect committed any V", "expect log N V",
+    "goto I", "branch V", "compare I I", "compare main", "explain quorum", "explain R10", "explain V", "explore steps=I states=50",
+    "gallery",
+    "help", "legend", "mouse", "present", "autoplay", "open first-steps", "open contention", "open /nowhere", "open break-m4",
+    "save V", "save \"\"", "export svg V", "export text V", "export asciicast V", "export jsonl V", "export mermaid V", "export shiviz V",
+    "theme dark", "theme V", "V", "",
+  ]
+  private static let values = ["a", "b", "x1", "\"two words\"", "none", "\u{1B}[31m", "界", "~/x", "-1", "99999999999999999999", "\"", "S9"]
+
+  static func line(_ dice: inout Dice) -> String {
+    if dice.once(in: 12) { return verb(&dice) }
+    if dice.once(in: 40) { return "lesson \(dice.one(of: BuiltInLesson.all).name)" }
+    if dice.once(in: 40) { return "open \(dice.one(of: BuiltInScenario.all).name)" }
+    return dice.one(of: templates).split(separator: " ", omittingEmptySubsequences: false).map { word in
+      switch word {
+      case "N": "\(dice.number(dice.once(in: 10) ? 0...12 : 1...5))"
+      case "I": "\(dice.number(dice.once(in: 10) ? 0...3000 : 0...40))"
+      case "V": dice.one(of: values)
+      case "N>N": "\(dice.number(1...5))>\(dice.number(1...5))"
+      default: String(word)
+      }
+    }.joined(separator: " ")
+  }
+
+  /// A verb of the simulation's with words behind it that may or may not fit.
+  private static func verb(_ dice: inout Dice) -> String {
+    let words = [
+      "1", "2", "3", "9", "all", "but", "from", "to", "at", "leader", "MsgApp", "1>2", "2-3", "|", "on", "off", "by", "nth", "0", "x",
+    ]
+    return ([dice.one(of: Verbs.all.map(\.name))] + (0...dice.number(0...4)).map { _ in dice.one(of: words) }).joined(separator: " ")
+  }
+}
