@@ -4,7 +4,9 @@ import Testing
 /// Inputs that a fuzzer begins with, and those it has found something with. `Tools/Fuzzing/fuzz` makes up others.
 @Suite("What comes from outside is a value or an error, whatever its bytes are")
 struct CorpusTests {
-  private static let corpus = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("../../Tools/Fuzzing/Corpus").path
+  private static let corpus = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent(
+    "../../Tools/Fuzzing/Corpus"
+  ).path
 
   @Test("scenarios, lessons, transcripts, tokens, themes, configurations, traces and messages of the corpus")
   func corpus() throws {

@@ -1,8 +1,7 @@
+import Presentation
 import RaftSimulation
 import TerminalUI
 import Testing
-
-import Presentation
 
 @Suite("Searching on from the state under the cursor") struct ExploreScreenTests {
   /// A scenario with a rule switched off, some events before the damage.

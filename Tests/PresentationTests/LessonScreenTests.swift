@@ -1,9 +1,10 @@
-@testable import Presentation
 import RaftExplanation
 import RaftLessons
 import RaftSimulation
 import TerminalUI
 import Testing
+
+@testable import Presentation
 
 @Suite("A lesson beside the cluster") struct LessonScreenTests {
   private func application(_ name: String) throws -> ClusterScreen {

@@ -1,8 +1,7 @@
+import Presentation
 import RaftSimulation
 import TerminalUI
 import Testing
-
-import Presentation
 
 @Suite("Keys are told and taken as whatever has them takes them, with a person's own bindings") struct OwnKeysTests {
   @Test("drop on z: the pane, the bar and the link matrix say z, z drops, and d does nothing")

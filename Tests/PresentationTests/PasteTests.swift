@@ -1,7 +1,6 @@
+import Presentation
 import TerminalUI
 import Testing
-
-import Presentation
 
 @Suite("Pasted text is text, and a question before it is anything else") struct PasteTests {
   @Test("on the main screen and on what lies on top it does nothing but say so")

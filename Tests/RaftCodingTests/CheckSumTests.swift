@@ -1,6 +1,5 @@
-import Testing
-
 import RaftCoding
+import Testing
 
 @Suite struct CheckSumTests {
   /// The check value that the sum's definition gives for these nine digits.

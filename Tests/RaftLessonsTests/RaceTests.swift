@@ -3,6 +3,7 @@ import RaftExplanation
 import RaftLessons
 import RaftSession
 import RaftSimulation
+import TestSupport
 import Testing
 
 @Suite("Race") struct RaceTests {

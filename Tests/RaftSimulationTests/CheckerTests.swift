@@ -180,12 +180,16 @@ import Testing
     #expect(
       broken(
         {
-          $0.to = 2; $0.from = 3; $0.entries = [self.entry(2, 1, "a", 1)]
+          $0.to = 2
+          $0.from = 3
+          $0.entries = [self.entry(2, 1, "a", 1)]
         }, .voteResponse) == [])
     #expect(
       broken(
         {
-          $0.to = 2; $0.from = 3; $0.entries = [self.entry(2, 1, "b", 2)]
+          $0.to = 2
+          $0.from = 3
+          $0.entries = [self.entry(2, 1, "b", 2)]
         }, .voteResponse) == ["durable-promises"])
   }
 

@@ -10,7 +10,7 @@ struct ProgressTrackerTests {
   @Test("Voters commit and decide, learners do not")
   func learnersDoNotCount() throws {
     var tracker = try tracker(ConfState(voters: [1, 2, 5], learners: [3]))
-    tracker.visit { id, progress in _ = progress.maybeUpdate(id.value * 10) }
+    tracker.updateEach { id, progress in _ = progress.maybeUpdate(id.value * 10) }
     #expect(tracker.committedIndex == 20)
     var votes = CampaignVotes()
     #expect(tracker.tally(votes) == (0, 0, .pending))
@@ -25,7 +25,7 @@ struct ProgressTrackerTests {
   @Test("In a joint configuration both halves count", arguments: [(LogIndex(7), LogIndex(4), LogIndex(4)), (2, 9, 2)])
   func joint(first: LogIndex, others: LogIndex, committed: LogIndex) throws {
     var tracker = try tracker(ConfState(voters: [2, 3, 4], votersOutgoing: [1]))
-    tracker.visit { id, progress in _ = progress.maybeUpdate(id == 1 ? first : others) }
+    tracker.updateEach { id, progress in _ = progress.maybeUpdate(id == 1 ? first : others) }
     #expect(tracker.committedIndex == committed)
     #expect(!tracker.isSingleton)
   }

@@ -1,6 +1,6 @@
-import Raft
 import Foundation
 import Logging
+import Raft
 import RaftRecording
 import RaftServer
 import RaftStorage

@@ -184,7 +184,10 @@ public struct ClusterScreen: Sendable {
   }
 
   private mutating func playOne() {
-    if run.isAtLiveHead { return play.isPlaying = false }
+    if run.isAtLiveHead {
+      play.isPlaying = false
+      return
+    }
     let record = showing(milliseconds: play.intervalMilliseconds * 7 / 10) { $0.playForward() }
     if !record.violations.isEmpty { stopForViolation(record) }
     settle()

@@ -19,7 +19,10 @@ extension SlotWrite: StateArchivable {
   package mutating func pass(through archive: inout some StateArchive) {
     var removed: LogIndex? = if case .remove(let index) = self { index } else { nil }
     archive.pass(&removed, blank: 0) { $0.pass(&$1) }
-    if let removed { return self = .remove(removed) }
+    if let removed {
+      self = .remove(removed)
+      return
+    }
     var entry = if case .insert(let entry) = self { entry } else { Entry() }
     archive.pass(&entry)
     self = .insert(entry)

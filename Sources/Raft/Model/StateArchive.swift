@@ -107,7 +107,10 @@ extension StateArchive {
   ) {
     var isThere = value != nil
     pass(&isThere)
-    if !isThere { return value = nil }
+    if !isThere {
+      value = nil
+      return
+    }
     var present = value ?? blank()
     body(&self, &present)
     if isReading { value = present }

@@ -14,7 +14,7 @@ extension Replica {
     let last = log.lastIndex
     let inflights = tracker.emptyInflights
     let own = id
-    tracker.visit { node, progress in
+    tracker.updateEach { node, progress in
       progress = PeerProgress(match: node == own ? last : 0, next: last + 1, inflights: inflights, isLearner: progress.isLearner)
     }
   }

@@ -204,6 +204,6 @@ extension Replica {
     }
     // Everybody else has to be heard of again before the next check.
     let own = id
-    tracker.visit { node, progress in if node != own { progress.recentActive = false } }
+    tracker.updateEach { node, progress in if node != own { progress.recentActive = false } }
   }
 }

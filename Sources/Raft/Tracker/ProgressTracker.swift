@@ -36,7 +36,7 @@ public struct ProgressTracker: Hashable, Sendable {
   }
 
   /// Goes through all members in the order of their ids and lets each progress be changed in place.
-  package mutating func visit(_ body: (NodeID, inout PeerProgress) -> Void) {
+  package mutating func updateEach(_ body: (NodeID, inout PeerProgress) -> Void) {
     for position in progress.indices { body(progress.ids[position], &progress[at: position]) }
   }
 

@@ -44,7 +44,7 @@ extension Run {
   }
 
   /// What an event's lines say, and the reasons that are more than the line; without causes, which are lines themselves.
-  func sentences(of event: Int) -> [(line: String, reason: String?)] {
+  package func sentences(of event: Int) -> [(line: String, reason: String?)] {
     guard let record = record(of: event) else { return [] }
     let explainer = Explainer(cluster).telling(record)
     return explainer.located().map { sentence, range in

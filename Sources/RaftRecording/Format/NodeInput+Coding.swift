@@ -3,7 +3,8 @@ import Raft
 extension NodeInput {
   /// The number of an input's kind in front of its fields. Numbers that were given stay.
   private enum Code: UInt64 {
-    case bootstrap = 1, tick, tickQuiesced, campaign, propose, proposeConfChange, applyConfChange, step, reportUnreachable, snapshotArrived
+    case bootstrap = 1
+    case tick, tickQuiesced, campaign, propose, proposeConfChange, applyConfChange, step, reportUnreachable, snapshotArrived
     case snapshotFailed, transferLeader, forgetLeader, readIndex, suspendFastProposals, resumeFastProposals, ready, advance, compacted
     case snapshotRead
   }

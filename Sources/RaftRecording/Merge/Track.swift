@@ -97,7 +97,9 @@ struct Track: Sendable {
       case .mark(let mark):
         report.comparedCount += 1
         if let difference = replay?.difference(from: mark) { lose("\(current?.name ?? ""): \(difference)") }
-      case nil where current?.isOpen == true: return isDrained = true
+      case nil where current?.isOpen == true:
+        isDrained = true
+        return
       case nil: end(at: time)
       }
     }

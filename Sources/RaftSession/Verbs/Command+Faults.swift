@@ -23,8 +23,8 @@ extension Command {
     condition: { run, _, _ throws(CommandFailure) in
       if !run.settings.hasSlowDisks { throw CommandFailure(.impossible, "only slow disks stall: cluster … slow-disks") }
       return true
-    }
-  ) { if case .stallDisk(let node, let isStalled) = $0 { (node, isStalled) } else { nil } }
+    },
+    held: { if case .stallDisk(let node, let isStalled) = $0 { (node, isStalled) } else { nil } })
 
   package static let lie = InputVerb(
     "lie", .node, help: "the node's disk only says that it has written, and the next crash takes all of that back", codes: 49,
@@ -47,8 +47,8 @@ extension Command {
         throw CommandFailure(.impossible, "no copy was kept: backup \(node), while it is up")
       }
       return true
-    }
-  ) { if case .oldDisk(let node) = $0 { node } else { nil } }
+    },
+    held: { if case .oldDisk(let node) = $0 { node } else { nil } })
 
   package static let clock = InputVerb(
     "clock", .node(.known), .percent(1000), help: "the node's clock runs at so many percent of the time: 200 is twice as fast", codes: 55,
@@ -60,8 +60,8 @@ extension Command {
     condition: { run, _, setting throws(CommandFailure) in
       if let objection = run.cluster.objection(to: setting) { throw CommandFailure(.impossible, objection) }
       return true
-    }
-  ) { if case .configure(let node, let setting) = $0 { (node, setting) } else { nil } }
+    },
+    held: { if case .configure(let node, let setting) = $0 { (node, setting) } else { nil } })
 
   package static let apply = InputVerb(
     "apply", .node, .onOff, help: "with slow disks: the application at the node stops taking committed entries, or continues",
@@ -69,6 +69,6 @@ extension Command {
     condition: { run, node, isOn throws(CommandFailure) in
       try run.requireApplication(at: node, isHeld: isOn)
       return true
-    }
-  ) { if case .holdApplication(let node, let isHeld) = $0 { (node, !isHeld) } else { nil } }
+    },
+    held: { if case .holdApplication(let node, let isHeld) = $0 { (node, !isHeld) } else { nil } })
 }

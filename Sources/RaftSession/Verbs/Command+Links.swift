@@ -39,6 +39,6 @@ extension Command {
     inputs: { run, node throws(CommandFailure) in [.cut(try run.changed(run.isolation(of: try run.known(node)), isCut: true))] })
 
   package static let heal = InputVerb(
-    "heal", help: "mends all links: what is cut, blocked, lossy or slow", codes: 17, input: { .heal }
-  ) { $0 == .heal ? () : nil }
+    "heal", help: "mends all links: what is cut, blocked, lossy or slow", codes: 17, input: { .heal },
+    held: { $0 == .heal ? () : nil })
 }

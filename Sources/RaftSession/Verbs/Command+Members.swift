@@ -23,14 +23,14 @@ extension Command {
       input: { node, leader in
         let change = MemberChange(kind: kind, node: node)
         return leader.map { Input.memberAt($0, change) } ?? Input.member(change)
-      }
-    ) { input in
-      switch input {
-      case .member(let change) where change.kind == kind: (change.node, nil)
-      case .memberAt(let leader, let change) where change.kind == kind: (change.node, leader)
-      default: nil
-      }
-    }
+      },
+      held: { input in
+        switch input {
+        case .member(let change) where change.kind == kind: (change.node, nil)
+        case .memberAt(let leader, let change) where change.kind == kind: (change.node, leader)
+        default: nil
+        }
+      })
   }
 
   package static let joint = InputVerb(
@@ -44,6 +44,6 @@ extension Command {
     condition: { run throws(CommandFailure) in
       try run.requireJointConfiguration()
       return true
-    }
-  ) { $0 == .leaveJoint ? () : nil }
+    },
+    held: { $0 == .leaveJoint ? () : nil })
 }

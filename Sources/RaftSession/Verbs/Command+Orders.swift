@@ -12,22 +12,22 @@ extension Command {
   package static let transfer = InputVerb(
     "transfer", .node(.successor), .asked("from"), help: "the leader, or an older one that is named, hands its leadership over to the node",
     codes: 19, 41,
-    input: { node, leader in leader.map { Input.transferFrom($0, to: node) } ?? Input.transfer(to: node) }
-  ) { input in
-    switch input {
-    case .transfer(let node): (node, nil)
-    case .transferFrom(let leader, let node): (node, leader)
-    default: nil
-    }
-  }
+    input: { node, leader in leader.map { Input.transferFrom($0, to: node) } ?? Input.transfer(to: node) },
+    held: { input in
+      switch input {
+      case .transfer(let node): (node, nil)
+      case .transferFrom(let leader, let node): (node, leader)
+      default: nil
+      }
+    })
 
   package static let forgetLeader = InputVerb(
     "forget-leader", .node, help: "the node forgets who leads", codes: 20, input: Input.forgetLeader
   ) { if case .forgetLeader(let node) = $0 { node } else { nil } }
 
   package static let tick = InputVerb(
-    "tick", .count, .atNode, help: "all clocks tick, or one node's", codes: 12, happensByItself: true, input: { .tick($1) }
-  ) { if case .tick(let node) = $0 { ((), node) } else { nil } }
+    "tick", .count, .atNode, help: "all clocks tick, or one node's", codes: 12, happensByItself: true, input: { .tick($1) },
+    held: { if case .tick(let node) = $0 { ((), node) } else { nil } })
 
   package static let step = RunVerb(
     "step", .count, .atNode,

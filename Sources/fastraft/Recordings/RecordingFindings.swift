@@ -1,5 +1,5 @@
-import Raft
 import Platform
+import Raft
 import RaftRecording
 
 /// What `fastraft open --check --json` prints.

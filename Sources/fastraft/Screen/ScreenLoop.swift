@@ -1,6 +1,6 @@
 import ArgumentParser
-import Platform
 import NcursesTerminal
+import Platform
 import Presentation
 import RaftRecording
 import TerminalUI

@@ -1,12 +1,13 @@
 import Foundation
-import RaftSession
-#if canImport(FoundationXML)
-  import FoundationXML
-#endif
 import Presentation
+import RaftSession
 import RaftSimulation
 import TerminalUI
 import Testing
+
+#if canImport(FoundationXML)
+  import FoundationXML
+#endif
 
 @Suite("Screens as pictures and recordings") struct PictureExportTests {
   private let theme = Theme(

@@ -9,7 +9,7 @@ extension Replica {
       let supporters = tally.votes.count { $0.content == entry.content }
       for value in tally.values where tally.votes.count(where: { $0.content == value.content }) > supporters {
         let own = id
-        tracker.visit { node, progress in
+        tracker.updateEach { node, progress in
           let match = min(progress.match, tally.index - 1)
           let fresh = PeerProgress(match: match, next: match + 1, inflights: progress.inflights, isLearner: progress.isLearner)
           progress = fresh
