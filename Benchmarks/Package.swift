@@ -2,7 +2,9 @@
 
 import PackageDescription
 
-/// What the library costs those who use it from a package of their own, without `unsafeFlags`.
+let strict: [SwiftSetting] = [.treatAllWarnings(as: .error)]
+
+/// Measures the library as its users build it: from another package, without mutant hooks or `unsafeFlags`.
 let package = Package(
   name: "benchmarks",
   platforms: [.macOS(.v15)],
@@ -10,9 +12,11 @@ let package = Package(
   targets: [
     .target(name: "CAllocationCounter"),
     // The files of `fastraft-bench core`, so that both measure the same.
-    .executableTarget(name: "own-storage", dependencies: ["CAllocationCounter", .product(name: "Raft", package: "fastraft")]),
     .executableTarget(
-      name: "real-nodes", dependencies: ["Raft", "RaftCoding", "RaftRecording"].map { .product(name: $0, package: "fastraft") }),
+      name: "own-storage", dependencies: ["CAllocationCounter", .product(name: "Raft", package: "fastraft")], swiftSettings: strict),
+    .executableTarget(
+      name: "real-nodes", dependencies: ["Raft", "RaftCoding", "RaftRecording"].map { .product(name: $0, package: "fastraft") },
+      swiftSettings: strict),
   ],
   swiftLanguageModes: [.v6]
 )
