@@ -14,4 +14,27 @@ import Testing
       #expect(found.count == 1, "\(rule) has hooks in \(found)")
     }
   }
+
+  @Test("A hook compiles to nothing unless the trait Program is enabled", arguments: [true, false])
+  func hooksNeedTheTrait(hasTrait: Bool) throws {
+    let directory = FileManager.default.temporaryDirectory.appending(path: "hooks-\(UUID().uuidString)")
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: directory) }
+    let probe = """
+      @_silgen_name("mutantBranch") func mutantBranch()
+      package func probe(_ broken: BrokenRules, index: LogIndex) {
+        if broken.contains(.slotOverwritten) || !broken.isSound || !broken.isEmpty { mutantBranch() }
+        if broken.highestWins(at: index) || broken.middleWins(at: index) { mutantBranch() }
+      }
+      """
+    let (source, assembly) = (directory.appending(path: "Probe.swift"), directory.appending(path: "probe.s"))
+    try probe.write(to: source, atomically: true, encoding: .utf8)
+    let core = ["Instrumentation/Mutants/BrokenRule", "Instrumentation/Mutants/BrokenRules", "Model/LogIndex"]
+    let compiler = try Process.run(
+      URL(filePath: "/usr/bin/env"),
+      arguments: ["swiftc", "-O", "-wmo", "-S", "-package-name", "p", "-module-name", "Probe", "-o", assembly.path, source.path]
+        + core.map { "\(SourceTree.root.path)/Sources/Raft/\($0).swift" } + (hasTrait ? ["-DProgram"] : []))
+    compiler.waitUntilExit()
+    #expect(try String(contentsOf: assembly, encoding: .utf8).contains("mutantBranch") == hasTrait)
+  }
 }

@@ -1,8 +1,17 @@
 /// Guards that are switched off on purpose, to see what breaks without them.
 ///
-/// No public API reaches this set: a correct node has none of it. To ask for one guard is to test one bit of a word, since the compiler knows
-/// which.
+/// No public API reaches this set. Without the trait `Program` every query is a constant, so the optimizer removes the hooks and a library
+/// user's core contains no mutants.
 package struct BrokenRules: Hashable, Sendable {
+  @inline(__always)
+  private static var hooksAreCompiledIn: Bool {
+    #if Program
+      true
+    #else
+      false
+    #endif
+  }
+
   private var first: UInt64 = 0
   private var second: UInt64 = 0
   private var third: UInt64 = 0
@@ -14,6 +23,7 @@ package struct BrokenRules: Hashable, Sendable {
   /// Whether the guard is switched off.
   @inline(__always)
   package func contains(_ rule: BrokenRule) -> Bool {
+    guard Self.hooksAreCompiledIn else { return false }
     let bit: UInt64 = 1 << UInt64(rule.rawValue & 63)
     return switch rule.rawValue >> 6 {
     case 0: first & bit != 0
@@ -24,10 +34,11 @@ package struct BrokenRules: Hashable, Sendable {
 
   /// Whether no guard is switched off, and no tie ends otherwise than usual.
   @inline(__always)
-  package var isEmpty: Bool { first | second | third | ties == 0 }
+  package var isEmpty: Bool { !Self.hooksAreCompiledIn || first | second | third | ties == 0 }
 
   /// Whether no guard is switched off. How ties end is free.
-  package var isSound: Bool { first | second | third == 0 }
+  @inline(__always)
+  package var isSound: Bool { !Self.hooksAreCompiledIn || first | second | third == 0 }
 
   /// Switches a guard off.
   package mutating func insert(_ rule: BrokenRule) {
@@ -93,7 +104,7 @@ extension BrokenRules {
   /// Whether the highest identifier wins at this index.
   @inline(__always)
   package func highestWins(at index: LogIndex) -> Bool {
-    ties != 0 && ties >> min(index, Self.tiedIndexMax) & 1 != 0
+    Self.hooksAreCompiledIn && ties != 0 && ties >> min(index, Self.tiedIndexMax) & 1 != 0
   }
 
   /// The second lowest identifier wins at one index, where three or more tie.
@@ -105,7 +116,9 @@ extension BrokenRules {
 
   /// Whether the second lowest identifier wins at this index.
   @inline(__always)
-  func middleWins(at index: LogIndex) -> Bool { ties >> (Self.middleBit + min(index, Self.tiedIndexMax)) & 1 != 0 }
+  func middleWins(at index: LogIndex) -> Bool {
+    Self.hooksAreCompiledIn && ties >> (Self.middleBit + min(index, Self.tiedIndexMax)) & 1 != 0
+  }
 
   private static let middleBit: UInt64 = 32
   private static let tiedIndexMax: LogIndex = 23
