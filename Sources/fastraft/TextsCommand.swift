@@ -16,7 +16,8 @@ struct TextsCommand: ParsableCommand {
       A line of the events is in a notation of its own: it may have several parts, and values without quotation marks.
 
       Exit status: 0 all texts are plain; 1 one is not; 2 a file is unusable.
-      """)
+      """,
+    shouldDisplay: false)
 
   @Argument(
     help: ArgumentHelp("Lessons and scenarios of your own. (default: the program's texts)", valueName: "file"),
