@@ -1,13 +1,11 @@
-/// One cell of the grid.
 public struct Cell: Hashable, Sendable {
-  /// What it shows. The second cell of a wide pair holds a space that is not drawn.
+  /// The character to display. The second cell of a wide character holds a space that is never drawn.
   public var character: Character
-  /// How it is meant.
   public var style: Style
-  /// The columns of its character: 1, 2 for the first cell of a wide pair, 0 for the second.
+  /// The width in columns: 1 for a normal character, 2 for the first cell of a wide character and 0 for its second cell.
   public var width: UInt8
 
-  /// A cell of one column.
+  /// Creates a single-column cell.
   public init(_ character: Character, _ style: Style = .text) {
     self.init(character: character, style: style, width: 1)
   }
@@ -18,9 +16,9 @@ public struct Cell: Hashable, Sendable {
     self.width = width
   }
 
-  /// A space in the plain style.
+  /// A space in the default style.
   public static let blank = Cell(" ")
 
-  /// Whether it is the second half of a wide character.
+  /// Whether this cell is the second half of a wide character.
   public var isContinuation: Bool { width == 0 }
 }

@@ -1,20 +1,20 @@
 extension CellBuffer {
-  /// The grid as lines of text, for tests and for screens in documents. Spaces at the ends of lines are left out unless asked for.
+  /// Renders the buffer as plain text, for tests and documentation. Trailing spaces are removed unless `trimsLines` is false.
   public func picture(trimsLines: Bool = true) -> String {
     lines(trimming: trimsLines ? " " : nil) { cell in cell.isContinuation ? "" : String(cell.character) }
   }
 
-  /// The role of each cell as its letter (``StyleRole/letter``), a full stop for plain text; full stops at the ends of lines are left out.
+  /// Renders each cell's role as its ``StyleRole/letter``, with `.` for plain text. Trailing dots are removed.
   public func rolePicture() -> String {
     lines(trimming: StyleRole.text.letter) { cell in String(cell.style.role.letter) }
   }
 
-  /// The surface of each cell as its role's letter, a full stop where there is none.
+  /// Renders each cell's surface role as its letter, with `.` for cells that have no surface.
   public func surfacePicture() -> String {
     lines(trimming: StyleRole.text.letter) { cell in String(cell.style.surface?.letter ?? StyleRole.text.letter) }
   }
 
-  /// The attributes that each cell has of its own, as one hexadecimal digit (bold 1, underline 2, reverse 4, dim 8), a full stop for none.
+  /// Renders each cell's own attributes as a hex digit (bold 1, underline 2, reverse 4, dim 8), with `.` for none.
   public func attributePicture() -> String {
     lines(trimming: ".") { cell in
       let bits = cell.style.attributes.rawValue

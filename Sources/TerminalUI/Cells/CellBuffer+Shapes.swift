@@ -1,15 +1,15 @@
 extension CellBuffer {
-  /// Makes every cell of a rectangle a blank, or `character`, in a style; what lay there, its surface too, is gone.
+  /// Fills a rectangle with `character`, replacing the previous contents, including the surface.
   public mutating func fill(_ rect: Rect, _ style: Style = .text, with character: Character = " ") {
     let area = rect.intersection(bounds)
     let glyph = CellGlyph.glyphs(of: character).first { $0.width == 1 } ?? .replacement
     cover(area, with: Cell(character: glyph.character, style: style, width: 1))
   }
 
-  /// Makes a rectangle a surface: blanks on the background of a role, on which text is then written.
+  /// Clears a rectangle to the background of `surface`. Text written there later keeps that background.
   public mutating func fill(_ rect: Rect, surface: StyleRole) { fill(rect, Style(surface, on: surface)) }
 
-  /// Draws a frame along the inside of a rectangle's edges. Below 2×2 there is no frame.
+  /// Draws a border just inside the rectangle. Does nothing if the rectangle is smaller than 2×2.
   public mutating func frame(_ rect: Rect, _ glyphs: BorderGlyphs, _ style: Style) {
     guard rect.width >= 2, rect.height >= 2 else { return }
     let top = Rect(x: rect.x + 1, y: rect.y, width: rect.width - 2, height: 1)
@@ -24,7 +24,7 @@ extension CellBuffer {
     draw(glyphs.bottomRight, style, over: Rect(x: rect.maxX - 1, y: rect.maxY - 1, width: 1, height: 1))
   }
 
-  /// Draws a character over every cell of a rectangle, keeping the surfaces: rules and gauges.
+  /// Draws a character in every cell of a rectangle, preserving each cell's surface. Used for divider lines and gauges.
   public mutating func draw(_ character: Character, _ style: Style, over rect: Rect) {
     guard let glyph = CellGlyph.single(character), glyph.width == 1 else {
       for row in 0..<rect.height { write(String(repeating: character, count: rect.width), style, row: row, in: rect) }
@@ -36,8 +36,7 @@ extension CellBuffer {
     }
   }
 
-  /// Shows the cursor on a rectangle: its cells take the look of the selection and keep their own attributes, so that bold and underlined
-  /// entries stay what they are.
+  /// Highlights a rectangle as selected. Cells keep their own attributes, so bold and underlined entries remain recognizable.
   public mutating func select(_ rect: Rect) {
     restyle(rect) { $0 = Style(.selection, $0.attributes) }
     selection = rect.origin

@@ -1,7 +1,8 @@
 extension CellBuffer {
-  /// Writes text into one row of a rectangle, from `column` on; rows and columns count from the rectangle's top left. What does not fit is cut, a
-  /// wide character whole; when `ellipsis` is given it stands in the last columns of a line that was cut.
-  /// - Returns: The column after the text, whether or not all of it was visible.
+  /// Writes text into one row of a rectangle. `row` and `column` are relative to the rectangle's top-left corner.
+  ///
+  /// Text that doesn't fit is clipped, without splitting a wide character. A truncated line ends with `ellipsis`, if one is given.
+  /// - Returns: The column after the end of the text, even if part of it was clipped.
   @discardableResult
   public mutating func write(
     _ text: StyledText, row: Int, column: Int = 0, in rect: Rect, ellipsis: String = ""
@@ -15,7 +16,7 @@ extension CellBuffer {
     return end
   }
 
-  /// Writes text of one style; see ``write(_:row:column:in:ellipsis:)``.
+  /// Writes text in a single style. See ``write(_:row:column:in:ellipsis:)``.
   @discardableResult
   public mutating func write(
     _ text: String, _ style: Style = .text, row: Int, column: Int = 0, in rect: Rect, ellipsis: String = ""
@@ -31,7 +32,7 @@ extension CellBuffer {
     write(StyledText(text, Style(role, attributes)), row: row, column: column, in: rect, ellipsis: ellipsis)
   }
 
-  /// Writes text so that it ends at the right edge of the rectangle, or stands in its middle.
+  /// Writes text with the given horizontal alignment within the rectangle.
   public mutating func write(_ text: StyledText, row: Int, aligned alignment: Alignment, in rect: Rect) {
     let space = max(0, rect.width - text.columns)
     switch alignment {
@@ -65,7 +66,7 @@ extension CellBuffer {
     return x - rect.x
   }
 
-  /// A wide character that an edge would cut in two leaves a blank in its style there.
+  /// A wide character that straddles the edge of `area` is replaced by a space in the same style.
   private mutating func putClipped(_ glyph: CellGlyph, _ style: Style, x: Int, y: Int, area: Rect) {
     if x >= area.x && x + glyph.width <= area.maxX {
       place(glyph, style, x: x, y: y)

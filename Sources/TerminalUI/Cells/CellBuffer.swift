@@ -1,42 +1,40 @@
-/// A grid of cells: a screen that has not been painted yet.
+/// An off-screen grid of character cells.
 ///
-/// Drawing is clipped everywhere: writing outside of the grid or of the rectangle given changes nothing there. A pane is a pure function of its
-/// state, a rectangle and a buffer.
+/// All drawing is clipped to the buffer and to the rectangle passed in. Each pane renders as a pure function of its state, a rectangle and
+/// a buffer.
 public struct CellBuffer: Hashable, Sendable {
-  /// Columns and rows.
   public let size: Size
-  /// Where the terminal's cursor stands; hidden when nothing.
+  /// The position of the terminal cursor, or nil to hide it.
   public var cursor: Point?
-  /// Where the last thing begins that was shown as selected. The terminal's cursor goes there unseen: displays for the blind follow it.
+  /// The origin of the most recently drawn selection. The hidden terminal cursor is moved there so that screen readers and braille displays
+  /// can follow it.
   public internal(set) var selection: Point?
   private(set) var cells: [Cell]
 
-  /// A grid of blanks.
   public init(size: Size) {
     self.size = size
     cells = Array(repeating: .blank, count: size.width * size.height)
   }
 
-  /// The whole grid.
   public var bounds: Rect { Rect(size) }
 
-  /// The cell in a place; the place must be inside the grid.
+  /// The cell at the given position, which must be in bounds.
   public subscript(x: Int, y: Int) -> Cell {
     precondition(bounds.contains(Point(x: x, y: y)), "no cell at column \(x), row \(y) of \(size.width)×\(size.height)")
     return cells[y * size.width + x]
   }
 
-  /// The cells of a row from left to right; the row must be inside the grid.
+  /// The cells of row `y`, from left to right. The row must be in bounds.
   public func row(_ y: Int) -> ArraySlice<Cell> { cells[y * size.width..<(y + 1) * size.width] }
 
-  /// What is drawn on it, without the blank rows and columns around it; at least one cell.
+  /// Returns a copy without the surrounding blank rows and columns. The result has at least one cell.
   public func trimmed() -> CellBuffer {
     let drawn = cells.indices.filter { cells[$0].character != " " }
     let columns = drawn.map { $0 % max(size.width, 1) }
     guard let left = columns.min(), let right = columns.max(), let first = drawn.first, let last = drawn.last else {
       return CellBuffer(size: Size(width: 1, height: 1))
     }
-    // A wide character has an empty cell behind it.
+    // Include the continuation cell of a wide character in the last column.
     let end =
       cells[first / size.width * size.width..<(last / size.width + 1) * size.width].indices
         .contains { $0 % size.width == right + 1 && cells[$0].width == 0 } ? right + 1 : right
@@ -44,7 +42,7 @@ public struct CellBuffer: Hashable, Sendable {
     return part(Rect(x: left, y: top, width: end - left + 1, height: last / size.width - top + 1))
   }
 
-  /// A rectangle of it, as far as it is inside, with the selection if it is there.
+  /// Returns a copy of the cells in `rect`, clipped to the buffer. The selection is preserved if it lies inside.
   public func part(_ rect: Rect) -> CellBuffer {
     let area = rect.intersection(bounds)
     var part = CellBuffer(size: area.size)
@@ -56,7 +54,7 @@ public struct CellBuffer: Hashable, Sendable {
     return part
   }
 
-  /// Puts a part back that was taken from the same place; the place must be inside the grid.
+  /// Copies a region obtained from ``part(_:)`` back to its original position, which must be in bounds.
   public mutating func put(_ part: CellBuffer, at origin: Point) {
     for y in 0..<part.size.height {
       let start = (origin.y + y) * size.width + origin.x
@@ -65,8 +63,8 @@ public struct CellBuffer: Hashable, Sendable {
     if let selected = part.selection { selection = Point(x: origin.x + selected.x, y: origin.y + selected.y) }
   }
 
-  /// Puts a glyph in a place inside the grid, keeping the cell's surface when the style has none. A wide character that loses one half loses
-  /// both: what remains of it becomes a blank.
+  /// Stores a glyph at an in-bounds position, keeping the cell's surface if the style has none. Overwriting one half of a wide character
+  /// blanks the other half.
   mutating func place(_ glyph: CellGlyph, _ style: Style, x: Int, y: Int) {
     for column in x..<x + glyph.width { blankPartner(ofColumn: column, row: y) }
     var style = style
@@ -76,7 +74,7 @@ public struct CellBuffer: Hashable, Sendable {
     if glyph.width == 2 { cells[index + 1] = Cell(character: " ", style: style, width: 0) }
   }
 
-  /// Puts scalars of one column each beside each other, those that stand in some columns; see ``place(_:_:x:y:)``.
+  /// Fast path of ``place(_:_:x:y:)`` for a run of single-column scalars, clipped to `columns`.
   mutating func place(_ scalars: String.UnicodeScalarView, _ style: Style, from start: Int, y: Int, in columns: Range<Int>) {
     var x = start
     let ascii = Self.ascii
@@ -93,10 +91,10 @@ public struct CellBuffer: Hashable, Sendable {
     }
   }
 
-  /// To make a character of a scalar takes longer than all else that a cell needs.
+  /// Precomputed because converting a scalar to a `Character` costs more than all the other work for a cell.
   private static let ascii = (0..<128 as Range<UInt8>).map { Character(Unicode.Scalar($0)) }
 
-  /// Makes every cell of a rectangle inside the grid the same one, of one column.
+  /// Sets every cell in `area`, which must be in bounds, to the same single-column cell.
   mutating func cover(_ area: Rect, with cell: Cell) {
     guard !area.isEmpty else { return }
     for y in area.y..<area.maxY {
@@ -106,7 +104,6 @@ public struct CellBuffer: Hashable, Sendable {
     }
   }
 
-  /// Changes the style of every cell of a rectangle.
   public mutating func restyle(_ rect: Rect, _ change: (inout Style) -> Void) {
     let area = rect.intersection(bounds)
     for y in area.y..<area.maxY {

@@ -1,13 +1,13 @@
-/// How much of the room a part of a split wants, in rows or in columns.
+/// A size constraint, in rows or columns, for one part of a split layout.
 public enum Extent: Hashable, Sendable {
-  /// Exactly so many cells, less only when there are not so many.
+  /// A fixed number of cells, reduced only if there isn't enough space.
   case exactly(Int)
-  /// A share of what the others leave, in proportion to its weight.
+  /// A share of the remaining space, proportional to the given weight.
   case share(Int)
-  /// At least so many cells, and one share of what is left.
+  /// A minimum number of cells, plus one share of the remaining space.
   case atLeast(Int)
 
-  /// What is given to the part before anything is shared out.
+  /// The space reserved before the remainder is distributed.
   var minimum: Int {
     switch self {
     case .exactly(let cells), .atLeast(let cells): max(0, cells)
@@ -15,7 +15,7 @@ public enum Extent: Hashable, Sendable {
     }
   }
 
-  /// Its weight when the rest is shared out.
+  /// The weight used to distribute the remainder.
   var weight: Int {
     switch self {
     case .exactly: 0
@@ -24,8 +24,8 @@ public enum Extent: Hashable, Sendable {
     }
   }
 
-  /// Lengths for the parts that together fill `total`. Earlier parts are served first when there is too little; when no part takes shares, the
-  /// rest stays unused. Rounding gives the odd cells to the earlier parts, so that the result depends on nothing but the input.
+  /// Divides `total` among the extents. If space is short, earlier extents take priority. If no extent has a weight, the remainder is
+  /// unused. Cells left over from rounding go to the earlier extents, so the result is deterministic.
   static func lengths(of extents: [Extent], in total: Int) -> [Int] {
     var left = max(0, total)
     var lengths = extents.map { extent in

@@ -1,5 +1,5 @@
 extension Rect {
-  /// Parts from top to bottom, as wide as the whole, with `gap` empty rows between them.
+  /// Splits the rectangle into full-width parts from top to bottom, separated by `gap` rows.
   public func splitRows(_ extents: [Extent], gap: Int = 0) -> [Rect] {
     var top = y
     return Extent.lengths(of: extents, in: height - gap * max(0, extents.count - 1)).map { length in
@@ -9,7 +9,7 @@ extension Rect {
     }
   }
 
-  /// Parts from left to right, as high as the whole, with `gap` empty columns between them.
+  /// Splits the rectangle into full-height parts from left to right, separated by `gap` columns.
   public func splitColumns(_ extents: [Extent], gap: Int = 0) -> [Rect] {
     var left = x
     return Extent.lengths(of: extents, in: width - gap * max(0, extents.count - 1)).map { length in

@@ -1,4 +1,4 @@
-/// The characters that frames and rules are made of.
+/// The box-drawing characters used for borders and divider lines.
 public struct BorderGlyphs: Hashable, Sendable {
   /// `─`
   public var horizontal: Character
@@ -29,7 +29,7 @@ public struct BorderGlyphs: Hashable, Sendable {
     teeDown: "┬",
     teeUp: "┴", cross: "┼")
 
-  /// Hyphens, bars and plus signs.
+  /// An ASCII fallback made of `-`, `|` and `+`.
   public static let ascii = BorderGlyphs(
     horizontal: "-", vertical: "|", topLeft: "+", topRight: "+", bottomLeft: "+", bottomRight: "+", teeRight: "+", teeLeft: "+",
     teeDown: "+",

@@ -1,5 +1,5 @@
 extension GlyphSet {
-  /// Harmless lines as this set can show them.
+  /// Escapes control characters in multi-line text and, for the ASCII set, replaces non-ASCII characters.
   public func plain(_ text: String) -> String {
     let harmless = PlainText.harmless(text)
     guard isASCII, !harmless.utf8.allSatisfy({ $0 < 0x80 }) else { return harmless }

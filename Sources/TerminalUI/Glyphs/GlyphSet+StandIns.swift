@@ -1,10 +1,11 @@
 extension GlyphSet {
-  /// What screens are drawn with, and a font of Debian's for Latin, Cyrillic or all of Europe (console-setup) lacks.
+  /// Characters that the UI uses but that are missing from at least one of Debian's Latin, Cyrillic and pan-European console fonts
+  /// (console-setup).
   static let missingOnConsoles: Set<Character> = [
     "✓", "▓", "○", "◆", "▔", "▏", "⌈", "⌉", "⌊", "⌋", "∈", "∉", "∞", "⇒", "′", "▀", "▄", "╌", "━", "■", "▼", "▲",
   ]
 
-  /// What stands for a character where there is only ASCII.
+  /// ASCII replacements for non-ASCII characters.
   static let standIns: [Character: String] = [
     "→": ">", "←": "<", "↑": "^", "↓": "v", "▸": ">", "▾": "v", "▴": "^", "✓": "y", "✗": "x", "×": "x", "…": "~", "·": ".", "•": "*",
     "█": "#", "▓": "#", "▒": "+", "░": ".", "●": "@", "○": "o", "»": ">", "◆": "*", "▼": "v", "▲": "^", "■": "#", "▔": "'", "▏": "|",

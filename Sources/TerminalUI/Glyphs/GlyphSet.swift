@@ -1,12 +1,11 @@
-/// The characters beyond letters and digits that screens are drawn with: Unicode, or ASCII where the terminal or its locale has no more.
+/// The symbols used to draw the UI. Falls back from Unicode to ASCII when the terminal or locale requires it.
 public struct GlyphSet: Hashable, Sendable {
-  /// Whether everything is ASCII.
   public let isASCII: Bool
 
-  /// Whether a console's font draws it, which has room for 512 characters at most.
+  /// Whether output goes to a Linux console, whose fonts have at most 512 glyphs.
   public let isConsole: Bool
 
-  /// Words that are shown as others.
+  /// Word substitutions applied to displayed text.
   public var spellings = Spellings.none
 
   private init(isASCII: Bool, isConsole: Bool = false) {
@@ -14,20 +13,17 @@ public struct GlyphSet: Hashable, Sendable {
     self.isConsole = isConsole
   }
 
-  /// The full set.
   public static let unicode = GlyphSet(isASCII: false)
-  /// What the fonts of Linux consoles have.
+  /// The subset of Unicode that Linux console fonts support.
   public static let console = GlyphSet(isASCII: false, isConsole: true)
-  /// The same in ASCII.
   public static let ascii = GlyphSet(isASCII: true)
 
-  /// Whether letters can be drawn with half blocks.
+  /// Whether half-block characters are available for drawing large letters.
   public var hasHalfBlocks: Bool { !isASCII && !isConsole }
 
-  /// Frames.
   public var border: BorderGlyphs { isASCII ? .ascii : .rounded }
 
-  /// `→` between the two ends of a message.
+  /// `→`, between the sender and receiver of a message.
   public var arrowRight: String { show("→") }
   /// `←`
   public var arrowLeft: String { show("←") }
@@ -35,42 +31,42 @@ public struct GlyphSet: Hashable, Sendable {
   public var arrowUp: String { show("↑") }
   /// `↓`
   public var arrowDown: String { show("↓") }
-  /// `▸` before the selected row.
+  /// `▸`, which marks the selected row.
   public var pointer: String { show("▸") }
-  /// `✓` where something holds.
+  /// `✓`, for a condition that holds.
   public var check: String { show("✓") }
-  /// `✗` where something does not hold.
+  /// `✗`, for a condition that doesn't hold.
   public var crossMark: String { show("✗") }
-  /// `…` where text was cut.
+  /// `…`, which marks truncated text.
   public var ellipsis: String { show("…") }
-  /// `·` between two things.
+  /// `·`, used as a separator.
   public var middleDot: String { show("·") }
 
-  /// `█` a vote that is in.
+  /// `█`, a received vote.
   public var barFull: String { show("█") }
-  /// `▒` a vote on its way.
+  /// `▒`, a vote in flight.
   public var barHalf: String { show("▒") }
-  /// `░` a vote that is not there.
+  /// `░`, a missing vote.
   public var barEmpty: String { show("░") }
 
-  /// `─` the line of the run.
+  /// `─`, the timeline's axis.
   public var timelineLine: String { show("─") }
-  /// `├` where the run begins.
+  /// `├`, the start of the timeline.
   public var timelineStart: String { show("├") }
-  /// `┤` where the run ends.
+  /// `┤`, the end of the timeline.
   public var timelineEnd: String { show("┤") }
-  /// `●` where the screen is in the run.
+  /// `●`, the current position on the timeline.
   public var timelineHead: String { show("●") }
-  /// `└` before a branch.
+  /// `└`, the last branch in a tree.
   public var branch: String { show("└") }
-  /// `│` before branches that go on.
+  /// `│`, the vertical line leading to later branches.
   public var branchThrough: String { show("│") }
-  /// `├` before a branch that others follow.
+  /// `├`, a branch that is followed by siblings.
   public var branchTee: String { show("├") }
-  /// `▔` the thin mark that tells how far something reaches.
+  /// `▔`, a thin line that marks the extent of a range.
   public var reach: String { show("▔") }
 
-  /// A number in low digits behind a word, `a₁₂`; behind a colon where there are none, `a:12`.
+  /// Formats a number as a subscript (`a₁₂`), or after a colon (`a:12`) if subscript digits are unavailable.
   public func low(_ number: UInt64) -> String {
     if isASCII || isConsole { return ":\(number)" }
     let last = Self.lowDigits[Int(number % 10)]
@@ -79,31 +75,31 @@ public struct GlyphSet: Hashable, Sendable {
 
   private static let lowDigits = ["₀", "₁", "₂", "₃", "₄", "₅", "₆", "₇", "₈", "₉"]
 
-  /// `▅` how much is left of something, in eighths; in tenths by a digit where there is only ASCII.
+  /// Shows `part / whole` as a block such as `▅`, in eighths. The ASCII and console sets show tenths as a digit instead.
   public func level(_ part: Int, of whole: Int) -> String {
     if isASCII || isConsole { return "\(min(10 * part / max(whole, 1), 9))" }
     return String(Character(Unicode.Scalar(0x2581 + UInt32(max(min(8 * part / max(whole, 1), 8) - 1, 0))) ?? " "))
   }
 
-  /// `▼` where a message from above arrives.
+  /// `▼`, the arrowhead of a message arriving from above.
   public var arrivalFromAbove: String { show("▼") }
-  /// `▲` where a message from below arrives.
+  /// `▲`, the arrowhead of a message arriving from below.
   public var arrivalFromBelow: String { show("▲") }
-  /// `●` how far a message has come.
+  /// `●`, the current position of a message in flight.
   public var traveller: String { isASCII ? "o" : "●" }
-  /// `■` a message that is held back.
+  /// `■`, a held message.
   public var heldTraveller: String { show("■") }
-  /// `×` where a message was lost.
+  /// `×`, the point where a message was dropped.
   public var lostTraveller: String { show("×") }
-  /// `━` the lane of a node that leads.
+  /// `━`, a leader's lane.
   public var laneLeading: String { show("━") }
-  /// `─` the lane of a node.
+  /// `─`, an ordinary node's lane.
   public var lane: String { show("─") }
-  /// `╌` the lane of a node that stands for election, or time in which nothing happened.
+  /// `╌`, a candidate's lane, or an idle period.
   public var laneBroken: String { isASCII ? "." : show("╌") }
 
-  /// Text as this set can show it: unchanged in Unicode; in ASCII with stand-ins (`⌈3·5/4⌉` becomes `ceil(3*5/4)`) and `?` where there is none.
-  /// Whatever text comes from elsewhere goes through here.
+  /// Converts text to characters in this set. Unicode keeps every character. ASCII uses replacements (`⌈3·5/4⌉` becomes `ceil(3*5/4)`), or
+  /// `?` if there is none. All externally supplied text must go through this method.
   public func show(_ text: String) -> String {
     var text = spellings.spell(text)
     guard isASCII || isConsole, !text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) else { return text }
@@ -113,7 +109,8 @@ public struct GlyphSet: Hashable, Sendable {
     return characters.indices.map { standIn(for: characters, at: $0) }.joined()
   }
 
-  /// Styled text as this set can show it. Values get their colour here, while their quotation marks can still be told from apostrophes.
+  /// Converts styled text to characters in this set. Quoted values are highlighted first, while their quotation marks are still
+  /// distinguishable from apostrophes.
   public func show(_ text: StyledText) -> StyledText {
     let text = text.markingValues
     guard isASCII || isConsole || spellings != .none else { return text }
@@ -122,7 +119,7 @@ public struct GlyphSet: Hashable, Sendable {
     return result
   }
 
-  /// `x₁₂` as `x:12`, as ``low(_:)`` writes it where there are none.
+  /// Rewrites `x₁₂` as `x:12`, matching the fallback in ``low(_:)``.
   private static func withoutLowDigits(_ text: String) -> String {
     var (result, wasLow) = ("", false)
     for scalar in text.unicodeScalars {
@@ -133,10 +130,10 @@ public struct GlyphSet: Hashable, Sendable {
     return result
   }
 
-  /// A dot between two numbers multiplies them; anywhere else it only separates, and would make `3·5` read as three and a half.
+  /// A `·` between digits means multiplication and becomes `*`. The usual replacement, `.`, would turn `3·5` into 3.5.
   private func standIn(for characters: [Character], at index: Int) -> String {
     let character = characters[index]
-    // Control characters are drawn with the sign for what cannot be shown, which is not in ASCII.
+    // Control characters would otherwise be drawn as U+FFFD, which isn't ASCII.
     if let byte = character.asciiValue { return byte >= 0x20 && byte < 0x7F ? String(character) : "?" }
     if character == "·" && index > 0 && index + 1 < characters.count && characters[index - 1].isNumber && characters[index + 1].isNumber {
       return "*"

@@ -1,14 +1,14 @@
-/// Words that are shown as others, such as `MsgVote` as `RequestVote`.
+/// A table of word substitutions for display, such as `MsgVote` to `RequestVote`.
 public struct Spellings: Hashable, Sendable {
-  /// What is shown in place of each word.
+  /// Maps each word to its replacement.
   public let words: [String: String]
-  /// What all of these words begin with. A text without it is passed over quickly, as most texts on a screen are.
+  /// The common prefix of all keys. Most text doesn't contain it and can be skipped quickly.
   private let beginning: [UInt8]
 
-  /// No word is changed.
+  /// No substitutions.
   public static let none = Spellings([:])
 
-  /// Each key is shown as its value. Words are made of letters.
+  /// Keys must consist of ASCII letters only.
   public init(_ words: [String: String]) {
     self.words = words
     let first = words.keys.min() ?? ""
@@ -16,7 +16,7 @@ public struct Spellings: Hashable, Sendable {
     beginning = zip(first.utf8, last.utf8).prefix { $0 == $1 }.map(\.0)
   }
 
-  /// The text with these words replaced where they stand alone.
+  /// Applies the substitutions to `text`, matching whole words only.
   public func spell(_ text: String) -> String {
     if words.isEmpty || !text.utf8.contains(sequence: beginning) { return text }
     var result = ""
@@ -34,7 +34,7 @@ public struct Spellings: Hashable, Sendable {
 }
 
 extension String.UTF8View {
-  /// Whether these bytes stand in it, one after the other.
+  /// Returns whether `sequence` occurs as a contiguous run of bytes.
   fileprivate func contains(sequence: [UInt8]) -> Bool {
     guard let first = sequence.first else { return true }
     var rest = self[...]

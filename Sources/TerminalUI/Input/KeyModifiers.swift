@@ -1,17 +1,14 @@
-/// Keys that are held while another is pressed.
+/// The modifier keys held during a key press.
 public struct KeyModifiers: OptionSet, Hashable, Sendable {
-  /// The set as bits, as terminals count them.
+  /// The bit mask, in the encoding that terminals use.
   public let rawValue: UInt8
 
-  /// A set of bits.
   public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-  /// Shift.
   public static let shift = KeyModifiers(rawValue: 1)
   /// Alt, also called Meta or Option.
   public static let alt = KeyModifiers(rawValue: 2)
-  /// Control.
   public static let control = KeyModifiers(rawValue: 4)
-  /// Super, Hyper or Meta of their own.
+  /// Super, Hyper, or a Meta key that is distinct from Alt.
   public static let `super` = KeyModifiers(rawValue: 8)
 }

@@ -1,33 +1,32 @@
-/// What a person asked for with `--color`.
+/// The value of the `--color` option.
 public enum ColorChoice: String, CaseIterable, Hashable, Sendable {
-  /// As many colours as the terminal has, none when `NO_COLOR` is set.
+  /// Use all the colours the terminal supports, unless `NO_COLOR` is set.
   case auto
-  /// As many as the terminal has, even when `NO_COLOR` is set.
+  /// Use all the colours the terminal supports, even if `NO_COLOR` is set.
   case always
-  /// None.
   case never
-  /// The sixteen ANSI colours at most.
+  /// Use at most the 16 ANSI colours.
   case ansi16 = "16"
-  /// 256 colours at most.
+  /// Use at most 256 colours.
   case indexed256 = "256"
-  /// 24-bit colour.
+  /// Use 24-bit colour.
   case trueColor = "true"
 
-  /// Reads the option's value.
-  /// - Throws: ``ColorChoiceError`` when it is none of the accepted ones.
+  /// Parses the option's value.
+  /// - Throws: ``ColorChoiceError`` if the value isn't recognized.
   public init(parsing value: String) throws(ColorChoiceError) {
     guard let choice = ColorChoice(rawValue: value) else { throw ColorChoiceError(value: value) }
     self = choice
   }
 
-  /// The depth to draw with.
+  /// Returns the colour depth to render with.
   ///
-  /// `NO_COLOR` counts when it is set and not empty (no-color.org) and is overruled by a choice on the command line. A terminal that has no
-  /// colours gets none whatever was asked: there would be nothing to send. 24-bit colour is taken for granted when `COLORTERM` says `truecolor` or
-  /// `24bit`, or when the terminal's own description has it.
+  /// `NO_COLOR` applies when it is set and non-empty (see no-color.org), but an explicit command-line choice overrides it. A terminal
+  /// without colour support is always monochrome, because it has no escape sequences for colour. 24-bit support is assumed if `COLORTERM`
+  /// is `truecolor` or `24bit`, or if terminfo advertises it.
   /// - Parameters:
-  ///   - environment: Looks a variable up; nothing when it is not set.
-  ///   - terminalColorCount: How many colours the terminal's description names; 0 or less for none.
+  ///   - environment: Returns the value of an environment variable, or nil if it is unset.
+  ///   - terminalColorCount: The number of colours according to terminfo. Zero or less means no colour support.
   public func depth(environment: (String) -> String?, terminalColorCount: Int) -> ColorDepth {
     let most = Self.mostDepth(environment: environment, terminalColorCount: terminalColorCount)
     guard most > .monochrome else { return .monochrome }

@@ -1,9 +1,7 @@
-/// A value of `--color` that is none of the accepted ones.
+/// An unrecognized value for `--color`.
 public struct ColorChoiceError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// What was given.
   public var value: String
 
-  /// One line that says what is accepted.
   public var description: String {
     "--color '\(value)' is unknown; accepted are \(ColorChoice.allCases.map(\.rawValue).joined(separator: ", "))"
   }

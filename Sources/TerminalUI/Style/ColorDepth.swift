@@ -1,14 +1,12 @@
-/// How many colours there are to draw with.
+/// The range of colours available for rendering.
 public enum ColorDepth: Int, CaseIterable, Comparable, Hashable, Sendable {
-  /// None: attributes alone carry the meaning.
+  /// No colour. Text attributes alone convey meaning.
   case monochrome
-  /// The sixteen ANSI colours.
+  /// The 16 ANSI colours.
   case ansi16
-  /// xterm's 256.
+  /// The xterm 256-colour palette.
   case indexed256
-  /// 24 bits.
   case trueColor
 
-  /// Fewer colours come first.
   public static func < (left: ColorDepth, right: ColorDepth) -> Bool { left.rawValue < right.rawValue }
 }

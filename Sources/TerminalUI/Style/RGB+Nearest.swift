@@ -1,15 +1,15 @@
 extension RGB {
-  /// The nearest of xterm's colours 16–255: the 6×6×6 cube and the ramp of greys. The first sixteen are left out, since people change them.
+  /// The nearest xterm colour in 16–255 (the 6×6×6 cube and the grey ramp). Colours 0–15 are excluded because users often redefine them.
   public var nearestIndexed: UInt8 {
     (16...255).min { distance(to: RGB(indexed: $0)) < distance(to: RGB(indexed: $1)) }!
   }
 
-  /// The nearest of the sixteen, taking xterm's values for them.
+  /// The nearest ANSI colour, assuming xterm's default palette.
   public var nearestANSI: ANSIColor {
     ANSIColor.allCases.min { distance(to: RGB(ansi: $0)) < distance(to: RGB(ansi: $1)) }!
   }
 
-  /// The value of one of xterm's colours from 16 up.
+  /// Creates the RGB value of an xterm palette colour. `indexed` must be at least 16.
   init(indexed: UInt8) {
     if indexed >= 232 {
       let grey = 8 + 10 * (indexed - 232)
@@ -21,7 +21,7 @@ extension RGB {
     }
   }
 
-  /// xterm's value of one of the sixteen.
+  /// Creates the RGB value of an ANSI colour in xterm's default palette.
   init(ansi: ANSIColor) {
     let values: [UInt32] = [
       0x000000, 0xCD0000, 0x00CD00, 0xCDCD00, 0x0000EE, 0xCD00CD, 0x00CDCD, 0xE5E5E5,

@@ -1,11 +1,8 @@
-/// A colour as a terminal is asked for it.
+/// A concrete colour that can be sent to the terminal.
 public enum ResolvedColor: Hashable, Sendable {
-  /// The terminal's own.
   case terminalDefault
-  /// One of the sixteen.
   case ansi(ANSIColor)
-  /// One of xterm's 256.
+  /// An index into the xterm 256-colour palette.
   case indexed(UInt8)
-  /// A 24-bit colour.
   case rgb(RGB)
 }

@@ -1,13 +1,9 @@
-/// A style as a terminal is asked for it.
+/// The concrete colours and attributes to send to the terminal for a style.
 public struct ResolvedStyle: Hashable, Sendable {
-  /// The colour of the strokes.
   public var foreground: ResolvedColor
-  /// The colour behind them.
   public var background: ResolvedColor
-  /// Bold, underline, reverse, dim.
   public var attributes: Attributes
 
-  /// A resolved style from its parts.
   public init(foreground: ResolvedColor = .terminalDefault, background: ResolvedColor = .terminalDefault, attributes: Attributes = []) {
     self.foreground = foreground
     self.background = background

@@ -1,15 +1,13 @@
-/// How a theme shows one role.
+/// The colours and attributes that a theme assigns to one role.
 public struct RoleStyle: Hashable, Sendable {
-  /// The colour of the strokes.
   public var foreground: ThemeColor
-  /// The colour behind them.
   public var background: ThemeColor
-  /// Attributes wherever there are colours.
+  /// The attributes used when colour is available.
   public var attributes: Attributes
-  /// Attributes where there are none, so that what colour told is not lost.
+  /// The attributes used in monochrome, to preserve distinctions that colour would otherwise convey.
   public var monochromeAttributes: Attributes
 
-  /// A role's look from its parts. Without attributes for monochrome, the others hold there too.
+  /// `monochromeAttributes` defaults to `attributes`.
   public init(
     foreground: ThemeColor = .terminalDefault, background: ThemeColor = .terminalDefault, attributes: Attributes = [],
     monochromeAttributes: Attributes? = nil
@@ -20,6 +18,5 @@ public struct RoleStyle: Hashable, Sendable {
     self.monochromeAttributes = monochromeAttributes ?? attributes
   }
 
-  /// The attributes that hold at a depth.
   func attributes(at depth: ColorDepth) -> Attributes { depth == .monochrome ? monochromeAttributes : attributes }
 }

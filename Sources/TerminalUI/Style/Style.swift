@@ -1,23 +1,20 @@
-/// How a cell is meant: its role, the role of the surface that it lies on, and attributes of its own.
+/// The semantic style of a cell: its role, the role of its background surface, and any extra attributes.
 public struct Style: Hashable, Sendable {
-  /// Gives the foreground.
+  /// Determines the foreground.
   public var role: StyleRole
-  /// Gives the background, when the text lies on something with a background of its own, as a status bar. Without it, writing keeps the surface
-  /// that the cell has.
+  /// Determines the background for text on a surface such as the status bar. If nil, writing preserves the cell's existing surface.
   public var surface: StyleRole?
-  /// Added to the attributes that the theme gives the role.
+  /// Added to the attributes that the theme assigns to the role.
   public var attributes: Attributes
 
-  /// A style by its meaning.
   public init(_ role: StyleRole, _ attributes: Attributes = [], on surface: StyleRole? = nil) {
     self.role = role
     self.surface = surface
     self.attributes = attributes
   }
 
-  /// Ordinary text.
   public static let text = Style(.text)
 
-  /// The same style on another surface.
+  /// Returns this style with a different surface.
   public func on(_ surface: StyleRole?) -> Style { Style(role, attributes, on: surface) }
 }

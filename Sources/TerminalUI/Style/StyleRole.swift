@@ -1,116 +1,109 @@
-/// What a piece of the screen means. Themes give each role its colours; nothing else names a colour.
+/// The meaning of a UI element. Themes map roles to colours, and no other code refers to colours directly.
 public enum StyleRole: String, CaseIterable, Hashable, Sendable {
-  // Plain parts of every screen.
-  /// Ordinary text.
+  // Common UI elements.
   case text
-  /// Text that may be overlooked: indices, notes, what is over.
+  /// Secondary text, such as indexes, notes and finished items.
   case dim
   /// A pane's title.
   case title
-  /// A heading inside a pane, a column's name.
+  /// A section or column heading inside a pane.
   case heading
-  /// The frame of a pane.
+  /// A pane's border.
   case border
-  /// The frame of the pane that has the keys.
+  /// The border of the pane with keyboard focus.
   case borderFocused = "border-focused"
-  /// What the cursor is on.
+  /// The selected item.
   case selection
-  /// The program's line at the top.
+  /// The status bar at the top of the screen.
   case statusBar = "status-bar"
-  /// What stands out in the line at the top.
+  /// Emphasized text in the status bar.
   case statusBarStrong = "status-bar-strong"
-  /// The line of keys at the bottom.
+  /// The key hint bar at the bottom of the screen.
   case keyHint = "key-hint"
-  /// A key's name in the line at the bottom and in the help.
+  /// A key name in the hint bar or the help.
   case key
-  /// A pane's tab that is not shown.
+  /// An inactive tab.
   case tab
-  /// A pane's tab that is shown.
+  /// The active tab.
   case tabActive = "tab-active"
 
-  // Entries of the log.
-  /// An entry that the node approved by itself, on the fast track.
+  // Log entries.
+  /// An entry that the node approved itself on the fast track.
   case selfApproved = "self-approved"
   /// An entry that the leader approved.
   case leaderApproved = "leader-approved"
-  /// An entry that differs from what the leader holds.
+  /// An entry that conflicts with the leader's log.
   case conflict
   /// Committed on the fast track.
   case committedFast = "committed-fast"
   /// Committed on the classic track.
   case committedClassic = "committed-classic"
-  /// Nothing here.
+  /// An index with no entry.
   case missing
-  /// How far a node has applied.
+  /// A node's applied index.
   case applied
 
   // Nodes.
-  /// The leader.
   case leader
   /// A candidate or pre-candidate.
   case candidate
-  /// A node that follows.
   case follower
-  /// A node that is down.
   case crashed
-  /// A learner.
   case learner
 
   // Messages and links.
-  /// A message on its way.
+  /// A message in flight.
   case message
-  /// A message that a person holds back.
+  /// A message held by the user.
   case messageHeld = "message-held"
-  /// A message that is lost.
+  /// A dropped message.
   case messageLost = "message-lost"
-  /// A link that is cut.
+  /// A disconnected link.
   case linkCut = "link-cut"
 
   // Votes.
-  /// Votes that are in.
+  /// Votes received.
   case tallyFilled = "tally-filled"
-  /// Votes that are on their way.
+  /// Votes in flight.
   case tallyPending = "tally-pending"
-  /// Votes that are not there.
+  /// Missing votes.
   case tallyEmpty = "tally-empty"
-  /// A threshold that is reached.
+  /// A threshold that has been reached.
   case reached
-  /// How much is missing to a threshold.
+  /// The number of votes still needed to reach a threshold.
   case shortfall
 
   // Events and the timeline.
-  /// Why something happened: a rule and its numbers.
+  /// The explanation of an event: the rule that applied and the numbers involved.
   case explanation
-  /// The line of the run.
+  /// The timeline's axis.
   case timeline
   /// An election, a decision or a commit on the timeline.
   case milestone
   /// A fault on the timeline.
   case fault
-  /// Where in the run the screen is.
+  /// The current position on the timeline.
   case timelineHead = "timeline-head"
   /// A branch of the run.
   case branch
 
-  // The person's side.
-  /// The prompt before what is typed.
+  // User input and feedback.
+  /// The input prompt.
   case prompt
-  /// What is typed.
+  /// Text typed by the user.
   case input
-  /// A suggestion that Enter or Tab takes.
+  /// A suggestion that Enter or Tab accepts.
   case suggestion
-  /// What a search found.
+  /// A search match.
   case match
-  /// A value that a sentence names.
+  /// A quoted value within a sentence.
   case value
-  /// A notice that all is well.
   case success
-  /// Something to be careful with.
   case warning
-  /// Something went wrong, or a safety property is broken.
+  /// An error or a safety violation.
   case error
 
-  /// One letter that stands for the role in pictures of styles: a full stop for plain text, then `A…Z` and `a…z` in the order of declaration.
+  /// The letter that represents this role in ``CellBuffer/rolePicture()``: `.` for plain text, then `A…Z` and `a…z` in declaration order.
   public var letter: Character { Self.letters[self]! }
 
   private static let letters: [StyleRole: Character] = {

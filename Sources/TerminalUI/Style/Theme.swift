@@ -1,29 +1,29 @@
-/// A look for every role.
+/// Maps each style role to colours and attributes.
 public struct Theme: Hashable, Sendable {
-  /// What a person calls it.
   public var name: String
-  /// What it is for, in one line.
+  /// A one-line description.
   public var summary: String
   private var styles: [StyleRole: RoleStyle]
 
-  /// A theme from the looks of its roles; a role that is not named is shown in the terminal's own colours, without attributes.
+  /// Roles missing from `styles` use the terminal's default colours and no attributes.
   public init(name: String, summary: String = "", styles: [StyleRole: RoleStyle] = [:]) {
     self.name = name
     self.summary = summary
     self.styles = styles
   }
 
-  /// The look of a role.
   public subscript(role: StyleRole) -> RoleStyle {
     get { styles[role] ?? RoleStyle() }
     set { styles[role] = newValue }
   }
 
-  /// Whether the theme itself names the role.
+  /// Returns whether the theme sets a style for `role` explicitly.
   public func defines(_ role: StyleRole) -> Bool { styles[role] != nil }
 
-  /// What to ask of a terminal of that depth for a style. The background comes from the surface where there is one; a reversed surface stays
-  /// reversed, a bold one does not make its text bold. Where neither role nor surface has a colour, ordinary text's holds.
+  /// Resolves a style to concrete colours and attributes at the given colour depth.
+  ///
+  /// The surface, if any, supplies the background. Text inherits reverse and underline from its surface, but not bold. If neither the role
+  /// nor the surface sets a colour, that of the `text` role is used.
   public func resolve(_ style: Style, at depth: ColorDepth) -> ResolvedStyle {
     let look = self[style.role]
     let ground = self[style.surface ?? style.role]

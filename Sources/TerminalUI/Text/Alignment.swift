@@ -1,9 +1,7 @@
-/// Where text stands in room wider than itself.
+/// Horizontal text alignment.
 public enum Alignment: Hashable, Sendable, CaseIterable {
-  /// At the left edge.
   case left
-  /// In the middle; an odd column goes to the right.
+  /// If the padding is odd, the extra column goes on the right.
   case center
-  /// At the right edge.
   case right
 }

@@ -1,20 +1,20 @@
-/// What one cell (or a wide pair of cells) shows: a spacing scalar with the marks that sit on it.
+/// The content of one cell, or two for a wide character: a spacing scalar and its combining marks.
 struct CellGlyph: Hashable, Sendable {
-  /// The character; never a control character, never wider than ``width``.
+  /// Never a control character, and never wider than ``width``.
   var character: Character
   /// One or two columns.
   var width: Int
 
-  /// Stands where something that cannot be shown was: a control character, an unassigned or private scalar.
+  /// Replaces unprintable scalars: control characters, unassigned code points and private-use code points.
   static let replacement = CellGlyph(character: "\u{FFFD}", width: 1)
 
-  /// Marks above this number are dropped: terminals keep few in a cell, and a payload may stack any number.
+  /// Combining marks beyond this limit are dropped. Terminals store only a few per cell, but a payload can contain any number.
   static let marksMax = 4
 
-  /// The glyphs that show a character, nearly always one.
+  /// Returns the glyphs that display a character. There is almost always exactly one.
   ///
-  /// Terminals lay text out scalar by scalar, not by grapheme clusters: a joined emoji or a flag is several glyphs here, as it is there, so
-  /// that columns stay true. Joiners, direction marks and variation selectors are dropped; they would change widths behind the grid's back.
+  /// Terminals lay out text by scalar rather than by grapheme cluster, so a ZWJ emoji sequence or a flag is split into several glyphs to
+  /// keep columns aligned. Joiners, direction marks and variation selectors are dropped because they could change the rendered width.
   static func glyphs(of character: Character) -> [CellGlyph] {
     if let single = single(character) { return [single] }
     var glyphs: [CellGlyph] = []
@@ -35,8 +35,8 @@ struct CellGlyph: Hashable, Sendable {
     return glyphs
   }
 
-  /// The glyph of a character that is surely one: ASCII, or a line, block or pattern of dots that frames, gauges and diagrams are made of. Nearly
-  /// everything on a screen.
+  /// Fast path for characters known to be a single glyph: ASCII and the box-drawing, block and braille characters. These make up almost all
+  /// of the UI. Returns nil for anything else.
   static func single(_ character: Character) -> CellGlyph? {
     let scalars = character.unicodeScalars
     let first = scalars[scalars.startIndex]
@@ -56,7 +56,7 @@ struct CellGlyph: Hashable, Sendable {
   private mutating func add(mark: Unicode.Scalar) {
     var scalars = String.UnicodeScalarView(character.unicodeScalars)
     scalars.append(mark)
-    // A mark that does not join its base into one grapheme would become a character of its own; it is left out.
+    // Drop a mark that doesn't form a single grapheme cluster with its base.
     let text = String(scalars)
     if text.count == 1 { character = Character(text) }
   }

@@ -1,4 +1,4 @@
-/// Gathers characters into words and words into lines.
+/// Word-wraps styled text, one character at a time.
 struct LineWrapper {
   let width: Int
   let indent: Int
@@ -41,7 +41,7 @@ struct LineWrapper {
   private mutating func endWord() {
     guard !word.isEmpty else { return }
     if lineColumns + spaceColumns + wordColumns > width && lineHasWord { endLine(indenting: true) }
-    // Spaces at the start of the text are the author's own indentation; those at a break vanish.
+    // Keep leading spaces, which are deliberate indentation. Spaces at a wrap point are dropped.
     if lineColumns + spaceColumns + wordColumns <= width {
       line += space
       lineColumns += spaceColumns

@@ -1,9 +1,10 @@
-/// Text for a terminal that no screen lies between: lines of words, some of which come from files, tokens and values of other people.
+/// Sanitizes text that is printed directly to the terminal and may include untrusted content from files, tokens or values.
 public enum PlainText {
-  /// The text with nothing in it that a terminal would obey: control characters but for line feeds and tabs, and marks that turn the direction of
-  /// writing, are written as `\x1b` and `\u{202e}`.
+  /// Escapes characters that a terminal would interpret. Control characters other than line feed and tab are written like `\x1b`, and
+  /// bidirectional formatting characters like `\u{202e}`.
   ///
-  /// - Parameter isDocument: Whether the text has a grammar of its own, in which a backslash may mean something else. U+FFFD stands there then.
+  /// - Parameter isDocument: Pass true if the text has its own syntax, in which a backslash may be significant. The characters are then
+  ///   replaced with U+FFFD instead.
   public static func harmless(_ text: String, isDocument: Bool = false) -> String {
     if text.utf8.allSatisfy({ ($0 >= 0x20 && $0 < 0x7F) || $0 == 0x0A }) { return text }
     var result = String.UnicodeScalarView()
@@ -17,7 +18,7 @@ public enum PlainText {
     return String(result)
   }
 
-  /// How a scalar is written that must not reach a terminal; nil for all others.
+  /// Returns the escaped form of a scalar that must not reach the terminal, or nil if the scalar is safe.
   private static func written(_ scalar: Unicode.Scalar) -> String? {
     switch scalar.value {
     case 0x09, 0x0A: nil

@@ -1,15 +1,15 @@
-/// What a scalar does in a grid of cells.
+/// How a Unicode scalar is laid out in the cell grid.
 enum ScalarKind: Hashable, Sendable {
-  /// Takes one or two columns of its own.
+  /// Occupies one or two columns.
   case spacing(width: Int)
-  /// Sits on the scalar before it.
+  /// Combines with the preceding scalar.
   case mark
-  /// Has no picture and no width, and is left out.
+  /// Invisible and zero-width, so it is omitted.
   case dropped
-  /// Must not reach a terminal as it is.
+  /// Must not be sent to the terminal unchanged.
   case unshowable
 
-  /// Sorts a scalar by its general category and width.
+  /// Classifies a scalar by its general category and width.
   init(_ scalar: Unicode.Scalar) {
     switch scalar.value {
     case 0x20..<0x7F:

@@ -1,14 +1,14 @@
 extension Character {
-  /// The columns that the character takes in a grid of cells.
+  /// The display width in terminal columns.
   public var columns: Int { CellGlyph.single(self)?.width ?? CellGlyph.glyphs(of: self).reduce(0) { $0 + $1.width } }
 }
 
 extension StringProtocol {
-  /// The columns that the text takes in a grid of cells. Linear in its length.
+  /// The display width in terminal columns. Takes O(n) time.
   public var columns: Int { singleCellCount ?? reduce(0) { $0 + $1.columns } }
 
-  /// The longest start of the text that fits in so many columns, cut between grapheme clusters. When something is cut and there is room for
-  /// it, `ellipsis` stands at the end.
+  /// Truncates the text to `columnsMax` columns at a grapheme cluster boundary. Truncated text ends with `ellipsis` if there is room for
+  /// it.
   public func cut(toColumns columnsMax: Int, ellipsis: String = "") -> String {
     if columns <= columnsMax { return String(self) }
     let room = columnsMax - ellipsis.columns
@@ -24,7 +24,7 @@ extension StringProtocol {
     return kept + ellipsis
   }
 
-  /// The text cut or padded with spaces to exactly so many columns.
+  /// Truncates the text or pads it with spaces to exactly `width` columns.
   public func padded(toColumns width: Int, _ alignment: Alignment = .left, ellipsis: String = "") -> String {
     let text = cut(toColumns: width, ellipsis: ellipsis)
     let space = Swift.max(0, width - text.columns)

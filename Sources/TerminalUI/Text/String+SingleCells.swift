@@ -1,6 +1,6 @@
 extension Unicode.Scalar {
-  /// Whether it is a character of one column wherever it stands beside others like it: printable ASCII, and the lines, blocks, dots and low digits
-  /// that frames, gauges, diagrams and terms are made of. Nearly everything on a screen.
+  /// Whether this scalar always occupies one column and never combines with others like it. True for printable ASCII, subscript digits, and
+  /// box-drawing, block and braille characters, which make up almost all of the UI.
   var isSingleCell: Bool {
     switch value {
     case 0x20..<0x7F, 0x2080...0x2089, 0x2500...0x25FC, 0x2800...0x28FF: true
@@ -10,7 +10,7 @@ extension Unicode.Scalar {
 }
 
 extension StringProtocol {
-  /// The columns of a text that is made of such scalars only; nil for any other text, which has to be taken apart into characters.
+  /// The display width if every scalar is `isSingleCell`. Otherwise nil, and the text must be measured character by character.
   var singleCellCount: Int? {
     var count = 0
     for scalar in unicodeScalars {

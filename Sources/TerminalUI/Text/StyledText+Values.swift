@@ -1,7 +1,7 @@
 extension StyledText {
-  /// The text with everything in single quotation marks, such as ‘x’, in the role of a value.
+  /// A copy in which single-quoted text, such as ‘x’, has the `value` role.
   var markingValues: StyledText {
-    // The last byte of ‘. Few lines have one, and every line is asked.
+    // 0x98 is the last UTF-8 byte of ‘. This runs for every line and few contain a quote, so exit early.
     guard spans.contains(where: { $0.style.role != .value && $0.text.utf8.contains(0x98) }) else { return self }
     var result = StyledText()
     var isInside = false

@@ -1,6 +1,6 @@
 extension StyledText {
-  /// The text broken into lines of at most `width` columns, at spaces where there are any and at newlines always; a word longer than a line is
-  /// cut between characters. Lines after the first begin `hangingIndent` columns in. A width below 1 gives no lines.
+  /// Wraps the text to at most `width` columns, breaking at newlines and, where possible, at spaces. A word longer than a line is split
+  /// between characters. Continuation lines are indented by `hangingIndent`. Returns no lines if `width` is less than 1.
   public func wrapped(toColumns width: Int, hangingIndent: Int = 0) -> [StyledText] {
     guard width > 0 else { return [] }
     if isLine(within: width) { return [self] }
@@ -11,7 +11,7 @@ extension StyledText {
     return wrapper.finish()
   }
 
-  /// Whether nothing is to be broken, and nothing to be left out at the end.
+  /// Fast check for text that fits on one line and has no trailing space to trim.
   private func isLine(within width: Int) -> Bool {
     var columns = 0
     for span in spans {

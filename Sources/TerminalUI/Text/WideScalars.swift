@@ -1,8 +1,8 @@
-/// The scalars that a terminal shows two columns wide.
+/// The scalars that terminals display two columns wide.
 ///
-/// Swift's standard library knows general categories and emoji, but not the East Asian Width property (Unicode Standard Annex 11), and this
-/// module may not ask the C library: it must give the same picture on every machine. The blocks below are those whose assigned scalars are
-/// `W` or `F`; unassigned ones inside them count as wide too, as the annex asks. Wide emoji are found by their property, not by this table.
+/// The Swift standard library exposes general categories and emoji properties, but not East Asian Width (Unicode Standard Annex #11). The C
+/// library isn't an option, because rendering must be identical on every machine. The table lists the blocks whose assigned scalars are `W`
+/// or `F`. As the annex specifies, unassigned scalars in those blocks are also wide. Wide emoji are detected by property instead.
 enum WideScalars {
   private static let ranges: [ClosedRange<UInt32>] = [
     0x1100...0x115F,  // Hangul Jamo, initial consonants
@@ -25,7 +25,7 @@ enum WideScalars {
     0x30000...0x3FFFD,  // plane 3
   ]
 
-  /// Whether the scalar takes two columns. A binary search; below U+1100 nothing is wide.
+  /// Returns whether the scalar is two columns wide, using a binary search. No scalar below U+1100 is wide.
   static func contains(_ scalar: Unicode.Scalar) -> Bool {
     if scalar.value < 0x1100 { return false }
     if scalar.properties.isEmojiPresentation && !isRegionalIndicator(scalar) { return true }
@@ -38,6 +38,6 @@ enum WideScalars {
     return low < ranges.count && ranges[low].contains(scalar.value)
   }
 
-  /// The letters that flags are made of are drawn one by one, each in one column.
+  /// Regional indicators, which form flag emoji, are drawn individually and take one column each.
   private static func isRegionalIndicator(_ scalar: Unicode.Scalar) -> Bool { (0x1F1E6...0x1F1FF).contains(scalar.value) }
 }

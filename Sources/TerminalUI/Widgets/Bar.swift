@@ -1,20 +1,17 @@
-/// One line on a surface of its own: text at the left, text at the right. The left gives way when both do not fit.
+/// A single-line bar, such as the status bar, with left- and right-aligned text. The left text is truncated if both don't fit.
 public struct Bar: Hashable, Sendable {
-  /// What it lies on.
+  /// The role that supplies the background.
   public var surface: StyleRole
-  /// From the left edge on.
   public var left: StyledText
-  /// Up to the right edge.
   public var right: StyledText
 
-  /// A bar such as the status line.
   public init(_ surface: StyleRole, left: StyledText, right: StyledText = StyledText()) {
     self.surface = surface
     self.left = left
     self.right = right
   }
 
-  /// Draws it over the first row of a rectangle.
+  /// Draws the bar in the first row of `rect`.
   public func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) {
     let line = rect.row(0)
     buffer.fill(line, surface: surface)
@@ -26,7 +23,7 @@ public struct Bar: Hashable, Sendable {
     buffer.write(plainOnSurface(glyphs.show(left)), row: 0, in: room, ellipsis: glyphs.ellipsis)
   }
 
-  /// Plain text takes the look of the bar itself.
+  /// Gives unstyled text the bar's own role.
   private func plainOnSurface(_ text: StyledText) -> StyledText {
     text.restyled { $0.role == .text ? Style(surface, $0.attributes, on: $0.surface) : $0 }
   }

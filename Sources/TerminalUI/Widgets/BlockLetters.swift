@@ -1,21 +1,19 @@
-/// Text in letters of several rows, to be read from the back of a room. Letters, digits and a few signs; anything else is a space.
+/// Large banner text, readable from across a room. Supports letters, digits and a few symbols. Other characters are drawn as spaces.
 ///
-/// The largest form that fits is drawn: pixels of two columns, half blocks, pixels of one column (all there is in ASCII), letters with spaces
-/// between them, and at last the text as it is.
+/// Uses the first of these forms that fits: two-column pixels, half blocks (not available in ASCII), one-column pixels, letter-spaced text,
+/// and plain text.
 public struct BlockLetters: Hashable, Sendable {
-  /// What is written; small letters are written as capitals.
+  /// Lowercase letters are drawn as capitals.
   public var text: String
-  /// How it looks.
   public var style: Style
 
-  /// Text in a style.
   public init(_ text: String, _ style: Style) {
     self.text = text
     self.style = style
   }
 
-  /// Draws it from the left edge on, as large as fits.
-  /// - Returns: The columns that it took.
+  /// Draws the text left-aligned, as large as will fit.
+  /// - Returns: The number of columns used.
   @discardableResult
   public func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) -> Int {
     let rows = Self.pixels(of: text)
@@ -45,7 +43,7 @@ public struct BlockLetters: Hashable, Sendable {
 
   private static let pixelRows = 5
 
-  /// Rows of pixels: as many a letter as it needs to be told from others, and one between letters.
+  /// Rasterizes the text into rows of pixels. Letters vary in width and are separated by one pixel.
   private static func pixels(of text: String) -> [[Bool]] {
     let shapes = text.uppercased().map { letters[$0] ?? blank }
     return (0..<pixelRows).map { row in
@@ -53,7 +51,7 @@ public struct BlockLetters: Hashable, Sendable {
     }
   }
 
-  /// Two rows of pixels in a row of cells.
+  /// Packs two rows of pixels into each row of cells.
   private static func halfBlocks(_ rows: [[Bool]]) -> [String] {
     stride(from: 0, to: pixelRows, by: 2).map { top in
       rows[top].indices.map { column in
@@ -70,7 +68,7 @@ public struct BlockLetters: Hashable, Sendable {
 
   private static let blank = Array(repeating: [false, false, false], count: pixelRows)
 
-  /// Five rows of pixels a letter, from the top.
+  /// The bitmap font: five rows per letter, from top to bottom.
   private static let letters: [Character: [[Bool]]] = {
     let shapes: [(Character, String)] = [
       ("A", "010 101 111 101 101"), ("B", "110 101 110 101 110"), ("C", "011 100 100 100 011"), ("D", "1100 1010 1001 1010 1100"),

@@ -1,15 +1,13 @@
-/// A bar of counted things: votes that are in, on their way, and not there.
+/// A progress bar for votes, showing how many are received, in flight and missing.
 public struct Gauge: Hashable, Sendable {
-  /// How many are in.
+  /// The number received.
   public var filled: Int
-  /// How many are on their way.
+  /// The number in flight.
   public var pending: Int
-  /// How many there can be.
   public var total: Int
-  /// The look of those that are in.
+  /// The role of the filled part.
   public var role: StyleRole
 
-  /// A bar of `total` cells.
   public init(filled: Int, pending: Int = 0, total: Int, role: StyleRole = .tallyFilled) {
     self.filled = filled
     self.pending = pending
@@ -17,7 +15,7 @@ public struct Gauge: Hashable, Sendable {
     self.role = role
   }
 
-  /// The bar as text, one cell for each thing.
+  /// Renders the bar as text, one cell per vote.
   public func text(glyphs: GlyphSet) -> StyledText {
     let full = max(0, min(filled, total))
     let half = max(0, min(pending, total - full))

@@ -1,13 +1,12 @@
-/// The line of keys at the bottom of the screen. Hints that do not fit whole are left out, the last first.
+/// The row of key hints at the bottom of the screen. Trailing hints that don't fit completely are omitted.
 public struct KeyHintBar: Hashable, Sendable {
-  /// The hints, the most useful first.
+  /// Ordered from most to least useful.
   public var hints: [KeyHint]
 
-  /// A bar of hints.
   public init(_ hints: [KeyHint]) { self.hints = hints }
 
-  /// Draws it over the first row of a rectangle.
-  /// - Returns: Where each visible hint stands, in the order given, so that a click can find it.
+  /// Draws the bar in the first row of `rect`.
+  /// - Returns: The rectangle of each visible hint, in order, for mouse hit testing.
   @discardableResult
   public func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) -> [Rect] {
     let line = rect.row(0)

@@ -1,26 +1,26 @@
-/// One line of text that a person edits, with what was entered before.
+/// A single-line text editor with history.
 public struct LineEditor: Hashable, Sendable {
-  /// What a key did to the line.
+  /// The result of handling a key.
   public enum Outcome: Hashable, Sendable {
-    /// The text or the cursor changed, or could have.
+    /// The text or cursor position may have changed.
     case edited
-    /// The line is finished.
+    /// The user submitted the line.
     case submitted(String)
-    /// The person gave it up.
+    /// The user cancelled editing.
     case cancelled
-    /// The key means nothing here; it is another's.
+    /// The editor doesn't use this key, so the caller should handle it.
     case ignored
   }
 
   private var characters: [Character]
-  /// Where the next character goes, as a number of characters from the start.
+  /// The insertion point, as a character offset from the start of the line.
   public private(set) var cursor: Int
-  /// Lines entered before, the oldest first.
+  /// Previously entered lines, oldest first.
   public private(set) var history: [String]
   private var historyPosition: Int
   private var draft: [Character] = []
 
-  /// An editor with some text, its cursor at the end.
+  /// Creates an editor with the cursor at the end of `text`.
   public init(text: String = "", history: [String] = []) {
     characters = Array(text)
     cursor = characters.count
@@ -28,19 +28,18 @@ public struct LineEditor: Hashable, Sendable {
     historyPosition = history.count
   }
 
-  /// The line as it is.
   public var text: String { String(characters) }
 
-  /// The part of the line before the cursor: what completion looks at.
+  /// The text before the cursor, which is the input to completion.
   public var textBeforeCursor: String { String(characters[..<cursor]) }
 
-  /// Puts another text in place of the line, the cursor at its end.
+  /// Replaces the text and moves the cursor to the end.
   public mutating func replace(with text: String) {
     characters = Array(text)
     cursor = characters.count
   }
 
-  /// Empties the line and keeps it as the newest of the history, unless it is empty or the same as the newest.
+  /// Adds the line to the history and clears it. Empty lines and consecutive duplicates aren't added.
   public mutating func remember() {
     if !characters.isEmpty && history.last != text { history.append(text) }
     replace(with: "")
@@ -48,7 +47,7 @@ public struct LineEditor: Hashable, Sendable {
     draft = []
   }
 
-  /// Does what a key says. Enter hands the line over and leaves it as it is; ``remember()`` then clears it.
+  /// Handles a key press. Enter submits the line without clearing it. Call ``remember()`` to clear it.
   public mutating func handle(_ key: KeyEvent) -> Outcome {
     switch key {
     case .character(let character): insert(character)
@@ -74,7 +73,7 @@ public struct LineEditor: Hashable, Sendable {
   }
 
   private mutating func insert(_ character: Character) {
-    // A combining mark that is typed joins the character before it; the line is kept as graphemes.
+    // The line is stored as grapheme clusters, so a combining mark merges with the preceding character.
     if cursor > 0, (String(characters[cursor - 1]) + String(character)).count == 1 {
       characters[cursor - 1] = Character(String(characters[cursor - 1]) + String(character))
     } else {
@@ -83,7 +82,7 @@ public struct LineEditor: Hashable, Sendable {
     }
   }
 
-  /// Puts a text in at the cursor. The line stays one: what ends a line in the text becomes a space.
+  /// Inserts pasted text at the cursor, replacing line breaks with spaces.
   private mutating func insert(pasted text: String) {
     let line = text.split(whereSeparator: \.isNewline).joined(separator: " ").filter { !$0.unicodeScalars.allSatisfy(Self.isControl) }
     guard let first = line.first else { return }

@@ -1,26 +1,25 @@
-/// Which row of a list is selected, and where its window stood last.
+/// The selection and scroll position of a list.
 public struct ListCursor: Hashable, Sendable {
-  /// The selected row, from zero.
+  /// The zero-based index of the selected row.
   public var selected: Int
-  /// The row at the top of the window, as far as the list allows it.
+  /// The preferred first visible row. Clamped to the list when drawing.
   public var offset: Int
 
-  /// A cursor on a row.
   public init(selected: Int = 0, offset: Int = 0) {
     self.selected = selected
     self.offset = offset
   }
 
-  /// Moves by so many rows within a list of `count`, stopping at the ends.
+  /// Moves the selection by `rows`, stopping at either end of a list of `count` rows.
   public mutating func move(by rows: Int, count: Int) {
     let (target, overflowed) = selected.addingReportingOverflow(rows)
     selected = clamp(overflowed ? (rows < 0 ? 0 : count - 1) : target, count: count)
   }
 
-  /// Moves to a row, or to the nearest one that there is.
+  /// Selects `row`, clamped to the list.
   public mutating func move(to row: Int, count: Int) { selected = clamp(row, count: count) }
 
-  /// The rows that a window of `height` shows: as near to where it stood as the selected row allows.
+  /// Returns the rows visible in a viewport of `height` rows, scrolling as little as possible to show the selection.
   public func window(count: Int, height: Int) -> Range<Int> {
     guard count > 0, height > 0 else { return 0..<0 }
     let row = clamp(selected, count: count)
@@ -28,7 +27,7 @@ public struct ListCursor: Hashable, Sendable {
     return first..<min(count, first + height)
   }
 
-  /// Remembers where the window stands, so that it moves only when the cursor leaves it.
+  /// Saves the scroll position, so that the list scrolls only when the selection leaves the viewport.
   public mutating func settle(count: Int, height: Int) {
     selected = clamp(selected, count: count)
     offset = window(count: count, height: height).lowerBound

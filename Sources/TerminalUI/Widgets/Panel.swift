@@ -1,26 +1,24 @@
-/// A frame with a title, around a pane.
+/// A titled border around a pane.
 public struct Panel: Hashable, Sendable {
-  /// Stands in the upper edge.
+  /// Shown in the top border.
   public var title: StyledText
-  /// Stands at the right of the lower edge, as a position in a list.
+  /// Shown at the right of the bottom border, for example to give the position in a list.
   public var note: StyledText
-  /// Whether the pane has the keys.
+  /// Whether the pane has keyboard focus.
   public var isFocused: Bool
 
-  /// A panel by its title.
   public init(_ title: String, note: String = "", isFocused: Bool = false) {
     self.init(StyledText(title, .title), note: StyledText(note, .dim), isFocused: isFocused)
   }
 
-  /// A panel whose title has styles of its own.
   public init(_ title: StyledText, note: StyledText = StyledText(), isFocused: Bool = false) {
     self.title = title
     self.note = note
     self.isFocused = isFocused
   }
 
-  /// Draws the frame and clears what is inside.
-  /// - Returns: The room inside the frame, with a column of air on each side.
+  /// Draws the border and clears the interior.
+  /// - Returns: The content area, which has one column of padding on each side.
   @discardableResult
   public func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) -> Rect {
     buffer.fill(rect)

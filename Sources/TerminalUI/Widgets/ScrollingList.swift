@@ -1,15 +1,14 @@
-/// Rows of text, one of which is selected, in a window that follows the selection.
+/// A list of text rows that scrolls to keep the selection visible.
 public struct ScrollingList: Sendable {
-  /// How many rows there are.
   public var count: Int
-  /// The selection; nothing for a list that is only looked at, which then shows its first rows.
+  /// The selection, or nil for a non-interactive list, which shows its first rows.
   public var cursor: ListCursor?
-  /// Whether the selection is shown as such: only in the pane that has the keys.
+  /// Whether to highlight the selection. Only the focused pane does.
   public var showsSelection: Bool
-  /// The text of a row; asked for visible rows only.
+  /// Returns the text of a row. Called only for visible rows.
   public var row: @Sendable (Int) -> StyledText
 
-  /// A list of rows that are made when they are visible.
+  /// Creates a list whose rows are built lazily.
   public init(count: Int, cursor: ListCursor?, showsSelection: Bool = true, row: @escaping @Sendable (Int) -> StyledText) {
     self.count = count
     self.cursor = cursor
@@ -17,13 +16,13 @@ public struct ScrollingList: Sendable {
     self.row = row
   }
 
-  /// A list of rows that are there already.
+  /// Creates a list from existing rows.
   public init(_ rows: [StyledText], cursor: ListCursor?, showsSelection: Bool = true) {
     self.init(count: rows.count, cursor: cursor, showsSelection: showsSelection) { rows[$0] }
   }
 
-  /// Draws the visible rows. The last column shows an arrow in the first or last row when there is more above or below.
-  /// - Returns: The rows that are visible, the first at the top of the rectangle.
+  /// Draws the visible rows. Arrows in the last column indicate that there are more rows above or below.
+  /// - Returns: The range of visible rows.
   @discardableResult
   public func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) -> Range<Int> {
     let visible = (cursor ?? ListCursor()).window(count: count, height: rect.height)

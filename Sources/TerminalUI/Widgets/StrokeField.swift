@@ -1,21 +1,17 @@
-/// Lines at any angle over a rectangle of cells, finer than cells: dots of Braille patterns, two columns and four rows in each; or, where there
-/// is only ASCII, strokes such as `/`, `\` and `-`.
+/// A canvas for drawing lines at any angle with sub-cell resolution. Uses braille patterns (2×4 dots per cell), or falls back to ASCII
+/// strokes such as `/`, `\` and `-`.
 ///
-/// Places are counted in dots from the top left. What lies outside is clipped.
+/// Coordinates are in dots from the top left. Anything outside the canvas is clipped.
 public struct StrokeField: Sendable {
-  /// How a line is drawn.
   public enum Pattern: Hashable, Sendable {
-    /// Without gaps.
     case solid
-    /// In strokes with gaps.
     case dashed
-    /// In single dots.
     case dotted
   }
 
-  /// The dots in a cell, from left to right.
+  /// The width of a cell, in dots.
   public static let columnsInCell = 2
-  /// The dots in a cell, from top to bottom.
+  /// The height of a cell, in dots.
   public static let rowsInCell = 4
 
   private struct Mark: Sendable {
@@ -28,14 +24,13 @@ public struct StrokeField: Sendable {
   private let hasDots: Bool
   private var marks: [Mark]
 
-  /// An empty field.
   public init(size: Size, glyphs: GlyphSet) {
     self.size = size
     hasDots = !glyphs.isASCII && !glyphs.isConsole
     marks = Array(repeating: Mark(), count: size.width * size.height)
   }
 
-  /// Draws a line, over whatever is there.
+  /// Draws a line on top of the existing content.
   public mutating func line(from start: Point, to end: Point, _ style: Style, _ pattern: Pattern = .solid) {
     let (width, height) = (end.x - start.x, end.y - start.y)
     let steps = max(abs(width), abs(height), 1)
@@ -55,7 +50,7 @@ public struct StrokeField: Sendable {
     }
   }
 
-  /// The steps of a line that may lie inside. A message that has waited for long begins far to the left.
+  /// Skips the steps of a line that are off screen. The line for a long-delayed message can start far to the left.
   private func stepsInSight(_ steps: Int, from x: Int, width: Int) -> Range<Int> {
     guard width == steps else { return 0..<steps + 1 }
     return (-x..<size.width * Self.columnsInCell - x).clamped(to: 0..<steps + 1)
@@ -79,7 +74,7 @@ public struct StrokeField: Sendable {
     row == 3 ? (column == 0 ? 0x40 : 0x80) : 1 << UInt8(row + 3 * column)
   }
 
-  /// The ASCII stroke for the rows of dots that a line passes within one cell.
+  /// Chooses an ASCII stroke from the dot rows that a line crosses within one cell.
   private static func stroke(_ rows: ClosedRange<Int>, isSteep: Bool, isFalling: Bool) -> Character {
     if isSteep { return "|" }
     if rows.count > 2 { return isFalling ? "\\" : "/" }
@@ -89,9 +84,9 @@ public struct StrokeField: Sendable {
 }
 
 extension StrokeField {
-  /// Draws the lines on cells. Blank cells stay what they are.
+  /// Copies the lines into `buffer`, leaving cells that no line crosses unchanged.
   ///
-  /// - Parameter rules: rows of cells with a horizontal line in their middle, which goes on where a stroke crosses it.
+  /// - Parameter rules: The rows that contain a horizontal divider. The divider stays continuous where a line crosses it.
   public func draw(in rect: Rect, rules: Set<Int> = [], on buffer: inout CellBuffer) {
     for row in 0..<min(size.height, rect.height) {
       let isRule = rules.contains(row)
