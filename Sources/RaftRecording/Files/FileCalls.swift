@@ -6,21 +6,21 @@
   import Musl
 #endif
 
-/// What the system's files are asked for. Nothing else in this module knows the system.
+/// Thin wrappers around the POSIX file and clock calls. This is the only platform-specific code in the module.
 enum FileCalls {
-  /// Why the last call failed, in the system's words.
+  /// A failed system call, described by `strerror`.
   struct Failure: Error { let reason: String }
 
   private static var failure: Failure { Failure(reason: String(cString: strerror(errno))) }
 
-  /// Makes a new file, and opens it to be written.
+  /// Creates a file and opens it for writing. Fails if the file already exists.
   static func create(_ path: String) throws(Failure) -> Int32 {
     let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
     if file < 0 { throw failure }
     return file
   }
 
-  /// Writes all of the bytes at the end of a file.
+  /// Appends all of `bytes`, retrying short and interrupted writes.
   static func append(_ bytes: [UInt8], to file: Int32) throws(Failure) {
     var done = 0
     while done < bytes.count {
@@ -31,29 +31,26 @@ enum FileCalls {
     }
   }
 
-  /// Closes a file.
   static func end(_ file: Int32) { _ = close(file) }
 
-  /// Cuts a file behind so many bytes.
+  /// Truncates a file to `count` bytes.
   static func cut(_ file: Int32, behind count: Int) { _ = ftruncate(file, off_t(count)) }
 
-  /// Removes a file.
   static func remove(_ path: String) { _ = unlink(path) }
 
-  /// How many bytes a file has; nil when there is none, or when it is a directory.
+  /// Returns a file's size in bytes, or nil if the path doesn't exist or is a directory.
   static func size(of path: String) -> Int? {
     var status = stat()
     guard stat(path, &status) == 0, status.st_mode & S_IFMT != S_IFDIR else { return nil }
     return Int(status.st_size)
   }
 
-  /// Whether there is a directory.
   static func isDirectory(_ path: String) -> Bool {
     var status = stat()
     return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
   }
 
-  /// The names in a directory, sorted.
+  /// Returns the sorted names of a directory's entries.
   static func names(in directory: String) throws(Failure) -> [String] {
     guard let list = opendir(directory) else { throw failure }
     defer { closedir(list) }
@@ -64,7 +61,6 @@ enum FileCalls {
     return names.filter { $0 != "." && $0 != ".." }.sorted()
   }
 
-  /// The bytes of a file.
   static func read(_ path: String) throws(Failure) -> [UInt8] {
     let file = open(path, O_RDONLY | O_CLOEXEC)
     if file < 0 { throw failure }
@@ -95,7 +91,7 @@ enum FileCalls {
     #endif
   }
 
-  /// The time of day, in microseconds since 1970.
+  /// The wall-clock time, in microseconds since the Unix epoch.
   static var microseconds: UInt64 {
     var time = timespec()
     clock_gettime(CLOCK_REALTIME, &time)

@@ -1,7 +1,7 @@
 extension Recording {
-  /// The recordings that paths name: files, and directories with some.
+  /// Loads the recordings at the given paths, which may be files or directories.
   ///
-  /// - Throws: ``UnusableRecordings``, naming the file and what is wrong with it.
+  /// - Throws: ``UnusableRecordings`` with the file name and the cause.
   package static func load(_ names: [String]) throws(UnusableRecordings) -> [Recording] {
     let paths: [String]
     do throws(RecordingError) { paths = try RecordingFiles.paths(in: names) } catch { throw UnusableRecordings(description: "\(error)") }

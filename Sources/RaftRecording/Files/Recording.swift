@@ -1,40 +1,38 @@
 import Raft
 import RaftCoding
 
-/// A recording of a node, as it is read record by record.
+/// A sequential reader for one node's recording.
 package struct Recording: Sendable {
-  /// How a recording ends.
+  /// The state of the end of a recording.
   package enum Ending: Hashable, Sendable {
-    /// Behind a whole record.
+    /// The last record is complete.
     case whole
-    /// Within a record that begins at this byte: the process was killed or the disk was full, or the file was cut.
+    /// The last record, which starts at this offset, is incomplete: the process was killed, the disk was full or the file was truncated.
     case torn(byte: Int)
   }
 
-  /// The file's name, for messages.
+  /// The file name, for error messages.
   package let name: String
-  /// What it says first.
   package let heading: Heading
-  /// How it ends, once the end was read.
+  /// Nil until the reader reaches the end.
   package private(set) var ending: Ending?
-  /// The time of the last record, in microseconds since 1970.
+  /// The timestamp of the last record read, in microseconds since the Unix epoch.
   package private(set) var time: UInt64
 
-  /// Whether more of it may come, since the node runs.
+  /// Whether this is a live stream that may still deliver more data.
   package private(set) var isOpen = false
-  /// Why the node's stream has ended, if it was one.
+  /// The reason that a live stream ended. Nil for files.
   private(set) var endOfStream: String?
 
   private var bytes: [UInt8]
   private var position: Int
   private var sum: UInt32 = 0
-  /// How many bytes were there before those that are kept.
+  /// The number of consumed bytes discarded from the front of `bytes`.
   private var forgottenByteCount = 0
 
-  /// How many bytes it has.
   package var byteCount: Int { bytes.count }
 
-  /// Reads a file's heading.
+  /// Loads a file and decodes its header.
   ///
   /// - Throws: ``RecordingError``.
   package init(path: String) throws(RecordingError) {
@@ -43,7 +41,7 @@ package struct Recording: Sendable {
     try self.init(bytes, name: path)
   }
 
-  /// Reads the heading of a recording.
+  /// Decodes the header of an in-memory recording.
   ///
   /// - Throws: ``RecordingError``.
   package init(_ bytes: [UInt8], name: String) throws(RecordingError) {
@@ -57,7 +55,7 @@ package struct Recording: Sendable {
     time = heading.time
   }
 
-  /// The next record; nil at the end.
+  /// Returns the next record, or nil at the end.
   ///
   /// - Throws: ``RecordingError/damaged(_:)``.
   package mutating func next() throws(RecordingError) -> RecordedItem? {
@@ -78,7 +76,7 @@ package struct Recording: Sendable {
     return item
   }
 
-  /// The next record's bytes; nil where there is no whole one.
+  /// Verifies and returns the bytes of the next record, or returns nil if the record is incomplete.
   private static func record(
     in bytes: [UInt8], _ position: inout Int, _ sum: inout UInt32, isOpen: Bool = false
   ) throws(RecordingError) -> ArraySlice<UInt8>? {
@@ -90,7 +88,7 @@ package struct Recording: Sendable {
     let end = start + Int(length)
     let found = bytes.withUnsafeBytes { CheckSum.sum(of: UnsafeRawBufferPointer(rebasing: $0[start..<end]), after: sum) }
     if found != expected || length == 0 {
-      // What a disk had not written yet when the power failed is mostly nothing but zeros.
+      // A bad last record or a zero-filled tail is a torn write: after a power failure, unwritten blocks usually read as zeros.
       if !isOpen && (end == bytes.count || bytes[position...].allSatisfy({ $0 == 0 })) { return nil }
       throw .damaged("the check sum of the record at byte \(position) is wrong")
     }
@@ -104,14 +102,14 @@ package struct Recording: Sendable {
   }
 }
 
-/// A recording that comes while its node runs.
+/// Live streams from a running node.
 extension Recording {
-  /// The longest heading or record that is taken from a stream.
+  /// The size limit for a header or record received from a stream.
   private static let byteCountMax = 1 << 30
 
-  /// Begins with what a node has sent so far; nil as long as its heading is not whole.
+  /// Starts reading a stream from the bytes received so far. Returns nil if the header is still incomplete.
   ///
-  /// - Throws: ``RecordingError``, with the node's own words if it has refused.
+  /// - Throws: ``RecordingError`` if the bytes aren't a valid recording.
   package init?(stream bytes: [UInt8], name: String) throws(RecordingError) {
     if !RecordingFormat.magic.starts(with: bytes.prefix(RecordingFormat.magic.count)) { throw .foreign }
     let start = RecordingFormat.magic.count + RecordingFormat.frameByteCount
@@ -123,7 +121,7 @@ extension Recording {
     isOpen = true
   }
 
-  /// Takes what comes next.
+  /// Appends newly received bytes.
   package mutating func append(_ more: [UInt8]) {
     if position > 1 << 16 {
       bytes.removeFirst(position)
@@ -132,12 +130,12 @@ extension Recording {
     bytes += more
   }
 
-  /// Nothing more comes, for this reason.
+  /// Marks the stream as ended and saves the reason.
   package mutating func end(because reason: String) { (isOpen, endOfStream) = (false, reason) }
 }
 
 extension RecordedItem {
-  /// Reads what stands behind a record's time; nil where there is nothing, and the reader says why.
+  /// Decodes the part of a record after its timestamp. On failure, returns nil and sets the reader's `problem`.
   fileprivate init?(reading reader: inout RecordReader) {
     var rest = reader
     if rest.number() == Self.markCode {

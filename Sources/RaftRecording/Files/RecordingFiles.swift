@@ -1,11 +1,11 @@
-/// Finds recordings.
+/// Locates recording files.
 package enum RecordingFiles {
-  /// How deep directories may lie in each other.
+  /// The maximum depth of the directory search.
   private static let depthMax = 4
 
-  /// The recordings that paths name: files as they are, and of directories every file whose name ends as a recorder's does.
+  /// Expands paths into recording files. File paths are returned unchanged, and directories are searched recursively for `.frlog` files.
   ///
-  /// - Throws: ``RecordingError/unreadable(_:)`` with the path.
+  /// - Throws: ``RecordingError/unreadable(_:)`` with the path that failed.
   package static func paths(in names: [String]) throws(RecordingError) -> [String] {
     var paths: [String] = []
     for name in names {

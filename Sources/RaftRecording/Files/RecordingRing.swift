@@ -1,13 +1,13 @@
 import Raft
 
-/// The files of one node's recordings in a directory, oldest first, which together have a bounded size.
+/// One node's rotating recording files. Their total size is bounded by deleting the oldest.
 ///
 /// ```
 /// node-1.000007.frlog   node-1.000008.frlog   node-1.000009.frlog
 /// (removed next)                              (being written)
 /// ```
 struct RecordingRing {
-  /// What the names of recordings end with.
+  /// The file extension of recordings.
   static let ending = ".frlog"
 
   private let directory: String
@@ -16,10 +16,10 @@ struct RecordingRing {
   private var files: [(number: Int, bytes: Int)] = []
   private var file: Int32?
 
-  /// How many bytes the file has that is being written.
+  /// The size of the current file.
   var bytesInFile: Int { files.last?.bytes ?? 0 }
 
-  /// From how many bytes on a new file is begun: so that the ring has some.
+  /// The size at which to rotate: a quarter of the total, so that the ring holds several files.
   var bytesInFileMax: Int { bytesMax / 4 }
 
   init(directory: String, node: NodeID, bytesMax: Int) throws(FileCalls.Failure) {
@@ -40,7 +40,7 @@ struct RecordingRing {
     return "\(directory)/\(prefix)\(String(repeating: "0", count: max(0, 6 - digits.count)))\(digits)\(Self.ending)"
   }
 
-  /// Begins a new file.
+  /// Closes the current file and starts a new one with `bytes`.
   mutating func begin(with bytes: [UInt8]) throws(FileCalls.Failure) {
     close()
     let number = (files.last?.number ?? 0) + 1
@@ -49,7 +49,8 @@ struct RecordingRing {
     try append(bytes)
   }
 
-  /// Writes at the end of the file, whole records or nothing. The oldest files go when all together have become too large.
+  /// Appends to the current file, rolling back a partial write on failure. Then deletes the oldest files if the total size exceeds the
+  /// limit.
   mutating func append(_ bytes: [UInt8]) throws(FileCalls.Failure) {
     guard let file, let last = files.indices.last else { return }
     do throws(FileCalls.Failure) { try FileCalls.append(bytes, to: file) } catch {
@@ -67,7 +68,6 @@ struct RecordingRing {
     }
   }
 
-  /// Closes the file that is being written.
   mutating func close() {
     if let file { FileCalls.end(file) }
     file = nil

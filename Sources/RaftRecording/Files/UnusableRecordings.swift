@@ -1,5 +1,5 @@
-/// Why nothing can be made of recordings: one of them cannot be read, or they do not belong together.
+/// An error indicating that a recording can't be read, or that the recordings aren't from the same cluster.
 public struct UnusableRecordings: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The reason in one line, with the file.
+  /// A one-line description that includes the file name.
   public let description: String
 }

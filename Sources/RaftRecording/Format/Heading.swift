@@ -1,23 +1,21 @@
 import Raft
 
-/// What a recording says first: whose it is, and the whole state from which it goes on.
+/// The header of a recording. It identifies the node and holds the complete state from which replay starts.
 package struct Heading: Sendable {
-  /// The version of the protocol's behaviour that the node had.
+  /// The protocol behaviour version of the recorded node.
   package var behaviourVersion = RecordingFormat.behaviourVersion
-  /// Whether payloads were left out, but for their length and a hash.
+  /// Whether each payload was replaced by its length and hash.
   package var hashesPayloads = false
-  /// When the recorder began, in microseconds since 1970: with the node, its name.
+  /// When the recorder started, in microseconds since the Unix epoch. Together with the node ID, this identifies the recorder.
   package var recorderStart: UInt64 = 0
-  /// How many inputs the recorder had noted before.
+  /// The number of inputs that the recorder had seen before this header.
   package var inputCount: UInt64 = 0
-  /// The time of the state, in microseconds since 1970.
+  /// When the state was captured, in microseconds since the Unix epoch.
   package var time: UInt64 = 0
-  /// How the node was configured.
   package var config: Config
-  /// The node as it was.
+  /// The node's state at the start of the recording.
   package var node: RawNode<MemoryStorage>
 
-  /// Writes the heading.
   static func write(_ heading: Heading, to writer: inout RecordWriter) {
     var heading = heading
     var version = RecordingFormat.version
@@ -27,11 +25,11 @@ package struct Heading: Sendable {
     writer.pass(&heading.node)
   }
 
-  /// Reads a heading.
+  /// Decodes and validates a header.
   ///
   /// - Throws: ``RecordingError``.
   init(reading bytes: ArraySlice<UInt8>) throws(RecordingError) {
-    // What stands behind the version may be something else in another one.
+    // Check the version first, because other versions may use a different layout.
     var reader = RecordReader(bytes, hashesPayloads: false)
     let version = reader.number()
     if version != RecordingFormat.version && reader.problem == nil { throw .otherFormat(version) }
@@ -44,7 +42,7 @@ package struct Heading: Sendable {
     rest.pass(&config)
     if rest.problem == nil {
       do { node = try RawNode(config: config, from: &rest) } catch { rest.refuse("\(error)") }
-      // Before it had its state it was a node that knows nobody. What it decided then is none of its decisions.
+      // Discard the decisions logged while initializing the blank node. The recorded node never made them.
       _ = node.takeDecisions()
     }
     if rest.problem == nil && node.replica.haltReason == nil {

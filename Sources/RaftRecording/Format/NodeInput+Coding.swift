@@ -1,7 +1,7 @@
 import Raft
 
 extension NodeInput {
-  /// The number of an input's kind in front of its fields. Numbers that were given stay.
+  /// The type tag written before an input's fields. These values are part of the file format and must not change.
   private enum Code: UInt64 {
     case bootstrap = 1
     case tick, tickQuiesced, campaign, propose, proposeConfChange, applyConfChange, step, reportUnreachable, snapshotArrived
@@ -9,7 +9,6 @@ extension NodeInput {
     case snapshotRead
   }
 
-  /// Writes the input.
   func write(to writer: inout RecordWriter) {
     switch self {
     case .bootstrap(let peers):
@@ -46,7 +45,7 @@ extension NodeInput {
     }
   }
 
-  /// Reads an input; nil where there is none, and the reader says why.
+  /// Decodes an input. On failure, returns nil and sets the reader's `problem`.
   init?(reading reader: inout RecordReader) {
     let number = reader.number()
     guard let code = Code(rawValue: number) else {

@@ -1,11 +1,11 @@
 import Raft
 
-/// What stands for a payload that is not to be kept: 8 bytes that tell it from others, and its length.
+/// The replacement for a redacted payload: a hash of up to 8 bytes, stored along with the payload's length.
 ///
-/// Equal payloads have equal stand-ins, in the recordings of all nodes. Whoever guesses a payload can see that the guess is right; nothing else can be
-/// had from them.
+/// Equal payloads have equal hashes across all nodes' recordings. The hash lets a reader confirm a guessed payload, but reveals nothing
+/// else.
 enum PayloadStandIn {
-  /// The bytes that are kept of a payload.
+  /// Returns the hash to record in place of `payload`.
   static func kept(of payload: [UInt8]) -> [UInt8] {
     var encoder = StateEncoder()
     encoder.encode(payload)
@@ -15,14 +15,14 @@ enum PayloadStandIn {
 }
 
 extension Entry {
-  /// Changes the payload, if it is the application's.
+  /// Applies `change` to the payload if it is application data.
   mutating func changePayload(_ change: (inout [UInt8]) -> Void) {
     if kind == .normal && !data.isEmpty { change(&data) }
   }
 }
 
 extension Message {
-  /// Changes each payload in the message, in a fixed order.
+  /// Applies `change` to every application payload in the message, in a deterministic order.
   mutating func changePayloads(_ change: (inout [UInt8]) -> Void) {
     for position in entries.indices { entries[position].changePayload(change) }
     if var snapshot, !snapshot.data.isEmpty {

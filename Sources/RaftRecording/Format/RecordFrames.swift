@@ -1,19 +1,17 @@
 import RaftCoding
 
-/// Records, each behind its length and its check sum.
+/// A buffer of framed records, each prefixed with its length and checksum.
 struct RecordFrames {
-  /// What was framed since ``removeAll()``.
+  /// The frames appended since the last ``removeAll()``.
   private(set) var bytes: [UInt8] = []
-  /// The last check sum: the next one covers it, so that no record can be taken out or exchanged unnoticed.
+  /// The previous record's checksum. Checksums are chained so that removed or reordered records are detected.
   private var sum: UInt32 = 0
 
-  /// Forgets the records, and keeps the sum.
+  /// Clears the buffer without resetting the checksum chain.
   mutating func removeAll() { bytes.removeAll(keepingCapacity: true) }
 
-  /// Adds a record.
   mutating func append(_ record: [UInt8]) { append(record[...]) }
 
-  /// Adds a record.
   mutating func append(_ record: ArraySlice<UInt8>) {
     sum = record.withUnsafeBytes { CheckSum.sum(of: $0, after: sum) }
     append(UInt32(record.count))

@@ -1,12 +1,13 @@
 import Raft
 import RaftCoding
 
-/// Reads a record's fields, from bytes that nobody vouches for. What is no value is told at the end; until then it reads as nothing.
+/// Decodes a record's fields from untrusted bytes. After the first error, reads return empty values, so callers can check `problem` once at
+/// the end.
 struct RecordReader: StateArchive {
-  /// The most bytes that payloads may have which were not kept, all in one record together.
+  /// The limit on the total original size of the hashed payloads in one record.
   private static let hashedBytesMax: UInt64 = 1 << 28
 
-  /// Why the bytes are no record, if they are none.
+  /// The first decoding error, if any.
   private(set) var problem: String?
   private let hashesPayloads: Bool
   private let bytes: ArraySlice<UInt8>
@@ -19,10 +20,9 @@ struct RecordReader: StateArchive {
     position = bytes.startIndex
   }
 
-  /// A reader of what is left.
+  /// Returns a reader for the remaining bytes.
   func rest(hashesPayloads: Bool) -> RecordReader { RecordReader(bytes[position...], hashesPayloads: hashesPayloads) }
 
-  /// Whether nothing is left.
   var isAtEnd: Bool { position == bytes.endIndex }
 
   var isReading: Bool { true }
@@ -32,7 +32,7 @@ struct RecordReader: StateArchive {
     position = bytes.endIndex
   }
 
-  /// Reads a number.
+  /// Reads a varint.
   mutating func number() -> UInt64 {
     var (result, shift): (UInt64, UInt64) = (0, 0)
     while position < bytes.endIndex && shift < 64 {
@@ -52,7 +52,7 @@ struct RecordReader: StateArchive {
 
   mutating func pass(count: inout Int) {
     let number = self.number()
-    // Each element has a byte at least.
+    // Every element takes at least one byte.
     if number > UInt64(bytes.endIndex - position) {
       refuse("it says that \(number) elements follow, and ends before them")
       count = 0
@@ -77,7 +77,6 @@ struct RecordReader: StateArchive {
     if !snapshot.data.isEmpty { lengthen(&snapshot.data, &lengths) }
   }
 
-  /// Reads a message.
   mutating func message() -> Message {
     var lengths = lengths()
     var message: Message = value() ?? Message(kind: .hup)
@@ -85,7 +84,7 @@ struct RecordReader: StateArchive {
     return message
   }
 
-  /// Reads a payload that is no entry yet.
+  /// Reads a raw payload that isn't wrapped in an entry.
   mutating func payload() -> [UInt8] {
     var lengths = hashesPayloads ? [number()] : []
     var payload = Array(take())
@@ -111,12 +110,12 @@ struct RecordReader: StateArchive {
     }
   }
 
-  /// Refuses a place in the log that no cluster reaches.
+  /// Rejects an implausibly large index or term.
   private mutating func check(_ position: EntryPosition) {
     if max(position.index, position.term.value) >= numberMax { refuse("index \(position.index) of term \(position.term) cannot be") }
   }
 
-  /// The lengths of the payloads in the next value, the last first.
+  /// Reads the original lengths of the next value's hashed payloads, reversed so that they can be popped in order.
   private mutating func lengths() -> [UInt64] {
     guard hashesPayloads else { return [] }
     var lengths: [UInt64] = []
@@ -124,7 +123,7 @@ struct RecordReader: StateArchive {
     return lengths.reversed()
   }
 
-  /// Gives a payload that was not kept its length.
+  /// Pads a hashed payload with zeros to its original length.
   private mutating func lengthen(_ payload: inout [UInt8], _ lengths: inout [UInt64]) {
     guard hashesPayloads else { return }
     guard let length = lengths.popLast(), length >= payload.count, length <= Self.hashedBytesMax - hashedBytes else {

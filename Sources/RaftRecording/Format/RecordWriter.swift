@@ -1,18 +1,16 @@
 import Raft
 import RaftCoding
 
-/// Writes a record's fields.
+/// Encodes a record's fields.
 struct RecordWriter: StateArchive {
-  /// Whether payloads are left out but for their ``PayloadStandIn``.
+  /// Whether to replace each payload with its ``PayloadStandIn``.
   let hashesPayloads: Bool
   private(set) var wire = WireWriter()
 
   init(hashesPayloads: Bool) { self.hashesPayloads = hashesPayloads }
 
-  /// What was written.
   var bytes: [UInt8] { wire.bytes }
 
-  /// Forgets what was written.
   mutating func removeAll() { wire.removeAll() }
 
   var isReading: Bool { false }
@@ -43,10 +41,9 @@ struct RecordWriter: StateArchive {
 
   mutating func refuse(_ reason: String) { preconditionFailure(reason) }
 
-  /// Writes a number.
+  /// Writes a varint.
   mutating func write(number: UInt64) { wire.number(number) }
 
-  /// Writes a message.
   mutating func write(_ message: Message) {
     guard hashesPayloads else { return write(value: message) }
     var (short, lengths) = (message, [UInt64]())
@@ -55,7 +52,7 @@ struct RecordWriter: StateArchive {
     write(value: short)
   }
 
-  /// Writes a payload that is no entry yet.
+  /// Writes a raw payload that isn't wrapped in an entry.
   mutating func write(payload: [UInt8]) {
     guard hashesPayloads else { return write(payload) }
     wire.number(UInt64(payload.count))

@@ -1,12 +1,12 @@
 import Raft
 
-/// What stands in a recording behind its heading.
+/// A record that follows the header.
 package enum RecordedItem: Hashable, Sendable {
-  /// Something that reached the node.
+  /// An input to the node.
   case input(NodeInput)
-  /// What the node had come to behind the last input.
+  /// A summary of the node's state after the preceding input.
   case mark(StateMark)
 
-  /// What stands where an input has the number of its kind.
+  /// The type tag of a mark. Marks and inputs share the same tag field.
   static let markCode: UInt64 = 100
 }

@@ -1,15 +1,15 @@
 import Raft
 
-/// Single parts of a recording as bytes of their own, for those who keep them elsewhere.
+/// Standalone encodings of parts of a recording, for storage outside recording files.
 extension NodeInput {
-  /// The input's bytes.
+  /// The encoded input.
   package var recordBytes: [UInt8] {
     var writer = RecordWriter(hashesPayloads: false)
     write(to: &writer)
     return writer.bytes
   }
 
-  /// Reads what ``recordBytes`` wrote; nil for bytes that nobody wrote this way.
+  /// Decodes ``recordBytes``. Returns nil if the bytes are malformed.
   package init?(recordBytes: [UInt8]) {
     var reader = RecordReader(recordBytes[...], hashesPayloads: false)
     guard let input = NodeInput(reading: &reader), reader.problem == nil, reader.isAtEnd else { return nil }
@@ -18,19 +18,19 @@ extension NodeInput {
 }
 
 extension RawNode where Store == MemoryStorage {
-  /// The bytes of the whole node.
+  /// The node's complete state, encoded.
   package var recordBytes: [UInt8] {
     var writer = RecordWriter(hashesPayloads: false)
     Heading.write(Heading(config: replica.config, node: self), to: &writer)
     return writer.bytes
   }
 
-  /// Reads what ``recordBytes`` wrote; nil for bytes that nobody wrote this way.
+  /// Decodes ``recordBytes``. Returns nil if the bytes are malformed.
   package init?(recordBytes: [UInt8]) {
     do throws(RecordingError) { self = try Heading(reading: recordBytes[...]).node } catch { return nil }
   }
 
-  /// The same node, but that it keeps records of its decisions from now on.
+  /// A copy of this node with decision logging enabled.
   package var recordingDecisions: RawNode? {
     var config = replica.config
     config.recordsDecisions = true

@@ -1,19 +1,19 @@
-/// Why a recording cannot be read, or not be followed.
+/// An error that prevents a recording from being read or replayed.
 public enum RecordingError: Error, Hashable, Sendable {
-  /// The file is no recording.
+  /// The file is not a recording.
   case foreign
-  /// The file cannot be read, for this reason.
+  /// The file can't be read. The associated value is the reason.
   case unreadable(String)
-  /// It was written in another format, which this version of the library does not know.
+  /// The recording uses a format version that this library doesn't support.
   case otherFormat(UInt64)
-  /// The node's protocol behaved in another way than this version's.
+  /// The recording was made with a different version of the protocol's behaviour.
   case otherBehaviour(UInt64)
-  /// The file holds something that no recorder has written.
+  /// The file is corrupt. The associated value describes the problem.
   case damaged(String)
 }
 
 extension RecordingError: CustomStringConvertible {
-  /// The error in one line.
+  /// A one-line description of the error.
   public var description: String {
     switch self {
     case .foreign: "is no recording of a node"

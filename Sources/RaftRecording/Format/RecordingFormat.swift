@@ -1,23 +1,23 @@
-/// The format of recordings.
+/// The recording file format.
 ///
 /// ```
-/// magic   ┌ length │ check ┤ heading: version, node, configuration, state ┐  ┌ length │ check ┤ input ┐ …
-/// 8 bytes   4 bytes  4 bytes                                                 each check covers the one before
+/// magic   ┌ length │ checksum ┤ header: version, node, configuration, state ┐  ┌ length │ checksum ┤ input ┐ …
+/// 8 bytes   4 bytes  4 bytes                                                   each checksum covers the previous one
 /// ```
 ///
-/// A recording begins with the whole state of a node, so that it needs no other one. Behind it stand the node's inputs, and now and then a few numbers
-/// of what the node has come to. Numbers of fixed length have their lowest byte first.
+/// A recording starts with the node's complete state, so each file is self-contained. The node's inputs follow, interleaved with periodic
+/// state summaries that are used to verify a replay. Fixed-width integers are little-endian.
 public enum RecordingFormat {
-  /// The version that is written, and the only one that is read.
+  /// The format version that this library writes. It is also the only version that it reads.
   public static let version: UInt64 = 1
-  /// The version of the protocol's behaviour. It is raised whenever the same inputs come to give a node another state: a recording of another
-  /// version says what reached the node, but not what became of it.
+  /// The version of the protocol's behaviour, incremented whenever a change makes the same inputs produce a different state. A recording
+  /// from another version still holds the node's inputs, but replaying them may not reproduce its state.
   public static let behaviourVersion: UInt64 = 1
 
-  /// What every recording begins with. The line's end in it tells a file that was changed on its way.
+  /// The magic bytes at the start of every recording. The CRLF detects line-ending conversion during a transfer.
   package static let magic: [UInt8] = [0x89] + Array("FRLOG".utf8) + [0x0d, 0x0a]
-  /// The latest time that a record may have, in microseconds since 1970. Whoever adds to a time needs no care then.
+  /// The largest valid timestamp, in microseconds since the Unix epoch. It leaves enough headroom that time arithmetic can't overflow.
   static let timeMax = UInt64.max / 2
-  /// How many bytes stand before each record: its length and its check sum.
+  /// The size of the length and checksum that precede each record.
   static let frameByteCount = 8
 }

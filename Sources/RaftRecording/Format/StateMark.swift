@@ -1,8 +1,8 @@
 import Raft
 
-/// What a node has come to, in a few numbers: noted now and then, so that a replay can be compared with them.
+/// A compact summary of a node's state, recorded periodically so that a replay can be verified.
 package struct StateMark: Hashable, Sendable {
-  /// What the numbers are, in their order. New ones come at the end.
+  /// The names of the values, in order. New values must be added at the end.
   static let names = [
     "the term", "the vote", "the leader", "the role", "the commit index", "the fast frontier", "the index handed out to be applied",
     "the applied index", "the last index", "the number of filled slots", "the number of proposals in flight",
@@ -10,13 +10,11 @@ package struct StateMark: Hashable, Sendable {
     "the election clock", "the election timeout",
   ]
 
-  /// The numbers.
   package let values: [UInt64]
 
-  /// The numbers as they were read.
   init(values: [UInt64]) { self.values = values }
 
-  /// What a node has come to. Nothing is changed; a copy of the node would cost more than all of this.
+  /// Summarizes a replica without modifying it. The parameter is `inout` only to avoid a copy, which would cost more than the summary.
   package init(of replica: inout Replica) {
     values = [
       replica.term.value, replica.vote.value, replica.leader.value, UInt64(replica.role.rawValue), replica.log.committed, replica.log.fast,
@@ -25,7 +23,7 @@ package struct StateMark: Hashable, Sendable {
     ]
   }
 
-  /// The first number that another mark has differently, in words; nil when there is none.
+  /// Describes the first value that differs from `other`, or returns nil if all match.
   package func difference(from other: StateMark) -> String? {
     for (position, name) in Self.names.enumerated() where position < values.count && position < other.values.count {
       if values[position] != other.values[position] {

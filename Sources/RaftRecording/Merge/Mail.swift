@@ -1,32 +1,32 @@
 import Raft
 
-/// The messages between recorded nodes: which were sent and have not arrived.
+/// Tracks the messages in flight between recorded nodes.
 struct Mail: Sendable {
-  /// What an arrival has to do with what was sent.
+  /// The result of matching a received message against the sent messages.
   enum Arrival {
-    /// It was sent before, and had not arrived.
+    /// The message was in flight.
     case sent
-    /// It had arrived before.
+    /// The message is a duplicate of one already received.
     case again
-    /// Nobody knows of its sending.
+    /// There is no record of the message being sent.
     case unknown
   }
 
-  /// Whether payloads tell messages apart. Where some recordings have payloads and others have not, they cannot.
+  /// Whether payloads are part of a message's identity. False if only some of the recordings hash their payloads.
   let comparesPayloads: Bool
   private var underway: [UInt64: UInt32] = [:]
   private var arrived: Set<UInt64> = []
 
   init(comparesPayloads: Bool) { self.comparesPayloads = comparesPayloads }
 
-  /// What tells a message from others.
+  /// Returns a fingerprint that identifies the message.
   func key(of message: Message) -> UInt64 {
     var encoder = StateEncoder()
     encoder.encode(comparesPayloads ? message : Self.withoutPayloads(message))
     return encoder.fingerprint.high
   }
 
-  /// Of an entry's payload every recording has the length.
+  /// Zeroes entry payloads but keeps their lengths, which are present in every recording.
   private static func withoutPayloads(_ message: Message) -> Message {
     var message = message
     for position in message.entries.indices { message.entries[position].data = message.entries[position].data.map { _ in 0 } }
@@ -34,13 +34,13 @@ struct Mail: Sendable {
     return message
   }
 
-  /// Notes that a message has left its sender.
+  /// Registers a sent message.
   mutating func send(_ message: Message) { underway[key(of: message), default: 0] += 1 }
 
-  /// Whether such a message is on its way.
+  /// Returns whether a message with this key is in flight.
   func holds(_ key: UInt64) -> Bool { underway[key] != nil }
 
-  /// Notes that a message has arrived.
+  /// Registers a received message and matches it to a send.
   mutating func take(_ key: UInt64) -> Arrival {
     guard let count = underway[key] else { return arrived.contains(key) ? .again : .unknown }
     underway[key] = count == 1 ? nil : count - 1

@@ -1,17 +1,17 @@
 import Raft
 
-/// Why recordings do not belong together.
+/// The reason that a set of recordings can't be merged.
 package enum MergeError: Error, Hashable, Sendable {
-  /// There are none.
+  /// No recordings were given.
   case nothing
-  /// One node has the fast track on, and another one off.
+  /// The fast track is enabled in the first recording and disabled in the second.
   case otherFastPath(String, String)
-  /// Two of one node were made at the same time.
+  /// Two recordings with the same node ID overlap in time.
   case overlap(NodeID, String, String)
 }
 
 extension MergeError: CustomStringConvertible {
-  /// The error in one line, with the names of the files.
+  /// A one-line description that includes the file names.
   package var description: String {
     switch self {
     case .nothing: "there is no recording"

@@ -1,13 +1,13 @@
 extension MergeReport {
-  /// Takes recordings again: compares the nodes with what was noted of them, and looks for the sending of each message that arrived.
+  /// Replays and verifies recordings. Compares each node with its recorded states, and checks that every received message was sent.
   ///
-  /// - Parameter paths: recordings, or directories with recordings.
-  /// - Throws: ``UnusableRecordings`` for what cannot be read, or does not belong together.
+  /// - Parameter paths: Recording files, or directories that contain them.
+  /// - Throws: ``UnusableRecordings`` if a recording can't be read or the recordings aren't from the same cluster.
   public init(checking paths: [String]) throws(UnusableRecordings) { try self.init(checking: Recording.load(paths)) }
 
-  /// Takes recordings again.
+  /// Replays and verifies recordings that are already loaded.
   ///
-  /// - Throws: ``UnusableRecordings`` for those that do not belong together.
+  /// - Throws: ``UnusableRecordings`` if the recordings aren't from the same cluster.
   package init(checking recordings: [Recording]) throws(UnusableRecordings) {
     var merge: RecordingMerge
     do throws(MergeError) { merge = try RecordingMerge(recordings) } catch { throw UnusableRecordings(description: "\(error)") }
@@ -17,7 +17,7 @@ extension MergeReport {
 }
 
 extension MergeReport {
-  /// The findings in sentences.
+  /// A human-readable summary of the results.
   public var lines: [String] {
     var lines = nodes.flatMap { [$0.line] + $0.gaps.map { "    unknown: \($0)" } }
     lines.append("\(Self.counted(matchedCount, "message")) arrived as sent")
@@ -29,7 +29,7 @@ extension MergeReport {
     return lines
   }
 
-  /// What is wrong, in sentences that name the files; nothing when all agrees.
+  /// A description of each inconsistency found, including the file name. Empty if there are none.
   public var problems: [String] { nodes.flatMap(\.problems) + (firstUnsent.map { [$0] } ?? []) }
 
   fileprivate static func counted(_ count: Int, _ word: String) -> String { "\(count) \(word)\(count == 1 ? "" : "s")" }

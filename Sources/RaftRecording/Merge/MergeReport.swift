@@ -1,43 +1,43 @@
 import Raft
 
-/// What was found out when recordings were put together, and all that they say was done again.
+/// The result of merging, replaying and verifying a cluster's recordings.
 ///
 /// ```swift
 /// let report = try MergeReport(checking: ["/var/lib/app/recordings"])
 /// if !report.agrees { print(report.lines) }
 /// ```
 public struct MergeReport: Sendable {
-  /// What is known of one node.
+  /// The results for one node.
   public struct NodeReport: Sendable {
-    /// The node.
+    /// The node's ID.
     public let id: NodeID
-    /// How many files there are.
+    /// The number of recording files for the node.
     public package(set) var fileCount = 0
-    /// How many inputs were taken again.
+    /// The number of inputs replayed.
     public package(set) var inputCount: UInt64 = 0
-    /// How many noted states were compared, those at the beginnings of further files included.
+    /// The number of recorded states compared with the replay, including the headers of continuation files.
     public package(set) var comparedCount = 0
-    /// When its first and its last record were made, in microseconds since 1970.
+    /// The timestamps of the first and last records, in microseconds since the Unix epoch.
     public package(set) var times: ClosedRange<UInt64>
-    /// What is not known of it, in sentences.
+    /// Descriptions of the periods that the recordings don't cover.
     public package(set) var gaps: [String] = []
-    /// What is wrong with its recordings, in sentences.
+    /// Descriptions of the errors found in the node's recordings.
     public package(set) var problems: [String] = []
   }
 
-  /// The nodes, ascending.
+  /// The results for each node, in ascending order of ID.
   public package(set) var nodes: [NodeReport] = []
-  /// How many messages arrived whose sending is known.
+  /// The number of received messages that match a recorded send.
   public package(set) var matchedCount = 0
-  /// How many messages arrived a second time.
+  /// The number of duplicate deliveries.
   public package(set) var repeatedCount = 0
-  /// How many messages came from nodes of which nothing was known then.
+  /// The number of messages received from nodes that weren't being recorded at the time.
   public package(set) var strangerCount = 0
-  /// How many messages should have been sent, and were not, as far as the sender's recording says.
+  /// The number of received messages that, according to the sender's recording, were never sent.
   public package(set) var unsentCount = 0
-  /// The first of them, in words.
+  /// A description of the first message counted in ``unsentCount``.
   public package(set) var firstUnsent: String?
 
-  /// Whether nothing is wrong. What is not known is not wrong.
+  /// Whether the recordings are consistent. Gaps don't count as inconsistencies.
   public var agrees: Bool { unsentCount == 0 && nodes.allSatisfy(\.problems.isEmpty) }
 }

@@ -1,34 +1,31 @@
 import Raft
 
-/// One thing that happened to one of several nodes, in an order in which it can have happened.
+/// One event at one node, in a causally consistent ordering of several nodes' recordings.
 package struct MergedStep: Sendable {
-  /// What happened.
   package enum Event: Sendable {
-    /// The node is known from here on: its recording begins, or goes on in another file.
+    /// A recording of the node starts, or continues in a new file.
     case begins(Heading, Beginning)
-    /// Something has reached it.
+    /// The node receives an input.
     case takes(NodeInput)
-    /// Nothing is known of it from here on, for this reason.
+    /// The node's state is unknown from this point on, for the given reason.
     case ends(String)
   }
 
-  /// How a recording follows on the one before.
+  /// How a recording relates to the node's previous one.
   package enum Beginning: Hashable, Sendable {
-    /// It is the first of the node.
+    /// This is the node's first recording.
     case first
-    /// It goes on where the one before has ended.
+    /// It continues exactly where the previous recording ended.
     case continues
-    /// It belongs to another start of the process, or so many inputs are missing before it.
+    /// The process restarted or some inputs weren't recorded. `missingInputs` is their number, if known.
     case afterGap(missingInputs: UInt64?)
   }
 
-  /// Why nothing is known behind the last record.
+  /// The reason given when a recording ends normally.
   package static let endOfRecording = "its recording ends here"
 
-  /// The node.
   package let node: NodeID
-  /// When, in microseconds since 1970. The clocks of the nodes may differ; here time never goes back.
+  /// The time in microseconds since the Unix epoch, adjusted to be monotonic despite clock skew between nodes.
   package let time: UInt64
-  /// What happened.
   package let event: Event
 }

@@ -1,6 +1,6 @@
 import Raft
 
-/// Brings what several nodes have recorded into an order in which it can have happened.
+/// Merges the recordings of several nodes into one causally consistent sequence.
 ///
 /// ```
 /// node 1   tick ─── ready ──────────────── message
@@ -8,10 +8,10 @@ import Raft
 /// node 2   ─────────── message ── ready ───╱
 /// ```
 ///
-/// A message arrives after it was sent. Where no message says what was first, the clocks do. The nodes take everything again, so that it is known what they
-/// sent; and what they come to is compared with what was noted of them.
+/// A message is always received after it is sent. Events that messages don't order are ordered by timestamp. Each node is replayed to find
+/// out which messages it sent, and its replayed state is checked against the recorded state.
 package struct RecordingMerge: Sendable {
-  /// How much the clocks of two nodes may differ, in microseconds. For so long an arrival waits for its sending.
+  /// The maximum tolerated clock skew, in microseconds. A receive waits this long for its matching send.
   private static let clockDifferenceMax: UInt64 = 5_000_000
 
   private let fastPath: Bool
@@ -19,14 +19,15 @@ package struct RecordingMerge: Sendable {
   private var mail: Mail
   private var time: UInt64 = 0
   private var counts = MergeReport()
-  /// Which nodes have heard from which since both were known: between them every message has to be accounted for.
+  /// The (sender, receiver) pairs that have had a matched message while both were being recorded. Every later message between such a pair
+  /// must have a matching send.
   private var acquainted: Set<[NodeID]> = []
-  /// Which of the nodes that run have said nothing new for long, so that the others go on without them.
+  /// Live nodes whose streams have been idle for so long that the merge no longer waits for them.
   package var silent: Set<NodeID> = []
 
-  /// Puts recordings together, in any order.
+  /// Creates a merge of recordings, which may be given in any order.
   ///
-  /// - Throws: ``MergeError`` when they do not belong together.
+  /// - Throws: ``MergeError`` if the recordings aren't from the same cluster.
   package init(_ recordings: [Recording]) throws(MergeError) {
     guard let first = recordings.first else { throw .nothing }
     for other in recordings where other.heading.config.enableFastPath != first.heading.config.enableFastPath {
@@ -46,14 +47,14 @@ package struct RecordingMerge: Sendable {
     }
   }
 
-  /// What has been found out so far; all of it behind the last step.
+  /// The results so far. They are complete once ``next()`` has returned the last step.
   package var report: MergeReport {
     var report = counts
     report.nodes = tracks.map(\.report)
     return report
   }
 
-  /// What happened next; nil at the end.
+  /// Returns the next step, or nil at the end.
   package mutating func next() -> MergedStep? {
     guard let position = nextPosition, let next = tracks[position].next else { return nil }
     time = max(time, next.time)
@@ -63,7 +64,7 @@ package struct RecordingMerge: Sendable {
     return MergedStep(node: tracks[position].id, time: time, event: next.event)
   }
 
-  /// The node to which something happens next: the earliest that need not wait for a message.
+  /// The index of the track with the earliest event that isn't waiting for a message to be sent.
   private var nextPosition: Int? {
     let isWaiting = tracks.indices.contains(where: isQuiet)
     var (best, waiting): ((position: Int, time: UInt64)?, (position: Int, time: UInt64)?) = (nil, nil)
@@ -76,16 +77,17 @@ package struct RecordingMerge: Sendable {
       }
     }
     guard isWaiting else { return (best ?? waiting)?.position }
-    // What a node tells next may have happened before.
+    // A live node that has no buffered records may still deliver an earlier event, so don't get ahead of it.
     return best.flatMap { best in
       tracks.indices.contains { isQuiet($0) && tracks[$0].report.times.upperBound < best.time } ? nil : best.position
     }
   }
 
-  /// Whether a node runs that has told nothing new yet, and soon will. Tracks are named by position here: each holds whole nodes, and a copy is dear.
+  /// Returns whether a live node has no buffered records but is expected to send more soon. Takes an index because a track holds entire
+  /// nodes and is expensive to copy.
   private func isQuiet(_ position: Int) -> Bool { tracks[position].isDrained && !silent.contains(tracks[position].id) }
 
-  /// Whether something is the arrival of a message that its sender may still send.
+  /// Returns whether the track's next event receives a message that the sender hasn't sent yet but still might.
   private func waits(_ position: Int, _ time: UInt64) -> Bool {
     guard let (sender, key) = tracks[position].nextArrival, !mail.holds(key) else { return false }
     guard let source = tracks.indices.first(where: { tracks[$0].id == sender }) else { return false }
@@ -108,15 +110,15 @@ package struct RecordingMerge: Sendable {
     }
   }
 
-  /// What a node sent while it was not recorded may arrive later.
+  /// Stops requiring matching sends from this node, since messages that it sent during a recording gap may arrive later.
   private mutating func forget(_ id: NodeID) { acquainted = acquainted.filter { $0[0] != id } }
 }
 
-/// Nodes that run, and tell more all the time.
+/// Live streams from running nodes.
 extension RecordingMerge {
-  /// Adds what a node tells from now on.
+  /// Adds a node's live stream to the merge.
   ///
-  /// - Throws: ``MergeError`` when it is of another cluster.
+  /// - Throws: ``MergeError`` if the stream is from a different cluster.
   package mutating func add(_ recording: Recording) throws(MergeError) {
     let config = recording.heading.config
     if config.enableFastPath != fastPath {
@@ -130,9 +132,9 @@ extension RecordingMerge {
     tracks[position].add(recording, mail)
   }
 
-  /// Changes the stream of a node: it has brought more, or has ended.
+  /// Updates a node's stream when it delivers more data or ends.
   ///
-  /// - Returns: whether the node is still followed; false when what it told makes no sense any more.
+  /// - Returns: Whether the stream is still being read. False if it has ended or is invalid.
   package mutating func changeStream(of id: NodeID, _ change: (inout Recording) -> Void) -> Bool {
     guard let position = tracks.firstIndex(where: { $0.id == id }) else { return false }
     silent.remove(id)

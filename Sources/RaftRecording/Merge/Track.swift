@@ -1,17 +1,17 @@
 import Raft
 
-/// The recordings of one node, one behind the other, with the node as it is at the present place in them.
+/// One node's recordings in order, together with its replayed state at the current position.
 struct Track: Sendable {
-  /// What comes next, and when.
+  /// The next event and its timestamp.
   struct Next: Sendable {
     var time: UInt64
     var event: MergedStep.Event
-    /// Tells the message that is to arrive from others, if one is.
+    /// The fingerprint of the received message, if the event is a receive.
     var messageKey: UInt64?
   }
 
   let id: NodeID
-  /// What is to happen next; nil at the end.
+  /// The next event, or nil at the end.
   private(set) var next: Next? {
     didSet {
       nextTime = next?.time
@@ -19,25 +19,25 @@ struct Track: Sendable {
       if let key = next?.messageKey, case .takes(.step(let message)) = next?.event { nextArrival = (message.from, key) }
     }
   }
-  /// When it is to happen.
+  /// The timestamp of the next event.
   private(set) var nextTime: UInt64?
-  /// Who has sent the message that is to arrive next, if one is, and what tells it from others.
+  /// The sender and fingerprint of the message, if the next event is a receive.
   private(set) var nextArrival: (sender: NodeID, key: UInt64)?
   private(set) var report: MergeReport.NodeReport
-  /// Whether the node is known now.
+  /// Whether a recording covers the current position.
   private(set) var isKnown = false
-  /// Whether everything that has come was taken, and more is to come. It is stored, since to compute it would copy the track.
+  /// Whether a live stream has been fully consumed and is waiting for data. Stored because computing it would copy the track.
   private(set) var isDrained = false
 
   private var files: ArraySlice<Recording>
   private var current: Recording?
   private var replay: NodeReplay?
-  /// The end of the recording before, if the next one may go on there.
+  /// The final state of the previous recording, kept in case the next one continues from it.
   private var former: NodeReplay?
-  /// The heading of the recording that was opened last.
+  /// The header of the most recently opened recording.
   private var lastHeading: Heading?
 
-  /// - Parameter files: the node's recordings, the oldest first.
+  /// - Parameter files: The node's recordings, oldest first.
   init(_ id: NodeID, _ files: [Recording], _ mail: Mail) {
     self.id = id
     self.files = files[...]
@@ -46,9 +46,9 @@ struct Track: Sendable {
     fetch(mail)
   }
 
-  /// Lets happen what is next.
+  /// Applies the next event.
   ///
-  /// - Returns: what left the node by that.
+  /// - Returns: The messages that the node sent as a result.
   mutating func advance(_ mail: Mail) -> [Message] {
     var messages: [Message] = []
     let event = next?.event
@@ -78,7 +78,7 @@ struct Track: Sendable {
     }
   }
 
-  /// Looks for what comes next, and compares the node with what was noted on the way.
+  /// Reads ahead to the next event, verifying the replayed state against any marks along the way.
   private mutating func fetch(_ mail: Mail) {
     isDrained = false
     while nextTime == nil {
@@ -105,7 +105,7 @@ struct Track: Sendable {
     }
   }
 
-  /// Gives the present recording up: what follows in it means nothing any more.
+  /// Abandons the current recording after an error, because the rest of it can't be replayed.
   private mutating func lose(_ problem: String) {
     report.problems.append(problem)
     next = Next(time: current?.time ?? 0, event: .ends("its recording and the protocol part here: \(problem)"))
@@ -127,7 +127,7 @@ struct Track: Sendable {
     if !isContinued { next = Next(time: time, event: .ends(reason)) }
   }
 
-  /// Whether the next recording begins where the last one has ended.
+  /// Whether the next recording starts exactly where the previous one ended.
   private var isContinued: Bool {
     guard let heading = files.first?.heading, let former, let before = lastHeading else { return false }
     return heading.recorderStart == before.recorderStart && heading.inputCount == former.inputCount
@@ -164,16 +164,16 @@ struct Track: Sendable {
   }
 }
 
-/// A node that runs: more comes all the time.
+/// Live streams from a running node.
 extension Track {
-  /// Adds what the node's next stream begins with.
+  /// Adds a new stream from this node.
   mutating func add(_ recording: Recording, _ mail: Mail) {
     files.append(recording)
     report.fileCount += 1
     if nextTime == nil { fetch(mail) }
   }
 
-  /// Changes the stream that was added last: it has brought more, or has ended.
+  /// Updates the most recently added stream when it delivers more data or ends.
   mutating func changeStream(_ mail: Mail, _ change: (inout Recording) -> Void) {
     if files.isEmpty {
       guard current != nil else { return }
@@ -184,16 +184,16 @@ extension Track {
     if nextTime == nil { fetch(mail) }
   }
 
-  /// Whether more is to come.
+  /// Whether the latest recording is a stream that is still open.
   var isOpen: Bool { (files.last ?? current)?.isOpen == true }
 
-  /// Where its latest recording comes from.
+  /// The name of the latest recording's source.
   var name: String { (files.last ?? current)?.name ?? "" }
 
 }
 
 extension NodeInput {
-  /// The message that has come from another node, if the input is one.
+  /// Returns the message if this input is a message from another node.
   func sender(to id: NodeID) -> Message? {
     guard case .step(let message) = self, message.from != id, message.from != noNode, !message.from.isLocalThread else { return nil }
     return message

@@ -1,5 +1,6 @@
-/// What an observer says first, before a node shows anything. Whoever knocks by mistake, such as a browser, thus costs a node no more than a few bytes.
+/// The handshake that an observer must send before the node streams anything. A stray connection, such as one from a browser, therefore
+/// costs the node only a few bytes.
 package enum ObserverGreeting {
-  /// The line, with its end.
+  /// The handshake line, including its newline.
   package static let line = Array("fastraft observe 1\n".utf8)
 }

@@ -1,7 +1,7 @@
-/// Some records, one behind the other.
+/// A sequence of unframed records, stored contiguously.
 struct RecordBatch: Sendable {
   private(set) var bytes: [UInt8] = []
-  /// How many bytes each of them has.
+  /// The length of each record, in bytes.
   private(set) var lengths: [Int] = []
 
   mutating func append(_ record: [UInt8]) {
@@ -11,7 +11,7 @@ struct RecordBatch: Sendable {
 }
 
 extension RecordFrames {
-  /// Adds records, each in a frame of its own.
+  /// Frames and appends each record in the batch.
   mutating func append(_ batch: RecordBatch) {
     var start = 0
     for length in batch.lengths {

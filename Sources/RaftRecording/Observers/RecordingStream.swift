@@ -1,10 +1,11 @@
 import Raft
 import Synchronization
 
-/// The recording of a node on its way to somebody who observes it, in the format of the files.
+/// Streams a node's recording to an observer, in the same format as the files.
 ///
-/// The node only puts down what it notes in any case. Another thread makes bytes of it and sends them. When more waits than there is room for, the stream is
-/// over: whoever wants to see more asks for another one, which begins with the node's state at that time. So an observer who is slow costs the node nothing.
+/// The node's thread only enqueues records that it has already encoded. Another thread frames and sends them. If the queue overflows, the
+/// stream ends and the observer must request a new one, which starts from the node's current state. A slow observer therefore never slows
+/// down the node.
 package final class RecordingStream: Sendable {
   private enum Part {
     case heading(Heading)
@@ -18,20 +19,20 @@ package final class RecordingStream: Sendable {
   }
 
   private let waiting = Mutex(Waiting())
-  /// Only whoever sends touches it.
+  /// Accessed only by the sending thread.
   private let frames = Mutex(RecordFrames())
   private let byteCountMax: Int
   private let hasNews: @Sendable () -> Void
 
   /// - Parameters:
-  ///   - byteCountMax: how many bytes of records may wait. What the node was at the beginning does not count.
-  ///   - hasNews: is called when something waits, or the stream is over; on the node's thread, so it must not take long.
+  ///   - byteCountMax: The maximum size of the queued records, not counting the header.
+  ///   - hasNews: Called when data is available or the stream ends. It runs on the node's thread, so it must return quickly.
   package init(byteCountMax: Int, hasNews: @escaping @Sendable () -> Void) {
     self.byteCountMax = byteCountMax
     self.hasNews = hasNews
   }
 
-  /// What is to be sent next, perhaps nothing; nil when the stream is over.
+  /// Returns the bytes to send next, which may be empty, or nil if the stream has ended.
   package func next() -> [UInt8]? {
     let (parts, isOver) = waiting.withLock { waiting in
       defer { (waiting.parts, waiting.byteCount) = ([], 0) }
@@ -56,21 +57,21 @@ package final class RecordingStream: Sendable {
     }
   }
 
-  /// Ends the stream, and forgets what waits.
+  /// Ends the stream and discards any queued data.
   package func end() {
     waiting.withLock { $0 = Waiting(isOver: true) }
     hasNews()
   }
 
-  /// Begins with what the node is.
+  /// Starts the stream with the node's current state.
   func begin(with heading: Heading) {
     waiting.withLock { if !$0.isOver { $0.parts = [.heading(heading)] } }
     hasNews()
   }
 
-  /// Takes records.
+  /// Enqueues a batch of records.
   ///
-  /// - Returns: whether the stream wants more.
+  /// - Returns: Whether the stream is still open.
   func take(_ batch: RecordBatch) -> Bool {
     let (isOver, isNews) = waiting.withLock { waiting in
       if waiting.isOver { return (true, false) }

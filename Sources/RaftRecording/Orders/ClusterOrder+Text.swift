@@ -1,7 +1,7 @@
 import Raft
 
 extension ClusterOrder: LosslessStringConvertible {
-  /// How orders are written, for whoever has written something else.
+  /// A summary of the command syntax, for error messages.
   public static let usage =
     "cut|mend|hold|release LINKS, block|unblock LINKS KIND, loss LINKS PERCENT, latency LINKS MILLISECONDS, heal, "
     + "crash|restart|pause|resume|fail|campaign|transfer NODE, stall NODE on|off, propose NODE VALUE or put NODE KEY VALUE"
@@ -9,18 +9,18 @@ extension ClusterOrder: LosslessStringConvertible {
   private static let byteCountMax = 500
   private static let latencyMillisecondsMax = 60_000
 
-  /// Reads an order of one line; nil if it is none.
+  /// Parses a one-line command. Returns nil if it is invalid.
   public init?(_ line: String) {
     let words = line.split(separator: " ").map(String.init)
     guard line.utf8.count <= Self.byteCountMax, !line.contains(where: \.isNewline), let verb = words.first else { return nil }
     let rest = words.dropFirst()
     guard let order = words == ["heal"] ? .heal : Self.ofLinks(verb, rest) ?? Self.ofNode(verb, rest) else { return nil }
-    // It is passed on as it is written here, which may be longer.
+    // Commands are forwarded in canonical form, which can be longer than the input.
     guard order.description.utf8.count <= Self.byteCountMax else { return nil }
     self = order
   }
 
-  /// The line that says it.
+  /// The command in its canonical text form.
   public var description: String {
     switch self {
     case .heal: "heal"
@@ -34,7 +34,7 @@ extension ClusterOrder: LosslessStringConvertible {
   }
 
   private static func ofLinks(_ verb: String, _ words: ArraySlice<String>) -> ClusterOrder? {
-    // The simulation holds all messages that are on a link now.
+    // Accept the simulator's `all` keyword, which it uses to hold every message currently on a link.
     let words = words.drop { $0 == "all" }
     let links = words.map(directions).prefix { !$0.isEmpty }
     var changes: [LinkChange] = [true, false].flatMap { isOn in [.cut(isOn), .hold(isOn)] + MessageKind.allCases.map { .block($0, isOn) } }
@@ -64,7 +64,7 @@ extension ClusterOrder: LosslessStringConvertible {
 }
 
 extension ClusterOrder.LinkChange {
-  /// The verb, and what stands behind the links.
+  /// The verb, followed by the arguments that come after the links.
   fileprivate var words: [String] {
     switch self {
     case .cut(let isCut): [isCut ? "cut" : "mend"]
@@ -77,7 +77,7 @@ extension ClusterOrder.LinkChange {
 }
 
 extension ClusterOrder.Act {
-  /// The verb, and what stands behind the node.
+  /// The verb, followed by the arguments that come after the node.
   fileprivate var words: [String] {
     switch self {
     case .crash, .restart, .pause, .resume, .fail, .campaign, .transfer: ["\(self)"]

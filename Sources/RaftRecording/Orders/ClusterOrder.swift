@@ -1,68 +1,68 @@
 import Raft
 
-/// What somebody who watches real nodes asks of them, in a demonstration or a test. It is written in the words that the simulation has for the same.
+/// A command that injects a fault into real nodes or controls them, for demos and tests. The syntax matches the simulator's commands.
 ///
 /// ```
 /// cut 1>2 2>1     latency 1-3 50     block 1>2 MsgApp     heal     crash 1     pause 2     stall 3 on     put 2 greeting hello
 /// ```
 public enum ClusterOrder: Hashable, Sendable {
-  /// One direction between two nodes.
+  /// A one-way link between two nodes.
   public struct Direction: Hashable, Sendable {
-    /// The sender, which carries the order out.
+    /// The sender, which is the node that applies the fault.
     public var from: NodeID
     /// The receiver.
     public var to: NodeID
 
-    /// The direction from one node to another.
+    /// Creates a link from one node to another.
     public init(from: NodeID, to: NodeID) { (self.from, self.to) = (from, to) }
   }
 
-  /// What becomes of the messages of a link from now on.
+  /// A change to how a link delivers messages.
   public enum LinkChange: Hashable, Sendable {
-    /// None passes, or they pass again.
+    /// Drops all messages (`true`) or restores the link (`false`).
     case cut(Bool)
-    /// They wait at the sender, or leave.
+    /// Queues messages at the sender (`true`) or releases them (`false`).
     case hold(Bool)
-    /// Those of a kind do not pass, or pass again.
+    /// Drops messages of one kind (`true`) or lets them through again (`false`).
     case block(MessageKind, Bool)
-    /// So many of 100 are lost.
+    /// Drops the given percentage of messages.
     case loss(percent: Int)
-    /// Each waits so long before it leaves.
+    /// Delays each message before sending it.
     case latency(milliseconds: Int)
   }
 
-  /// What is done to a node, or asked of it.
+  /// An action on a single node.
   public enum Act: Hashable, Sendable {
-    /// Its process is killed, started, stopped, or continued. Only whoever has started the process does that.
+    /// Kills, restarts, suspends or resumes the node's process. Only the program that launched the process can do this.
     case crash, restart, pause, resume
-    /// Its disk writes nothing, or writes again.
+    /// Stalls disk writes (`true`) or resumes them (`false`).
     case stall(Bool)
-    /// Its disk fails at the next write, which ends the node.
+    /// Makes the next disk write fail, which stops the node.
     case fail
-    /// It starts an election.
+    /// Makes the node start an election.
     case campaign
-    /// It asks the leader for the leadership.
+    /// Makes the node ask the leader to transfer leadership to it.
     case transfer
-    /// It proposes a value.
+    /// Makes the node propose a value.
     case propose(String)
-    /// It stores a value under a key.
+    /// Makes the node store a value under a key.
     case put(key: String, value: String)
   }
 
-  /// A change of links.
+  /// Applies a change to the given links.
   case links([Direction], LinkChange)
-  /// All links are as they were at first.
+  /// Removes all link faults.
   case heal
-  /// Something about one node.
+  /// Performs an action on one node.
   case node(NodeID, Act)
 
-  /// Every node that it names.
+  /// Every node that the command mentions.
   public var namedNodes: [NodeID] {
     guard case .links(let directions, _) = self else { return nodes }
     return directions.flatMap { [$0.from, $0.to] }
   }
 
-  /// The nodes that have to carry it out, ascending; none for what all do.
+  /// The nodes that must execute the command, in ascending order. Empty if the command applies to all nodes.
   public var nodes: [NodeID] {
     switch self {
     case .links(let directions, _): NodeIDSet(directions.map(\.from)).ids

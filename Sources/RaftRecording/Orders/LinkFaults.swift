@@ -1,19 +1,19 @@
 import Raft
 
-/// What orders have made of one direction between two nodes.
+/// The faults currently injected into a one-way link between two nodes.
 public struct LinkFaults: Hashable, Sendable {
   private var isCut = false
   private var blocked: Set<MessageKind> = []
   private var lossPercent = 0
-  /// Whether messages wait until they are released.
+  /// Whether messages are queued until they are released.
   public private(set) var isHeld = false
-  /// How long each message waits before it leaves.
+  /// The delay applied to each message before it is sent.
   public private(set) var latencyMilliseconds = 0
 
-  /// A link without faults.
+  /// Creates a link with no faults.
   public init() {}
 
-  /// Takes a change over.
+  /// Applies a change to the link.
   public mutating func apply(_ change: ClusterOrder.LinkChange) {
     switch change {
     case .cut(let isCut): self.isCut = isCut
@@ -25,12 +25,12 @@ public struct LinkFaults: Hashable, Sendable {
     }
   }
 
-  /// The changes that make this of a link without faults.
+  /// The changes that reproduce this state when applied to a link with no faults.
   public var changes: [ClusterOrder.LinkChange] {
     [.cut(isCut), .hold(isHeld), .loss(percent: lossPercent), .latency(milliseconds: latencyMilliseconds)]
       + MessageKind.allCases.filter(blocked.contains).map { .block($0, true) }
   }
 
-  /// Whether a message of a kind is lost, with a number that was drawn for it from 0 to 99.
+  /// Returns whether to drop a message of the given kind. `draw` is a random number from 0 to 99.
   public func loses(_ kind: MessageKind, draw: Int) -> Bool { isCut || blocked.contains(kind) || draw < lossPercent }
 }

@@ -1,22 +1,23 @@
 import Raft
 
-/// What a ``Tape`` has for its files: records that are not written yet, and why nothing is written, where that is so.
+/// The file output of a ``Tape``. Buffers records, rotates files and tracks write failures.
 struct FileTape {
-  /// After how many inputs a recorder that had to stop tries again.
+  /// The number of inputs between attempts to resume recording after a failure.
   private static let inputsPerTrial: UInt64 = 4096
-  /// How many bytes are held back at most.
+  /// The buffer is flushed when it exceeds this size.
   private static let bytesHeldMax = 1 << 16
 
   private let directory: String
   private let options: RecorderOptions
-  /// Why nothing is recorded; nil when all is well.
+  /// The reason that recording stopped, or nil if there is no error.
   private(set) var problem: String?
-  /// Whether there is a file to write to.
+  /// Whether a file is open for writing.
   private(set) var isRecording = false
 
   private var ring: RecordingRing?
   private var records = RecordFrames()
-  /// How many bytes the file's heading has. The inputs behind it get as many at least: a large state would begin a new file with each of them.
+  /// The size of the current file's header. A file holds at least this many bytes of inputs too. Otherwise a large state would cause a
+  /// rotation on every input.
   private var headingByteCount = 0
 
   init(directory: String, options: RecorderOptions) {
@@ -24,13 +25,13 @@ struct FileTape {
     self.options = options
   }
 
-  /// Whether a new file is due, or, after a failure, another trial.
+  /// Returns whether it is time to rotate the file or, after a failure, to retry.
   func isDue(atInput inputCount: UInt64) -> Bool {
     if !isRecording { return problem != nil && inputCount % Self.inputsPerTrial == 0 }
     return (ring?.bytesInFile ?? 0) >= max(ring?.bytesInFileMax ?? .max, 2 * headingByteCount)
   }
 
-  /// Begins a new file for a node, with the record of its heading.
+  /// Starts a new file with the given encoded header.
   mutating func begin(with heading: [UInt8], of node: NodeID) {
     flush()
     records = RecordFrames()
@@ -52,14 +53,14 @@ struct FileTape {
     }
   }
 
-  /// Takes a record, to be written with the next flush.
+  /// Buffers a record until the next flush.
   mutating func append(_ record: [UInt8]) {
     guard isRecording else { return }
     records.append(record)
     if records.bytes.count > Self.bytesHeldMax { flush() }
   }
 
-  /// Stops recording, and says why. The node goes on.
+  /// Stops recording and reports the reason. The node keeps running.
   mutating func stop(_ reason: String) {
     let isNews = problem == nil
     problem = "does not record: \(reason)"
@@ -69,14 +70,14 @@ struct FileTape {
     if isNews { options.report?("does not record: \(reason)") }
   }
 
-  /// Writes what is held back.
+  /// Writes the buffered records to the file.
   mutating func flush() {
     guard isRecording, !records.bytes.isEmpty else { return }
     do throws(FileCalls.Failure) { try ring?.append(records.bytes) } catch { return stop("\(directory): \(error.reason)") }
     records.removeAll()
   }
 
-  /// Writes what is held back, and ends.
+  /// Flushes and closes the file.
   mutating func close() {
     flush()
     ring?.close()

@@ -1,37 +1,37 @@
 import Raft
 import Synchronization
 
-/// Notes everything that reaches a node, in a ring of files: what the node did, and why, can be seen again afterwards.
+/// Records every input to a node in a set of rotating files, so that you can later replay what the node did and see why.
 ///
 /// ```swift
 /// let recorder = FlightRecorder(directory: "/var/lib/app/recordings")
 /// node.record(to: recorder)
 /// ```
 ///
-/// What is noted is on its way to the disk before anything that came of it leaves the node. A process that is killed thus leaves a recording that lacks
-/// at most what had no effect on others. See <doc:RecordingANode>.
+/// Each input is handed to the operating system before any of its effects leave the node. If the process is killed, the recording can only
+/// be missing inputs that had no effect on other nodes. See <doc:RecordingANode>.
 public final class FlightRecorder: Sendable {
   private let tape: Mutex<Tape>
 
-  /// Makes a recorder for one node. Several nodes may share a directory.
+  /// Creates a recorder for one node. Several nodes can share a directory.
   ///
   /// - Parameters:
-  ///   - directory: where the files are; it has to be there.
-  ///   - options: how it records.
+  ///   - directory: The directory for the recording files. It must already exist.
+  ///   - options: The recorder's settings.
   public init(directory: String, options: RecorderOptions = RecorderOptions()) {
     tape = Mutex(Tape(directory: directory, options: options))
   }
 
-  /// Makes a recorder without files, for those who observe the node while it runs, such as through the `ObservationPort` of the product `RaftServer`.
+  /// Creates a recorder that writes no files. Use it to observe a running node, for example through `ObservationPort` in `RaftServer`.
   public init(options: RecorderOptions = RecorderOptions()) { tape = Mutex(Tape(directory: nil, options: options)) }
 
-  /// Lets somebody observe the node from its next input on.
+  /// Attaches an observer's stream, starting at the node's next input.
   package func add(_ stream: RecordingStream) { tape.withLock { $0.add(stream) } }
 
-  /// Why no file is written now; nil when all is well.
+  /// The reason that the recorder can't currently write files, or nil if there is no error.
   public var problem: String? { tape.withLock { $0.problem } }
 
-  /// Writes what is held back, which is never more than what had no effect yet.
+  /// Writes any buffered records. The buffer only ever holds inputs whose effects haven't left the node.
   public func flush() { tape.withLock { $0.flush() } }
 
   deinit { tape.withLock { $0.close() } }
@@ -48,11 +48,11 @@ extension FlightRecorder: InputRecorder {
 }
 
 extension RawNode {
-  /// Lets a recorder note everything that reaches the node from now on; nil ends that.
+  /// Starts recording all of the node's inputs to `recorder`. Pass nil to stop recording.
   public mutating func record(to recorder: FlightRecorder?) { record(to: recorder as (any InputRecorder)?) }
 }
 
 extension Node {
-  /// Lets a recorder note everything that reaches the node from now on; nil ends that.
+  /// Starts recording all of the node's inputs to `recorder`. Pass nil to stop recording.
   public func record(to recorder: FlightRecorder?) { record(to: recorder as (any InputRecorder)?) }
 }

@@ -1,26 +1,27 @@
-/// How a ``FlightRecorder`` records.
+/// Settings for a ``FlightRecorder``.
 public struct RecorderOptions: Sendable {
-  /// After how many inputs it is noted what the node has come to: terms, indexes, role, clocks.
+  /// The number of inputs between state summaries (term, indexes, role and timers), which are used to verify a replay.
   public var inputsPerMark = 32
-  /// What is kept of the application's payloads.
+  /// How application payloads are recorded.
   public enum Payloads: Sendable {
-    /// All of them.
+    /// Records payloads in full.
     case kept
-    /// Their lengths, and a hash of each: who reads the recording sees which payloads are equal, not what they are. Whoever guesses a payload can
-    /// see whether the guess is right.
+    /// Records only the length and a hash of each payload. A reader can see which payloads are equal, and can confirm a guessed payload,
+    /// but can't otherwise recover the contents.
     case hashed
   }
 
-  /// The most bytes that the files of a node have together. The oldest files go first. Each begins with the node's whole state and what its storage
-  /// holds, so let this be several times as large.
+  /// The maximum total size of a node's files, in bytes. The oldest files are deleted first. Each file starts with the node's complete
+  /// state, including the contents of its storage, so set this to several times that size.
   public var bytesMax = 256 << 20
-  /// What is kept of the application's payloads, in proposals, entries and snapshots.
+  /// How to record the application payloads in proposals, entries and snapshots.
   public var payloads = Payloads.kept
-  /// The time of day in microseconds since 1970; nil asks the system. It orders what different nodes have recorded, where messages do not.
+  /// Returns the wall-clock time in microseconds since the Unix epoch. If nil, the system clock is used. When recordings are merged,
+  /// timestamps order the events that messages don't.
   public var clock: (@Sendable () -> UInt64)?
-  /// Hears why the recorder cannot record, such as a full disk, and that it records again. The node goes on in any case.
+  /// Called when recording fails, for example because the disk is full, and again when it resumes. The node keeps running either way.
   public var report: (@Sendable (String) -> Void)?
 
-  /// The usual options.
+  /// Creates the default options.
   public init() {}
 }

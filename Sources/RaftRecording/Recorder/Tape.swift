@@ -1,17 +1,17 @@
 import Raft
 
-/// What a ``FlightRecorder`` has in its hands: each input becomes a record once, for the files and for all who observe.
+/// The mutable state of a ``FlightRecorder``. Encodes each input once and passes the record to the file and to every observer.
 struct Tape {
   private let options: RecorderOptions
   private let start: UInt64
   private var file: FileTape?
-  /// Those who observe the node: they have its state, and get every record behind it.
+  /// Streams that have received the node's state and get every subsequent record.
   private var observers: [RecordingStream] = []
-  /// Those who wait for the node's state.
+  /// Streams that are still waiting for the node's state.
   private var newcomers: [RecordingStream] = []
-  /// What observers get with the next flush.
+  /// The records to send to observers at the next flush.
   private var batch = RecordBatch()
-  /// For whom the node was asked for its state; nil where nobody has asked.
+  /// The consumers for which the node's state was requested, or nil if no request is pending.
   private var asked: (forFile: Bool, forNewcomers: Bool)?
 
   private var writer: RecordWriter
@@ -20,7 +20,7 @@ struct Tape {
   private var firstIndex: LogIndex = 0
   private var snapshotIndex: LogIndex = 0
 
-  /// - Parameter directory: where the files are; nil where there are none.
+  /// - Parameter directory: The directory for recording files, or nil to write no files.
   init(directory: String?, options: RecorderOptions) {
     self.options = options
     file = directory.map { FileTape(directory: $0, options: options) }
@@ -28,18 +28,18 @@ struct Tape {
     start = options.clock?() ?? FileCalls.microseconds
   }
 
-  /// Why no file is written; nil when all is well.
+  /// The reason that files can't be written, or nil if there is no error.
   var problem: String? { file?.problem }
 
   private var now: UInt64 { options.clock?() ?? FileCalls.microseconds }
 
-  /// Whether anybody takes records.
+  /// Whether a file or an observer is consuming records.
   private var isRecording: Bool { file?.isRecording == true || !observers.isEmpty }
 
-  /// Begins with the state of the node, for whoever has asked for it.
+  /// Sends a header with the node's state to the consumers that requested it.
   mutating func begin(with node: RawNode<MemoryStorage>) {
     flush()
-    // Nobody has asked: it is another node, or another start of one, and what was noted so far does not lead to it.
+    // An unrequested state means a different or restarted node, so the existing streams can't continue.
     if asked == nil { endObservers() }
     let asked = asked ?? (forFile: true, forNewcomers: true)
     self.asked = nil
@@ -60,9 +60,9 @@ struct Tape {
     }
   }
 
-  /// Takes note of an input.
+  /// Records an input.
   ///
-  /// - Returns: whether the state of the node is wanted.
+  /// - Returns: Whether the caller should supply the node's state by calling `begin(with:)`.
   mutating func note(_ input: NodeInput, _ replica: inout Replica) -> Bool {
     inputCount += 1
     if isRecording { record(input, &replica) }
@@ -80,30 +80,30 @@ struct Tape {
     append(input)
     if inputCount % UInt64(max(options.inputsPerMark, 1)) == 0 { append(StateMark(of: &replica)) }
     switch input {
-    // Behind a ready, what came of the inputs leaves the node.
+    // A `Ready` lets the effects of earlier inputs leave the node, so those inputs must be written first.
     case .ready, .tick: flush()
     default: break
     }
   }
 
-  /// Takes note of a snapshot that the node has read, unless it is the one that it read last.
+  /// Records a snapshot that the node read from storage, unless it is the same as the previous one.
   mutating func note(read snapshot: Snapshot) {
     guard isRecording, snapshot.index != snapshotIndex else { return }
     snapshotIndex = snapshot.index
     append(.snapshotRead(snapshot))
   }
 
-  /// Hears that the node's state cannot be had. The node goes on.
+  /// Stops recording because the node's state couldn't be read. The node keeps running.
   mutating func stop(_ reason: String) {
     asked = nil
     file?.stop(reason)
     endObservers()
   }
 
-  /// Lets somebody observe the node from its next input on.
+  /// Attaches an observer's stream, starting at the node's next input.
   mutating func add(_ stream: RecordingStream) { newcomers.append(stream) }
 
-  /// Writes what is held back.
+  /// Passes the buffered records to the file and the observers.
   mutating func flush() {
     file?.flush()
     if batch.lengths.isEmpty { return }
@@ -111,7 +111,7 @@ struct Tape {
     batch = RecordBatch()
   }
 
-  /// Writes what is held back, and ends.
+  /// Flushes, closes the file and ends all streams.
   mutating func close() {
     flush()
     file?.close()

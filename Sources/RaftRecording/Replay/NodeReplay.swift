@@ -1,22 +1,23 @@
 import Raft
 
-/// A node that takes again what another one took.
+/// Replays a recorded node's inputs.
 package struct NodeReplay: Sendable {
-  /// The node, in the state that the other had.
+  /// The replayed node, whose state matches the original's at this point in the recording.
   package private(set) var node: RawNode<MemoryStorage>
-  /// How many inputs the node has taken since its recorder began.
+  /// The number of inputs processed since the recorder started.
   package private(set) var inputCount: UInt64
 
-  /// Begins with the state that a recording begins with.
+  /// Starts from the state in a recording's header.
   package init(_ heading: Heading) {
     node = heading.node
     inputCount = heading.inputCount
   }
 
-  /// Takes an input. What storage is to hold is written at once: the node reads what is not confirmed from memory in any case.
+  /// Replays one input. Storage writes are applied immediately, which is safe because the node reads unacknowledged entries from memory
+  /// anyway.
   ///
-  /// - Returns: what there was to do, if the input took that.
-  /// - Throws: ``RecordingError/damaged(_:)`` for an input that no node can have taken in this state.
+  /// - Returns: The `Ready`, if the input took one from the node.
+  /// - Throws: ``RecordingError/damaged(_:)`` if the input is impossible in the current state.
   package mutating func take(_ input: NodeInput) throws(RecordingError) -> Ready? {
     let ready: Ready?
     do throws(BrokenInvariant) { ready = try node.follow(input) } catch { throw impossible(error.description) }
@@ -28,17 +29,17 @@ package struct NodeReplay: Sendable {
     return ready
   }
 
-  /// Compares the node with what was noted of the other one.
+  /// Compares the replayed node with a recorded state summary.
   ///
-  /// - Returns: the first difference in words; nil when there is none.
+  /// - Returns: A description of the first difference, or nil if they match.
   package mutating func difference(from mark: StateMark) -> String? {
     let difference = StateMark(of: &node.replica).difference(from: mark)
     return difference.map { "behind input \(inputCount) \($0)" }
   }
 
-  /// Compares the node with the state that its next recording begins with.
+  /// Compares the replayed node with the state in the header of its next recording.
   ///
-  /// - Returns: the first difference in words; nil when there is none.
+  /// - Returns: A description of the first difference, or nil if they match.
   package mutating func difference(from heading: Heading) -> String? {
     var noted = heading.node
     if let difference = difference(from: StateMark(of: &noted.replica)) { return difference }
@@ -46,7 +47,8 @@ package struct NodeReplay: Sendable {
     return "behind input \(inputCount) something is different that has no name"
   }
 
-  /// Whether a node is in the same state. What the application has stored beside the log is not known before the node reads it.
+  /// Returns whether `other` is in the same state. Stored data other than the log is ignored, because the replay doesn't see it until the
+  /// node reads it.
   package func isSame(as other: RawNode<MemoryStorage>) -> Bool {
     var copy = node
     copy.storage = other.storage
@@ -57,7 +59,7 @@ package struct NodeReplay: Sendable {
 }
 
 extension NodeInput {
-  /// Whether it only says what the node has read from its storage.
+  /// Whether this input only records something that the node read from its storage.
   package var isReading: Bool {
     switch self {
     case .compacted, .snapshotRead: true
