@@ -123,12 +123,15 @@ let program: [Target] = [
   .target(name: "CBuildOrigin", cSettings: commit),
   .target(name: "CCrashGuard"),
   .target(name: "CNcurses", linkerSettings: ncurses),
+  module("ClusterView", ["Raft"]),
   module("NcursesTerminal", ["CCrashGuard", "CNcurses", "TerminalUI"]),
   module("Platform", []),
   module(
     "Presentation",
-    session + ["RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftTranscripts", "RaftVerification", "TerminalUI"]),
-  module("RaftExplanation", session),
+    session + [
+      "ClusterView", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftTranscripts", "RaftVerification", "TerminalUI",
+    ]),
+  module("RaftExplanation", session + ["ClusterView"]),
   module(
     "RaftExport", session + ["RaftExplanation", "RaftLessons", "TextFormats"],
     resources: ["page-look.css", "race-page.html", "run-page.html"].map { .embedInCode("WebPage/\($0)") }),
@@ -171,6 +174,7 @@ let tools: [Target] = [
 
 let testTargets: [Target] = [
   .target(name: "TestSupport", dependencies: ["Raft", "RaftSimulation"], path: "Tests/TestSupport", swiftSettings: strict),
+  tests("ClusterViewTests", ["ClusterView"]),
   tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
   tests("NcursesTerminalTests", ["NcursesTerminal"]),
   tests("PresentationTests", ["Presentation", "TestSupport", "UserFiles"], exclude: ["Screens"]),

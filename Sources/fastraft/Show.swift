@@ -46,6 +46,7 @@ struct Show: ParsableCommand {
     }
     var model = ClusterScreen(run: start.run, title: start.title, setting: setting)
     if let problem = start.problem { model.report(problem: problem) }
+    if file == nil && !options.audience.isGiven { model.welcome() }
     try model.begin(with: options.audience, setting.configuration)
     var loop = try ScreenLoop(model: model, setting: setting)
     // A room that watches is not asked.

@@ -43,7 +43,7 @@ import Testing
   @Test("While a question is open, votes, W and R are covered; the answer, playing on and free play uncover them")
   func covers() throws {
     let stage = Stage(try application("figure-8"))
-    while stage.application.lesson?.stop?.question == nil { stage.type("L") }
+    while stage.application.lesson.pane?.stop?.question == nil { stage.type("L") }
     let cover = "The votes are covered"
     #expect(stage.shows(cover) && !stage.shows("needed"))
     for (key, name) in ["W": "WhyNotOverlay", "R": "RecoveryOverlay"] {
@@ -160,7 +160,7 @@ import Testing
       }
       application.handle(.enter)
       // Where there was more to read, the first press showed it.
-      if application.lesson?.position == position { application.handle(.enter) }
+      if application.lesson.pane?.position == position { application.handle(.enter) }
     }
     #expect(application.run.branch == 0)
   }
@@ -171,18 +171,18 @@ import Testing
     stage.command("lesson leader-election")
     let (long, short) = (Size(width: 80, height: 24), Size(width: 200, height: 60))
     var pages = 0
-    for _ in 0..<30 where stage.application.lesson?.nextPage == nil {
+    for _ in 0..<30 where stage.application.lesson.pane?.nextPage == nil {
       stage.press(.enter)
       _ = stage.application.frame(size: long, glyphs: .unicode)
       pages += 1
     }
-    let position = try #require(stage.application.lesson?.position)
+    let position = try #require(stage.application.lesson.pane?.position)
     #expect(stage.picture(80, 24).contains("Enter reads on"))
     stage.press(.enter)
-    #expect(stage.application.lesson?.position == position && pages < 30)
+    #expect(stage.application.lesson.pane?.position == position && pages < 30)
     _ = stage.application.frame(size: short, glyphs: .unicode)
     stage.type("EE")
-    #expect(stage.application.focus == .lesson)
+    #expect(stage.application.focus.pane == .lesson)
     stage.press(.tab)
     #expect(stage.shows("leads through the panes back to the lesson"))
   }

@@ -82,7 +82,7 @@ private struct CountWitness {
 
   private var running: [NodeID: Term] = [:]
 
-  func objection(to view: ClusterView, _ cluster: Cluster, _ seen: inout Counts) -> String? {
+  func objection(to view: ClusterDetails, _ cluster: Cluster, _ seen: inout Counts) -> String? {
     for count in view.counts + (view.decided.map { [$0] } ?? []) {
       let agreeing = Set(count.count.agreeing)
       switch count.subject {

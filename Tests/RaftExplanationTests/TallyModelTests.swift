@@ -45,7 +45,7 @@ private struct VoteWitness {
     }
   }
 
-  func objection(to view: ClusterView, of cluster: Cluster) -> String? {
+  func objection(to view: ClusterDetails, of cluster: Cluster) -> String? {
     guard let leader = view.leader, let replica = cluster.node(leader)?.raft?.replica else {
       return view.tallies.isEmpty ? nil : "there are tallies without a leader"
     }

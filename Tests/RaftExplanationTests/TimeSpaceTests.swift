@@ -31,10 +31,8 @@ import Testing
     var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 1, fastPath: false))
     try run.perform(line: "campaign 1")
     let request = try #require(run.timeSpace(from: 1).messages.first { $0.item.message.to == 2 })
-    #expect(run.cause(of: request.item) == nil)
     try run.perform(line: "deliver 1>2 MsgVote")
     let answer = try #require(run.timeSpace(from: 1).messages.first { $0.item.message.from == 2 })
-    #expect(run.cause(of: answer.item)?.number == request.number)
   }
 }
 

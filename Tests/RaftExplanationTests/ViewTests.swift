@@ -11,7 +11,7 @@ import Testing
     return run
   }
 
-  private func entry(_ view: ClusterView, _ node: NodeID, _ index: LogIndex) throws -> EntryView {
+  private func entry(_ view: ClusterDetails, _ node: NodeID, _ index: LogIndex) throws -> EntryView {
     let row = try #require(view.rows.first { $0.id == node })
     let window = try #require(view.indexes)
     guard case .entry(let entry) = row.cells[Int(index - window.lowerBound)] else {

@@ -47,7 +47,7 @@ struct TextColumnsTests {
         set.arrowRight, set.arrowLeft, set.arrowUp, set.arrowDown, set.pointer, set.check, set.crossMark, set.ellipsis, set.middleDot,
         set.barFull,
         set.barHalf, set.barEmpty, set.timelineLine, set.timelineStart, set.timelineEnd, set.timelineHead, set.branch, set.branchTee,
-        set.branchThrough, set.reach, String(set.border.topLeft), String(set.border.horizontal), String(set.border.cross),
+        set.branchThrough, String(set.border.topLeft), String(set.border.horizontal), String(set.border.cross),
       ]
       #expect(glyphs.allSatisfy { $0.columns == 1 })
       #expect(!set.isASCII || glyphs.allSatisfy { $0.utf8.allSatisfy { $0 < 0x80 } && $0 != "?" })

@@ -10,11 +10,13 @@ struct BuiltInThemesTests {
   @Test("say how every role looks, themselves", arguments: ThemeLibrary.builtInNames)
   func complete(name: String) throws {
     let text = try String(contentsOf: Self.directory.appendingPathComponent("\(name).toml"), encoding: .utf8)
-    for role in StyleRole.allCases { #expect(text.contains("\n\(role.rawValue) = "), "\(name) does not define \(role.rawValue)") }
+    // User themes inherit from mono, so mono leaves the optional roles to their fallbacks.
+    let roles = StyleRole.allCases.filter { name != "mono" || $0.fallback == nil }
+    for role in roles { #expect(text.contains("\n\(role.rawValue) = "), "\(name) does not define \(role.rawValue)") }
     #expect(!text.contains("\ninherits"))
     let theme = try theme(name)
     #expect(theme.name == name && !theme.summary.isEmpty)
-    #expect(StyleRole.allCases.allSatisfy(theme.defines))
+    #expect(roles.allSatisfy(theme.defines))
   }
 
   @Test("are in the program byte for byte as they are in the repository", arguments: ThemeLibrary.builtInNames)

@@ -1,91 +1,84 @@
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// The run as a line with its milestones and the cursor; below it the other branches.
+/// The run as a line, with words for as many milestones as fit and a dot at the cursor.
 struct Timeline {
-  private let run: Run
-  private let keys: KeyMap
-  /// Whether what lies ahead is not told: a lesson asks for it.
-  private let hidesFuture: Bool
-  /// Asked for once: each of thousands of milestones needs it.
-  private let eventCount: Int
-
-  init(run: Run, keys: KeyMap, hidesFuture: Bool = false) {
-    (self.run, self.keys, self.hidesFuture, eventCount) = (run, keys, hidesFuture, run.eventCount)
-  }
+  let run: Run
+  /// A lesson asks the reader to predict what comes next.
+  let hidesFuture: Bool
 
   func draw(in rect: Rect, on canvas: inout Canvas) {
-    let glyphs = canvas.glyphs
     guard rect.height > 0, rect.width > 30 else { return }
-    let name = run.branches[run.branch].name.cut(toColumns: 12, ellipsis: glyphs.ellipsis)
-    canvas.write(StyledText(" \(name)", .branch, .bold), row: 0, in: rect)
-    let end = " \(eventCount) "
-    let line = rect.row(0).columns(name.columns + 3, count: rect.width - name.columns - 3 - end.columns)
-    drawLine(in: line, on: &canvas)
-    canvas.write(StyledText(end, .dim), row: 0, column: rect.width - end.columns, in: rect)
-    drawBranches(in: rect.rows(1), on: &canvas)
-  }
-
-  private func drawLine(in line: Rect, on canvas: inout Canvas) {
-    let glyphs = canvas.glyphs
-    guard line.width > 4 else { return }
-    canvas.write(StyledText(glyphs.timelineStart, .timeline), row: 0, in: line)
-    let track = line.columns(1, count: line.width - 2)
-    canvas.write(StyledText(String(repeating: glyphs.timelineLine, count: track.width), .timeline), row: 0, in: track)
-    canvas.write(StyledText(glyphs.timelineEnd, .timeline), row: 0, column: line.width - 1, in: line)
-    let shown = shownMilestones(width: track.width)
-    for (column, milestone) in shown.enumerated() {
-      guard let kind = milestone?.kind else { continue }
-      canvas.write(StyledText(String(kind.mark), paint(of: kind), .bold), row: 0, column: column, in: track)
+    var track: Rect = rect.row(0).columns(1, count: rect.width - 2)
+    if run.branches.count > 1 {
+      let name: String = run.branches[run.branch].name.cut(toColumns: 12, ellipsis: canvas.glyphs.ellipsis)
+      let text: StyledText = StyledText("\(name) (\(canvas.keys.name(of: .branches))) ", .branch, .bold)
+      canvas.write(text, row: 0, in: track)
+      canvas.hit(track.columns(0, count: text.columns), .action(.branches))
+      track = track.columns(text.columns)
     }
-    let head = column(of: run.cursor, width: track.width)
-    canvas.write(StyledText(glyphs.timelineHead, .timelineHead, .bold), row: 0, column: head, in: track)
-    canvas.hit(track, .timeline(events(of: shown)))
-  }
+    guard track.width > 1 else { return }
+    let eventCount: Int = run.eventCount
+    func column(of event: Int) -> Int { eventCount == 0 ? 0 : min(event * (track.width - 1) / eventCount, track.width - 1) }
+    let head: Int = column(of: run.cursor)
+    canvas.write(
+      StyledText(String(repeating: "━", count: head) + String(repeating: "─", count: track.width - head), .border), row: 0, in: track)
 
-  /// The event that a click on each column goes to: that of its mark, or the one in proportion.
-  private func events(of shown: [Milestone?]) -> [Int] {
-    let width = shown.count
-    var events = (0..<width).map { width > 1 ? ($0 * eventCount + (width - 1) / 2) / (width - 1) : 0 }
-    for (column, milestone) in shown.enumerated() {
-      if let milestone { events[column] = milestone.event }
-    }
-    return events
-  }
-
-  /// The last of the milestones that fall into each column. A long run has many times more of them than columns.
-  private func shownMilestones(width: Int) -> [Milestone?] {
-    var shown = [Milestone?](repeating: nil, count: width)
+    var shown: [Milestone?] = Array(repeating: nil, count: track.width)
     for milestone in run.milestones where !hidesFuture || milestone.event <= run.cursor {
-      let column = column(of: milestone.event, width: width)
-      // A broken property must not vanish behind what came after it.
-      if column < width && shown[column]?.kind != .violation { shown[column] = milestone }
+      let position: Int = column(of: milestone.event)
+      if milestone.kind.importance >= shown[position]?.kind.importance ?? 0 { shown[position] = milestone }
     }
-    return shown
+    var events: [Int] = (0..<track.width).map { ($0 * eventCount + (track.width - 1) / 2) / (track.width - 1) }
+    for case (let position, let milestone?) in shown.enumerated() {
+      canvas.put("•", Style(milestone.kind.role), column: position, in: track)
+      events[position] = milestone.event
+    }
+    canvas.hit(track, .timeline(events))
+    drawLabels(shown, head: head, in: track, on: &canvas)
+    canvas.put("●", Style(.timelineHead, .bold), column: head, in: track)
   }
 
-  private func column(of event: Int, width: Int) -> Int {
-    eventCount == 0 ? 0 : event * (width - 1) / eventCount
+  /// The most important milestones get their words first, and among those the ones nearest to the cursor.
+  private func drawLabels(_ shown: [Milestone?], head: Int, in track: Rect, on canvas: inout Canvas) {
+    var taken: [Range<Int>] = [head..<head + 1]
+    let marks: [(column: Int, milestone: Milestone)] = shown.enumerated().compactMap { position, found in found.map { (position, $0) } }
+    let ranked = marks.sorted {
+      (-$0.milestone.kind.importance, abs($0.column - head)) < (-$1.milestone.kind.importance, abs($1.column - head))
+    }
+    for (column, milestone) in ranked.prefix(24) where column == head || !taken.contains(where: { $0.contains(column) }) {
+      let text: StyledText = canvas.glyphs.show(StyledText(" \(run.label(of: milestone)) ", milestone.kind.role))
+      let places: [Range<Int>] = [column - text.columns..<column, column + 1..<column + 1 + text.columns]
+      guard let place = places.first(where: { $0.lowerBound >= 0 && $0.upperBound <= track.width && !taken.contains(where: $0.overlaps) })
+      else { continue }
+      canvas.buffer.write(text, row: 0, column: place.lowerBound, in: track)
+      canvas.hit(track.columns(place.lowerBound, count: place.count), .event(milestone.event))
+      taken += [place, column..<column + 1]
+    }
+  }
+}
+
+extension MilestoneKind {
+  fileprivate var importance: Int {
+    switch self {
+    case .violation: 4
+    case .election, .fault, .heal: 3
+    case .commitFast, .commitClassic, .membership: 2
+    case .recovery, .snapshot: 1
+    case .decision: 0
+    }
   }
 
-  private func paint(of kind: MilestoneKind) -> StyleRole {
-    switch kind {
+  fileprivate var role: StyleRole {
+    switch self {
     case .commitFast: .committedFast
     case .commitClassic: .committedClassic
     case .fault: .fault
     case .violation: .error
+    case .decision: .dim
     default: .milestone
-    }
-  }
-
-  private func drawBranches(in rect: Rect, on canvas: inout Canvas) {
-    let others = run.branches.filter { $0.id != run.branch }
-    for (row, branch) in others.suffix(rect.height).enumerated() {
-      let origin = branch.parent == nil ? "from the start" : "from event \(branch.forkEvent)"
-      let text = "   \(canvas.glyphs.branch) \(branch.name)   (\(origin), up to \(branch.eventCount); \(keys.name(of: .branches)))"
-      canvas.write(StyledText(text, .branch), row: row, in: rect)
-      canvas.hit(rect.row(row), .branch(branch.id))
     }
   }
 }

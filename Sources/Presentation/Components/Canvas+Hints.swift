@@ -1,6 +1,9 @@
 import TerminalUI
 
 extension Canvas {
+  /// The most keys that the footer shows, including the key for help.
+  private static let keyBarLimit: Int = 10
+
   /// The hints of those offers that are told on the component itself.
   func hints(_ offers: [KeyOffer]) -> [OfferHint] {
     offers.filter { $0.place == .everywhere || $0.place == .frame }.compactMap { keys.hint(for: $0, among: offers) }
@@ -44,7 +47,7 @@ extension Canvas {
     for offer in offers where offer.place == .everywhere || offer.place == .bar {
       guard let hint = keys.hint(for: offer, among: all) else { continue }
       room -= glyphs.show(hint.text).columns + 2
-      if room < 0 { break }
+      if room < 0 || chosen.count == Self.keyBarLimit - 1 { break }
       chosen.append(hint)
     }
     if let end { chosen.append(end) }

@@ -8,6 +8,8 @@ struct Canvas: Sendable {
   var hits: [Hit] = []
   /// Who is drawing.
   var owner = Hit.Owner.main
+  /// The area that a dialog fills instead of being centred.
+  var dock: Rect?
   /// The characters that are drawn with.
   let glyphs: GlyphSet
   /// Which key does what.
@@ -22,13 +24,21 @@ struct Canvas: Sendable {
   /// The whole screen.
   var bounds: Rect { buffer.bounds }
 
-  /// Whether lines that fit elsewhere have to be broken or cut.
-  var isNarrow: Bool { buffer.size.width < 118 }
-
   /// Writes one line, cut where the room ends.
   mutating func write(_ text: StyledText, row: Int, column: Int = 0, in rect: Rect) {
     guard row >= 0 && row < rect.height else { return }
     buffer.write(glyphs.show(text), row: row, column: column, in: rect, ellipsis: glyphs.ellipsis)
+  }
+
+  /// Draws one symbol, or its stand-in, in the first row of a rectangle.
+  mutating func put(_ symbol: String, _ style: Style, column: Int, in rect: Rect) {
+    buffer.write(glyphs.hasHalfBlocks ? symbol : glyphs.show(symbol), style, row: 0, column: column, in: rect)
+  }
+
+  /// Writes as many entries of a pane's key as fit on the lower edge of its frame.
+  mutating func writeKey(_ entries: [StyledText], below frame: Rect) {
+    let text: StyledText = StyledText.joining(entries, within: frame.width - 5, glyphs)
+    if !text.isEmpty { buffer.write(" " + text + " ", row: frame.height - 1, column: 2, in: frame) }
   }
 
   /// Remembers what a click means.
@@ -42,7 +52,7 @@ struct Canvas: Sendable {
 
   /// A box in the middle, cleared, with a frame and with the keys at its lower edge; the room inside.
   mutating func box(_ title: String, note: String? = nil, _ offers: [KeyOffer] = [], width: Int, height: Int) -> Rect {
-    let rect = bounds.centered(Size(width: min(width, buffer.size.width), height: min(height, buffer.size.height)))
+    let rect = dock ?? bounds.centered(Size(width: min(width, buffer.size.width), height: min(height, buffer.size.height)))
     buffer.fill(rect)
     hit(rect, .nothing)
     let text = note ?? hintText(offers)

@@ -20,8 +20,8 @@ protocol Component: Sendable {
   var takesCounts: Bool { get }
   /// Whether it fills the screen: nothing below is drawn.
   var isWhole: Bool { get }
-  /// The message that is selected in it.
-  var selectedMessage: MessageNumber? { get }
+  /// What stays readable of the main screen while this overlay is open.
+  var backdrop: Backdrop { get }
   /// What it sees of that which changes most. It is not drawn again when anything else does.
   static var sees: Scene.Aspects { get }
   /// How long the program may sleep before something moves by itself, in milliseconds; nil while nothing does.
@@ -35,10 +35,6 @@ protocol Component: Sendable {
   mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order]
   /// Lets time pass; see ``ScreenModel/elapse(milliseconds:)``.
   mutating func elapse(milliseconds: Int) -> Bool
-  /// Keeps its cursors within what there is after the run has changed.
-  mutating func settle(_ run: Run)
-  /// Goes back to the newest of what it shows: something was done, or a person went to another event.
-  mutating func showNewest()
   /// Draws itself.
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene)
   /// Whether another one is in the same state, so that it looks the same from the same scene.
@@ -52,17 +48,24 @@ extension Component {
   var isTyping: Bool { false }
   var takesCounts: Bool { false }
   var isWhole: Bool { false }
-  var selectedMessage: MessageNumber? { nil }
+  var backdrop: Backdrop { .dimmed }
   var wakeAfterMilliseconds: Int? { nil }
   mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] { [] }
   mutating func elapse(milliseconds: Int) -> Bool { false }
-  mutating func settle(_ run: Run) {}
-  mutating func showNewest() {}
   func isSame(as other: any Component) -> Bool { false }
 }
 
 extension Component where Self: Equatable {
   func isSame(as other: any Component) -> Bool { other as? Self == self }
+}
+
+/// What stays readable of the main screen under an overlay.
+enum Backdrop: Hashable, Sendable {
+  case dimmed
+  /// The overlay is docked below the logs, because it talks about them.
+  case logs
+  /// The overlay only takes the bottom lines.
+  case visible
 }
 
 /// A key that was pressed, as a component gets it.

@@ -23,7 +23,6 @@ struct Hit: Hashable, Sendable {
     case event(Int)
     /// The line of the run: the event of each column. It can be dragged along.
     case timeline([Int])
-    case branch(Branch.ID)
     case pane(Pane)
     case action(Action)
     /// The same as pressing a key.
@@ -31,6 +30,8 @@ struct Hit: Hashable, Sendable {
     /// What is left of the screen beside what lies on top.
     case beside
     case message(MessageNumber)
+    /// A write that is waiting for a slow disk.
+    case write(NodeID, position: Int)
     /// A row of a list.
     case choice(Int)
     /// A direction of a link in the link matrix.

@@ -46,3 +46,9 @@ struct KeptPictures: Sendable {
     pictures[pane] = Picture(source: source, cells: canvas.buffer.part(source.rect), hits: Array(hits))
   }
 }
+
+/// What one frame can reuse from the previous one.
+struct FrameCache: Sendable {
+  var sight: Sight?
+  var panes: KeptPictures = KeptPictures()
+}

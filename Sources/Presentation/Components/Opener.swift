@@ -7,10 +7,10 @@ struct Opener: Sendable {
   let orders: @Sendable (Scene) -> [Order]
 
   init(
-    _ keys: [KeyEvent], _ action: Action, _ group: KeyBinding.Group, _ hint: String, _ help: String, hintRank: Int? = nil,
+    _ keys: [KeyEvent], _ action: Action, _ group: KeyBinding.Group, _ hint: String, _ help: String,
     orders: @escaping @Sendable (Scene) -> [Order]
   ) {
-    binding = KeyBinding(keys, action, group, hint, help, hintRank: hintRank)
+    binding = KeyBinding(keys, action, group, hint, help)
     self.orders = orders
   }
 }

@@ -31,6 +31,8 @@ enum Order: Sendable {
   case follow(OnwardReport.Counterexample)
   /// Select a node.
   case select(NodeID)
+  /// Select a message and focus the messages pane.
+  case selectMessage(MessageNumber)
   /// Give a pane the keys.
   case focus(Pane)
   /// Show a stop of the lesson.

@@ -1,3 +1,4 @@
+import ClusterView
 import Raft
 import RaftExplanation
 import RaftSession
@@ -15,6 +16,9 @@ struct Scene: Sendable {
     var selectedMessage: MessageNumber?
     /// The characters that are drawn with.
     var glyphs = GlyphSet.unicode
+    var names: MessageNames = .etcd
+    /// Whether the user chose the message names.
+    var prefersNames: Bool = false
     /// How much there is room for.
     var layout: ScreenLayout?
     /// Whether the component that draws has the keys.
@@ -60,14 +64,13 @@ struct Scene: Sendable {
     set { circumstances[keyPath: path] = newValue }
   }
 
-  /// The cluster under the cursor; computed anew each time where none is given.
-  var view: ClusterView { sight?.view ?? run.view(indexes: 1...1) }
+  /// The pictures of the cluster at the cursor.
+  var cluster: ClusterView { sight?.cluster ?? run.clusterView(indexes: 1...1) }
 
-  /// The last messages, as a diagram draws them; computed anew each time where none are given.
-  var messages: TimeSpaceView { sight?.messages ?? Sight.messages(of: run) }
+  var headline: Headline? { sight?.headline }
 
-  /// Whether nobody has done anything yet.
-  var isUntouched: Bool { self.title == nil && !run.hasRequests }
+  /// The simulation's details, for the inspector and for commands. Computed on every call.
+  var view: ClusterDetails { run.view(indexes: sight?.source.indexes ?? 1...1) }
 
   /// What a key answers that would give away the answer to a lesson's question; nil where none is open.
   func refusal(of action: Action) -> [Order]? {

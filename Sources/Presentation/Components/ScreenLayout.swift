@@ -1,42 +1,57 @@
 import TerminalUI
 
-/// Where each part of the screen goes, by the size of the terminal.
+/// Where each part of the screen goes. A part that is not shown has an empty rectangle.
 struct ScreenLayout: Hashable, Sendable {
-  /// How much there is room for.
   enum Kind: Hashable, Sendable {
-    /// Smaller than 80×24: the matrix and a word on the size wanted.
+    /// Smaller than 80×24: only the logs.
     case tiny
-    /// From 80×24: the matrix above one tabbed pane.
+    /// The logs above one other pane.
     case compact
-    /// From 110×32: votes beside messages, above the events.
+    /// The cluster and the logs above the messages and the votes.
     case medium
-    /// From 180×50: an inspector beside them.
+    /// The event list too.
     case wide
-    /// Presenter mode, from 80×24.
-    case stage
+
+    init(_ size: Size) {
+      self =
+        size.holds(Size(width: 160, height: 44))
+        ? .wide : size.holds(Size(width: 108, height: 30)) ? .medium : size.holds(Size(width: 80, height: 24)) ? .compact : .tiny
+    }
   }
 
-  var kind = Kind.tiny
-  private var panes = Pane.allCases.map { _ in Rect(x: 0, y: 0, width: 0, height: 0) }
-  var status = Rect(x: 0, y: 0, width: 0, height: 0)
-  var membership = Rect(x: 0, y: 0, width: 0, height: 0)
-  var legend = Rect(x: 0, y: 0, width: 0, height: 0)
-  var tabs = Rect(x: 0, y: 0, width: 0, height: 0)
-  var sequence = Rect(x: 0, y: 0, width: 0, height: 0)
-  var inspector = Rect(x: 0, y: 0, width: 0, height: 0)
-  var explanation = Rect(x: 0, y: 0, width: 0, height: 0)
-  var timeline = Rect(x: 0, y: 0, width: 0, height: 0)
-  var notice = Rect(x: 0, y: 0, width: 0, height: 0)
-  var hints = Rect(x: 0, y: 0, width: 0, height: 0)
-  var banner = Rect(x: 0, y: 0, width: 0, height: 0)
-  /// The rows from one node of the matrix to the next.
-  var rowStep = 1
-  /// The columns between two cells of the matrix, and how many there may be where the logs are short.
-  var cellGaps = 1...1
+  var kind: Kind = .tiny
+  private var panes: [Rect] = Pane.allCases.map { _ in .empty }
+  var status: Rect = .empty
+  var banner: Rect = .empty
+  /// The one-line summary of the votes.
+  var votesLine: Rect = .empty
+  var inspector: Rect = .empty
+  var headline: Rect = .empty
+  var timeline: Rect = .empty
+  var notice: Rect = .empty
+  var hints: Rect = .empty
+  /// Everything between the logs and the notice line. The welcome panel and explanations go here.
+  var lower: Rect = .empty
 
-  /// Where a pane goes; empty where it does not show.
   subscript(pane: Pane) -> Rect {
     get { panes[pane.rawValue] }
     set { panes[pane.rawValue] = newValue }
+  }
+}
+
+extension Rect {
+  static let empty: Rect = Rect(x: 0, y: 0, width: 0, height: 0)
+
+  /// Removes rows from the top and returns them.
+  mutating func takeTop(_ count: Int) -> Rect {
+    defer { self = rows(count) }
+    return rows(0, count: count)
+  }
+
+  /// Removes rows from the bottom and returns them.
+  mutating func takeBottom(_ count: Int) -> Rect {
+    let rest: Int = max(height - count, 0)
+    defer { self = rows(0, count: rest) }
+    return rows(rest)
   }
 }

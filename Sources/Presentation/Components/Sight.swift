@@ -1,37 +1,28 @@
+import ClusterView
 import Raft
 import RaftExplanation
 import RaftSession
 
-/// What is seen of a run at its cursor. All panes draw from it, so it is computed once, and again only when it would be another.
+/// The view model of a run at its cursor, computed once for all panes.
 ///
-/// It holds nothing of the run itself: a run that two hold is copied when it goes on.
+/// It must not hold the run itself: a second reference would make the next step copy the run.
 struct Sight: Sendable {
-  /// What it is computed from.
+  /// The cache key.
   struct Source: Hashable, Sendable {
-    /// Where the run stands.
     var position: RunPosition
-    /// The window of the log matrix.
+    /// The log indexes that may be shown.
     var indexes: ClosedRange<LogIndex>
   }
 
   let source: Source
-  /// The cluster.
-  @Boxed private(set) var view: ClusterView
-  /// The last messages; nil where nobody draws them.
-  private(set) var messages: TimeSpaceView?
+  @Boxed private(set) var cluster: ClusterView
+  let headline: Headline?
 
-  init(_ run: Run, _ source: Source) {
+  /// - Parameter history: The messages of a live cluster, which would otherwise be buried under heartbeats.
+  init(_ run: Run, _ source: Source, history: MessageHistory? = nil) {
+    let view: ClusterView = run.clusterView(indexes: source.indexes, history: history)
     self.source = source
-    view = run.view(indexes: source.indexes)
-  }
-
-  /// The last events of a run, as many as the axis of a diagram can have room for.
-  static func messages(of run: Run) -> TimeSpaceView { run.timeSpace(from: run.cursor - eventCountMax + 1) }
-
-  private static let eventCountMax = 96
-
-  /// Looks at the messages too.
-  mutating func addMessages(of run: Run) {
-    if messages == nil { messages = Self.messages(of: run) }
+    cluster = view
+    headline = run.headline(view)
   }
 }

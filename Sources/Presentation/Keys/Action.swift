@@ -4,9 +4,9 @@ enum Action: String, Hashable, Sendable {
   case playPause, slower, faster
   case rowDown, rowUp, nextPane, previousPane, olderIndexes, newerIndexes
   case propose, contend, read, campaign, killLeader, crash, restart, tick, stepNode, fastSwitch, race, members
-  case links, heal
+  case links, heal, partition
   case deliver, drop, duplicate, hold, reorder, delay
-  case enlarge, changeLook, zoomIn, zoomOut, cause
+  case enlarge, events, changeLook, zoomIn, zoomOut, cause
   case search, searchNext, searchPrevious, mark, jump, branches
   case inspect, why, whyNot, recovery, legend, glossary, names
   case gallery, present, autoplay, theme, share, export, command, help, leave, quit

@@ -21,11 +21,9 @@ package struct KeyBinding: Sendable {
   package var help: String
   /// The panes where the key works; nil for all. One that works only in what lies on top has none.
   package var panes: [Pane]?
-  /// The place in the hint bar, lowest first; nil keeps it out.
-  var hintRank: Int?
 
   init(
-    _ keys: [KeyEvent], _ action: Action, _ group: Group, _ hint: String, _ help: String, panes: [Pane]? = nil, hintRank: Int? = nil
+    _ keys: [KeyEvent], _ action: Action, _ group: Group, _ hint: String, _ help: String, panes: [Pane]? = nil
   ) {
     self.keys = keys
     self.action = action
@@ -33,7 +31,6 @@ package struct KeyBinding: Sendable {
     self.hint = hint
     self.help = help
     self.panes = panes
-    self.hintRank = hintRank
   }
 
   /// A key that works only in what lies on top.

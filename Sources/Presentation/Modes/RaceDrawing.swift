@@ -1,5 +1,7 @@
+import ClusterView
 import Raft
 import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -81,29 +83,20 @@ struct RaceDrawing {
   /// The messages of both lanes since the last proposal or election, beside each other: what stands in the same column happened equally long after it.
   private mutating func drawDiagrams(in rect: Rect) {
     guard !rect.isEmpty else { return }
-    var scale = DiagramScale()
-    let (story, hasNews) = (mode.race.lastStory, hasNews)
-    scale.unit = mode.unit == .time ? .time : .events
-    let last = mode.race.rows.last
-    let halves = rect.splitColumns([.share(1), .share(1)], gap: 1)
+    let last: RaceRow? = mode.race.rows.last
+    let halves: [Rect] = rect.splitColumns([.share(1), .share(1)], gap: 1)
     for (title, run, proposal, place) in [
       ("Fast track", mode.race.fast, last?.fast.proposedByEvent, halves[0]),
       ("Classic Raft", mode.race.classic, last?.classic.proposedByEvent, halves[1]),
     ] {
-      let room = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
-      let start = hasNews ? max(run.cluster.elections.elections.last?.event ?? 0, proposal ?? 0) : proposal
-      let first = start.map { max($0, run.cursor - Self.eventCountMax) }
-      // The clock of a lane stands at its last event, so the same proposal was made at another time in each.
-      if let story, let time = start.flatMap(run.record)?.time { scale.window = time...time + story.upperBound - story.lowerBound }
-      TimeSpaceDiagram(
-        run: run, view: run.view(indexes: 1...1), scale: scale, scale.unit == .time ? first.map(run.timeSpace) : nil,
-        selectedNode: mode.selectedNode
-      ).draw(in: room, on: &canvas)
+      let room: Rect = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
+      let history: MessageHistory? = proposal.map { run.messageHistory(from: max($0, run.cursor - Self.eventCountMax)) }
+      SequenceDrawing(view: run.clusterView(indexes: 1...1, history: history)).draw(in: room, framedBy: place, on: &canvas)
     }
   }
 
-  /// How far back the last proposal is looked for; a race that has gone on for longer has forgotten its beginning.
-  private static let eventCountMax = 500
+  /// How far back the last proposal is looked for.
+  private static let eventCountMax: Int = 500
 
   private mutating func drawStatus(in rect: Rect) {
     var left = StyledText(" fastraft", .statusBarStrong, .bold)
@@ -129,39 +122,10 @@ struct RaceDrawing {
   private var hasStandingInStatus: Bool { standingText.columns + stateText.columns + 25 <= canvas.buffer.size.width }
 
   private mutating func drawLane(_ title: String, _ run: Run, in rect: Rect) {
-    let last = max(run.view(indexes: 1...1).indexLast, 1)
-    let isTight = rect.width < 60
-    let inner = max(rect.width - (isTight ? 17 : 24), 6)
-    let count = LogIndex(max(inner / 6, 1))
-    let first = last >= count ? last - count + 1 : 1
-    let view = run.view(indexes: first...max(first, last))
-    let leader = view.leader.map { "leader \(nodeName($0))" } ?? "no leader"
-    let room = Panel(title, note: "term \(view.term), \(leader)").draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
-    let columns = MatrixColumns(view, room: inner, glyphs)
-    var header = StyledText("".padded(toColumns: isTight ? 12 : 18), .dim)
-    let indexes: [LogIndex] = view.indexes.map(Array.init) ?? []
-    for (position, index) in indexes.dropFirst(columns.skipped).enumerated() {
-      header.append("\(index)".padded(toColumns: columns.cellWidth(at: position) - 1, .center) + " ", .dim)
-    }
-    canvas.write(header, row: 0, in: room)
-    for (line, row) in view.rows.enumerated() {
-      canvas.write(text(of: row, columns, view, isTight: isTight), row: line + 1, in: room)
-      canvas.hit(room.row(line + 1), .node(row.id))
-    }
-  }
-
-  private func text(of row: NodeRow, _ columns: MatrixColumns, _ view: ClusterView, isTight: Bool) -> StyledText {
-    let isLeader = row.id == view.leader
-    var text = StyledText(row.id == mode.selectedNode ? glyphs.pointer : " ", .borderFocused, .bold)
-    text.append(nodeName(row.id).padded(toColumns: 3), row.paint, isLeader ? .bold : [])
-    text.append(" \(row.letter)\(isTight ? "" : "  ")", row.isAlive ? .text : .crashed)
-    let commit = row.fast > row.commit ? "\(row.commit)+\(row.fast - row.commit)" : "\(row.commit)"
-    text.append(commit.padded(toColumns: isTight ? 5 : 6, .right) + (isTight ? " " : "    "), .text)
-    for (position, cell) in row.cells.dropFirst(columns.skipped).enumerated() {
-      let cells = MatrixText(valueWidth: columns.valueWidth(at: position), glyphs: glyphs)
-      text += cells.text(of: cell, isDown: !row.isAlive).padded(toColumns: columns.cellWidth(at: position))
-    }
-    return text
+    let view: ClusterView = run.clusterView(
+      indexes: LogsPane().window(width: rect.width, lastIndex: run.indexLast), history: MessageHistory())
+    let room: Rect = Panel(title, note: "term \(view.term)").draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
+    LogsDrawing(view: view, selectedNode: mode.selectedNode).draw(in: room, on: &canvas)
   }
 
   private mutating func drawBars(in rect: Rect) {

@@ -32,8 +32,7 @@ struct RaceMode: Component {
     KeyBinding(onTop: [.character("d")], .loseMore, "In a race: the same race again, on a network that loses more messages.")
   ]
   static let opener = Opener(
-    [.character("F")], .race, .cluster, "race", "Race the fast track against the classic one: same seed, network and proposals.",
-    hintRank: 10
+    [.character("F")], .race, .cluster, "race", "Race the fast track against the classic one: same seed, network and proposals."
   ) { scene in
     guard scene.run.settings.fastPath else { return [.problem("a race needs the fast track; start without --classic")] }
     if scene.run.settings.isRecorded { return [.problem("a race runs the same cluster twice, and real nodes ran only once")] }

@@ -32,11 +32,8 @@ struct HelpOverlay: ReadingComponent {
   }
 
   private static func lines(_ pane: Pane, _ offers: [KeyOffer], _ scene: Scene) -> [StyledText] {
-    var lines = [
-      StyledText(
-        "Each row is a node's log. A follower's proposal goes straight to all nodes, which keep it self-approved (round brackets) and vote to "
-          + "the leader. The leader decides, and what it appends is leader-approved (square brackets).", .explanation), StyledText(),
-    ].flatMap { $0.isEmpty ? [$0] : $0.wrapped(toColumns: 72) }
+    var lines: [StyledText] = section(
+      "A demo needs eight keys", demoKeys.flatMap { line(scene.keys.keys(of: $0.action), $0.text, scene.glyphs) })
     let own = offers.filter { !$0.isAsInTable }
     lines += section("In this pane", Self.lines(own, scene.keys, scene.glyphs))
     for group in KeyBinding.Group.allCases {
@@ -49,8 +46,14 @@ struct HelpOverlay: ReadingComponent {
       }
       lines += section(group.rawValue, told)
     }
-    return lines + Legend.groups.prefix(1).flatMap { $0.lines(scene.glyphs) }
+    return lines
   }
+
+  private static let demoKeys: [(action: Action, text: String)] = [
+    (.propose, "Propose a value."), (.forward, "Step forward."), (.back, "Step back."), (.playPause, "Play or pause."),
+    (.killLeader, "Crash the leader."), (.partition, "Partition the network."), (.heal, "Heal the network."),
+    (.why, "Explain what just happened."),
+  ]
 
   private static func section(_ heading: String, _ lines: [StyledText]) -> [StyledText] {
     lines.isEmpty ? [] : [StyledText(heading, .heading, .bold)] + lines + [StyledText()]

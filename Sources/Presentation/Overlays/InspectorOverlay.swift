@@ -3,6 +3,7 @@ import TerminalUI
 /// Everything about what is under the cursor.
 struct InspectorOverlay: ReadingComponent {
   static let place = "the inspector"
+  let backdrop: Backdrop = .logs
   static let allOffers = KeyOffer.reading(opener: .inspect)
   static let opener = Opener(
     [.character("i"), .enter], .inspect, .view, "inspect", "Everything about what is under the cursor."

@@ -1,17 +1,24 @@
 import TerminalUI
 
-/// Every mark on the screen and what it means.
-struct LegendOverlay: ReadingComponent {
-  static let place = "the legend"
-  static let allOffers = KeyOffer.reading(opener: .legend)
-  static let opener = Opener(
-    [.character("I")], .legend, .view, "legend", "The legend: every mark on the screen and what it means."
-  ) { _ in [.open(LegendOverlay())] }
+/// Explains the symbols that are on the screen now.
+struct LegendOverlay: Component {
+  static let place: String = "the legend"
+  static let allOffers: [KeyOffer] = KeyOffer.reading(opener: .legend)
+  static let opener: Opener = Opener([.character("I")], .legend, .view, "legend", "Explain the symbols that are on the screen.") { _ in
+    [.open(LegendOverlay())]
+  }
 
-  static let width = 76
+  private var scrolling: Scrolling = Scrolling()
 
-  var scrolling = Scrolling()
+  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? { scrolling.handle(press.action) ? [] : press.closing }
 
-  func title(_ glyphs: GlyphSet) -> String { "Legend" }
-  func lines(width: Int, _ scene: Scene) -> [StyledText] { Legend.lines(scene.glyphs) }
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+    let (glyphs, screen): (GlyphSet, String) = (canvas.glyphs, canvas.buffer.picture())
+    let lines: [StyledText] = Legend.groups.flatMap { group -> [StyledText] in
+      let entries: [LegendEntry] = group.entries.filter { screen.contains(glyphs.show($0.sign)) }
+      return (entries.isEmpty ? [] : [StyledText(group.title, .heading, .bold)])
+        + entries.map { (StyledText("  ") + StyledText(glyphs.show($0.mark), $0.style)).padded(toColumns: 14) + StyledText($0.meaning) }
+    }
+    canvas.text("Legend", lines, from: &scrolling.line, width: 76, offers)
+  }
 }

@@ -32,7 +32,7 @@ struct LinksOverlay: Component {
   ]
   static let opener = Opener(
     [.character("c")], .links, .network, "cut",
-    "The link matrix: cut and mend links in one direction or in both, or deliver all messages of a link.", hintRank: 8
+    "The link matrix: cut and mend links in one direction or in both, or deliver all messages of a link."
   ) { scene in [.open(LinksOverlay(isAlone: scene.run.nodeIDs.count < 2))] }
 
   /// Whether there is one node only, and so no link.
@@ -108,7 +108,7 @@ struct LinksOverlay: Component {
   }
 
   /// What is wrong on the link that is selected, if something is and it is not cut.
-  private func writeImpairment(from ids: [NodeID], row: Int, in room: Rect, on canvas: inout Canvas, _ view: ClusterView) {
+  private func writeImpairment(from ids: [NodeID], row: Int, in room: Rect, on canvas: inout Canvas, _ view: ClusterDetails) {
     guard ids.indices.contains(self.row), ids.indices.contains(column) else { return }
     let (from, to) = (ids[self.row], ids[column])
     guard let text = view.links.impairment(from: from, to: to) else { return }
@@ -116,7 +116,7 @@ struct LinksOverlay: Component {
   }
 
   /// `→`, and how many messages are on their way there; `~→` where some are lost, late or stopped.
-  private static func text(_ from: NodeID, _ to: NodeID, _ view: ClusterView, _ glyphs: GlyphSet) -> StyledText {
+  private static func text(_ from: NodeID, _ to: NodeID, _ view: ClusterDetails, _ glyphs: GlyphSet) -> StyledText {
     if from == to { return StyledText(glyphs.middleDot, .dim) }
     if view.links.isCut(from: from, to: to) { return StyledText("-/-", .linkCut, .bold) }
     let count = view.flow.count { $0.from == from && $0.to == to }

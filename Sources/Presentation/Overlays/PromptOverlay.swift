@@ -41,6 +41,7 @@ struct PromptOverlay: Component {
   }
 
   var isTyping: Bool { true }
+  var backdrop: Backdrop { kind == .command ? .dimmed : .visible }
 
   var offers: [KeyOffer] {
     let ends = [KeyOffer(fixed: "Enter", label: submitLabel), KeyOffer(fixed: "Esc", label: "closes")]

@@ -6,14 +6,14 @@ import TerminalUI
 /// The recovery microscope: what the voters of an election reported, slot by slot, and what the new leader made of it (R9, R10).
 struct RecoveryOverlay: Component {
   static let place = "the recovery microscope"
+  let backdrop: Backdrop = .logs
   static let allOffers =
     [
       KeyOffer(.columnLeft, .columnRight, label: "elections"), KeyOffer.rows("scroll"), KeyOffer(fixed: "1-9", label: "a node's answer"),
       KeyOffer(.choose, label: "its end"),
     ] + KeyOffer.close(opener: .recovery)
   static let opener = Opener(
-    [.character("R")], .recovery, .view, "recovery", "The recovery microscope: what voters reported in an election, slot by slot.",
-    hintRank: 12
+    [.character("R")], .recovery, .view, "recovery", "The recovery microscope: what voters reported in an election, slot by slot."
   ) { scene in
     if let refusal = scene.refusal(of: .recovery) { return refusal }
     let count = scene.run.recoveries.count

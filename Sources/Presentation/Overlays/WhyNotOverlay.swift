@@ -6,6 +6,7 @@ import TerminalUI
 /// What is missing for something to happen: the needs, who does not help yet and why, and what would be enough.
 struct WhyNotOverlay: Component {
   static let place = "what is missing"
+  let backdrop: Backdrop = .logs
   static let allOffers =
     [KeyOffer(.nextPane, label: "subjects"), KeyOffer(.choose, label: "does it"), KeyOffer(.pageDown, label: "scrolls")]
     + KeyOffer.close(opener: .whyNot)
@@ -72,7 +73,7 @@ struct WhyNotOverlay: Component {
     canvas.text(subject.hasHappened ? "It has happened" : "Why not yet", wrapped, from: &scrolling.line, width: width, offers)
     // The tabs are clicked only while they are in sight.
     if scrolling.line > 0 { return }
-    hitTabs(in: rect.centered(Size(width: width, height: min(wrapped.count + 2, rect.height - 2))), on: &canvas)
+    hitTabs(in: canvas.dock ?? rect.centered(Size(width: width, height: min(wrapped.count + 2, rect.height - 2))), on: &canvas)
   }
 
   /// Lets the subjects in the first line be clicked.

@@ -6,12 +6,13 @@ import TerminalUI
 /// Why each line of an event happened; the selected one with its numbers, causes and rule.
 struct WhyOverlay: Component {
   static let place = "the reasons"
+  let backdrop: Backdrop = .logs
   static let allOffers =
     [
       KeyOffer.rows("lines"), KeyOffer(.pageDown, label: "scrolls"), KeyOffer(.choose, label: "or a number: to the cause"),
     ] + KeyOffer.close(opener: .why) + [KeyOffer(.pageUp, label: "scrolls back", place: .help)]
   static let opener = Opener(
-    [.character("w")], .why, .view, "why", "Why this happened: the rule, the numbers that were compared, the causes.", hintRank: 12
+    [.character("w")], .why, .view, "why", "Why this happened: the rule, the numbers that were compared, the causes."
   ) { scene in open(at: scene.run.cursor, scene.run, scene.keys) }
 
   private let whys: [Why]
@@ -22,7 +23,7 @@ struct WhyOverlay: Component {
   private init?(event: Int, of run: Run) {
     whys = run.lines(of: event).compactMap { run.explainWhy(event: $0.event, part: $0.part) }
     if whys.isEmpty { return nil }
-    let telling = run.tellingLine(of: event)?.part
+    let telling = run.mainLine(of: event)?.part
     selected = whys.firstIndex { $0.part == telling } ?? whys.count - 1
   }
 

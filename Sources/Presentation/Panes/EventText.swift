@@ -32,7 +32,7 @@ struct EventText {
   }
 
   /// The line that tells most.
-  var telling: EventLine? { run.tellingLine(of: event) }
+  var telling: EventLine? { run.mainLine(of: event) }
 
   /// The rule behind the event, if it follows one.
   var rule: Rule? { telling?.rule ?? run.lines(of: event).last { $0.rule != nil }?.rule }
@@ -62,66 +62,4 @@ struct EventText {
     case .violation: .error
     }
   }
-
-  /// The event and its rule in two lines, whatever pane is shown.
-  func explanation(width: Int) -> [StyledText] {
-    var lines: [StyledText] = []
-    if let line = telling {
-      var text = StyledText("\(line.label) ", .dim)
-      if let node = line.node { text.append("\(nodeName(node)) ", .text, .bold) }
-      text.append(line.text, paint(of: line.kind), line.kind.isCommit ? .bold : [])
-      lines += glyphs.show(text).wrapped(toColumns: width)
-    } else {
-      lines = startLines(width: width)
-    }
-    if lines.count < 2, let rule {
-      // A sentence that is cut says nothing; its name says where to read on.
-      lines.append(StyledText(rule.citation.columns <= width ? rule.citation : shortCitation(of: rule), .explanation))
-    }
-    return Array(lines.prefix(2))
-  }
-
-  /// The event in one sentence, and the rule behind it where there is room: for a room that watches.
-  func sentence(in room: Rect) -> [StyledText] {
-    var lines = [StyledText("the start of the run", .text, .bold)]
-    if let line = telling {
-      let text = StyledText(line.node.map { "\(nodeName($0)) " } ?? "", .text, .bold) + StyledText(line.text, paint(of: line.kind), .bold)
-      lines = room.height == 1 ? [text] : glyphs.show(text).wrapped(toColumns: room.width - 2)
-    }
-    if lines.count < room.height, rule != nil {
-      lines += citationLines(width: room.width - 2, linesMax: room.height - lines.count)
-    }
-    return Array(lines.prefix(room.height))
-  }
-}
-
-extension Run {
-  /// The line of an event that tells most: of those that weigh most the last one.
-  func tellingLine(of event: Int) -> EventLine? {
-    let lines = lines(of: event)
-    let weight = lines.map(\.kind.weight).max()
-    // That a node is elected tells more than the no-op that it appends then.
-    if weight == LineKind.election.weight, record(of: event)?.milestones.contains(.election) == true,
-      let elected = lines.last(where: { $0.kind == .election })
-    {
-      return elected
-    }
-    // A recovery ends with where it found nothing; what it found comes first.
-    if weight == LineKind.recovery.weight, !lines.contains(where: \.kind.isCommit) { return lines.first { $0.kind == .recovery } }
-    return lines.last { $0.kind.weight == weight }
-  }
-}
-
-extension LineKind {
-  /// How much a line of this kind tells beside others of its event: a leader that recovers a value also appends its own entry.
-  var weight: Int {
-    switch self {
-    case .violation: 3
-    case .fastCommit, .classicCommit, .recovery: 2
-    case .neutral: 0
-    default: 1
-    }
-  }
-
-  var isCommit: Bool { self == .fastCommit || self == .classicCommit }
 }

@@ -28,7 +28,7 @@ struct EventsPane: Component, Hashable {
     let room = canvas.panel(.events, StyledText("Events", .title, .bold), isFocused: scene.isFocused, in: rect)
     guard room.height > 0 else { return }
     let text = EventText(
-      run: scene.run, event: max(scene.view.event - back, 0), title: scene.title, keys: scene.keys, glyphs: canvas.glyphs)
+      run: scene.run, event: max(scene.run.cursor - back, 0), title: scene.title, keys: scene.keys, glyphs: canvas.glyphs)
     let hasRule = scene.layout?.kind != .compact && room.height >= 6
     let citation = hasRule ? text.citationLines(width: room.width, linesMax: room.height < 9 ? 1 : 2) : []
     let listRoom = room.rows(0, count: room.height - (citation.isEmpty ? 0 : citation.count + 1))

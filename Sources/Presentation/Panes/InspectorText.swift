@@ -1,3 +1,4 @@
+import ClusterView
 import Raft
 import RaftExplanation
 import RaftSimulation
@@ -6,7 +7,7 @@ import TerminalUI
 /// Everything about the selected node and the selected message, in lines.
 struct InspectorText {
   let scene: Scene
-  @Boxed private var view: ClusterView
+  @Boxed private var view: ClusterDetails
   private var glyphs: GlyphSet { scene.glyphs }
 
   init(_ scene: Scene) {
@@ -30,7 +31,8 @@ struct InspectorText {
   /// A message that has ended its way is selected only where a person has pointed at it, so it comes first.
   private var pastMessage: FlowItem? {
     guard let number = scene.selectedMessage, !view.flow.contains(where: { $0.number == number }) else { return nil }
-    return scene.messages.messages.first { $0.number == number }.map(scene.run.listed)
+    let ended: MessageView? = scene.cluster.sequence.lazy.compactMap(\.group).flatMap(\.messages).first { $0.number == number }
+    return ended?.endedIn.flatMap { scene.run.endedMessage(number, in: $0) }
   }
 
   /// Draws as much as there is room for beside the panes of a wide screen.
@@ -40,7 +42,9 @@ struct InspectorText {
   }
 
   private func nodeLines(_ row: NodeRow) -> [StyledText] {
-    var lines = [StyledText(nodeName(row.id), .heading, .bold) + StyledText("  term \(row.term)", .text)]
+    let role: String = scene.cluster.nodes.first { $0.id == row.id }?.role.rawValue ?? ""
+    var lines = [StyledText(nodeName(row.id), .heading, .bold) + StyledText("  \(role), term \(row.term)", .text)]
+    if role == "crashed" { lines.append(StyledText("This node is down. Below is what its disk holds.", .fault)) }
     lines.append(field("vote", row.vote == noNode ? "none" : nodeName(row.vote)))
     lines.append(field("leader", row.leader == noNode ? "unknown" : nodeName(row.leader)))
     lines.append(field("commit", frontiers(row.commit, row.fast)))

@@ -20,24 +20,8 @@ extension LessonPane {
     canvas.drawMore(first: first, count: lines.count, beside: textRoom)
     let end = first + textRoom.height
     nextPage = end < lines.count ? max(end - 1, first + 1) : nil
-    drawDiagram(below: lines.count, in: textRoom, scene, on: &canvas)
     drawHints(in: room.row(room.height - 1), scene, on: &canvas)
     hitOptions(stop, lineCount: lines.count, first: first, in: textRoom, on: &canvas)
-  }
-
-  /// Where the messages have no pane of their own beside the lesson, they take the room that the text leaves. On a stage the votes take less.
-  private mutating func drawDiagram(below lineCount: Int, in room: Rect, _ scene: Scene, on canvas: inout Canvas) {
-    let rowsLeast = 2 * scene.view.rows.count - 1
-    let rows = min(room.height - lineCount - 1, 4 * (scene.view.rows.count - 1) + 2)
-    let isAloneOnStage = scene.layout?.kind == .stage && scene.layout?.sequence.isEmpty == true
-    hasDiagram = (scene.layout?.kind == .compact || isAloneOnStage) && rows >= rowsLeast && scene.run.cursor > 0
-    if isAloneOnStage && !hasDiagram && rows >= 2 && !scene.isQuestionOpen && scene.run.cursor > 0 {
-      for (row, line) in TallyPane.text(scene, width: room.width, canvas.glyphs).prefix(while: { !$0.isEmpty }).prefix(rows).enumerated() {
-        canvas.write(line, row: lineCount + 1 + row, in: room)
-      }
-    }
-    guard hasDiagram else { return }
-    TimeSpaceDiagram(scene).draw(in: room.rows(room.height - rows, count: rows), on: &canvas)
   }
 
   private func drawHints(in rect: Rect, _ scene: Scene, on canvas: inout Canvas) {

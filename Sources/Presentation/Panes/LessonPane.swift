@@ -30,8 +30,6 @@ struct LessonPane: Component, Hashable {
   var nextPage: Int?
   /// Whether the cluster was somewhere else when it was drawn last.
   var isAway = false
-  /// Whether the messages had room below the text when it was drawn last.
-  var hasDiagram = false
 
   init(_ playback: LessonPlayback) {
     title = playback.lesson.title

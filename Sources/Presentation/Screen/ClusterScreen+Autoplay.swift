@@ -4,18 +4,18 @@ import RaftSimulation
 extension ClusterScreen {
   /// Lets what is recorded play by itself from the cursor on, or from its start when the cursor is at the end; or stops that.
   public mutating func autoplay(_ isOn: Bool) {
-    play.isPlaying = false
-    autoplay = Autoplay()
+    playback.play.isPlaying = false
+    playback.autoplay = Autoplay()
     guard isOn else {
       notice = Notice(text: "autoplay is off", kind: .information)
       return
     }
-    if lesson == nil && run.isAtHead { run.seek(to: 0) }
-    guard lesson != nil || !run.isAtHead else {
+    if lesson.pane == nil && run.isAtHead { run.seek(to: 0) }
+    guard lesson.pane != nil || !run.isAtHead else {
       problem("nothing is recorded that could play by itself; :open NAME opens a scenario")
       return
     }
-    autoplay.isOn = true
+    playback.autoplay.isOn = true
     notice = Notice(text: autoplayText, kind: .information)
     showNewest()
     waitForAutoplay()
@@ -28,31 +28,31 @@ extension ClusterScreen {
 
   /// Pauses, or goes on.
   mutating func toggleAutoplayPause() {
-    autoplay.isPaused.toggle()
+    playback.autoplay.isPaused.toggle()
     notice = Notice(
-      text: autoplay.isPaused ? "paused; \(keyName(of: .playPause)) continues" : autoplayText, kind: .information)
-    if !autoplay.isPaused { waitForAutoplay() }
+      text: playback.autoplay.isPaused ? "paused; \(keyName(of: .playPause)) continues" : autoplayText, kind: .information)
+    if !playback.autoplay.isPaused { waitForAutoplay() }
   }
 
   /// A person who acts has the floor: what plays by itself waits.
   mutating func pauseAutoplay(for action: Action) {
-    guard autoplay.isRunning else { return }
+    guard playback.autoplay.isRunning else { return }
     switch action {
     case .playPause, .slower, .faster, .autoplay, .present, .theme, .help, .legend, .gallery, .rowDown, .rowUp, .nextPane, .previousPane,
       .olderIndexes, .newerIndexes, .inspect, .why, .whyNot, .recovery, .leave, .quit:
       return
-    default: autoplay.isPaused = true
+    default: playback.autoplay.isPaused = true
     }
   }
 
   /// Whether the cluster is somewhere else than where the lesson is read.
-  var isAwayFromLesson: Bool { lesson?.isAway(run) ?? false }
+  var isAwayFromLesson: Bool { lesson.pane?.isAway(run) ?? false }
 
   /// Takes the next step that is due.
   mutating func stepAutoplay() {
-    if lesson != nil { stepLesson() } else { stepRun() }
+    if lesson.pane != nil { stepLesson() } else { stepRun() }
     showNewest()
-    if autoplay.isRunning { waitForAutoplay() }
+    if playback.autoplay.isRunning { waitForAutoplay() }
   }
 
   private mutating func stepRun() {
@@ -64,22 +64,22 @@ extension ClusterScreen {
     notice = Notice(text: ":\(Command(for: record.input))", kind: .command)
     if !record.violations.isEmpty {
       stopForViolation(record)
-      autoplay.isPaused = true
+      playback.autoplay.isPaused = true
     }
   }
 
   /// Between two stops event by event; at a stop its text.
   private mutating func stepLesson() {
-    guard let lesson, let stop = lesson.stop else { return }
+    guard let page = lesson.pane, let stop = page.stop else { return }
     if isAwayFromLesson {
       showStop()
-    } else if let next = lesson.nextStop {
+    } else if let next = page.nextStop {
       if run.cursor < next.event {
         let record = showing { $0.stepForward() }
         notice = Notice(text: ":\(Command(for: record.input))", kind: .command)
       }
       guard run.cursor >= next.event else { return }
-      self.lesson?.turn(to: lesson.position + 1)
+      lesson.pane?.turn(to: page.position + 1)
       showStop()
     } else {
       run.checkout(0, at: stop.event)
@@ -88,15 +88,15 @@ extension ClusterScreen {
   }
 
   private mutating func endAutoplay(_ text: String) {
-    autoplay = Autoplay()
+    playback.autoplay = Autoplay()
     notice = Notice(text: text, kind: .information)
   }
 
   /// Waits as long as what is on the screen now needs.
-  private mutating func waitForAutoplay() { autoplay.wait(stay, eventsPerSecond: play.eventsPerSecond) }
+  private mutating func waitForAutoplay() { playback.autoplay.wait(stay, eventsPerSecond: playback.play.eventsPerSecond) }
 
   private var stay: Autoplay.Stay {
-    if let stop = lesson?.stop, !isAwayFromLesson, run.cursor == stop.event {
+    if let stop = lesson.pane?.stop, !isAwayFromLesson, run.cursor == stop.event {
       let texts = stop.paragraphs.map(\.text) + (stop.question.map { [$0.text] + $0.options.map(\.text) } ?? [])
       let words = texts.reduce(0) { $0 + $1.split(separator: " ").count }
       return .text(words: words, isQuestion: stop.question != nil)
@@ -109,6 +109,6 @@ extension ClusterScreen {
   private var isBrief: Bool {
     guard run.milestones.first.map({ $0.event < run.cursor }) == true else { return run.cursor > 0 }
     if case .drop? = run.input(of: run.cursor) { return true }
-    return (run.tellingLine(of: run.cursor)?.kind.weight ?? 0) == 0
+    return (run.mainLine(of: run.cursor)?.kind.weight ?? 0) == 0
   }
 }

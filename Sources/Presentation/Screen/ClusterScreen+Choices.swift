@@ -6,17 +6,17 @@ extension ClusterScreen {
   mutating func keepChoices(of other: ClusterScreen) {
     presenter = other.presenter
     hasMotion = other.hasMotion
-    chosenNames = other.chosenNames
-    remember(other.lessonProgress)
-    hasNewProgress = hasNewProgress || other.hasNewProgress
-    commandHistory = other.commandHistory
+    preferences = other.preferences
+    remember(other.lesson.progress)
+    lesson.hasNewProgress = lesson.hasNewProgress || other.lesson.hasNewProgress
+    input.commandHistory = other.input.commandHistory
   }
 
   /// What messages are called. Lessons begin with the paper's names, which their readers may know.
-  var names: MessageNames { chosenNames ?? (lesson == nil ? .etcd : .paper) }
+  var names: MessageNames { preferences.messageNames ?? (lesson.pane == nil ? .etcd : .paper) }
 
   /// Calls messages so from now on.
-  public mutating func use(_ names: MessageNames) { chosenNames = names }
+  public mutating func use(_ names: MessageNames) { preferences.messageNames = names }
 
   /// Goes from one set of names to the other, and says so.
   mutating func changeNames() {
@@ -27,12 +27,12 @@ extension ClusterScreen {
   }
 
   /// Takes in what was read before, in this program or an earlier one.
-  public mutating func remember(_ progress: LessonProgress) { lessonProgress.add(progress) }
+  public mutating func remember(_ progress: LessonProgress) { lesson.progress.add(progress) }
 
   /// Remembers how far a lesson was read, if it is one that comes with the program.
   mutating func keepProgress(in lesson: LessonPane) {
     guard let number = BuiltInLesson.number(ofTitle: lesson.title) else { return }
     let name = BuiltInLesson.all[number - 1].name
-    if lessonProgress.reach(lesson.position + 1, of: lesson.stops.count, in: name) { hasNewProgress = true }
+    if self.lesson.progress.reach(lesson.position + 1, of: lesson.stops.count, in: name) { self.lesson.hasNewProgress = true }
   }
 }

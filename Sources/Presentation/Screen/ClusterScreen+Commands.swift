@@ -17,7 +17,7 @@ extension ClusterScreen {
   /// - Parameter asksBeforeLosing: whether a person is asked before what is not saved makes room for something else.
   mutating func replaceRun(from source: RunSource, asksBeforeLosing: Bool = true) {
     if asksBeforeLosing && hasUnsaved {
-      return open(LeavingOverlay(opening: .replaceRun(source, asksBeforeLosing: false), unsavedCount: unsavedCount))
+      return open(LeavingOverlay(opening: .replaceRun(source, asksBeforeLosing: false), unsavedCount: autosave.unsavedCount))
     }
     switch source {
     case .lesson(let name): openLesson(name)
@@ -38,7 +38,7 @@ extension ClusterScreen {
   }
 
   mutating func save(to file: String) {
-    isSaving = true
+    autosave.isSaving = true
     effects.append(.save(path: Self.path(file), text: run.sessionText(title: scenarioTitle ?? "")))
   }
 
@@ -57,7 +57,7 @@ extension ClusterScreen {
   }
 
   /// The executable has put a theme to use.
-  public mutating func adopted(theme: String) { themeName = theme }
+  public mutating func adopted(theme: String) { preferences.themeName = theme }
 }
 
 extension Substring {

@@ -1,58 +1,71 @@
+import Raft
 import RaftExplanation
 import RaftSimulation
 
+/// The panes that always exist.
+struct Panes: Sendable {
+  var logs: LogsPane = LogsPane()
+  var messages: MessagesPane = MessagesPane()
+  var events: EventsPane = EventsPane()
+}
+
 extension ClusterScreen {
-  /// A pane; the matrix in place of one that is not there.
   subscript(pane: Pane) -> any Component {
     get {
       switch pane {
-      case .matrix: matrix
-      case .lesson: lesson ?? matrix
-      default: otherPanes[pane] ?? matrix
+      case .logs: panes.logs
+      case .messages: panes.messages
+      case .votes: VotesPane()
+      case .events: panes.events
+      case .lesson: lesson.pane ?? panes.logs
+      case .cluster: ClusterPane()
       }
     }
     set {
       switch newValue {
-      case let newValue as MatrixPane: matrix = newValue
-      case let newValue as LessonPane: lesson = newValue
-      default: otherPanes[pane] = newValue
+      case let newValue as LogsPane: panes.logs = newValue
+      case let newValue as MessagesPane: panes.messages = newValue
+      case let newValue as EventsPane: panes.events = newValue
+      case let newValue as LessonPane: lesson.pane = newValue
+      default: break
       }
     }
   }
 
-  /// What components see of the state.
+  /// The read-only state that components get.
   func scene(_ sight: Sight? = nil, repeats: Int? = nil) -> Scene {
-    let lastSight = self.sight.flatMap { $0.source.position == run.position ? $0 : nil }
-    var scene = Scene(run: run, sight: sight ?? lastSight, selectedNode: selectedNode, keys: keyMap)
-    scene.selectedMessage = otherPanes.values.lazy.compactMap(\.selectedMessage).first
+    let cached: Sight? = cache.sight.flatMap { $0.source.position == run.position ? $0 : nil }
+    var scene: Scene = Scene(run: run, sight: sight ?? cached, selectedNode: focus.node, keys: keyMap)
+    scene.selectedMessage = panes.messages.selectedMessage
+    scene.names = names
+    scene.prefersNames = preferences.messageNames != nil
     scene.title = scenarioTitle
     scene.liveLines = run.isAtLiveHead ? live?.lines : nil
-    scene.isPlayingByItself = autoplay.isOn
-    scene.isReadingOn = passage != nil
-    scene.isQuestionOpen = passage == nil && lesson?.isAsking(run) == true
-    scene.lessonProgress = lessonProgress
+    scene.isPlayingByItself = playback.autoplay.isOn
+    scene.isReadingOn = lesson.passage != nil
+    scene.isQuestionOpen = lesson.passage == nil && lesson.pane?.isAsking(run) == true
+    scene.lessonProgress = lesson.progress
     scene.repeats = repeats
     scene.isPresented = presenter.isOn
     return scene
   }
 
-  /// What a pane sees of the state.
   func scene(of pane: Pane) -> Scene {
-    var scene = scene()
-    scene.isFocused = pane == focus
+    var scene: Scene = scene()
+    scene.isFocused = pane == focus.pane
     return scene
   }
 
-  /// Keeps every cursor within what there is after a change.
+  /// Keeps the selections valid after the run has changed.
   mutating func settle() {
-    for pane in otherPanes.keys { otherPanes[pane]?.settle(run) }
-    let nodes = run.nodeIDs
-    if !nodes.contains(selectedNode) { selectedNode = nodes.first ?? 1 }
+    panes.messages.settle(run)
+    let nodes: [NodeID] = run.nodeIDs
+    if !nodes.contains(focus.node) { focus.node = nodes.first ?? 1 }
   }
 
-  /// Something was done, or a person went to another event: panes show the newest again.
+  /// Scrolls the panes back to the present after an action or a jump in time.
   mutating func showNewest() {
-    for pane in otherPanes.keys { otherPanes[pane]?.showNewest() }
+    panes.events.showNewest()
     settle()
   }
 
@@ -60,7 +73,7 @@ extension ClusterScreen {
   mutating func open(_ component: any Component) {
     var component = component
     if var prompt = component as? PromptOverlay {
-      prompt.prepare(history: commandHistory, completer: Palette(themeNames: themeNames).completions)
+      prompt.prepare(history: input.commandHistory, completer: Palette(themeNames: preferences.themeNames).completions)
       component = prompt
     }
     if component.isWhole { notice = nil }
@@ -79,7 +92,7 @@ extension ClusterScreen {
     case .line(let line): performCommand(line)
     case .replaceRun(let source, let asks): replaceRun(from: source, asksBeforeLosing: asks)
     case .lines(let lines): performCommands(lines)
-    case .remember(let line): if commandHistory.last != line { commandHistory.append(line) }
+    case .remember(let line): if input.commandHistory.last != line { input.commandHistory.append(line) }
     case .seek(let event):
       run.seek(to: event)
       settle()
@@ -89,14 +102,17 @@ extension ClusterScreen {
     case .compare(let branch): compare(branch: branch)
     case .carryOut(let way, let opening): carryOut(way, opening: opening)
     case .follow(let found): follow(found)
-    case .select(let node): selectedNode = node
-    case .focus(let pane): focus = pane
+    case .select(let node): focus.node = node
+    case .selectMessage(let number):
+      panes.messages.select(number)
+      focus.pane = .messages
+    case .focus(let pane): focus.pane = pane
     case .turn(let stop): turn(toStop: stop)
     case .read(let step): read(step)
-    case .pause: play.isPlaying = false
+    case .pause: playback.play.isPlaying = false
     case .main(let action): perform(action)
     case .search(let text):
-      searchText = text
+      input.searchText = text
       search(forward: true)
     case .open(let component): open(component)
     case .close: _ = stack.popLast()

@@ -15,8 +15,8 @@ extension ClusterScreen {
       problem("\(broken.checker) is broken already since event \(broken.event); go back before it (:goto \(max(broken.event - 1, 0)))")
       return
     }
-    play.isPlaying = false
-    if autoplay.isOn { autoplay.isPaused = true }
+    playback.play.isPlaying = false
+    if playback.autoplay.isOn { playback.autoplay.isPaused = true }
     open(ExploreOverlay(from: run, order))
   }
 
@@ -24,8 +24,8 @@ extension ClusterScreen {
   mutating func follow(_ found: OnwardReport.Counterexample) {
     let leavesFuture = !run.isAtHead
     for input in found.inputs { run.act(input) }
-    unsavedCount += 1
-    undone = []
+    autosave.unsavedCount += 1
+    bookmarks.undone = []
     showNewest()
     let branch = leavesFuture ? "   on a new branch; the old future stays (\(keyName(of: .branches)))" : ""
     notice = Notice(text: "violated: \(found.violation.checker): \(found.violation.explanation)" + branch, kind: .problem)

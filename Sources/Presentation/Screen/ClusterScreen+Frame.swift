@@ -1,217 +1,161 @@
+import ClusterView
 import Raft
 import RaftExplanation
+import RaftSession
 import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// Draws the screen. What clicks mean is remembered for the mouse.
+  /// Draws the screen, and remembers its clickable areas.
   public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     var glyphs = glyphs
     glyphs.spellings = Spellings(names.replacements)
-    guard let motion, stack.isEmpty else { return picture(size: size, glyphs: glyphs) }
-    // While a message travels, all else is as it was.
-    let now = run
+    guard let motion = playback.motion, stack.isEmpty else { return picture(size: size, glyphs: glyphs) }
+    // While a message is animated, everything else shows the state before its delivery.
+    let now: Run = run
     run = motion.before
     defer { run = now }
     return picture(size: size, glyphs: glyphs)
   }
 
   private mutating func picture(size: Size, glyphs: GlyphSet) -> CellBuffer {
-    var canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
-    let lowest = stack.lastIndex { $0.isWhole }
-    var scene = scene()
-    if lowest == nil { scene = drawMain(on: &canvas) }
+    var canvas: Canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
+    let lowest: Int? = stack.lastIndex { $0.isWhole }
+    var scene: Scene = lowest == nil ? drawMain(on: &canvas) : scene()
     scene.glyphs = glyphs
-    for position in (lowest ?? 0)..<max(stack.count, lowest ?? 0) { drawOnTop(position, scene, on: &canvas) }
+    for position in stack.indices.dropFirst(lowest ?? 0) { drawOverlay(position, scene, on: &canvas) }
     if stack.last?.isWhole == true, let notice {
-      // What became of an export, say. The main screen, which would tell it, is hidden.
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: size.width), row: size.height - 2, in: canvas.bounds)
     }
-    drawKeyBar(scene, on: &canvas)
-    hits = canvas.hits
+    drawFooter(scene, on: &canvas)
+    input.hits = canvas.hits
     return canvas.buffer
   }
 
-  /// Draws the panes and the lines around them.
-  ///
-  /// - Returns: what was drawn.
+  /// - Returns: The scene that was drawn.
   private mutating func drawMain(on canvas: inout Canvas) -> Scene {
-    let layout = ScreenLayout(
-      size: canvas.buffer.size, nodeCount: run.nodeIDs.count, hasLesson: lesson != nil, isPresenting: presenter.isOn,
-      hasMembership: !run.membership.isPlain, isASCII: !canvas.glyphs.hasHalfBlocks, isFlowLarge: isFlowLarge)
-    var sight = sight(in: layout)
-    if showsDiagram(layout) { sight.addMessages(of: run) }
-    self.sight = sight
-    let view = sight.view
-    var scene = scene(sight)
+    let sight: Sight = sight(width: canvas.bounds.width)
+    cache.sight = sight
+    let needs: ScreenLayout.Needs = ScreenLayout.Needs(
+      nodeCount: sight.cluster.nodes.count, logRows: LogsDrawing.height(for: sight.cluster), lowerPane: focus.lowerPane,
+      hasLesson: lesson.pane != nil, isPresenting: presenter.isOn, enlargesMessages: focus.enlargesMessages)
+    let layout: ScreenLayout = ScreenLayout(size: canvas.buffer.size, needs)
+    var scene: Scene = scene(sight)
     scene.glyphs = canvas.glyphs
     scene.layout = layout
-    scene.travel = motion.map { Travel(message: $0.message, part: $0.part) }
+    scene.travel = playback.motion.map { Travel(message: $0.message, part: $0.part) }
+    playback.hasStage = !layout[.cluster].isEmpty || !layout[.messages].isEmpty
+
     StatusLine(
-      view: view, play: play, autoplay: autoplay, live: passage == nil ? liveText : "playing", isFollowing: run.isAtLiveHead,
-      themeName: themeName, count: count,
-      keys: keyMap
+      view: sight.cluster, event: run.cursor, eventCount: run.eventCount, mode: modeText, isLive: run.isLive, count: input.count,
+      seed: run.settings.seed
     ).draw(in: layout.status, on: &canvas)
-    draw(.matrix, in: layout[.matrix], scene, on: &canvas)
-    MembershipLine(members: view.members).draw(in: layout.membership, on: &canvas)
+    for pane in Pane.allCases where !focus.showsWelcome || pane == .logs || pane == .cluster {
+      draw(pane, in: layout[pane], scene, on: &canvas)
+    }
+    if !layout.inspector.isEmpty { InspectorText(scene).draw(in: layout.inspector, on: &canvas) }
     if layout.kind == .tiny {
       drawSizeNotice(in: layout.notice, on: &canvas)
       return scene
     }
-    drawLines(layout, view, on: &canvas)
-    for pane in panes where pane != .matrix && (layout.kind != .compact || pane == shownTab) {
-      draw(pane, in: layout[pane], scene, on: &canvas)
-    }
-    hasDiagram = showsDiagram(layout)
-    if !layout.sequence.isEmpty { drawDiagram(scene, in: layout.sequence, on: &canvas) }
-    if !layout.inspector.isEmpty { InspectorText(scene).draw(in: layout.inspector, on: &canvas) }
+    if focus.showsWelcome { WelcomePanel.draw(in: layout.lower, on: &canvas) } else { drawLines(layout, scene, on: &canvas) }
+    if let notice { canvas.write(StyledText(" " + notice.text, notice.role), row: 0, in: layout.notice) }
     return scene
   }
 
-  /// The messages for a room that watches: nothing is pointed at.
-  private func drawDiagram(_ scene: Scene, in rect: Rect, on canvas: inout Canvas) {
-    let room = Panel("Messages").draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
-    TimeSpaceDiagram(scene).draw(in: room, on: &canvas)
+  private var modeText: String {
+    if playback.play.isPlaying { return "playing \(playback.play.text)" }
+    if playback.autoplay.isOn { return playback.autoplay.isPaused ? "paused" : "autoplay" }
+    return lesson.passage == nil ? liveText ?? "paused" : "playing"
   }
 
   private mutating func draw(_ pane: Pane, in rect: Rect, _ scene: Scene, on canvas: inout Canvas) {
     guard !rect.isEmpty else { return }
-    var component = self[pane]
-    var scene = scene
-    scene.isFocused = pane == focus
+    var component: any Component = self[pane]
+    var scene: Scene = scene
+    scene.isFocused = pane == focus.pane
     scene.circumstances.hideAll(but: type(of: component).sees)
-    let source = sight.map {
+    // A message moves in one pane only, which keeps animation cheap.
+    if pane != .cluster && scene.layout?[.cluster].isEmpty == false { scene.travel = nil }
+    let source: KeptPictures.Source? = cache.sight.map {
       KeptPictures.Source(component: component, rect: rect, sight: $0.source, circumstances: scene.circumstances)
     }
-    if let source, keptPictures.put(pane, from: source, on: &canvas) { return }
-    keptPictures.drawingCount += 1
-    let hitCount = canvas.hits.count
+    if let source, cache.panes.put(pane, from: source, on: &canvas) { return }
+    cache.panes.drawingCount += 1
+    let hitCount: Int = canvas.hits.count
     canvas.owner = .pane(pane)
     component.draw(in: rect, on: &canvas, scene)
     canvas.owner = .main
     self[pane] = component
-    // Who has learned something while drawing has not been drawn from it yet.
+    // A pane that changed its state while drawing would look different the next time.
     if let source, component.isSame(as: source.component) {
-      keptPictures.keep(pane, from: source, on: canvas, hits: canvas.hits[hitCount...])
+      cache.panes.keep(pane, from: source, on: canvas, hits: canvas.hits[hitCount...])
     }
   }
 
-  /// Whether there is a diagram of the messages. Below the text of a lesson there is one where the last picture had room for it.
-  private func showsDiagram(_ layout: ScreenLayout) -> Bool {
-    if !layout.sequence.isEmpty { return true }
-    if layout.kind == .compact && shownTab == .lesson { return lesson?.hasDiagram == true }
-    return !layout[.flow].isEmpty && (layout.kind != .compact || shownTab == .flow)
+  /// The view model at the cursor, from the cache if nothing has changed.
+  func sight(width: Int) -> Sight {
+    let source: Sight.Source = Sight.Source(position: run.position, indexes: panes.logs.window(width: width, lastIndex: run.indexLast))
+    if let cached = cache.sight, cached.source == source { return cached }
+    return Sight(run, source, history: run.isAtLiveHead ? live?.history : nil)
   }
 
-  /// What is seen of the run: the same as in the last picture where nothing of it has changed.
-  func sight(in layout: ScreenLayout) -> Sight {
-    let source = Sight.Source(position: run.position, indexes: matrix.window(layout, indexLast: run.indexLast))
-    return sight.flatMap { $0.source == source ? $0 : nil } ?? Sight(run, source)
-  }
+  /// How many times a pane was drawn instead of copied from the cache.
+  package var drawingCount: Int { cache.panes.drawingCount }
 
-  /// How many times a pane had to be drawn, and was not put there as it had been.
-  package var drawingCount: Int { keptPictures.drawingCount }
+  /// Empties the caches, so that the next frame is drawn from scratch.
+  package mutating func forgetPictures() { cache = FrameCache() }
 
-  /// Forgets what earlier pictures saw, so that the next one is drawn as if it were the first.
-  package mutating func forgetPictures() {
-    sight = nil
-    keptPictures = KeptPictures()
-  }
-
-  /// The pane that a compact screen shows below the matrix.
-  private var shownTab: Pane { panes.contains(tab) ? tab : .tally }
-
-  /// Draws the lines between the panes.
-  private func drawLines(_ layout: ScreenLayout, _ view: ClusterView, on canvas: inout Canvas) {
-    let text = EventText(run: run, event: view.event, title: scenarioTitle, keys: keyMap, glyphs: canvas.glyphs)
-    var explanation: [StyledText] = []
-    switch layout.kind {
-    case _ where isFlowLarge && layout.kind != .stage: break
-    case .compact:
-      drawTabs(in: layout.tabs, on: &canvas)
-      explanation = text.explanation(width: layout.explanation.width - 2)
-    case .stage:
-      Banner(run: run, view: view).draw(in: layout.banner, on: &canvas)
-      explanation = text.sentence(in: layout.explanation)
-    default:
-      LegendLine(links: view.links, keys: keyMap, isFast: run.settings.fastPath, hasSlowDisks: run.settings.hasSlowDisks)
-        .draw(in: layout.legend, on: &canvas)
+  /// Draws the lines between and below the panes.
+  private func drawLines(_ layout: ScreenLayout, _ scene: Scene, on canvas: inout Canvas) {
+    if !layout.votesLine.isEmpty && !scene.isQuestionOpen {
+      let summary: StyledText = VotesDrawing(view: scene.cluster, glyphs: canvas.glyphs).summary(width: layout.votesLine.width - 2)
+      canvas.write(summary, row: 0, column: 1, in: layout.votesLine)
+      canvas.hit(layout.votesLine, .pane(.votes))
     }
-    for (row, line) in explanation.enumerated() { canvas.write(line, row: row, column: 1, in: layout.explanation) }
-    Timeline(run: run, keys: keyMap, hidesFuture: lesson != nil).draw(in: layout.timeline, on: &canvas)
-    if let notice { canvas.write(StyledText(" " + notice.text, notice.role), row: 0, in: layout.notice) }
+    if layout.kind == .compact && !focus.enlargesMessages { drawTabs(above: layout[focus.lowerPane], on: &canvas) }
+    let text: HeadlineText = HeadlineText(scene)
+    Banner(text: text.headline.lead, role: text.headline.tone.role).draw(in: layout.banner, on: &canvas)
+    text.draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &canvas)
+    Timeline(run: run, hidesFuture: lesson.pane != nil).draw(in: layout.timeline, on: &canvas)
   }
 
-  private func drawTabs(in rect: Rect, on canvas: inout Canvas) {
-    var column = 1
-    for pane in panes where pane != .matrix {
-      let isActive = pane == tab
-      let text = StyledText(" \(pane.title) ", isActive ? .tabActive : .tab, isActive ? .bold : [])
-      canvas.write(text, row: 0, column: column, in: rect)
-      canvas.hit(rect.columns(column, count: text.columns), .pane(pane))
-      column += text.columns + 1
+  /// Names the hidden panes on the visible one's frame.
+  private func drawTabs(above frame: Rect, on canvas: inout Canvas) {
+    let hidden: [Pane] = [Pane.messages, .votes, .events].filter { $0 != focus.lowerPane }
+    let key: String = " \(keyName(of: .nextPane)):"
+    var column: Int = frame.width - 3 - hidden.reduce(key.columns) { $0 + $1.title.count + 1 }
+    canvas.write(StyledText(key, .dim), row: 0, column: column, in: frame)
+    canvas.hit(frame.row(0).columns(column, count: key.columns), .action(.nextPane))
+    column += key.columns
+    for pane in hidden {
+      canvas.write(StyledText(" \(pane.title) ", .tab), row: 0, column: column, in: frame)
+      canvas.hit(frame.row(0).columns(column, count: pane.title.count + 1), .pane(pane))
+      column += pane.title.count + 1
     }
-    let hint = StyledText(keyName(of: .nextPane), .text, .bold) + StyledText(" next pane", .dim)
-    canvas.write(hint, row: 0, column: column + 1, in: rect)
-    canvas.hit(rect.columns(column + 1, count: hint.columns), .action(.nextPane))
   }
 
   private func drawSizeNotice(in rect: Rect, on canvas: inout Canvas) {
-    let size = canvas.buffer.size
-    let quit = "\(keyName(of: .leave)) quits"
-    let forms = [
-      "\(size.width)x\(size.height) is small: 80x24 shows all, \(quit)", "80x24 wanted, \(quit)", "needs 80x24; \(quit)", "80x24",
-    ]
+    let size: Size = canvas.buffer.size
+    let quit: String = "\(keyName(of: .leave)) quits"
+    let forms: [String] = ["This terminal is \(size.width)x\(size.height). fastraft needs 80x24; \(quit)", "needs 80x24; \(quit)", "80x24"]
     canvas.write(StyledText(forms.first { $0.columns <= size.width } ?? "", .warning), row: 0, in: rect)
   }
 
-  private mutating func drawOnTop(_ position: Int, _ scene: Scene, on canvas: inout Canvas) {
+  private mutating func drawOverlay(_ position: Int, _ scene: Scene, on canvas: inout Canvas) {
     canvas.owner = .top(position)
-    var component = stack[position]
+    var component: any Component = stack[position]
     if !component.isWhole {
-      // What lies below steps back.
-      canvas.buffer.restyle(canvas.bounds) { $0 = Style(.dim, on: $0.surface) }
       canvas.hit(canvas.bounds, .beside)
+      if component.backdrop == .logs, let lower = scene.layout?.lower, lower.height >= 5 {
+        canvas.dock = lower
+      } else if component.backdrop != .visible {
+        canvas.buffer.restyle(canvas.bounds) { $0 = Style(.dim, on: $0.surface) }
+      }
     }
     component.draw(in: canvas.bounds, on: &canvas, scene)
     stack[position] = component
     canvas.owner = .main
-  }
-
-  /// The last line: the keys of whatever has them.
-  private func drawKeyBar(_ scene: Scene, on canvas: inout Canvas) {
-    let help = KeyOffer(.help, label: "help")
-    guard let top = stack.last else {
-      if scene.layout?.kind == .stage, let rect = scene.layout?.hints {
-        presenter.draw(in: rect, on: &canvas, autoplay)
-      } else if let rect = scene.layout?.hints {
-        canvas.drawKeyBar(pendingLetter?.offers ?? mainOffers(scene), last: pendingLetter == nil ? help : nil, in: rect)
-      }
-      return
-    }
-    guard canvas.bounds.width >= 40, canvas.bounds.height >= 12 else { return }
-    let hasHelp = top.offers.contains { $0.actions == [.help] }
-    canvas.drawKeyBar(
-      top.offers.filter { $0.actions != [.help] }, last: hasHelp ? help : nil, in: canvas.bounds.row(canvas.bounds.height - 1))
-  }
-
-  /// What the keys do on the main screen: those of the pane that has the focus, then those that one needs next.
-  private func mainOffers(_ scene: Scene) -> [KeyOffer] {
-    let hasLeader = scene.view.leader != nil || !run.isAtHead
-    let bindings = keyMap.bindings(in: focus)
-      .filter { $0.hintRank != nil && $0.action != .help }
-      .sorted { $0.rank(hasLeader: hasLeader) < $1.rank(hasLeader: hasLeader) }
-    let offers = self[focus].offers
-    let taken = offers.flatMap(\.actions)
-    return offers + bindings.filter { !taken.contains($0.action) }.map { KeyOffer($0.action, label: $0.hint) }
-  }
-}
-
-extension KeyBinding {
-  /// The place of the hint; without a leader the key that makes one takes the place of the key that kills it.
-  fileprivate func rank(hasLeader: Bool) -> Int {
-    let rank = 2 * (hintRank ?? 0)
-    guard !hasLeader, let kill = KeyBinding.table.first(where: { $0.action == .killLeader })?.hintRank else { return rank }
-    return action == .campaign ? 2 * kill - 1 : action == .killLeader ? Int.max : rank
+    canvas.dock = nil
   }
 }

@@ -1,3 +1,4 @@
+import ClusterView
 import Raft
 import RaftSession
 import RaftSimulation
@@ -7,23 +8,27 @@ extension ClusterScreen {
   /// Takes a key.
   public mutating func handle(_ key: KeyEvent) {
     // Nobody waits for a picture.
-    motion = nil
+    playback.motion = nil
+    if focus.showsWelcome, stack.isEmpty, key.isTyped {
+      focus.showsWelcome = false
+      if let command = WelcomePanel.command(for: key, keys: keyMap) { return performCommand(command) }
+    }
     switch key {
     case .mouse(let event): handle(event)
     case .resize: return
     case .paste(let text): take(pasted: text)
     default:
       // What plays in a lesson goes on only if the key says so.
-      let before = passage
+      let before = lesson.passage
       press(keyMap.meant(key))
-      if passage == before { passage = nil }
+      if lesson.passage == before { lesson.passage = nil }
     }
   }
 
   /// Pasted text is text where a person types; anywhere else its letters must not become commands.
   private mutating func take(pasted text: String) {
-    pendingLetter = nil
-    count = nil
+    input.pendingLetter = nil
+    input.count = nil
     if isTyping {
       handleOnTop(.paste(text))
     } else {
@@ -36,9 +41,9 @@ extension ClusterScreen {
       effects.append(.quit)
       return
     }
-    let pane = stack.isEmpty && pendingLetter == nil ? focus : nil
-    presenter.handle(Press(key: key, count: stack.isEmpty ? count : nil), in: pane, isTyping: isTyping, keyMap)
-    if pendingLetter == nil && !isTyping && keyMap.action(for: key, in: focus) == .quit {
+    let pane = stack.isEmpty && input.pendingLetter == nil ? focus.pane : nil
+    presenter.handle(Press(key: key, count: stack.isEmpty ? input.count : nil), in: pane, isTyping: isTyping, keyMap)
+    if input.pendingLetter == nil && !isTyping && keyMap.action(for: key, in: focus.pane) == .quit {
       effects.append(.quit)
       return
     }
@@ -46,14 +51,14 @@ extension ClusterScreen {
       handleOnTop(key)
       return
     }
-    if let pendingLetter {
-      finish(pendingLetter, key)
+    if let letter = input.pendingLetter {
+      finish(letter, key)
       return
     }
     if handleInPane(key) || addDigit(key) { return }
-    let repeats = count
-    count = nil
-    guard let action = keyMap.action(for: key, in: focus) else {
+    let repeats = input.count
+    input.count = nil
+    guard let action = keyMap.action(for: key, in: focus.pane) else {
       answerUnbound(key)
       return
     }
@@ -68,8 +73,8 @@ extension ClusterScreen {
     if stack[top].isWhole { notice = nil }
     if stack[top].takesCounts && addDigit(key) { return }
     let action = meant ?? keyMap.action(for: key, among: stack[top].offers)
-    let press = Press(key: key, action: action, count: count)
-    count = nil
+    let press = Press(key: key, action: action, count: input.count)
+    input.count = nil
     // The scene must be gone before the run changes: a run that two hold is copied.
     if let orders = stack[top].handle(press, scene()) {
       carryOut(orders)
@@ -82,25 +87,27 @@ extension ClusterScreen {
   ///
   /// - Returns: whether it took it.
   private mutating func handleInPane(_ key: KeyEvent) -> Bool {
-    let action = keyMap.action(for: key, among: self[focus].offers)
-    guard let orders = self[focus].handle(Press(key: key, action: action, count: count), scene(of: focus)) else { return false }
+    let action = keyMap.action(for: key, among: self[focus.pane].offers)
+    guard let orders = self[focus.pane].handle(Press(key: key, action: action, count: input.count), scene(of: focus.pane)) else {
+      return false
+    }
     if let action { pauseAutoplay(for: action) }
-    count = nil
+    input.count = nil
     carryOut(orders)
     return true
   }
 
   /// Takes a digit of the number that says how often.
   private mutating func addDigit(_ key: KeyEvent) -> Bool {
-    guard let longer = Press(key: key, count: count).longerCount else { return false }
-    count = longer
+    guard let longer = Press(key: key, count: input.count).longerCount else { return false }
+    input.count = longer
     return true
   }
 
   /// Opens the help of whatever has the keys.
   mutating func openHelp() {
     guard let top = stack.last else {
-      open(HelpOverlay(subject: .main(focus, self[focus].offers)))
+      open(HelpOverlay(subject: .main(focus.pane, self[focus.pane].offers)))
       return
     }
     if top is HelpOverlay { return }
@@ -110,13 +117,12 @@ extension ClusterScreen {
   /// A key that does nothing says so; one for a message, pressed elsewhere, leads to the messages first, so that nothing is done to one that
   /// nobody pointed at.
   private mutating func answerUnbound(_ key: KeyEvent) {
-    guard let action = keyMap.action(for: key, in: .flow), let hint = keyMap.bindings.first(where: { $0.action == action })?.hint,
-      panes.contains(.flow)
+    guard let action = keyMap.action(for: key, in: .messages), let hint = keyMap.bindings.first(where: { $0.action == action })?.hint
     else {
       problem("\(KeyName.text(key)) does nothing here; \(keyName(of: .help)) shows every key")
       return
     }
-    focus = .flow
+    focus.pane = .messages
     let isEmpty = run.messagesInFlight.isEmpty
     let next =
       isEmpty
@@ -124,18 +130,18 @@ extension ClusterScreen {
     notice = Notice(text: "The keys now act on the messages: \(next)", kind: .information)
   }
 
-  private mutating func finish(_ pending: PendingLetter, _ key: KeyEvent) {
-    pendingLetter = nil
+  private mutating func finish(_ pending: InputState.PendingLetter, _ key: KeyEvent) {
+    input.pendingLetter = nil
     guard case .character(let letter) = key else {
       notice = nil
       return
     }
     switch pending {
     case .mark:
-      marks[letter] = Mark(branch: run.branch, event: run.cursor)
+      bookmarks.marks[letter] = Mark(branch: run.branch, event: run.cursor)
       notice = Notice(text: "event \(run.cursor) is marked \(letter)", kind: .information)
     case .jump:
-      guard let mark = marks[letter] else {
+      guard let mark = bookmarks.marks[letter] else {
         notice = Notice(text: "nothing is marked \(letter)", kind: .problem)
         return
       }
@@ -154,56 +160,37 @@ extension ClusterScreen {
 
   /// Gives a pane what is not a key, such as a turn of the wheel; keys it was asked for already. A click elsewhere does not read on in a lesson.
   private mutating func performInPane(_ press: Press, isKey: Bool) -> Bool {
-    let isForPane = !isKey && (focus != .lesson || press.action == .rowDown || press.action == .rowUp)
-    let orders = isForPane ? self[focus].handle(press, scene(of: focus)) : nil
+    let isForPane = !isKey && (focus.pane != .lesson || press.action == .rowDown || press.action == .rowUp)
+    let orders = isForPane ? self[focus.pane].handle(press, scene(of: focus.pane)) : nil
     // Indexes are scrolled whatever pane has the focus.
-    guard let orders = orders ?? matrix.handle(press, scene()) else { return false }
+    guard let orders = orders ?? panes.logs.handle(press, scene()) else { return false }
     carryOut(orders)
     return true
   }
 
-  /// Gives the messages the whole screen, or takes it back.
-  mutating func enlargeFlow() {
-    if isFlowLarge {
-      shrinkFlow()
-    } else {
-      focusBeforeLargeFlow = focus
-      focus = .flow
-      isFlowLarge = true
-    }
-  }
-
-  /// Gives the screen back to all panes, and the keys to the one that had them.
-  private mutating func shrinkFlow() {
-    isFlowLarge = false
-    if let before = focusBeforeLargeFlow { focus = before }
-    if !panes.contains(focus) { focus = .matrix }
-  }
-
-  /// Moves the focus.
   mutating func moveFocus(by steps: Int) {
-    let position = panes.firstIndex(of: focus) ?? 0
-    focus = panes[(position + steps + panes.count) % panes.count]
+    let order: [Pane] = Pane.allCases.filter { $0 != .cluster && ($0 != .lesson || lesson.pane != nil) }
+    focus.pane = order[((order.firstIndex(of: focus.pane) ?? 0) + steps + order.count) % order.count]
   }
 
-  /// Selects another node.
+  /// Moves the selection through the nodes in the order of the log rows.
   mutating func selectNode(by steps: Int) {
-    let ids = run.nodeIDs
-    let position = (ids.firstIndex(of: selectedNode) ?? 0).addingReportingOverflow(steps).partialValue
-    if !ids.isEmpty { selectedNode = ids[min(max(position, 0), ids.count - 1)] }
+    let ids: [NodeID] = run.cluster.network.cutLinks.isEmpty ? run.nodeIDs : scene().cluster.nodesBySide.map(\.id)
+    let position: Int = (ids.firstIndex(of: focus.node) ?? 0) + steps
+    if !ids.isEmpty { focus.node = ids[min(max(position, 0), ids.count - 1)] }
   }
 
   /// Whether leaving would lose something. What is played in a lesson is not a session of its own.
-  var hasUnsaved: Bool { unsavedCount > 0 && lesson == nil }
+  var hasUnsaved: Bool { autosave.unsavedCount > 0 && lesson.pane == nil }
 
   /// Leaves what is open, or quits, which Esc never does. It asks first where something would be lost or a lesson is open.
   mutating func leave(by key: KeyEvent) {
-    if isFlowLarge {
-      shrinkFlow()
+    if focus.enlargesMessages {
+      focus.toggleEnlargedMessages()
     } else if key == .escape {
       notice = nil
-    } else if hasUnsaved || lesson != nil {
-      open(LeavingOverlay(opening: nil, unsavedCount: unsavedCount, lesson: lesson?.title))
+    } else if hasUnsaved || lesson.pane != nil {
+      open(LeavingOverlay(opening: nil, unsavedCount: autosave.unsavedCount, lesson: lesson.pane?.title))
     } else {
       effects.append(.quit)
     }
@@ -217,9 +204,9 @@ extension ClusterScreen {
     var record = times > 1 ? run.act(input) : showing { $0.act(input) }
     for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.act(input) }
     let branching = wasLive ? liveBranching : "   on a new branch; the old future stays (\(keyName(of: .branches)))"
-    notice = Notice(text: ":\(command)" + (wasAtHead && !wasLive ? advice(after: record) : branching), kind: .command)
-    if input.isIntervention { unsavedCount += 1 }
-    undone = []
+    notice = Notice(text: ":\(command)" + (wasAtHead && !wasLive ? "" : branching), kind: .command)
+    if input.isIntervention { autosave.unsavedCount += 1 }
+    bookmarks.undone = []
     showNewest()
     if !record.violations.isEmpty { stopForViolation(record) }
   }
@@ -254,7 +241,7 @@ extension ClusterScreen {
     do {
       let (branch, end) = (run.branch, run.eventCount)
       let result = try act(&run)
-      if (run.branch, run.eventCount) != (branch, end) { unsavedCount += 1 }
+      if (run.branch, run.eventCount) != (branch, end) { autosave.unsavedCount += 1 }
       notice = Notice(text: ":\(text)" + (result.note.map { "   \($0)" } ?? ""), kind: .command)
     } catch {
       notice = Notice(text: "\(error)", kind: .problem)
@@ -266,9 +253,19 @@ extension ClusterScreen {
   /// What a command of several events broke stays in sight.
   private mutating func reportViolations(since event: Int) {
     guard let violation = run.violation(after: event) else { return }
-    play.isPlaying = false
+    playback.play.isPlaying = false
     notice = Notice(text: "violated: \(violation.checker): \(violation.explanation)", kind: .problem)
   }
 
   mutating func problem(_ text: String) { notice = Notice(text: text, kind: .problem) }
+}
+
+extension KeyEvent {
+  /// Whether the user pressed a key, as opposed to using the mouse or resizing the terminal.
+  fileprivate var isTyped: Bool {
+    switch self {
+    case .mouse, .resize: false
+    default: true
+    }
+  }
 }

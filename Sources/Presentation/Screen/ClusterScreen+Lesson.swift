@@ -10,58 +10,58 @@ extension ClusterScreen {
     self.init(
       run: playback.run, themeName: themeName, themeNames: themeNames, isMouseOn: isMouseOn, keyMap: keyMap,
       scenarioTitle: playback.lesson.title)
-    lesson = LessonPane(playback)
+    lesson.pane = LessonPane(playback)
     carryOut([.focus(.lesson)])
     showStop()
   }
 
   /// Shows a stop. After free play the first key leads back to where the reader was.
   mutating func turn(toStop position: Int) {
-    guard let lesson else { return }
-    if autoplay.isOn { autoplay.isPaused = true }
-    let stop = isAwayFromLesson ? lesson.position : position
-    self.lesson?.turn(to: stop)
+    guard let page = lesson.pane else { return }
+    if playback.autoplay.isOn { playback.autoplay.isPaused = true }
+    let stop = isAwayFromLesson ? page.position : position
+    lesson.pane?.turn(to: stop)
     showStop()
   }
 
   /// Goes on in the lesson, or back.
   mutating func read(_ step: ReadingStep) {
-    guard let lesson, let stop = lesson.stop else { return }
-    if autoplay.isOn { autoplay.isPaused = true }
+    guard let page = lesson.pane, let stop = page.stop else { return }
+    if playback.autoplay.isOn { playback.autoplay.isPaused = true }
     switch step {
     case .back where run.cursor > stop.event:
       run.seek(to: run.cursor - 1)
       showNewest()
-    case .back: turn(toStop: lesson.position - 1)
-    case .playOrPause where passage != nil: return
-    case .oneEvent where run.cursor < lesson.nextStop?.event ?? 0: showNextEvent(milliseconds: Motion.usualMilliseconds)
-    default: playOn(to: lesson.nextStop)
+    case .back: turn(toStop: page.position - 1)
+    case .playOrPause where lesson.passage != nil: return
+    case .oneEvent where run.cursor < page.nextStop?.event ?? 0: showNextEvent(milliseconds: Motion.usualMilliseconds)
+    default: playOn(to: page.nextStop)
     }
   }
 
   private mutating func playOn(to next: LessonStop?) {
-    guard let lesson, let next else {
-      if let name = lesson?.nextLesson?.name { openLesson(name) }
+    guard let page = lesson.pane, let next else {
+      if let name = lesson.pane?.nextLesson?.name { openLesson(name) }
       return
     }
-    if !hasMotion || passage != nil || run.cursor >= next.event {
-      turn(toStop: lesson.position + 1)
+    if !hasMotion || lesson.passage != nil || run.cursor >= next.event {
+      turn(toStop: page.position + 1)
       return
     }
     let passage = Passage(eventCount: next.event - run.cursor)
-    self.passage = passage
+    lesson.passage = passage
     showNextEvent(milliseconds: passage.interval * 7 / 10)
   }
 
   /// Goes on with what plays up to the next text of the lesson.
   mutating func stepPassage() {
-    guard let lesson, let next = lesson.nextStop, run.cursor < next.event, !isAwayFromLesson else {
-      passage = nil
-      if let lesson, !isAwayFromLesson { turn(toStop: lesson.position + 1) }
+    guard let page = lesson.pane, let next = page.nextStop, run.cursor < next.event, !isAwayFromLesson else {
+      lesson.passage = nil
+      if let page = lesson.pane, !isAwayFromLesson { turn(toStop: page.position + 1) }
       return
     }
-    passage?.wait()
-    showNextEvent(milliseconds: (passage?.interval ?? 0) * 7 / 10)
+    lesson.passage?.wait()
+    showNextEvent(milliseconds: (lesson.passage?.interval ?? 0) * 7 / 10)
   }
 
   private mutating func showNextEvent(milliseconds: Int) {
@@ -80,17 +80,25 @@ extension ClusterScreen {
       let playback = try LessonPlayback(try lesson.lesson(), file: name)
       let before = self
       if keepsToCluster() { return }
-      self = ClusterScreen(lesson: playback, themeName: themeName, themeNames: themeNames, isMouseOn: isMouseOn, keyMap: keyMap)
+      self = ClusterScreen(
+        lesson: playback, themeName: preferences.themeName, themeNames: preferences.themeNames, isMouseOn: preferences.isMouseOn,
+        keyMap: keyMap)
       keepChoices(of: before)
-      if before.autoplay.isOn { autoplay(true) }
+      if before.playback.autoplay.isOn { autoplay(true) }
     } catch { problem("\(error)") }
   }
 
+  /// Plays the introductory tour.
+  mutating func startTour() {
+    playback.autoplay.isOn = true
+    replaceRun(from: .scenario("first-steps"))
+  }
+
   mutating func showStop() {
-    guard let lesson, let stop = lesson.stop else { return }
-    keepProgress(in: lesson)
+    guard let page = lesson.pane, let stop = page.stop else { return }
+    keepProgress(in: page)
     run.checkout(0, at: stop.event)
-    play.isPlaying = false
+    playback.play.isPlaying = false
     let commands = stop.commands.map { ":\($0)" }.joined(separator: "  ")
     notice = Notice(
       text: commands.isEmpty

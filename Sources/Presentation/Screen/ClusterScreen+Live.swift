@@ -58,7 +58,7 @@ extension ClusterScreen {
   public mutating func obeyed(_ order: ClusterOrder) {
     live?.orders.note(order)
     guard let live else { return }
-    _ = follow([RecordedStep(node: order.nodes.first ?? selectedNode, time: 0, event: order.event)], live)
+    _ = follow([RecordedStep(node: order.nodes.first ?? focus.node, time: 0, event: order.event)], live)
     notice = Notice(text: ":\(order)   at the real nodes", kind: .command)
   }
 
@@ -76,7 +76,7 @@ extension ClusterScreen {
   /// - Returns: whether the cursor is there.
   mutating func waitsForCluster() -> Bool {
     guard run.isAtLiveHead else { return false }
-    play.isPlaying = false
+    playback.play.isPlaying = false
     notice = Notice(text: "This is the newest event. The next one comes by itself.", kind: .information)
     return true
   }

@@ -5,9 +5,9 @@ extension ClusterScreen {
   /// Makes a step of one event, and lets it be seen where there is a diagram to see it in.
   mutating func showing(milliseconds: Int = Motion.usualMilliseconds, _ step: (inout Run) -> EventRecord) -> EventRecord {
     // The copy is needed for as long as the message travels only.
-    let before = hasMotion && hasDiagram && stack.isEmpty ? run : nil
+    let before = hasMotion && playback.hasStage && stack.isEmpty ? run : nil
     let record = step(&run)
-    motion = before.flatMap { Motion(before: $0, record, milliseconds: milliseconds) }
+    playback.motion = before.flatMap { Motion(before: $0, record, milliseconds: milliseconds) }
     return record
   }
 
@@ -15,9 +15,9 @@ extension ClusterScreen {
   ///
   /// - Returns: whether there is one.
   mutating func moveOn(milliseconds: Int) -> Bool {
-    guard var moving = motion else { return false }
+    guard var moving = playback.motion else { return false }
     let hasArrived = moving.elapse(milliseconds: milliseconds)
-    motion = hasArrived ? nil : moving
+    playback.motion = hasArrived ? nil : moving
     return true
   }
 }

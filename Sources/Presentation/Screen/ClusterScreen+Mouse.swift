@@ -10,13 +10,13 @@ extension ClusterScreen {
     case .wheelUp: turnWheel(.up, at: event.position)
     case .press(.left): press(at: event.position)
     case .drag: drag(to: event.position)
-    case .release: dragged = nil
+    case .release: input.dragged = nil
     default: break
     }
   }
 
   /// What was drawn last lies on top.
-  private func target(at position: Point) -> Hit? { hits.last { $0.rect.contains(position) } }
+  private func target(at position: Point) -> Hit? { input.hits.last { $0.rect.contains(position) } }
 
   /// The wheel scrolls what lies on top, or the pane under the pointer.
   private mutating func turnWheel(_ key: KeyEvent, at position: Point) {
@@ -25,26 +25,26 @@ extension ClusterScreen {
       if top.offers.contains(where: { $0.actions.contains(action) }) { handleOnTop(key, as: action) }
       return
     }
-    let pane = hits.last { hit in
+    let pane = input.hits.last { hit in
       if case .pane = hit.target { hit.rect.contains(position) } else { false }
     }
-    if case .pane(let pane)? = pane?.target { focus = pane }
+    if case .pane(let pane)? = pane?.target { focus.pane = pane }
     perform(action)
   }
 
   private mutating func press(at position: Point) {
     guard let hit = target(at: position) else { return }
+    if case .key = hit.target {} else { focus.showsWelcome = false }
     switch hit.target {
     case .event(let number): travel(to: number)
     case .timeline:
-      dragged = hit
+      input.dragged = hit
       drag(to: position)
-    case .branch(let branch): carryOut([.checkout(branch)])
-    case .pane(let pane): focus = pane
+    case .pane(let pane): focus.pane = pane
     case .action(let action): perform(action)
     case .key(let key): handle(key)
     case .beside: closeByClick()
-    case .node, .cell, .message, .choice, .link: click(hit)
+    case .node, .cell, .message, .write, .choice, .link: click(hit)
     case .nothing: break
     }
   }
@@ -67,13 +67,13 @@ extension ClusterScreen {
 
   /// Follows the pointer along the timeline, wherever it is beside it.
   private mutating func drag(to position: Point) {
-    guard let dragged, case .timeline(let events) = dragged.target, !events.isEmpty else { return }
+    guard let dragged = input.dragged, case .timeline(let events) = dragged.target, !events.isEmpty else { return }
     travel(to: events[min(max(position.x - dragged.rect.x, 0), events.count - 1)])
   }
 
   private mutating func travel(to event: Int) {
     if event != run.cursor { pauseAutoplay(for: .start) }
-    play.isPlaying = false
+    playback.play.isPlaying = false
     run.seek(to: event)
     showNewest()
   }

@@ -1,3 +1,6 @@
+import ClusterView
+import RaftExplanation
+import RaftSession
 import RaftSimulation
 import TerminalUI
 
@@ -23,31 +26,30 @@ extension ClusterScreen {
     }
   }
 
-  private func buffer(of part: ScreenPart, from first: Int? = nil, size: Size, glyphs: GlyphSet) -> CellBuffer {
-    let layout = ScreenLayout(size: size, nodeCount: run.nodeIDs.count)
-    var scene = scene(sight(in: layout))
-    (scene.glyphs, scene.layout) = (glyphs, layout)
-    var canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
+  private func buffer(of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet) -> CellBuffer {
+    let source: Sight.Source = sight(width: size.width).source
+    var scene: Scene = scene(Sight(run, source, history: first.map(run.messageHistory)))
+    scene.glyphs = glyphs
+    let view: ClusterView = scene.cluster
+    let height: Int =
+      switch part {
+      case .logs: LogsDrawing.height(for: view) + view.nodes.count + 3
+      case .messages: min(SequenceLines(view).lines.count + 1, first == nil ? size.height : .max)
+      case .votes, .race: size.height
+      }
+    var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: glyphs, keys: keyMap)
     switch part {
-    case .logs: MatrixDrawing(rect: layout[.matrix], scene: scene, view: scene.view, layout: layout).draw(on: &canvas)
-    case .votes:
-      for (row, line) in TallyPane.text(scene, width: size.width, glyphs).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
-    case .messages: canvas = diagram(scene, from: first, size: size)
+    case .logs: LogsDrawing(view: view).draw(in: canvas.bounds, on: &canvas)
+    case .votes: for (row, line) in VotesPane.lines(scene, size: size).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
+    case .messages:
+      var drawing: SequenceDrawing = SequenceDrawing(scene)
+      (drawing.allowsSpacers, drawing.dimsOldRows) = (false, false)
+      drawing.draw(in: canvas.bounds, on: &canvas)
     case .race:
-      var drawing = RaceDrawing(race, on: canvas)
+      var drawing: RaceDrawing = RaceDrawing(race, on: canvas)
       drawing.drawRace(in: canvas.bounds)
       canvas = drawing.canvas
     }
     return canvas.buffer.trimmed()
-  }
-
-  private func diagram(_ scene: Scene, from first: Int?, size: Size) -> Canvas {
-    var scale = DiagramScale()
-    scale.isComplete = first != nil
-    let columns = first.map { TimeSpaceDiagram.columns(eventCount: run.cursor - $0 + 1, scale) } ?? 0
-    let size = Size(width: max(size.width, columns), height: TimeSpaceDiagram.rows(nodeCount: scene.view.rows.count, of: .max))
-    var canvas = Canvas(size: size, glyphs: scene.glyphs, keys: keyMap)
-    TimeSpaceDiagram(run: run, view: scene.view, scale: scale, first.map(run.timeSpace)).draw(in: canvas.bounds, on: &canvas)
-    return canvas
   }
 }

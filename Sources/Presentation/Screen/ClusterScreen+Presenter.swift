@@ -5,12 +5,8 @@ extension ClusterScreen {
   public mutating func present(_ isOn: Bool) {
     presenter = Presenter()
     presenter.isOn = isOn
-    // What was chosen may be in a pane that is not there any more.
-    if !panes.contains(focus) { focus = lesson == nil ? .matrix : .lesson }
-    notice = Notice(
-      text: isOn
-        ? "presenter mode: keys are shown; \(keyName(of: .present)) leaves it, \(keyName(of: .autoplay)) plays by itself" : welcome,
-      kind: .information)
+    notice = isOn ? Notice(text: "Presenter mode shows the keys that you press.", kind: .information) : nil
+    focus.showsWelcome = false
   }
 
   /// The name of the first key that does something, as messages call it.

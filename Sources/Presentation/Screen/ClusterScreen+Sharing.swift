@@ -64,7 +64,7 @@ extension ClusterScreen {
       return true
     }
     let (part, path) = Self.partAndPath(words[1])
-    isSaving = false
+    autosave.isSaving = false
     if words[0] == ExportFormat.html.rawValue, part == .race || (part == nil && openRace != nil) {
       effects.append(.save(path: path, text: page(of: race.race)))
     } else if let part, PictureFormat(rawValue: words[0])?.hasParts != true {

@@ -18,13 +18,8 @@ extension ClusterScreen {
     if event != nil || !returnToCluster() { run.seek(to: event ?? run.eventCount) }
   }
 
-  /// Where to look, behind the answer to a key.
-  func advice(after record: EventRecord) -> String {
-    NextStep.advice(after: record, leader: run.leaderID, selectedNode: selectedNode, keyMap)
-  }
-
-  mutating func ask(_ letter: PendingLetter, _ question: String) {
-    pendingLetter = letter
+  mutating func ask(_ letter: InputState.PendingLetter, _ question: String) {
+    input.pendingLetter = letter
     notice = Notice(text: question, kind: .information)
   }
 
@@ -33,7 +28,7 @@ extension ClusterScreen {
       if waitsForCluster() { return }
       let isNew = run.isAtHead
       let record = times == 1 ? showing { $0.stepForward() } : run.stepForward()
-      if isNew { notice = Notice(text: ":\(Command(for: record.input))" + advice(after: record), kind: .command) }
+      if isNew { notice = Notice(text: ":\(Command(for: record.input))", kind: .command) }
       if !record.violations.isEmpty {
         stopForViolation(record)
         return
@@ -60,7 +55,7 @@ extension ClusterScreen {
       notice = Notice(text: "nothing new would happen by itself: \(keyName(of: .propose)) proposes a value", kind: .information)
       return false
     }
-    notice = Notice(text: ":step \(run.cursor - start)\(advice(after: record))", kind: .command)
+    notice = Notice(text: ":step \(run.cursor - start)", kind: .command)
     if !record.violations.isEmpty { stopForViolation(record) }
     return record.violations.isEmpty
   }
@@ -87,14 +82,14 @@ extension ClusterScreen {
       problem("nothing to undo: nobody has intervened before this event")
       return
     }
-    undone.append(Mark(branch: run.branch, event: event))
+    bookmarks.undone.append(Mark(branch: run.branch, event: event))
     let command = Command(for: input)
     run.seek(to: event - 1)
     notice = Notice(text: "before :\(command)   \(keyName(of: .redo)) goes forward again", kind: .information)
   }
 
   mutating func redo() {
-    guard let mark = undone.popLast() else {
+    guard let mark = bookmarks.undone.popLast() else {
       problem("nothing to redo")
       return
     }
@@ -102,24 +97,25 @@ extension ClusterScreen {
   }
 
   mutating func playOrPause() {
-    if autoplay.isOn { return toggleAutoplayPause() }
-    if !play.isPlaying && holdLive() { return }
-    play.isPlaying.toggle()
+    if playback.autoplay.isOn { return toggleAutoplayPause() }
+    if !playback.play.isPlaying && holdLive() { return }
+    playback.play.isPlaying.toggle()
     tellPlay()
   }
 
   mutating func changeSpeed(by steps: Int) {
-    play.changeSpeed(by: steps)
+    playback.play.changeSpeed(by: steps)
     tellPlay()
   }
 
   private mutating func tellPlay() {
-    notice = Notice(text: play.isPlaying ? "playing, \(play.text)" : "paused; speed \(play.text)", kind: .information)
+    notice = Notice(
+      text: playback.play.isPlaying ? "playing, \(playback.play.text)" : "paused; speed \(playback.play.text)", kind: .information)
   }
 
   /// Looks for the search text among the events, from the cursor on, and behind the last event from the first one again; backwards likewise.
   mutating func search(forward: Bool) {
-    guard !searchText.isEmpty else {
+    guard !input.searchText.isEmpty else {
       problem("nothing to search for yet: \(keyName(of: .search)) asks")
       return
     }
@@ -130,13 +126,13 @@ extension ClusterScreen {
       goToMatch(event, more: forward ? ", from the first event again" : ", from the last event again")
     } else {
       let isHere = eventMatching(in: max(0, run.cursor - 1)..<run.cursor, forward: true) != nil
-      problem("\"\(searchText)\" is in no \(isHere ? "other " : "")event")
+      problem("\"\(input.searchText)\" is in no \(isHere ? "other " : "")event")
     }
   }
 
   private mutating func goToMatch(_ event: Int, more: String) {
     run.seek(to: event)
-    notice = Notice(text: "/\(searchText)   event \(event)\(more)", kind: .information)
+    notice = Notice(text: "/\(input.searchText)   event \(event)\(more)", kind: .information)
     settle()
   }
 
@@ -148,7 +144,7 @@ extension ClusterScreen {
     while !rest.isEmpty {
       let part = forward ? rest.prefix(stretch) : rest.suffix(stretch)
       rest = forward ? part.upperBound..<rest.upperBound : rest.lowerBound..<part.lowerBound
-      let found = run.lines(of: part.lowerBound + 1...part.upperBound).filter { "S\($0.node ?? 0) \($0.text)".contains(searchText) }
+      let found = run.lines(of: part.lowerBound + 1...part.upperBound).filter { "S\($0.node ?? 0) \($0.text)".contains(input.searchText) }
       if let line = forward ? found.first : found.last { return line.event }
     }
     return nil

@@ -13,10 +13,10 @@ extension ScreenKey {
   private static let time: [ScreenKey] = [
     KeyBinding(
       [.character("l"), .right], .forward, .time, "step",
-      "One event forward. At the end of the run, the oldest message arrives, or all clocks tick.", hintRank: 0
+      "One event forward. At the end of the run, the oldest message arrives, or all clocks tick."
     )
     .travelling { $0.stepForward($1 ?? 1) },
-    KeyBinding([.character("h"), .left], .back, .time, "back", "One event back. A number before the key repeats it.", hintRank: 1)
+    KeyBinding([.character("h"), .left], .back, .time, "back", "One event back. A number before the key repeats it.")
       .travelling { $0.run.seek(to: $0.run.cursor - ($1 ?? 1)) },
     KeyBinding(
       [.character("L")], .nextMilestone, .time, "next milestone",
@@ -29,7 +29,7 @@ extension ScreenKey {
       .travelling { $0.run.seek(to: $1 ?? 0) },
     KeyBinding([.character("G"), .end], .end, .time, "end", "To the end of the run.")
       .travelling { $0.goToEnd(or: $1) },
-    KeyBinding([.character(" ")], .playPause, .time, "play", "Play and pause: time passes, messages arrive by themselves.", hintRank: 2)
+    KeyBinding([.character(" ")], .playPause, .time, "play", "Play and pause: time passes, messages arrive by themselves.")
       .once { $0.playOrPause() },
     KeyBinding([.character("[")], .slower, .time, "slower", "Play more slowly.")
       .once { $0.changeSpeed(by: -1) },
@@ -47,25 +47,25 @@ extension ScreenKey {
   ]
 
   private static let cluster: [ScreenKey] = [
-    KeyBinding([.character("p")], .propose, .cluster, "propose", "Propose a value at the selected node.", hintRank: 3)
+    KeyBinding([.character("p")], .propose, .cluster, "propose", "Propose a value at the selected node.")
       .asking {
         $0.askingForValue
       },
-    KeyBinding([.character("P")], .contend, .cluster, "contend", "Two nodes propose at once, for the same index.", hintRank: 4)
+    KeyBinding([.character("P")], .contend, .cluster, "contend", "Two nodes propose at once, for the same index.")
       .asking {
         $0.contention
       },
     KeyBinding([.character("o")], .read, .cluster, "read", "Read a key, linearizably, at the selected node.")
       .asking { $0.askingForKey },
     KeyBinding(
-      [.character("K")], .killLeader, .cluster, "kill leader", "Crash the leader: its memory is lost, its disk stays.", hintRank: 5
+      [.character("K")], .killLeader, .cluster, "kill leader", "Crash the leader: its memory is lost, its disk stays."
     )
     .asking { $0.crashOfLeader },
-    KeyBinding([.character("x")], .crash, .cluster, "crash", "Crash the selected node.", hintRank: 6)
+    KeyBinding([.character("x")], .crash, .cluster, "crash", "Crash the selected node.")
       .asking { $0.crash },
-    KeyBinding([.character("X")], .restart, .cluster, "restart", "Restart the selected node from its disk.", hintRank: 7)
+    KeyBinding([.character("X")], .restart, .cluster, "restart", "Restart the selected node from its disk.")
       .asking { $0.restart },
-    KeyBinding([.character("t")], .campaign, .cluster, "elect", "Let the selected node time out: it starts an election.", hintRank: 9)
+    KeyBinding([.character("t")], .campaign, .cluster, "elect", "Let the selected node time out: it starts an election.")
       .asking {
         $0.campaign
       },
@@ -78,7 +78,7 @@ extension ScreenKey {
     )
     .asking { [.perform(.step($0.repeatsAtOnce, .id($0.selectedNode)))] },
     KeyBinding(
-      [.character("f")], .fastSwitch, .cluster, "fast/classic", "Switch new proposals between the fast and the classic track.", hintRank: 10
+      [.character("f")], .fastSwitch, .cluster, "fast/classic", "Switch new proposals between the fast and the classic track."
     )
     .asking { $0.trackSwitch },
     .opening(RaceMode.opener),
@@ -86,41 +86,42 @@ extension ScreenKey {
   ]
 
   private static let network: [ScreenKey] = [
+    .opening(PartitionOverlay.opener),
     .opening(LinksOverlay.opener),
     KeyBinding([.character("C")], .heal, .network, "heal", "Mend every link.")
       .asking { _ in [.perform(.heal())] },
-    KeyBinding([.enter], .deliver, .network, "deliver", "Deliver the selected message now.", panes: [.flow]).answeredByPane,
-    KeyBinding([.character("d")], .drop, .network, "drop", "Lose the selected message.", panes: [.flow]).answeredByPane,
-    KeyBinding([.character("D")], .duplicate, .network, "duplicate", "Send the selected message a second time.", panes: [.flow])
+    KeyBinding([.enter], .deliver, .network, "deliver", "Deliver the selected message now.", panes: [.messages]).answeredByPane,
+    KeyBinding([.character("d")], .drop, .network, "drop", "Lose the selected message.", panes: [.messages]).answeredByPane,
+    KeyBinding([.character("D")], .duplicate, .network, "duplicate", "Send the selected message a second time.", panes: [.messages])
       .answeredByPane,
-    KeyBinding([.character("s")], .hold, .network, "hold", "Hold the selected message back, or let it go again.", panes: [.flow])
+    KeyBinding([.character("s")], .hold, .network, "hold", "Hold the selected message back, or let it go again.", panes: [.messages])
       .answeredByPane,
-    KeyBinding([.character("r")], .reorder, .network, "reorder", "Let the selected message arrive last.", panes: [.flow]).answeredByPane,
+    KeyBinding([.character("r")], .reorder, .network, "reorder", "Let the selected message arrive last.", panes: [.messages])
+      .answeredByPane,
     KeyBinding(
-      [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. A number multiplies that.", panes: [.flow]
+      [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. A number multiplies that.", panes: [.messages]
     )
     .answeredByPane,
-    KeyBinding([.character(",")], .cause, .network, "cause", "Go from the selected message to the one that led to it.", panes: [.flow])
+    KeyBinding([.character(",")], .cause, .network, "cause", "Go from the selected message to the one that led to it.", panes: [.messages])
       .answeredByPane,
   ]
 
   private static let view: [ScreenKey] = [
+    KeyBinding([.character("E")], .enlarge, .view, "enlarge", "Give the messages the whole screen, or go back.")
+      .once { $0.focus.toggleEnlargedMessages() },
+    KeyBinding([.character("Y")], .events, .view, "events", "Show or hide the list of events.")
+      .once { $0.focus.toggleEvents() },
     KeyBinding(
-      [.character("E")], .enlarge, .view, "large",
-      "The messages as a time-space diagram on the whole screen. The same key makes it small again."
-    )
-    .once { $0.enlargeFlow() },
-    KeyBinding(
-      [.character("a")], .changeLook, .view, "events/time/list", "The messages event by event, to scale in time, or as a list.",
-      panes: [.flow]
+      [.character("a")], .changeLook, .view, "unfold", "Switch between grouped rows, single messages and the delivery queue.",
+      panes: [.messages]
     ).answeredByPane,
-    KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Show fewer events, each with more room.", panes: [.flow]).answeredByPane,
-    KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Show more events.", panes: [.flow]).answeredByPane,
+    KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Show more detail.", panes: [.messages]).answeredByPane,
+    KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Show more history.", panes: [.messages]).answeredByPane,
     KeyBinding([.character("j"), .down], .rowDown, .view, "down", "Next row: node, message, event or index.")
       .doing { $0.selectNode(by: $1.count ?? 1) },
     KeyBinding([.character("k"), .up], .rowUp, .view, "up", "Previous row.")
       .doing { $0.selectNode(by: -($1.count ?? 1)) },
-    KeyBinding([.tab], .nextPane, .view, "pane", "Next pane.", hintRank: 11)
+    KeyBinding([.tab], .nextPane, .view, "pane", "Next pane.")
       .once { $0.moveFocus(by: 1) },
     KeyBinding([.backTab], .previousPane, .view, "pane", "Previous pane.")
       .once { $0.moveFocus(by: -1) },
@@ -131,7 +132,7 @@ extension ScreenKey {
     KeyBinding([.character("J")], .names, .view, "names", "Name messages as the Raft paper does, or as etcd/raft does.")
       .once { $0.changeNames() },
     KeyBinding([.character("/")], .search, .view, "search", "Search the events for a text.")
-      .once { $0.open(PromptOverlay(.search, suggestion: $0.searchText)) },
+      .once { $0.open(PromptOverlay(.search, suggestion: $0.input.searchText)) },
     KeyBinding([.character("n")], .searchNext, .view, "next", "Next event with that text.")
       .once { $0.search(forward: true) },
     KeyBinding([.character("N")], .searchPrevious, .view, "previous", "Previous event with that text.")
@@ -151,8 +152,7 @@ extension ScreenKey {
     )
     .once { $0.open(PromptOverlay(.command, text: "export ")) },
     KeyBinding(
-      [.character(":")], .command, .program, "command", "The command palette. Tab completes a word, and Up brings back earlier commands.",
-      hintRank: 13
+      [.character(":")], .command, .program, "command", "The command palette. Tab completes a word, and Up brings back earlier commands."
     )
     .once { $0.open(PromptOverlay(.command)) },
     .opening(GalleryOverlay.opener),
@@ -161,10 +161,10 @@ extension ScreenKey {
       [.character("A")], .autoplay, .program, "autoplay",
       "Play the recorded run by itself, with pauses at what matters. The key for play pauses and resumes."
     )
-    .once { $0.autoplay(!$0.autoplay.isOn) },
+    .once { $0.autoplay(!$0.playback.autoplay.isOn) },
     KeyBinding([.character("T")], .theme, .program, "theme", "Choose a theme.")
-      .once { $0.open(ThemesOverlay(names: $0.themeNames, current: $0.themeName)) },
-    KeyBinding([.character("?"), .function(1)], .help, .program, "help", "This help.", hintRank: 14)
+      .once { $0.open(ThemesOverlay(names: $0.preferences.themeNames, current: $0.preferences.themeName)) },
+    KeyBinding([.character("?"), .function(1)], .help, .program, "help", "This help.")
       .once { $0.openHelp() },
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
@@ -181,7 +181,8 @@ package enum Components {
   static let all: [any Component.Type] = [
     BranchesOverlay.self, ComparisonOverlay.self, ExploreOverlay.self, GalleryOverlay.self, GlossaryOverlay.self, HelpOverlay.self,
     InspectorOverlay.self,
-    LeavingOverlay.self, LegendOverlay.self, LinksOverlay.self, MembersOverlay.self, PromptOverlay.self, QuestionOverlay.self,
+    LeavingOverlay.self, LegendOverlay.self, LinksOverlay.self, MembersOverlay.self, PartitionOverlay.self, PromptOverlay.self,
+    QuestionOverlay.self,
     RaceMode.self,
     RecoveryOverlay.self, ShareOverlay.self, TextOverlay.self, ThemesOverlay.self, WhyNotOverlay.self, WhyOverlay.self,
   ]
@@ -195,5 +196,5 @@ extension ClusterScreen {
   package var nameOnTop: String? { stack.last.map { "\(type(of: $0))" } }
 
   /// The pane that a small screen shows.
-  package var paneInSight: Pane { tab }
+  package var paneInSight: Pane { focus.pane == .lesson ? .lesson : focus.lowerPane }
 }

@@ -27,7 +27,7 @@ extension KeyBinding {
   /// A key that goes through time, and so ends play mode. It gets the number that was typed before it.
   func travelling(_ go: @escaping @Sendable (inout ClusterScreen, Int?) -> Void) -> ScreenKey {
     doing { screen, press in
-      screen.play.isPlaying = false
+      screen.playback.play.isPlaying = false
       go(&screen, press.count)
       screen.showNewest()
     }

@@ -1,107 +1,84 @@
 import TerminalUI
 
-extension Pane {
-  /// The panes beside the matrix that are always there, as they begin.
-  static var others: [Pane: any Component] { [.flow: FlowPane(), .tally: TallyPane(), .events: EventsPane()] }
-}
-
 extension ScreenLayout {
-  init(
-    size: Size, nodeCount: Int, hasLesson: Bool = false, isPresenting: Bool = false, hasMembership: Bool = false, isASCII: Bool = false,
-    isFlowLarge: Bool = false
-  ) {
+  /// What the layout depends on besides the size of the terminal.
+  struct Needs {
+    var nodeCount: Int
+    /// The fewest rows that the logs need.
+    var logRows: Int
+    /// The pane that gets the main place below the logs.
+    var lowerPane: Pane = .messages
+    var hasLesson: Bool = false
+    var isPresenting: Bool = false
+    var enlargesMessages: Bool = false
+  }
+
+  /// A frame, a header and six rows of messages.
+  private static let lowerPaneRows: Int = 9
+
+  init(size: Size, _ needs: Needs) {
     self.init()
-    if isPresenting && size.width >= 80 && size.height >= 24 {
-      kind = .stage
-    } else if size.width >= 180 && size.height >= 50 {
-      kind = .wide
-    } else if size.width >= 110 && size.height >= 32 {
-      kind = .medium
-    } else if size.width >= 80 && size.height >= 24 {
-      kind = .compact
+    kind = Kind(size)
+    var free: Rect = Rect(size)
+    status = free.takeTop(1)
+    if kind == .tiny {
+      notice = free.takeBottom(1)
+      self[.logs] = free
+      return
+    }
+    hints = free.takeBottom(1)
+    notice = free.takeBottom(1)
+    if needs.isPresenting && !(needs.hasLesson && kind == .compact) { banner = free.takeTop(size.height >= 30 ? 3 : 1) }
+    if needs.enlargesMessages {
+      timeline = free.takeBottom(1)
+      headline = free.takeBottom(2)
+      (self[.messages], lower) = (free, free)
+    } else if kind == .compact {
+      arrangeCompact(free, needs)
     } else {
-      kind = .tiny
+      arrangeWide(free, needs)
     }
-    if size.width >= 150 { cellGaps = 1...3 }
-    let whole = Rect(size)
-    status = whole.row(0)
-    switch kind {
-    case .tiny: self[.matrix] = whole.rows(1, count: max(size.height - 2, 0))
-    case .compact: layCompact(whole, nodeCount, hasMembership: hasMembership)
-    case .stage: layStage(whole, nodeCount, hasLesson: hasLesson, hasMembership: hasMembership, isASCII: isASCII)
-    case .medium, .wide: layRoomy(whole, nodeCount, hasLesson: hasLesson)
+  }
+
+  private mutating func arrangeCompact(_ area: Rect, _ needs: Needs) {
+    var free: Rect = area
+    // The optional lines, the most useful first: the key of the logs, the headline's second line, the votes, the timeline.
+    let spare: Int = free.height - needs.logRows - Self.lowerPaneRows - (needs.hasLesson ? 7 : 1)
+    let extra: Int = max(spare - 4, 0) / 3
+    self[.logs] = free.takeTop(needs.logRows + (spare >= 1 ? 1 : 0) + min(extra, 2))
+    lower = free
+    if spare >= 4 { timeline = free.takeBottom(1) }
+    if spare >= 3 && needs.lowerPane != .votes { votesLine = free.takeTop(1) }
+    if needs.hasLesson {
+      self[.lesson] = free.takeBottom(max(free.height / 2, min(7, free.height)))
+    } else {
+      headline = free.takeBottom(spare >= 2 ? 2 : 1)
     }
-    if hasLesson && kind == .medium { layLesson(lanes: 2 * min(nodeCount, 9) + 1) }
-    if hasLesson && kind == .wide {
-      let halves = self[.events].splitColumns([.share(3), .share(2)], gap: 1)
-      self[.lesson] = halves[0]
-      self[.events] = halves[1]
+    self[needs.lowerPane] = free
+  }
+
+  private mutating func arrangeWide(_ area: Rect, _ needs: Needs) {
+    var free: Rect = area
+    let topHeight: Int = max(min((free.height - 3) * 16 / 30, 16 + (free.height - 33) / 3), 13, needs.logRows + 3)
+    let clusterWidth: Int = min(max(free.width * 2 / 5 - 1, 47), 72)
+    let inspectorWidth: Int = kind == .wide && free.width >= 200 ? 44 : 0
+    let top: [Rect] = free.takeTop(topHeight).splitColumns([.exactly(clusterWidth), .share(1), .exactly(inspectorWidth)])
+    (self[.cluster], self[.logs], inspector) = (top[0], top[1], top[2])
+    lower = free
+    timeline = free.takeBottom(1)
+    if !needs.hasLesson { headline = free.takeBottom(needs.isPresenting ? 1 : 2) }
+
+    let sideWidth: Int = kind == .wide || needs.hasLesson ? free.width * 21 / 50 : needs.nodeCount > 5 ? 44 : 41
+    let bottom: [Rect] = free.splitColumns([.share(1), .exactly(sideWidth)])
+    if kind == .wide {
+      var side: Rect = bottom[1]
+      self[.votes] = side.takeTop(side.height * 2 / 5)
+      self[needs.hasLesson ? .lesson : .events] = side
+      self[needs.hasLesson && needs.lowerPane == .events ? .events : .messages] = bottom[0]
+    } else if needs.hasLesson {
+      (self[needs.lowerPane], self[.lesson]) = (bottom[0], bottom[1])
+    } else {
+      (self[needs.lowerPane == .events ? .events : .messages], self[.votes]) = (bottom[0], bottom[1])
     }
-    if isFlowLarge && kind != .tiny { enlargeFlow(whole) }
-    if kind == .tiny { notice = whole.row(max(size.height - 1, 0)) }
-  }
-
-  /// Gives the messages everything but the lines at the top and at the bottom, and, before an audience, what is told there.
-  private mutating func enlargeFlow(_ whole: Rect) {
-    let top = kind == .stage ? explanation.maxY : status.maxY
-    let none = Rect(x: 0, y: 0, width: 0, height: 0)
-    (self[.matrix], membership, legend, tabs, self[.tally]) = (none, none, none, none, none)
-    (sequence, inspector, self[.lesson], self[.events]) = (none, none, none, none)
-    if kind != .stage { explanation = none }
-    self[.flow] = whole.rows(top, count: timeline.y - top)
-  }
-
-  /// The text at the left, and beside it a lane for each node: what a lesson speaks of must be in sight.
-  private mutating func layLesson(lanes: Int) {
-    let room = Rect(
-      x: self[.tally].x, y: self[.tally].y, width: self[.flow].maxX - self[.tally].x, height: self[.events].maxY - self[.tally].y)
-    let halves = room.splitColumns([.share(1), .share(1)], gap: 1)
-    self[.lesson] = halves[0].rows(0, count: max(room.height * 6 / 10, room.height - 8))
-    self[.events] = halves[0].rows(self[.lesson].height)
-    self[.flow] = halves[1].rows(0, count: min(lanes, room.height - 5))
-    self[.tally] = halves[1].rows(self[.flow].height)
-  }
-
-  private mutating func layCompact(_ whole: Rect, _ nodeCount: Int, hasMembership: Bool) {
-    self[.matrix] = whole.rows(1, count: 1 + min(nodeCount, 9))
-    if hasMembership { membership = whole.row(self[.matrix].maxY) }
-    let top = self[.matrix].maxY + (hasMembership ? 1 : 0)
-    hints = whole.row(whole.height - 1)
-    notice = whole.row(whole.height - 2)
-    timeline = whole.row(whole.height - 3)
-    explanation = whole.rows(whole.height - 5, count: 2)
-    tabs = whole.row(top)
-    let pane = whole.rows(top + 1, count: whole.height - 5 - top - 1)
-    self[.tally] = pane
-    self[.flow] = pane
-    self[.events] = pane
-    self[.lesson] = pane
-  }
-
-  private mutating func layRoomy(_ whole: Rect, _ nodeCount: Int, hasLesson: Bool) {
-    let nodes = min(nodeCount, 9)
-    // Where there is height, each node has a second line.
-    rowStep = whole.height - 2 * nodes >= (kind == .wide ? 38 : 32) ? 2 : 1
-    self[.matrix] = whole.rows(2, count: rowStep > 1 ? 1 + 2 * nodes : 2 + nodes)
-    membership = whole.row(self[.matrix].maxY)
-    legend = whole.row(self[.matrix].maxY + 1)
-    let top = legend.maxY + 1
-    hints = whole.row(whole.height - 1)
-    notice = whole.row(whole.height - 2)
-    let timelineRows = kind == .wide ? 4 : 2
-    timeline = whole.rows(whole.height - 2 - timelineRows, count: timelineRows)
-    let room = whole.rows(top, count: timeline.y - top)
-    // A lesson's text wants room to be read.
-    let share = room.height * (hasLesson ? 4 : kind == .wide ? 6 : 5) / (hasLesson ? 9 : 10)
-    // A lane for each node, with a row between them and a frame, as long as what happened can still be told.
-    let lanes = hasLesson ? 0 : min(2 * nodes + 1, room.height - 8)
-    let panels = room.splitRows([.exactly(max(share, lanes)), .share(1)])
-    let columns =
-      kind == .wide
-      ? panels[0].splitColumns([.exactly(54), .share(1), .exactly(58)], gap: 1) : panels[0].splitColumns([.exactly(46), .share(1)], gap: 1)
-    self[.tally] = columns[0]
-    self[.flow] = columns[1]
-    if kind == .wide { inspector = columns[2] }
-    self[.events] = panels[1]
   }
 }

@@ -8,7 +8,7 @@ import RaftVerification
 extension ScreenVerb {
   /// All of them, by name.
   package static let all: [ScreenVerb] = [
-    switching("autoplay", help: "Play the recorded run by itself, with pauses.") { $0.autoplay($1 ?? !$0.autoplay.isOn) },
+    switching("autoplay", help: "Play the recorded run by itself, with pauses.") { $0.autoplay($1 ?? !$0.playback.autoplay.isOn) },
     naming("branch NAME", help: "Name the current branch.") { $0.run.rename($0.run.branch, to: $1) },
     ScreenVerb(
       usage: "compare EVENT EVENT | compare BRANCH",
@@ -31,8 +31,8 @@ extension ScreenVerb {
     naming("lesson NAME", help: "Open a lesson that comes with the program.") { $0.replaceRun(from: .lesson($1)) }
       .completing { $0.one(of: BuiltInLesson.all.map { ($0.name, $0.teaches) }) },
     switching("mouse", help: "Take the mouse, or leave it to the terminal.") {
-      $0.isMouseOn = $1 ?? !$0.isMouseOn
-      $0.effects.append(.mouse($0.isMouseOn))
+      $0.preferences.isMouseOn = $1 ?? !$0.preferences.isMouseOn
+      $0.effects.append(.mouse($0.preferences.isMouseOn))
     },
     ScreenVerb(usage: "names paper|etcd", help: "Name messages as the Raft paper does, or as etcd/raft does.") { screen, word in
       guard let names = MessageNames(rawValue: word) else { return false }
@@ -50,6 +50,7 @@ extension ScreenVerb {
     naming("save FILE", help: "Save this branch as a scenario file.") { $0.save(to: $1) },
     naming("theme NAME", help: "Paint with another theme.") { $0.effects.append(.theme($1)) }
       .completing { $0.one(of: $0.themeNames.map { ($0, "") }) },
+    doing("tour", help: "Watch a 60-second tour.") { $0.startTour() },
   ]
 
   private static let explore = ScreenVerb(

@@ -15,6 +15,8 @@ public struct LiveState: Hashable, Sendable {
   var isHeld = false
   /// The newest events in words, clocks and heartbeats aside: hundreds of those pass while a person reads one line.
   private(set) var lines: [EventLine] = []
+  /// The newest messages other than heartbeats.
+  private(set) var history: MessageHistory = MessageHistory()
   /// The last event that ``lines`` has looked at.
   private var lastEvent = 0
 
@@ -30,6 +32,7 @@ public struct LiveState: Hashable, Sendable {
   mutating func keep(_ before: LiveState?, isAtHead: Bool) {
     guard let before else { return }
     (isHeld, lines, lastEvent, orders) = (before.isHeld && isAtHead, before.lines, before.lastEvent, before.orders)
+    history = before.history
   }
 
   /// Reads what is new at the end of a run.
@@ -37,6 +40,8 @@ public struct LiveState: Hashable, Sendable {
     let first = max(lastEvent, run.eventCount - Self.eventCountMax) + 1
     guard first <= run.eventCount else { return }
     lines = (lines + run.newsLines(of: first...run.eventCount)).suffix(Self.lineCountMax)
+    history.extend(from: first, in: run)
+    history.trim(toMessageCount: 2 * Self.lineCountMax)
     lastEvent = run.eventCount
   }
 

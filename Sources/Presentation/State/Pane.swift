@@ -1,27 +1,19 @@
-/// A part of the screen that can have the focus.
+/// A part of the main screen. Tab visits the panes in this order.
 public enum Pane: Int, CaseIterable, Hashable, Sendable {
-  /// The log of each node. Never hidden.
-  case matrix
-  /// The messages in flight.
-  case flow
-  /// The votes for each undecided index.
-  case tally
-  /// What happened, in words.
-  case events
-  /// The text of a lesson, while one is open.
+  case logs, messages, votes, events
+  /// Present only while a lesson is open.
   case lesson
+  /// Never has the focus.
+  case cluster
 
-  /// The pane's name in tabs and help.
   public var title: String {
     switch self {
-    case .matrix: "Nodes"
-    case .tally: "Votes"
-    case .flow: "In flight"
+    case .logs: "Logs"
+    case .messages: "Messages"
+    case .votes: "Votes"
     case .events: "Events"
     case .lesson: "Lesson"
+    case .cluster: "Cluster"
     }
   }
-
-  /// Whether presenter mode leaves it out.
-  var isHiddenFromAudience: Bool { self == .flow || self == .events }
 }

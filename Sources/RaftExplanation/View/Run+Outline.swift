@@ -2,7 +2,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// What is asked at every key: a whole ``ClusterView`` would write out every message for it.
+/// What is asked at every key: a whole ``ClusterDetails`` would write out every message for it.
 extension Run {
   /// The node that leads in the highest term, if one does.
   public var leaderID: NodeID? { cluster.leader }
@@ -16,7 +16,7 @@ extension Run {
   /// The highest index at which any node holds something.
   public var indexLast: LogIndex { cluster.nodes.map(ViewBuilder.indexLast).max() ?? 0 }
 
-  /// Who votes and who learns, as ``ClusterView/members`` has it.
+  /// Who votes and who learns, as ``ClusterDetails/members`` has it.
   public var membership: MembershipView { ViewBuilder(cluster: cluster, touched: [], window: nil).members }
 
   /// The messages in flight, in the order of delivery.

@@ -14,7 +14,7 @@ struct WebPageNodes {
   private var looks: [NodeID: Look] = [:]
 
   /// What is different in a view, as JSON; nil where nothing is.
-  mutating func changes(in view: ClusterView) -> String? {
+  mutating func changes(in view: ClusterDetails) -> String? {
     let nodes = view.rows.compactMap { row in changes(in: row, from: view.indexes?.lowerBound ?? 1).map { (nodeName(row.id), $0) } }
     return nodes.isEmpty ? nil : JSONText.object(nodes)
   }

@@ -34,4 +34,12 @@ public struct BorderGlyphs: Hashable, Sendable {
     horizontal: "-", vertical: "|", topLeft: "+", topRight: "+", bottomLeft: "+", bottomRight: "+", teeRight: "+", teeLeft: "+",
     teeDown: "+",
     teeUp: "+", cross: "+")
+
+  public static let double: BorderGlyphs = BorderGlyphs(
+    horizontal: "═", vertical: "║", topLeft: "╔", topRight: "╗", bottomLeft: "╚", bottomRight: "╝", teeRight: "╠", teeLeft: "╣",
+    teeDown: "╦", teeUp: "╩", cross: "╬")
+
+  public static let heavyASCII: BorderGlyphs = BorderGlyphs(
+    horizontal: "#", vertical: "#", topLeft: "#", topRight: "#", bottomLeft: "#", bottomRight: "#", teeRight: "#", teeLeft: "#",
+    teeDown: "#", teeUp: "#", cross: "#")
 }

@@ -63,40 +63,10 @@ public struct GlyphSet: Hashable, Sendable {
   public var branchThrough: String { show("│") }
   /// `├`, a branch that is followed by siblings.
   public var branchTee: String { show("├") }
-  /// `▔`, a thin line that marks the extent of a range.
-  public var reach: String { show("▔") }
-
-  /// Formats a number as a subscript (`a₁₂`), or after a colon (`a:12`) if subscript digits are unavailable.
-  public func low(_ number: UInt64) -> String {
-    if isASCII || isConsole { return ":\(number)" }
-    let last = Self.lowDigits[Int(number % 10)]
-    return number < 10 ? last : low(number / 10) + last
-  }
-
-  private static let lowDigits = ["₀", "₁", "₂", "₃", "₄", "₅", "₆", "₇", "₈", "₉"]
-
-  /// Shows `part / whole` as a block such as `▅`, in eighths. The ASCII and console sets show tenths as a digit instead.
-  public func level(_ part: Int, of whole: Int) -> String {
-    if isASCII || isConsole { return "\(min(10 * part / max(whole, 1), 9))" }
-    return String(Character(Unicode.Scalar(0x2581 + UInt32(max(min(8 * part / max(whole, 1), 8) - 1, 0))) ?? " "))
-  }
-
-  /// `▼`, the arrowhead of a message arriving from above.
-  public var arrivalFromAbove: String { show("▼") }
-  /// `▲`, the arrowhead of a message arriving from below.
-  public var arrivalFromBelow: String { show("▲") }
-  /// `●`, the current position of a message in flight.
-  public var traveller: String { isASCII ? "o" : "●" }
-  /// `■`, a held message.
-  public var heldTraveller: String { show("■") }
-  /// `×`, the point where a message was dropped.
-  public var lostTraveller: String { show("×") }
-  /// `━`, a leader's lane.
-  public var laneLeading: String { show("━") }
-  /// `─`, an ordinary node's lane.
-  public var lane: String { show("─") }
-  /// `╌`, a candidate's lane, or an idle period.
-  public var laneBroken: String { isASCII ? "." : show("╌") }
+  /// The frame of the leader's box.
+  public var doubleBorder: BorderGlyphs { isASCII ? .heavyASCII : .double }
+  /// A check mark that cannot be mistaken for a value. Its stand-in is two columns wide.
+  public var tick: String { hasHalfBlocks ? "✓" : "ok" }
 
   /// Converts text to characters in this set. Unicode keeps every character. ASCII uses replacements (`⌈3·5/4⌉` becomes `ceil(3*5/4)`), or
   /// `?` if there is none. All externally supplied text must go through this method.

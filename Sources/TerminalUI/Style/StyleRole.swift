@@ -103,11 +103,36 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
   /// An error or a safety violation.
   case error
 
-  /// The letter that represents this role in ``CellBuffer/rolePicture()``: `.` for plain text, then `A…Z` and `a…z` in declaration order.
+  // Optional roles. A theme that does not define one gets its fallback.
+
+  /// The surface behind a self-approved entry.
+  case slot
+  /// A second value that competes for an index on the fast track.
+  case rival
+  /// The entries of a term in a classic cluster. The colours repeat after four terms.
+  case term1 = "term-1"
+  case term2 = "term-2"
+  case term3 = "term-3"
+  case term4 = "term-4"
+
+  public static let terms: [StyleRole] = [.term1, .term2, .term3, .term4]
+
+  /// The role whose style applies if a theme does not define this one, so that older themes keep working.
+  public var fallback: StyleRole? {
+    switch self {
+    case .slot, .rival, .term3: .selfApproved
+    case .term1: .leaderApproved
+    case .term2: .candidate
+    case .term4: .text
+    default: nil
+    }
+  }
+
+  /// The letter that represents this role in ``CellBuffer/rolePicture()``: `.` for plain text, then `A…Z`, `a…z` and `0…9` in declaration order.
   public var letter: Character { Self.letters[self]! }
 
   private static let letters: [StyleRole: Character] = {
-    let alphabet = Array(".ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz")
+    let alphabet = Array(".ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789")
     return Dictionary(uniqueKeysWithValues: zip(allCases, alphabet))
   }()
 }

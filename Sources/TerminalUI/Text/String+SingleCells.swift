@@ -1,9 +1,10 @@
 extension Unicode.Scalar {
   /// Whether this scalar always occupies one column and never combines with others like it. True for printable ASCII, subscript digits, and
-  /// box-drawing, block and braille characters, which make up almost all of the UI.
+  /// box-drawing characters, arrows and punctuation, which make up almost all of the UI.
   var isSingleCell: Bool {
     switch value {
-    case 0x20..<0x7F, 0x2080...0x2089, 0x2500...0x25FC, 0x2800...0x28FF: true
+    case 0x20..<0x7F, 0x2080...0x2089, 0x2500...0x25FC, 0xB7, 0xD7, 0xF8, 0x2018, 0x2019, 0x2022, 0x2026, 0x2190...0x2193, 0x2260, 0x2713:
+      true
     default: false
     }
   }

@@ -11,14 +11,17 @@ struct CountBuilder {
   var open: [CountView] { elections + reads + entries }
 
   /// What was decided last, with the count that decided it: an election, a commit or a read.
-  var decided: CountView? {
+  var decided: CountView? { ([lastCommit].compactMap { $0 } + finished).max { $0.event < $1.event } }
+
+  /// The last election that has ended and the last read that was confirmed.
+  var finished: [CountView] {
     let election = cluster.elections.elections.last { !$0.isRunning }.flatMap(view)
     let read = cluster.lastReadRound.map {
       CountView(
         subject: .read($0.request), event: $0.event, count: $0.count, ballots: ballots($0.count) { _ in .silent("not needed") },
         outcome: .reached)
     }
-    return [lastCommit, election, read].compactMap { $0 }.max { $0.event < $1.event }
+    return [election, read].compactMap { $0 }
   }
 }
 
@@ -157,7 +160,7 @@ extension CountBuilder {
     }
     // A leader commits by counting only what it appended itself (Raft paper, section 5.4.2).
     let term = replica.log.termOrZero(at: index)
-    let note = term < replica.term && count.isReached ? "of term \(term): commits with the first entry of term \(replica.term)" : nil
+    let note = term < replica.term && count.isReached ? "from term \(term): commits only with an entry of term \(replica.term)" : nil
     return CountView(
       subject: .entries(index...index, tags: [tag]), event: cluster.eventCount, count: count, ballots: ballots, outcome: .open, note: note)
   }

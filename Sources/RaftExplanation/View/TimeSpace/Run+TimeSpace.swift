@@ -16,22 +16,4 @@ extension Run {
     return builder.view
   }
 
-  /// What a message says, without its kind and link.
-  public func text(of item: InFlightMessage) -> String { Explainer(cluster).text(of: item.message) }
-
-  /// A message of the diagram as a list has it.
-  public func listed(_ message: TimedMessage) -> FlowItem {
-    let status: MessageStatus =
-      switch message.fate {
-      case .arrived: .inFlight
-      case .lost(_, _, let status), .onItsWay(_, let status): status
-      }
-    return FlowItem(item: message.item, text: text(of: message.item), status: status, passage: status)
-  }
-
-  /// The message whose arrival led to this one; nil when an input did.
-  public func cause(of item: InFlightMessage) -> InFlightMessage? {
-    guard case .delivered(let cause)? = record(of: item.sentByEvent)?.facts.first else { return nil }
-    return cause
-  }
 }

@@ -1,0 +1,108 @@
+import Raft
+
+/// Everything that the pictures of a cluster show at one moment, as plain values.
+///
+/// Renderers only lay these values out. They never compute a quorum or compare entries themselves.
+public struct ClusterView: Hashable, Sendable {
+  /// The nodes in ascending order of ID.
+  public var nodes: [NodeView] = []
+  /// The log indexes that the nodes' cells stand for, in ascending order.
+  public var columns: [LogColumn] = []
+  /// The highest index at which any node has an entry.
+  public var lastIndex: LogIndex = 0
+  /// The highest term of a running node.
+  public var term: Term = 0
+  public var fastTrack: FastTrackState = .unsupported
+  public var network: NetworkView = NetworkView()
+  /// The messages in flight, in the order in which they will be delivered.
+  public var messages: [MessageView] = []
+  /// Recent messages and events, grouped into rows.
+  public var sequence: [SequenceRow] = []
+  /// Open votes first, then recent decisions, newest first.
+  public var tallies: [VoteTally] = []
+  /// Describes the configuration while it has learners or a change is under way.
+  public var membership: String?
+  /// The first safety property that the run has violated.
+  public var violatedProperty: String?
+
+  public init() {}
+
+  /// The running leader, unless a later term has had a leader.
+  public var leader: NodeID? { nodes.first { $0.role == .leader }?.id }
+
+  /// The nodes with the sides of a partition kept together.
+  public var nodesBySide: [NodeView] {
+    network.sides.isEmpty ? nodes : network.sides.flatMap { side in nodes.filter { side.nodes.contains($0.id) } }
+  }
+
+  public func name(of node: NodeID) -> String { nodes.first { $0.id == node }?.name ?? "S\(node)" }
+
+  /// `S1 S2 | S3 S4 S5`, or nil if the network is not partitioned.
+  public var partitionText: String? {
+    network.sides.isEmpty ? nil : network.sides.map { $0.nodes.map(name).joined(separator: " ") }.joined(separator: " | ")
+  }
+}
+
+/// Whether new proposals can take the fast track.
+public enum FastTrackState: Hashable, Sendable {
+  /// The cluster runs classic Raft.
+  case unsupported
+  /// The user has sent new proposals to the classic track.
+  case switchedOff
+  case open
+  case closed(reason: String?)
+}
+
+/// The faults of the network.
+public struct NetworkView: Hashable, Sendable {
+  /// A group of nodes that exchanges no messages with the others.
+  public struct Side: Hashable, Sendable {
+    public var nodes: [NodeID]
+    /// Whether its running voters form a quorum.
+    public var hasQuorum: Bool
+
+    public init(nodes: [NodeID], hasQuorum: Bool) {
+      self.nodes = nodes
+      self.hasQuorum = hasQuorum
+    }
+  }
+
+  /// A link that is cut although its ends are on the same side.
+  public struct Cut: Hashable, Sendable {
+    public var from: NodeID
+    public var to: NodeID
+    public var isBothWays: Bool
+
+    public init(from: NodeID, to: NodeID, isBothWays: Bool) {
+      self.from = from
+      self.to = to
+      self.isBothWays = isBothWays
+    }
+  }
+
+  /// The sides of the partition, ordered by their lowest node ID. Empty if there is no partition.
+  public var sides: [Side] = []
+  public var cuts: [Cut] = []
+  /// How many directions drop, delay or filter messages without being cut.
+  public var impairedLinkCount: Int = 0
+
+  public init() {}
+
+  /// Splits the nodes into sides. Two nodes are on the same side if a chain of links, each open in at least one direction, joins them.
+  public init(nodes: [NodeID], isCut: (NodeID, NodeID) -> Bool, hasQuorum: ([NodeID]) -> Bool) {
+    var groups: [[NodeID]] = []
+    for node in nodes {
+      let joined: [[NodeID]] = groups.filter { $0.contains { !isCut($0, node) || !isCut(node, $0) } }
+      groups = groups.filter { !joined.contains($0) } + [(joined.joined() + [node]).sorted()]
+    }
+    groups.sort { $0[0] < $1[0] }
+    if groups.count > 1 { sides = groups.map { Side(nodes: $0, hasQuorum: hasQuorum($0)) } }
+    for group in groups {
+      for from in group {
+        for to in group where from != to && isCut(from, to) && (from < to || !isCut(to, from)) {
+          cuts.append(Cut(from: from, to: to, isBothWays: isCut(to, from)))
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,44 @@
+/// Shortens values for display so that different values never get the same label.
+public struct ValueLabels: Sendable {
+  private var labels: [String: String] = [:]
+
+  /// Only this many characters of a value are compared. Values that differ later get a numbered label.
+  private static let comparedCount: Int = 512
+
+  /// - Parameter length: The preferred number of characters. Labels are longer where that many cannot tell values apart.
+  public init(_ values: some Sequence<String>, length: Int) {
+    let distinct: [String] = Set(values).sorted()
+    guard distinct.contains(where: { $0.utf8.count > length }) else { return }
+    let texts: [[Character]] = distinct.map { Array($0.prefix(Self.comparedCount)) }
+    // After sorting, the value with the longest common prefix is a neighbour.
+    let differences: [Int] = texts.indices.map { position in
+      [position - 1, position + 1].filter(texts.indices.contains).map { zip(texts[$0], texts[position]).prefix { $0 == $1 }.count }.max()
+        ?? 0
+    }
+    var short: [String] = zip(texts, differences).map { Self.label($0, differingAt: $1, length: length) }
+    for extra in 1...8 {
+      let clashes: [Int] = Self.clashes(in: short)
+      if clashes.isEmpty { break }
+      for position in clashes { short[position] = Self.label(texts[position], differingAt: differences[position], length: length + extra) }
+    }
+    for (number, position) in Self.clashes(in: short).enumerated() {
+      short[position] = String(texts[position].prefix(max(length - 3, 1))) + "…#\(number + 1)"
+    }
+    labels = Dictionary(uniqueKeysWithValues: zip(distinct, short))
+  }
+
+  public subscript(value: String) -> String { labels[value] ?? value }
+
+  private static func clashes(in labels: [String]) -> [Int] {
+    let counts: [String: Int] = Dictionary(labels.map { ($0, 1) }, uniquingKeysWith: +)
+    return labels.indices.filter { counts[labels[$0]] != 1 }
+  }
+
+  private static func label(_ text: [Character], differingAt position: Int, length: Int) -> String {
+    let length: Int = max(length, 4)
+    if text.count <= length { return String(text) }
+    if position < length - 1 { return String(text.prefix(length - 1)) + "…" }
+    if position >= text.count - (length - 1) { return "…" + String(text.suffix(length - 1)) }
+    return "…" + String(text[position - 1..<position + length - 3]) + "…"
+  }
+}

@@ -1,0 +1,65 @@
+import Raft
+
+/// A count towards a quorum: fast votes for an index, copies of an entry, an election, or the confirmation of a read.
+public struct VoteTally: Hashable, Sendable {
+  /// Where one voter stands.
+  public enum Mark: Hashable, Sendable {
+    case counted
+    /// The counting node's own vote, for which no message is sent.
+    case own
+    case inFlight
+    case refused
+    /// The voter is down or cut off.
+    case unreachable
+    /// No answer yet, or the answer was not needed.
+    case missing
+  }
+
+  /// One value or candidate with its votes.
+  public struct Option: Hashable, Sendable {
+    public var label: String
+    /// Nodes that are not voters have no mark.
+    public var marks: [NodeID: Mark]
+    /// Whether a different value was proposed for the same index first.
+    public var isRival: Bool = false
+
+    public init(label: String, marks: [NodeID: Mark]) {
+      self.label = label
+      self.marks = marks
+    }
+
+    public var count: Int { marks.values.count { $0 == .counted || $0 == .own } }
+  }
+
+  public struct Threshold: Hashable, Sendable {
+    /// The rule in words, such as `4 equal votes commit it`.
+    public var text: String
+    public var isReached: Bool
+
+    public init(_ text: String, isReached: Bool) {
+      self.text = text
+      self.isReached = isReached
+    }
+  }
+
+  public enum Outcome: Hashable, Sendable {
+    case open
+    /// The count succeeded: `FAST`, `classic`, `elected` or `confirmed`.
+    case reached(String)
+    case failed(String)
+  }
+
+  /// `index 2`, `term 3` or `read`.
+  public var title: String
+  public var purpose: MessageView.Purpose
+  public var options: [Option] = []
+  public var thresholds: [Threshold] = []
+  public var outcome: Outcome = .open
+  /// What the numbers alone do not say, such as why enough copies have not committed an entry.
+  public var note: String?
+
+  public init(title: String, purpose: MessageView.Purpose) {
+    self.title = title
+    self.purpose = purpose
+  }
+}

@@ -1,0 +1,46 @@
+import ClusterView
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// The sentence that says what just happened, followed by what to press next if there is room.
+struct HeadlineText {
+  let headline: Headline
+  private let advice: String
+
+  init(_ scene: Scene) {
+    let start: Headline = Headline(.neutral, scene.title ?? "This is the start of the run.")
+    // In a live cluster the last event is nearly always a tick or a heartbeat.
+    headline = scene.liveLines?.last.map(Headline.init) ?? scene.headline ?? start
+    advice = scene.run.isLive ? "" : Self.advice(scene)
+  }
+
+  private static func advice(_ scene: Scene) -> String {
+    let (view, keys): (ClusterView, KeyMap) = (scene.cluster, scene.keys)
+    let selected: String = view.name(of: scene.selectedNode)
+    let milestones: [MilestoneKind] = scene.run.record(of: scene.run.cursor)?.milestones ?? []
+    if view.violatedProperty != nil || milestones.contains(.commitFast) { return "Press \(keys.name(of: .why)) to see why." }
+    if milestones.contains(.recovery) { return "Press \(keys.name(of: .recovery)) to see the reports." }
+    if scene.isPlayingByItself { return "" }
+    if !scene.run.isAtHead { return scene.run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step through it." : "" }
+    if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {
+      return "Press \(keys.name(of: .forward)) to deliver the next message."
+    }
+    if view.leader == nil { return "Press \(keys.name(of: .campaign)) to start an election at \(selected)." }
+    if !view.network.sides.isEmpty { return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal." }
+    return "Press \(keys.name(of: .propose)) to propose a value at \(selected)."
+  }
+
+  /// - Parameter includesLead: False if the banner already shows the first sentence.
+  func draw(in rect: Rect, includesLead: Bool, on canvas: inout Canvas) {
+    let room: Rect = rect.columns(1, count: rect.width - 2)
+    guard !room.isEmpty else { return }
+    var text: StyledText = StyledText(includesLead ? headline.lead + " " : "", headline.tone.role, .bold)
+    if !headline.detail.isEmpty { text.append(headline.detail + " ", .text) }
+    var lines: [StyledText] = canvas.glyphs.show(text + StyledText(advice, .dim)).wrapped(toColumns: room.width)
+    if lines.count > room.height { lines = canvas.glyphs.show(text).wrapped(toColumns: room.width) }
+    if lines.count > room.height { lines[room.height - 1] += StyledText(" ") + lines[room.height] }
+    for (row, line) in lines.prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
+  }
+}

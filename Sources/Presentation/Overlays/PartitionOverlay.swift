@@ -1,0 +1,73 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// Asks for the sides of a partition on the notice line. It proposes to cut off the leader with a minority.
+struct PartitionOverlay: Component {
+  static let place: String = "the partition prompt"
+  static let allOffers: [KeyOffer] = [
+    KeyOffer(fixed: "Enter", label: "split"), KeyOffer(fixed: "1-9", label: "choose a side's nodes"),
+    KeyOffer(fixed: "|", label: "next side"),
+    KeyOffer(fixed: "Esc", label: "cancel"),
+  ]
+  static let opener: Opener = Opener(
+    [.character("|")], .partition, .network, "partition",
+    "Partition the network. Enter cuts off the leader with a minority; node numbers choose the sides."
+  ) { scene in scene.run.nodeIDs.count < 2 ? [.problem("A cluster of one node cannot be partitioned.")] : [.open(PartitionOverlay(scene))] }
+
+  private let nodes: [NodeID]
+  private let proposal: [NodeID]
+  /// The sides that were typed. The nodes that are in none of them form the last side.
+  private var typed: [[NodeID]] = [[]]
+
+  private init(_ scene: Scene) {
+    nodes = scene.run.nodeIDs
+    let first: NodeID = scene.cluster.leader ?? scene.selectedNode
+    let voters: [NodeID] = scene.run.membership.voters
+    proposal = ([first] + voters.filter { $0 != first }).prefix(max((voters.count - 1) / 2, 1)).sorted()
+  }
+
+  var isTyping: Bool { true }
+  var backdrop: Backdrop { .visible }
+
+  private var sides: [[NodeID]] {
+    let chosen: [[NodeID]] = typed.allSatisfy(\.isEmpty) ? [proposal] : typed.map { $0.sorted() }
+    return (chosen + [nodes.filter { !chosen.joined().contains($0) }]).filter { !$0.isEmpty }
+  }
+
+  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+    switch press.key {
+    case .escape: return [.close]
+    case .enter: return [.close] + orders(scene)
+    case .backspace: if typed[typed.count - 1].popLast() == nil && typed.count > 1 { typed.removeLast() }
+    case .character("|"): if typed.last?.isEmpty == false { typed.append([]) }
+    default:
+      guard let node = press.digit.map({ NodeID($0) }), nodes.contains(node) else { break }
+      let wasChosen: Bool = typed[typed.count - 1].contains(node)
+      typed = typed.map { $0.filter { $0 != node } }
+      if !wasChosen { typed[typed.count - 1].append(node) }
+    }
+    return []
+  }
+
+  private func orders(_ scene: Scene) -> [Order] {
+    let sides: [[NodeID]] = sides
+    guard sides.count > 1 else { return [.problem("A partition needs at least two sides.")] }
+    // The new partition replaces an earlier one, so links inside a side are healed first.
+    let inside: [Link] = scene.run.cluster.network.cutLinks.filter { link in
+      sides.contains { $0.contains(link.from) && $0.contains(link.to) }
+    }
+    let line: String = "partition " + sides.map { $0.map(\.description).joined(separator: " ") }.joined(separator: " | ")
+    return (inside.isEmpty ? [] : [.act(.mend(inside))]) + [.line(line)]
+  }
+
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+    let line: Rect = scene.layout?.notice ?? rect.row(rect.height - 2)
+    let text: String = sides.map { $0.map(scene.cluster.name).joined(separator: " ") }.joined(separator: " | ")
+    canvas.buffer.fill(line)
+    canvas.write(StyledText(" Partition into ", .prompt) + StyledText(" \(text) ", .linkCut, [.bold, .reverse]), row: 0, in: line)
+  }
+}

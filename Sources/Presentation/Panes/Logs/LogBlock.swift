@@ -1,0 +1,52 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// Formats one log cell. Its shape repeats its colour, so nothing is lost in monochrome.
+struct LogBlock {
+  let cell: LogCell
+  /// The value, shortened.
+  let label: String
+  let isPadded: Bool
+  let showsTerm: Bool
+  let glyphs: GlyphSet
+
+  private var core: String {
+    let gap: String = isPadded || glyphs.tick.count > 1 ? " " : ""
+    let violation: String = cell.isViolation ? " !!" : ""
+    guard cell.hasEntry else { return cell.isViolation ? "missing !!" : cell.state == .compacted ? "--" : "" }
+    var text: String = label
+    if showsTerm, let term = cell.term { text += " t\(term)" }
+    if cell.state == .committed { text += gap + glyphs.tick }
+    if cell.state == .conflict { text += gap + "≠" }
+    return glyphs.show(text + violation)
+  }
+
+  private var brackets: (open: String, close: String) {
+    guard cell.hasEntry, cell.state != .committed || !cell.isDurable else { return ("", "") }
+    if cell.term == nil { return (cell.isDurable ? "(" : "{", ")") }
+    return cell.isDurable ? ("[", "]") : ("{", "}")
+  }
+
+  var width: Int { core.columns + 2 * brackets.open.count + (isPadded ? 2 : 0) }
+
+  func text(width: Int, isRunning: Bool, coloursByTerm: Bool) -> StyledText {
+    let (open, close): (String, String) = brackets
+    var style: Style = style(isRunning: isRunning, coloursByTerm: coloursByTerm)
+    if cell.isNew { style.attributes.insert(.underline) }
+    return StyledText(open + core.padded(toColumns: width - 2 * open.count, .center) + close, style)
+  }
+
+  private func style(isRunning: Bool, coloursByTerm: Bool) -> Style {
+    if cell.isViolation { return Style(.error, [.bold, .reverse]) }
+    if !isRunning { return Style(.crashed) }
+    let termRole: StyleRole? = coloursByTerm ? cell.term?.role : nil
+    return switch cell.state {
+    case .empty, .compacted: Style(.missing)
+    case .selfApproved: Style(cell.isRival ? .rival : .selfApproved, .bold, on: .slot)
+    case .leaderApproved: termRole.map { Style($0, .bold) } ?? Style(.leaderApproved, .reverse)
+    case .committed: Style(termRole ?? .committedFast, [.bold, .reverse])
+    case .conflict: Style(.conflict, .reverse)
+    }
+  }
+}

@@ -1,0 +1,67 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// Fits the log columns into a width. Cells lose their padding first, then the common part of long values, then the terms of old committed
+/// entries. Only then do the oldest indexes scroll away.
+struct LogColumns {
+  struct Column {
+    /// The position in the view's columns.
+    var position: Int
+    var width: Int
+    /// One block per node, in the view's order of nodes.
+    var blocks: [LogBlock]
+  }
+
+  let columns: [Column]
+  /// The width of the columns that have no entries yet.
+  let emptyWidth: Int
+
+  private struct Density {
+    var isPadded: Bool
+    var valueLength: Int
+    var dropsOldTerms: Bool = false
+
+    var minimumWidth: Int { isPadded ? 11 : 7 }
+  }
+
+  private static let densities: [Density] = [
+    Density(isPadded: true, valueLength: 32), Density(isPadded: true, valueLength: 12), Density(isPadded: false, valueLength: 12),
+    Density(isPadded: false, valueLength: 6), Density(isPadded: false, valueLength: 6, dropsOldTerms: true),
+  ]
+  /// The newest columns always keep their terms.
+  private static let recentCount: Int = 2
+
+  init(_ view: ClusterView, width: Int, glyphs: GlyphSet) {
+    let roomy: [Density] = Self.densities.dropLast().filter { view.columns.count * ($0.minimumWidth + 1) <= width + 1 }
+    var (columns, density): ([Column], Density) = ([], Self.densities[0])
+    for candidate in roomy + Self.densities.suffix(1) {
+      (columns, density) = (Self.columns(view, candidate, glyphs), candidate)
+      if Self.width(of: columns) <= width { break }
+    }
+    while columns.count > 1 && Self.width(of: columns) > width { columns.removeFirst() }
+    self.columns = columns
+    emptyWidth = density.minimumWidth
+  }
+
+  private static func width(of columns: [Column]) -> Int { columns.reduce(-1) { $0 + $1.width + 1 } }
+
+  private static func columns(_ view: ClusterView, _ density: Density, _ glyphs: GlyphSet) -> [Column] {
+    let labels: ValueLabels = ValueLabels(view.nodes.flatMap { $0.cells.map(\.value) }, length: density.valueLength)
+    return view.columns.indices.map { position in
+      let isBrief: Bool = density.dropsOldTerms && position < view.columns.count - recentCount && continuesTerm(at: position, view)
+      let blocks: [LogBlock] = view.nodes.map {
+        let cell: LogCell = $0.cells[position]
+        return LogBlock(cell: cell, label: labels[cell.value], isPadded: density.isPadded, showsTerm: !isBrief, glyphs: glyphs)
+      }
+      let least: Int = max(isBrief ? 3 : density.minimumWidth, "\(view.columns[position].index)".count)
+      return Column(position: position, width: blocks.reduce(least) { max($0, $1.width) }, blocks: blocks)
+    }
+  }
+
+  /// Whether the column is committed, and every entry in it has the term of the entry that follows it.
+  private static func continuesTerm(at position: Int, _ view: ClusterView) -> Bool {
+    view.columns[position].track != nil
+      && view.nodes.allSatisfy { !$0.cells[position].hasEntry || $0.cells[position].term == $0.cells[position + 1].term }
+  }
+}

@@ -1,0 +1,72 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import TerminalUI
+
+/// Each node's log. It is never hidden.
+struct LogsPane: Component, Hashable {
+  static let place: String = "the logs"
+  static let sees: Scene.Aspects = .node
+  static let allOffers: [KeyOffer] = [KeyOffer(.olderIndexes, .newerIndexes, label: "indexes", place: .help).asInTable]
+
+  /// The last index that is shown. Nil follows the end of the logs.
+  private var lastShown: LogIndex?
+
+  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+    guard press.action == .olderIndexes || press.action == .newerIndexes else { return nil }
+    let last: LogIndex = scene.run.indexLast
+    let target: Int = max(Int(lastShown ?? last) + (press.count ?? 1) * (press.action == .olderIndexes ? -1 : 1), 1)
+    lastShown = target >= Int(last) ? nil : LogIndex(target)
+    return []
+  }
+
+  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
+    switch target {
+    // Pointing at the answer to a lesson's question must not take the focus from the lesson.
+    case .node(let node) where scene.isQuestionOpen, .cell(let node, _) where scene.isQuestionOpen: [.select(node)]
+    case .node(let node): [.select(node), .focus(.logs)]
+    case .cell(let node, let index):
+      [.select(node), .focus(.logs), .say(Notice(text: Self.describe(node, index, in: scene.cluster), kind: .information))]
+    default: []
+    }
+  }
+
+  /// The indexes that could fit into a width at the narrowest cell size.
+  func window(width: Int, lastIndex: LogIndex) -> ClosedRange<LogIndex> {
+    let last: LogIndex = max(min(lastShown ?? lastIndex, lastIndex), 1)
+    let count: LogIndex = LogIndex(max((width - 20) / 4, 1))
+    return (last > count ? last - count + 1 : 1)...last
+  }
+
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+    let hasFrame: Bool = scene.layout?[.cluster].isEmpty == false
+    var room: Rect = rect
+    if hasFrame {
+      room = canvas.panel(.logs, StyledText("Logs", .title, .bold), isFocused: scene.isFocused, in: rect)
+      room = Rect(x: room.x - 1, y: room.y, width: room.width + 1, height: room.height)
+    } else {
+      canvas.hit(rect, .pane(.logs))
+    }
+    LogsDrawing(
+      view: scene.cluster, selectedNode: scene.selectedNode, isFocused: scene.isFocused, showsTimers: !hasFrame && rect.width >= 60
+    )
+    .draw(in: room, on: &canvas)
+  }
+
+  private static func describe(_ id: NodeID, _ index: LogIndex, in view: ClusterView) -> String {
+    guard let node = view.nodes.first(where: { $0.id == id }), let position = view.columns.firstIndex(where: { $0.index == index }) else {
+      return ""
+    }
+    let cell: LogCell = node.cells[position]
+    let entry: String = "\(node.name) has ‘\(cell.value)’ at index \(index)" + (cell.term.map { ", term \($0)" } ?? "")
+    return switch cell.state {
+    case .empty: "\(node.name) has no entry at index \(index)."
+    case .compacted: "\(node.name) has index \(index) only in its snapshot."
+    case .selfApproved: entry + ", self-approved."
+    case .leaderApproved: entry + ", and does not know it to be committed."
+    case .committed: entry + ", committed."
+    case .conflict: entry + ". It conflicts with the \(view.columns[position].track == nil ? "latest leader's" : "committed") entry."
+    }
+  }
+}

@@ -1,0 +1,173 @@
+import ClusterView
+import Raft
+import RaftSession
+import TerminalUI
+
+/// Draws a sequence diagram: one lifeline per node, with time running down.
+struct SequenceDrawing {
+  let view: ClusterView
+  var names: MessageNames = .etcd
+  var prefersNames: Bool = false
+  var mode: SequenceLines.Mode = .grouped
+  /// The selected item. Its row is unfolded.
+  var selected: SequenceItem?
+  var allowsSpacers: Bool = true
+  var dimsOldRows: Bool = true
+  var travel: Travel?
+
+  /// The columns of the lifelines.
+  private struct Lanes {
+    let gutter: Int
+    let spacing: Int
+    let nodes: [NodeID]
+
+    init(_ view: ClusterView, width: Int) {
+      let (count, label): (Int, Int) = (max(view.nodes.count, 1), max(38, width / 2 - 4))
+      gutter = (width - 8 - label) / count >= 5 ? 8 : 3
+      spacing = min(max((width - gutter - label) / count, 3), 10)
+      nodes = view.nodes.map(\.id)
+    }
+
+    var labelColumn: Int { gutter + 4 + (nodes.count - 1) * spacing }
+
+    func column(of node: NodeID) -> Int? { nodes.firstIndex(of: node).map { gutter + 1 + $0 * spacing } }
+  }
+
+  /// Draws the diagram inside a frame that has already been drawn, with its key on the frame's lower edge.
+  func draw(in room: Rect, framedBy frame: Rect, on canvas: inout Canvas) {
+    let lines: [SequenceLine] = draw(in: room, on: &canvas)
+    let shown: [MessageView] = lines.flatMap(\.messages)
+    let hidden: Int = view.messages.count - shown.count(where: \.status.isPending)
+    var parts: [String] = ["● sender", "▶ received", "○ ▷ in flight"]
+    if shown.contains(where: { $0.status == .lost }) { parts.append("× lost") }
+    if shown.contains(where: { $0.status == .blocked }) { parts.append("ø blocked") }
+    if shown.contains(where: { $0.status == .held }) { parts.append("■ held") }
+    if Lanes(view, width: room.width).gutter < 8 { parts.append("1 2 3 delay") }
+    let more: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more (\(canvas.keys.name(of: .enlarge)))", .warning)] : []
+    canvas.writeKey(more + parts.map { StyledText($0, .dim) }, below: frame)
+  }
+
+  /// - Returns: The lines that were drawn.
+  @discardableResult
+  func draw(in room: Rect, on canvas: inout Canvas) -> [SequenceLine] {
+    guard room.height > 1 else { return [] }
+    let lanes: Lanes = Lanes(view, width: room.width)
+    for node in view.nodes {
+      guard let column = lanes.column(of: node.id) else { continue }
+      let style: Style =
+        node.role == .leader ? Style(.leader, [.bold, .reverse]) : node.role == .follower ? Style(.text, .bold) : node.role.style
+      canvas.write(StyledText(node.name, style), row: 0, column: column - 1, in: room)
+      canvas.hit(room.row(0).columns(column - 1, count: 2), .node(node.id))
+    }
+    let lines: [SequenceLine] = SequenceLines(view, mode: mode, unfolding: selected)
+      .visible(height: room.height - 1, selected: selected, allowsSpacers: allowsSpacers)
+    let future: SequenceLine = SequenceLine(
+      content: .spacer, downNodes: view.nodes.filter { !$0.isRunning }.map(\.id), hasWall: !view.network.sides.isEmpty)
+    for row in 0..<room.height - 1 { draw(row < lines.count ? lines[row] : future, lanes, in: room.row(row + 1), on: &canvas) }
+    return lines
+  }
+
+  private func draw(_ line: SequenceLine, _ lanes: Lanes, in row: Rect, on canvas: inout Canvas) {
+    drawLifelines(line, lanes, in: row, on: &canvas)
+    let label: Rect = row.columns(lanes.labelColumn)
+    switch line.content {
+    case .spacer: break
+    case .group(let group): draw(group, isSingle: false, lanes, walls: walls(line, lanes), in: row, on: &canvas)
+    case .message(let message): draw(MessageGroup(message), isSingle: true, lanes, walls: walls(line, lanes), in: row, on: &canvas)
+    case .note(let note):
+      let (mark, role): (String, StyleRole) = Self.look(of: note.kind, canvas.glyphs)
+      if let column = note.node.flatMap(lanes.column) {
+        canvas.write(StyledText(mark.padded(toColumns: 3, .center), role, [.bold, .reverse]), row: 0, column: column - 1, in: row)
+      }
+      canvas.write(StyledText(note.text, role, note.kind == .commit ? .bold : []), row: 0, in: label)
+      canvas.hit(row, .event(note.event))
+    case .write(let node, let position, let text):
+      canvas.write(StyledText("{ }", .text, .bold), row: 0, column: (lanes.column(of: node) ?? 1) - 1, in: row)
+      canvas.write(StyledText("\(view.name(of: node)) is writing \(text)"), row: 0, in: label)
+      canvas.hit(row, .write(node, position: position))
+    }
+    if line.followsGap { canvas.write(StyledText("⋮", .dim), row: 0, column: lanes.gutter - 1, in: row) }
+    if line.isOld && dimsOldRows { canvas.buffer.restyle(row) { $0 = Style(.dim) } }
+    if let selected, line.items == [selected] { canvas.buffer.select(label) }
+  }
+
+  private func drawLifelines(_ line: SequenceLine, _ lanes: Lanes, in row: Rect, on canvas: inout Canvas) {
+    for node in lanes.nodes where !line.downNodes.contains(node) {
+      canvas.put("│", Style(.border), column: lanes.column(of: node) ?? 0, in: row)
+    }
+    for column in walls(line, lanes) { canvas.put("┃", Style(.linkCut), column: column, in: row) }
+  }
+
+  /// The columns of the walls. There are none if a side has another side's node between its own.
+  private func walls(_ line: SequenceLine, _ lanes: Lanes) -> [Int] {
+    guard line.hasWall, view.network.sides.flatMap(\.nodes) == lanes.nodes else { return [] }
+    return view.network.sides.dropLast().compactMap { $0.nodes.last.flatMap(lanes.column) }.map { $0 + (lanes.spacing + 1) / 2 }
+  }
+
+  private func draw(_ group: MessageGroup, isSingle: Bool, _ lanes: Lanes, walls: [Int], in row: Rect, on canvas: inout Canvas) {
+    canvas.write(StyledText(lanes.gutter >= 8 ? "delay \(group.delay)" : "\(group.delay)", .dim), row: 0, in: row)
+    let label: Rect = row.columns(lanes.labelColumn)
+    let words: SequenceLabel = SequenceLabel(view: view, names: names, prefersNames: prefersNames, glyphs: canvas.glyphs)
+    canvas.write(words.text(group, isSingle: isSingle, width: label.width), row: 0, in: label)
+    canvas.hit(row, .message((group.messages.first(where: \.status.isPending) ?? group.messages[0]).number))
+
+    guard let hub = lanes.column(of: group.hub) else { return }
+    let style: Style = Style(group.content.role)
+    let ends: [(column: Int, message: MessageView)] = group.messages.compactMap { message in
+      lanes.column(of: group.peer(of: message)).map { ($0, message) }
+    }
+    let sides: [[(column: Int, message: MessageView)]] = [ends.filter { $0.column < hub }, ends.filter { $0.column > hub }]
+    for side in sides where !side.isEmpty {
+      let direction: Int = side[0].column < hub ? -1 : 1
+      let reach: Int = side.map { abs($0.column - hub) }.max() ?? 0
+      let solid: Int = side.filter { $0.message.status == .received }.map { abs($0.column - hub) }.max() ?? 0
+      // The wall stays unbroken unless a message got through it.
+      for distance in 1..<reach where distance < solid || !walls.contains(hub + direction * distance) {
+        canvas.put(distance >= solid ? "┄" : group.content.isRival ? "═" : "─", style, column: hub + direction * distance, in: row)
+      }
+      guard group.isReply else { continue }
+      // Replies from both sides cannot share one arrowhead.
+      let column: Int = sides.contains(where: \.isEmpty) ? hub : hub + direction
+      canvas.put(Self.arrowhead(pointsLeft: direction > 0, isFilled: solid > 0), style, column: column, in: row)
+    }
+    if !group.isReply { canvas.put("●", style, column: hub, in: row) }
+    for (column, message) in ends {
+      let isFault: Bool = message.status == .lost || message.status == .blocked
+      canvas.put(
+        Self.mark(message.status, isReply: group.isReply, pointsLeft: column < hub), isFault ? Style(.linkCut, .bold) : style,
+        column: column,
+        in: row)
+      canvas.hit(row.columns(max(column - 1, 0), count: 3), .message(message.number))
+      guard let travel, travel.message == message.number else { continue }
+      let (start, end): (Int, Int) = group.isReply ? (column, hub) : (hub, column)
+      canvas.put("●", Style(style.role, [.bold, .reverse]), column: start + Int(Double(end - start) * travel.part), in: row)
+    }
+  }
+
+  private static func arrowhead(pointsLeft: Bool, isFilled: Bool) -> String { pointsLeft ? (isFilled ? "◀" : "◁") : (isFilled ? "▶" : "▷") }
+
+  private static func mark(_ status: MessageView.Status, isReply: Bool, pointsLeft: Bool) -> String {
+    switch status {
+    case .received: isReply ? "●" : arrowhead(pointsLeft: pointsLeft, isFilled: true)
+    case .inFlight: isReply ? "○" : arrowhead(pointsLeft: pointsLeft, isFilled: false)
+    case .held: "■"
+    case .blocked: "ø"
+    case .lost: "×"
+    }
+  }
+
+  /// The note's text on the same line explains its mark.
+  private static func look(of kind: SequenceNote.Kind, _ glyphs: GlyphSet) -> (mark: String, role: StyleRole) {
+    switch kind {
+    case .request: ("+", .text)
+    case .timeout: ("!", .candidate)
+    case .elected: ("★", .leader)
+    case .decision: ("◆", .leaderApproved)
+    case .commit: (glyphs.tick, .committedFast)
+    case .crash, .cut: ("×", .fault)
+    case .restart, .heal: ("↑", .text)
+    case .violation: ("!!", .error)
+    case .other: ("·", .text)
+    }
+  }
+}

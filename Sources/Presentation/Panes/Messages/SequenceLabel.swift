@@ -1,0 +1,41 @@
+import ClusterView
+import RaftSession
+import TerminalUI
+
+/// Words a row of messages: both ends, the content, and which messages have not arrived.
+struct SequenceLabel {
+  let view: ClusterView
+  let names: MessageNames
+  /// Whether the user chose the names. They then replace the plain verbs, instead of following them where there is room.
+  let prefersNames: Bool
+  let glyphs: GlyphSet
+
+  /// The longest form that fits.
+  func text(_ group: MessageGroup, isSingle: Bool, width: Int) -> StyledText {
+    let content: MessageView.Content = group.content
+    let kind: String = names.name(of: content.kind)
+    let number: String = isSingle ? "#\(group.messages[0].number) " : ""
+    let style: Style = Style(content.role)
+    var head: StyledText = StyledText(number, .dim) + StyledText(group.route(in: view) + " ", content.role, .bold)
+    // The kind alone does not say whether a reply accepts or refuses.
+    head.append(prefersNames ? kind + (group.isReply && content.value.isEmpty ? " \(content.verb)" : "") : content.verb, style)
+    if !content.value.isEmpty { head.append(" " + content.value, content.role, .bold) }
+    let detail: StyledText = StyledText(content.detail.isEmpty ? "" : ", " + content.detail, style)
+    let status: StyledText = StyledText(status(of: group), .text)
+    let name: StyledText = StyledText(prefersNames ? "" : "  " + kind, .dim)
+    let forms: [StyledText] = [
+      head + detail + status + name, isSingle ? head + status + name : head + detail + status, head + status, head,
+    ]
+    return forms.lazy.map(glyphs.show).first { $0.columns <= width } ?? glyphs.show(head)
+  }
+
+  /// ` (in flight)` or ` (S3 lost; S4,S5 in flight)`. Empty if all have arrived.
+  private func status(of group: MessageGroup) -> String {
+    let parts: [String] = [MessageView.Status.lost, .blocked, .held, .inFlight].compactMap { status in
+      guard let some = group.filter({ $0.status == status }) else { return nil }
+      return some.messages.count == group.messages.count
+        ? status.word : "\(view.list(some.messages.map(group.peer).sorted())) \(status.word)"
+    }
+    return parts.isEmpty ? "" : " (" + parts.joined(separator: "; ") + ")"
+  }
+}

@@ -1,0 +1,144 @@
+import ClusterView
+import Raft
+
+/// Something in the messages pane that keys can act on.
+enum SequenceItem: Hashable, Sendable {
+  case message(Int)
+  /// A write that is waiting for a slow disk, by its position in the node's queue.
+  case write(NodeID, position: Int)
+}
+
+/// One line of the sequence diagram as it is drawn.
+struct SequenceLine {
+  enum Content {
+    case group(MessageGroup)
+    /// One message of an unfolded row.
+    case message(MessageView)
+    case note(SequenceNote)
+    case write(NodeID, position: Int, text: String)
+    case spacer
+  }
+
+  var content: Content
+  /// Whether it is finished and precedes the latest proposal or election.
+  var isOld: Bool = false
+  /// Whether lines above it are left out.
+  var followsGap: Bool = false
+  /// The nodes that were down at the time.
+  var downNodes: [NodeID] = []
+  /// Whether the present partition already existed.
+  var hasWall: Bool = false
+
+  var messages: [MessageView] {
+    switch content {
+    case .group(let group): group.messages
+    case .message(let message): [message]
+    case .note, .write, .spacer: []
+    }
+  }
+
+  var items: [SequenceItem] {
+    if case .write(let node, let position, _) = content { return [.write(node, position: position)] }
+    return messages.map { .message($0.number) }
+  }
+
+  var isPending: Bool {
+    if case .write = content { return true }
+    return messages.contains(where: \.status.isPending)
+  }
+}
+
+/// Turns a view's rows into lines, and chooses those that fit.
+struct SequenceLines {
+  enum Mode: Hashable, Sendable, CaseIterable {
+    /// One line per broadcast or set of replies.
+    case grouped
+    case unfolded
+    /// Only the messages in flight, in the order of delivery.
+    case queue
+  }
+
+  private(set) var lines: [SequenceLine] = []
+
+  /// - Parameter unfolding: The item whose row is shown as single messages.
+  init(_ view: ClusterView, mode: Mode = .grouped, unfolding: SequenceItem? = nil) {
+    var down: [NodeID] = view.nodes.filter { !$0.isRunning }.map(\.id)
+    var hasWall: Bool = !view.network.sides.isEmpty
+    let writes: [SequenceLine.Content] = view.nodes.flatMap { node in
+      node.pendingWrites.enumerated().map { .write(node.id, position: $0.offset, text: $0.element) }
+    }
+    let present: [SequenceLine.Content] = (mode == .queue ? view.messages.map { .message($0) } : []) + writes
+    lines = present.reversed().map { SequenceLine(content: $0, downNodes: down, hasWall: hasWall) }
+
+    let start: Int = Self.storyStart(view.sequence)
+    let queue: [Int: Int] = Dictionary(view.messages.enumerated().map { ($1.number, $0) }) { first, _ in first }
+    // Walk backwards from the present to learn who was down at each row.
+    for (position, row) in view.sequence.enumerated().reversed() where mode != .queue {
+      for content in Self.contents(of: row, unfolding: unfolding, isUnfolded: mode == .unfolded, queue: queue).reversed() {
+        lines.append(SequenceLine(content: content, isOld: position < start && !row.isPending, downNodes: down, hasWall: hasWall))
+      }
+      guard let note = row.note else { continue }
+      if note.kind == .cut || note.kind == .heal { hasWall = false }
+      if note.kind == .crash { down.removeAll { $0 == note.node } }
+      if note.kind == .restart, let node = note.node { down.append(node) }
+    }
+    lines.reverse()
+  }
+
+  private static func contents(of row: SequenceRow, unfolding: SequenceItem?, isUnfolded: Bool, queue: [Int: Int]) -> [SequenceLine.Content]
+  {
+    switch row {
+    case .note(let note): return [.note(note)]
+    case .messages(let group):
+      guard isUnfolded || group.messages.contains(where: { unfolding == .message($0.number) }) else { return [.group(group)] }
+      return group.messages.sorted { ($0.endedIn ?? .max, queue[$0.number] ?? 0) < ($1.endedIn ?? .max, queue[$1.number] ?? 0) }
+        .map { .message($0) }
+    }
+  }
+
+  /// The row of the latest proposal or election. Proposals that overlap belong together.
+  private static func storyStart(_ rows: [SequenceRow]) -> Int {
+    guard var start = rows.lastIndex(where: { $0.note?.kind.isOpening == true }) else { return 0 }
+    let event: Int = rows[start].note?.event ?? 0
+    let overlapping: Int? = rows[..<start].firstIndex { $0.group?.messages.contains { $0.endedIn ?? 0 > event } == true }
+    if let overlapping { start = rows[..<overlapping].lastIndex { $0.note?.kind.isOpening == true } ?? overlapping }
+    return start
+  }
+
+  /// The lines to draw in a height. Messages in flight go before blocked ones, those before finished ones, and new before old.
+  func visible(height: Int, selected: SequenceItem?, allowsSpacers: Bool) -> [SequenceLine] {
+    guard height > 0 else { return [] }
+    let lines: [SequenceLine] = allowsSpacers ? spaced(height: height) : lines
+    if lines.count <= height { return lines }
+    func rank(_ line: SequenceLine) -> Int {
+      guard line.isPending else { return 2 }
+      return line.messages.contains { $0.status == .blocked } && !line.messages.contains { $0.status == .inFlight } ? 1 : 0
+    }
+    let ranks: [Int] = lines.map(rank)
+    var chosen: [Int] = lines.indices.sorted { (ranks[$0], -$0) < (ranks[$1], -$1) }.prefix(height).sorted()
+    if let selected, let position = lines.firstIndex(where: { $0.items.contains(selected) }), !chosen.contains(position) {
+      let first: Int = max(min(position - height / 2, lines.count - height), 0)
+      chosen = Array(first..<first + height)
+    }
+    return chosen.enumerated().map { row, position in
+      var line: SequenceLine = lines[position]
+      line.followsGap = row > 0 && chosen[row - 1] != position - 1
+      return line
+    }
+  }
+
+  /// Adds an empty line before each new delay and each new story, if the current story still fits.
+  private func spaced(height: Int) -> [SequenceLine] {
+    var result: [SequenceLine] = []
+    var delay: Int?
+    for line in lines {
+      let next: Int? = line.messages.first?.delay
+      if !line.isOld, let last = result.last, last.isOld || (next != nil && delay != nil && next != delay) {
+        result.append(SequenceLine(content: .spacer, downNodes: last.downNodes, hasWall: last.hasWall))
+      }
+      delay = line.isOld ? nil : next ?? delay
+      result.append(line)
+    }
+    return result.count(where: { !$0.isOld }) <= height ? result : lines
+  }
+}

@@ -1,0 +1,101 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+// One colour has one meaning in every pane.
+
+extension NodeView.Role {
+  var style: Style {
+    switch self {
+    case .leader: Style(.leader, .bold)
+    case .staleLeader: Style(.conflict, .bold)
+    case .candidate, .preCandidate: Style(.candidate, .bold)
+    case .follower: Style(.follower)
+    case .learner, .nonMember: Style(.learner)
+    case .crashed, .unknown: Style(.crashed)
+    }
+  }
+}
+
+extension MessageView.Purpose {
+  func role(isRival: Bool = false) -> StyleRole {
+    switch self {
+    case .fastTrack: isRival ? .rival : .selfApproved
+    case .replication: .leaderApproved
+    case .election: .candidate
+    case .other: .message
+    }
+  }
+}
+
+extension MessageView.Content {
+  var role: StyleRole { purpose.role(isRival: isRival) }
+}
+
+extension MessageView.Status {
+  var word: String {
+    switch self {
+    case .inFlight: "in flight"
+    case .held: "held"
+    case .blocked: "blocked"
+    case .received: "received"
+    case .lost: "lost"
+    }
+  }
+}
+
+extension Headline.Tone {
+  var role: StyleRole {
+    switch self {
+    case .neutral: .text
+    case .fastTrack: .selfApproved
+    case .replication: .leaderApproved
+    case .election: .candidate
+    case .commit: .committedFast
+    case .fault: .fault
+    case .violation: .error
+    }
+  }
+}
+
+extension Term {
+  /// The colour of this term's entries in a classic cluster.
+  var role: StyleRole { StyleRole.terms[Int((value &+ UInt64(StyleRole.terms.count) - 1) % UInt64(StyleRole.terms.count))] }
+}
+
+extension NodeView {
+  /// The election timer as a bar that shrinks. Nil if the node has no timer.
+  func timerBar(width: Int, emptyRole: StyleRole = .border) -> StyledText? {
+    guard let timer else { return nil }
+    let filled: Int = min(Int((timer * Double(width)).rounded(.up)), width)
+    return StyledText(String(repeating: "━", count: filled), timer <= 0.25 ? .candidate : .text)
+      + StyledText(String(repeating: "─", count: width - filled), emptyRole)
+  }
+}
+
+extension StyledText {
+  /// The text cut to a width, with an ellipsis if anything was removed.
+  func cut(toColumns width: Int, _ glyphs: GlyphSet) -> StyledText {
+    if columns <= width { return self }
+    var result: StyledText = StyledText()
+    for span in spans {
+      let room: Int = width - result.columns - glyphs.ellipsis.columns
+      if span.text.columns > room {
+        result.append(span.text.cut(toColumns: max(room, 0), ellipsis: "") + glyphs.ellipsis, span.style)
+        return result
+      }
+      result.append(span.text, span.style)
+    }
+    return result
+  }
+
+  /// As many of the parts as fit in a width, in order.
+  static func joining(_ parts: [StyledText], separator: String = "  ", within width: Int, _ glyphs: GlyphSet) -> StyledText {
+    var result: StyledText = StyledText()
+    for part in parts.map(glyphs.show) {
+      let longer: StyledText = result.isEmpty ? part : result + StyledText(separator) + part
+      if longer.columns <= width { result = longer }
+    }
+    return result
+  }
+}

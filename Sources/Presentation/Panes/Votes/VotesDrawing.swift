@@ -1,0 +1,110 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// Draws the tallies as a table with one line per index and value, and one column per node.
+struct VotesDrawing {
+  let view: ClusterView
+  let glyphs: GlyphSet
+
+  /// The width of the count or outcome at the end of a line.
+  private static let resultWidth: Int = 7
+
+  /// The header and as many tallies as fit. Open tallies come first. The thresholds are spelled out once per kind of tally.
+  func lines(width: Int, height: Int) -> [StyledText] {
+    let tallies: ArraySlice<VoteTally> = view.tallies.prefix(max(height - 1, 0))
+    let titleWidth: Int = tallies.map(\.title.count).max() ?? 0
+    let wanted: Int = titleWidth + 1 + (tallies.flatMap(\.options).map(\.label.columns).max() ?? 0) + 1
+    let free: Int = width - Self.resultWidth
+    let step: Int = free - 3 * view.nodes.count >= min(wanted, 15) ? 3 : 2
+    let labelWidth: Int = max(min(wanted, free - step * view.nodes.count), 0)
+
+    let names: [String] = view.nodes.map { (step == 3 ? $0.name : "\($0.id)").padded(toColumns: step) }
+    var lines: [StyledText] = [StyledText((step == 3 ? "" : "node").padded(toColumns: labelWidth) + names.joined(), .dim)]
+    var explained: Set<[String]> = []
+    var blocks: [[StyledText]] = tallies.enumerated().map { position, tally in
+      var block: [StyledText] = tally.options.enumerated().flatMap { number, option in
+        rows(option, of: tally, title: number == 0 ? tally.title : "", titleWidth: titleWidth, labelWidth: labelWidth, step: step)
+      }
+      guard position == 0 || tally.outcome == .open else { return block }
+      if explained.insert(tally.thresholds.map(\.text)).inserted { block += tally.thresholds.map { StyledText("  ") + text(of: $0) } }
+      return block + (tally.note.map { glyphs.show(StyledText("  " + $0, .dim)).wrapped(toColumns: width, hangingIndent: 2) } ?? [])
+    }
+    while blocks.count > 1 && blocks.joined().count >= height { blocks.removeLast() }
+    var spare: Int = height - 1 - blocks.joined().count
+    for (position, block) in blocks.enumerated() {
+      if position > 0 && blocks[position - 1].count > 1 && spare > 0 {
+        lines.append(StyledText())
+        spare -= 1
+      }
+      lines += block
+    }
+    return lines
+  }
+
+  /// One line, or two if the title and the value do not fit in front of the marks.
+  private func rows(_ option: VoteTally.Option, of tally: VoteTally, title: String, titleWidth: Int, labelWidth: Int, step: Int)
+    -> [StyledText]
+  {
+    let role: StyleRole = tally.outcome == .open ? tally.purpose.role(isRival: option.isRival) : .text
+    let head: StyledText = glyphs.show(StyledText(title.padded(toColumns: titleWidth + 1), .dim) + StyledText(option.label, role, .bold))
+    var marks: StyledText = StyledText()
+    for node in view.nodes { marks += mark(option.marks[node.id], role: role).padded(toColumns: step) }
+    marks += result(option, of: tally)
+    if head.columns < labelWidth { return [head.padded(toColumns: labelWidth) + marks] }
+    return [head, StyledText().padded(toColumns: labelWidth) + marks]
+  }
+
+  private func result(_ option: VoteTally.Option, of tally: VoteTally) -> StyledText {
+    switch tally.outcome {
+    case .open: StyledText("\(option.count) of \(option.marks.count)", .text, .bold)
+    case .reached(let word): StyledText(word.count > Self.resultWidth ? glyphs.tick : word, .reached, .bold)
+    case .failed(let word): StyledText(word, .dim)
+    }
+  }
+
+  private func mark(_ mark: VoteTally.Mark?, role: StyleRole) -> StyledText {
+    guard let mark else { return StyledText() }
+    return glyphs.show(StyledText(mark.symbol, mark == .missing ? .dim : mark == .refused || mark == .unreachable ? .linkCut : role))
+  }
+
+  private func text(of threshold: VoteTally.Threshold) -> StyledText {
+    threshold.isReached ? StyledText("\(threshold.text) \(glyphs.tick)", .reached) : StyledText(threshold.text, .text)
+  }
+
+  /// Explains the marks that are in use.
+  var key: [StyledText] {
+    let used: Set<VoteTally.Mark> = Set(view.tallies.prefix(4).flatMap(\.options).flatMap(\.marks.values))
+    let words: [(VoteTally.Mark, String)] = [
+      (.counted, "counted"), (.own, "own"), (.inFlight, "in flight"), (.refused, "no"), (.unreachable, "cut off"),
+    ]
+    return words.filter { used.contains($0.0) }.map { StyledText("\($0.0.symbol) \($0.1)", .dim) }
+  }
+
+  /// The first tally on one line, for terminals that have no room for the pane.
+  func summary(width: Int) -> StyledText {
+    guard let tally = view.tallies.first else { return StyledText() }
+    var parts: [StyledText] = [StyledText("votes, \(tally.title):", .dim)]
+    for option in tally.options {
+      let role: StyleRole = tally.purpose.role(isRival: option.isRival)
+      var text: StyledText = StyledText(option.label + " ", role, .bold)
+      for node in view.nodes { text += mark(option.marks[node.id], role: role) }
+      parts.append(text + StyledText(" \(option.count) of \(option.marks.count)", .text, .bold))
+    }
+    // The last threshold is the one that decides.
+    return StyledText.joining(parts + tally.thresholds.reversed().map(text), within: width, glyphs)
+  }
+}
+
+extension VoteTally.Mark {
+  fileprivate var symbol: String {
+    switch self {
+    case .counted: "●"
+    case .own: "◆"
+    case .inFlight: "○"
+    case .refused: "n"
+    case .unreachable: "×"
+    case .missing: "·"
+    }
+  }
+}

@@ -1,0 +1,39 @@
+import TerminalUI
+
+/// The first screen's introduction. It takes the place of the lower panes until any key is pressed.
+enum WelcomePanel {
+  private static let introduction: String =
+    "fastraft shows how a Raft cluster elects a leader, commits values and recovers from failures, one message at a time."
+  private static let choices: [(key: Character, command: String, text: String)] = [
+    ("a", "tour", "Watch a 60-second tour"), ("b", "lesson what-is-a-log", "Start the lessons"),
+  ]
+
+  /// The command for one of the panel's keys. A key that the user has bound to something else keeps that meaning.
+  static func command(for key: KeyEvent, keys: KeyMap) -> String? {
+    guard keys.action(for: key, in: .logs) == nil else { return nil }
+    return choices.first { key == .character($0.key) }?.command
+  }
+
+  static func draw(in rect: Rect, on canvas: inout Canvas) {
+    let keys: KeyMap = canvas.keys
+    canvas.hit(rect, .nothing)
+    let inside: Rect = Panel(StyledText("Welcome", .title, .bold), isFocused: true).draw(
+      in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
+    let width: Int = min(inside.width, 72)
+    var lines: [(text: StyledText, key: KeyEvent?)] = StyledText(introduction, .text, .bold).wrapped(toColumns: width).map { ($0, nil) }
+    var options: [(name: String, text: String, key: KeyEvent?)] = choices.map {
+      command(for: .character($0.key), keys: keys) == nil ? (":\($0.command)", $0.text, nil) : (String($0.key), $0.text, .character($0.key))
+    }
+    let play: String = "Play freely: propose a value, press Enter, then \(keys.name(of: .forward)) to step"
+    options.append((keys.name(of: .propose), play, keys.keys(of: .propose).first))
+    for (number, option) in options.enumerated() {
+      if inside.height >= 9 || (number == 0 && inside.height >= 6) { lines.append((StyledText(), nil)) }
+      lines.append((StyledText(" \(option.name) ", .leader, [.bold, .reverse]) + StyledText("  " + option.text), option.key))
+    }
+    let room: Rect = inside.centered(Size(width: width, height: lines.count))
+    for (row, line) in lines.enumerated() {
+      canvas.write(line.text, row: row, in: room)
+      if let key = line.key { canvas.hit(room.row(row), .key(key)) }
+    }
+  }
+}

@@ -1,0 +1,55 @@
+import RaftSession
+import RaftSimulation
+
+/// An update for the file that preserves unsaved work across a crash.
+public enum KeptWork: Hashable, Sendable {
+  /// Nothing is unsaved, so the file can be removed.
+  case nothing
+  /// The whole branch as a scenario.
+  case whole(branch: Int, text: String)
+  /// Lines to append to the branch that was written last.
+  case more(String)
+}
+
+/// Tracks unsaved work.
+struct Autosave: Sendable {
+  /// How many actions the user has taken since the run was last saved.
+  var unsavedCount: Int = 0
+  /// Whether a save has been requested and has not finished.
+  var isSaving: Bool = false
+  /// How much of the run the file already holds.
+  private var written: Mark?
+
+  /// The changes since the last call. A branch is written once and then only appended to.
+  mutating func takeWork(of run: Run, hasUnsaved: Bool) -> KeptWork {
+    // Don't autosave live sessions: they are unbounded and hold no user edits.
+    if run.isLive && run.branch == 0 { return written == nil ? .nothing : .more("") }
+    let before: Mark? = written
+    written = hasUnsaved ? Mark(branch: run.branch, event: run.eventCount) : nil
+    guard hasUnsaved else { return .nothing }
+    guard let before, before.branch == run.branch, before.event <= run.eventCount else {
+      return .whole(branch: run.branch, text: run.journalText(title: "Unsaved session"))
+    }
+    // A rejected input is an event too, but it has no command.
+    let lines: [String] = run.records(ofEventsAfter: before.event).compactMap { record in
+      if case .impossible? = record.facts.first { return nil }
+      return run.input(of: record.number).map { "\(Command(for: $0))\n" }
+    }
+    return .more(lines.joined())
+  }
+}
+
+extension ClusterScreen {
+  public mutating func takeWork() -> KeptWork { autosave.takeWork(of: run, hasUnsaved: hasUnsaved) }
+
+  /// Asks whether to resume a session that ended without being saved.
+  public mutating func offer(unsavedSession path: String) {
+    // A file name that wraps in the middle is hard to copy, so it gets its own line.
+    let parts: [Substring] = path.split(separator: "/", omittingEmptySubsequences: false)
+    let lines: [String] = [
+      "The last session ended before it was saved.", "It is in the file \(parts.last ?? "")",
+      "in the folder \(parts.dropLast().joined(separator: "/"))",
+    ]
+    open(QuestionOverlay("Resume your last session?", lines, yes: "opens it", [.ask(.open(path: path))]))
+  }
+}

@@ -1,0 +1,39 @@
+import Raft
+
+/// Which pane has the keys, which node they act on, and which panes are visible where not all fit.
+struct Focus: Sendable {
+  var pane: Pane = .logs {
+    didSet {
+      if [.messages, .votes, .events].contains(pane) { lowerPane = pane }
+      // The event list covers the messages only while it has the focus.
+      if lowerPane == .events && pane != .events { lowerPane = .messages }
+      if pane != .messages { enlargesMessages = false }
+    }
+  }
+  /// The pane that is shown below the logs where there is room for only one.
+  var lowerPane: Pane = .messages
+  var node: NodeID = 1
+  private(set) var enlargesMessages: Bool = false
+  /// Whether the first screen's introduction is still shown.
+  var showsWelcome: Bool = false
+  /// Where the focus returns to from the enlarged messages or the event list.
+  private var previous: Pane = .logs
+
+  mutating func toggleEnlargedMessages() {
+    if enlargesMessages {
+      enlargesMessages = false
+      pane = previous
+    } else {
+      (previous, pane) = (pane, .messages)
+      enlargesMessages = true
+    }
+  }
+
+  mutating func toggleEvents() {
+    if pane == .events {
+      pane = previous == .events ? .logs : previous
+    } else {
+      (previous, pane) = (pane, .events)
+    }
+  }
+}

@@ -1,0 +1,11 @@
+import RaftSession
+
+/// The user's choices, which carry over when another scenario or lesson is opened.
+struct Preferences: Sendable {
+  var themeName: String
+  let themeNames: [String]
+  let keyMap: KeyMap
+  var isMouseOn: Bool
+  /// Nil until the user chooses.
+  var messageNames: MessageNames?
+}

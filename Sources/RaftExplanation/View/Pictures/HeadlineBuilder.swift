@@ -1,0 +1,144 @@
+import ClusterView
+import Raft
+import RaftSimulation
+
+/// Words the most common events for a newcomer. Every number comes from a decision that the core recorded.
+struct HeadlineBuilder {
+  let cluster: Cluster
+  let view: ClusterView
+  let record: EventRecord
+
+  /// Nil for the less common events, which are described by their line in the event list.
+  var headline: Headline? {
+    if let violation = record.violations.first {
+      return Headline(.violation, "Safety is violated: \(violation.checker).", violation.explanation + ".")
+    }
+    if let elected = first(election) { return elected }
+    if let commit = cluster.commits.last(madeIn: record.number) { return headline(for: commit) }
+    for fact in record.facts {
+      if let headline = headline(for: fact) { return headline }
+    }
+    return first(decisive) ?? first(routine)
+  }
+
+  private func first(_ describe: (NodeID, Decision) -> Headline?) -> Headline? {
+    for case .decision(let node, let decision) in record.facts {
+      if let headline = describe(node, decision) { return headline }
+    }
+    return nil
+  }
+
+  private func headline(for commit: CommitRecord) -> Headline {
+    let (name, value): (String, String) = (nodeName(commit.committedBy), label(commit.value))
+    let isFast: Bool = commit.track == .fast
+    var sentences: [String] = []
+    if let count = commit.count, count.outgoing == nil {
+      let half: QuorumCount.Half = count.incoming
+      let quorum: String = isFast ? "a fast quorum" : "a majority"
+      sentences.append("\(half.agreeing.count) of \(counted(half.voters.count, "node")) hold it, and \(quorum) is \(half.needed).")
+    }
+    if let delays = commit.delaysAtLeader {
+      let savesOne: Bool = isFast && delays == 2 && commit.request?.client != commit.committedBy
+      sentences.append("That took \(counted(delays, "message delay"))" + (savesOne ? "; classic Raft needs 3." : "."))
+    }
+    if commit.delaysAtNodes.count == 1 && view.nodes.count > 1 { sentences.append("Only \(name) knows so far.") }
+    let track: String = cluster.settings.fastPath ? " on the \(isFast ? "fast" : "classic") track" : " at index \(commit.index)"
+    return Headline(.commit, "\(name) commits \(value)\(track).", sentences.joined(separator: " "))
+  }
+
+  private func election(_ node: NodeID, _ decision: Decision) -> Headline? {
+    guard case .roleChanged(.leader, let term, _) = decision else { return nil }
+    let election: Election? = cluster.elections.elections.last { $0.candidate == node && $0.term == term }
+    var sentences: [String] = []
+    if let count = election?.count, count.outgoing == nil {
+      sentences.append("It has \(count.incoming.agreeing.count) of \(counted(count.incoming.voters.count, "vote")), a majority.")
+    }
+    let recovered: [String] = (election?.recoveries ?? []).prefix(3).map { "\(value(at: $0.index, node)) at index \($0.index)" }
+    if !recovered.isEmpty { sentences.append("From the voters' reports it recovers \(recovered.joined(separator: ", ")).") }
+    return Headline(.election, "\(nodeName(node)) is elected leader of term \(term).", sentences.joined(separator: " "))
+  }
+
+  private func headline(for fact: Fact) -> Headline? {
+    switch fact {
+    case .crashed(let node, _):
+      let vacancy: String = view.leader == nil ? " There is no leader until a node times out and wins an election." : ""
+      return Headline(.fault, "\(nodeName(node)) crashes.", "It loses its memory and keeps its disk." + vacancy)
+    case .restarted(let node, _): return Headline(.neutral, "\(nodeName(node)) restarts from its disk.")
+    case .linksCut:
+      guard let partition = view.partitionText else { return nil }
+      let side: NetworkView.Side? = view.network.sides.first(where: \.hasQuorum)
+      let detail: String = side.map { "Only the side with \(nodeNames($0.nodes)) has a quorum." } ?? "No side has a quorum."
+      return Headline(.fault, "The network splits: \(partition).", detail)
+    case .linksMended where cluster.network.cutLinks.isEmpty: return Headline(.neutral, "The network is healed.")
+    case .requested(let request, let value):
+      return Headline(.neutral, "A client proposes \(label(value)) at \(nodeName(request.client)).", first(route)?.lead ?? "")
+    default: return nil
+    }
+  }
+
+  /// Where a new proposal goes.
+  private func route(_ node: NodeID, _ decision: Decision) -> Headline? {
+    switch decision {
+    case .fastProposed(let index, _, _):
+      let receivers: [NodeID] = view.messages.filter { $0.sentIn == record.number && $0.content.kind == .fastProposal }.map(\.to)
+      guard !receivers.isEmpty else { return nil }
+      let names: String = receivers.count == view.nodes.count - 1 ? "all other nodes" : nodeNames(receivers)
+      return Headline(.neutral, "\(nodeName(node)) sends it to \(names), aimed at index \(index).")
+    case .appended(let index, _, _, .proposal): return Headline(.neutral, "As the leader, \(nodeName(node)) appends it at index \(index).")
+    default:
+      let forward: MessageView? = view.messages.first { $0.sentIn == record.number && $0.content.kind == .propose }
+      return forward.map { Headline(.neutral, "\(nodeName($0.from)) forwards it to \(nodeName($0.to)), its leader.") }
+    }
+  }
+
+  private func decisive(_ node: NodeID, _ decision: Decision) -> Headline? {
+    let name: String = nodeName(node)
+    switch decision {
+    case .campaignStarted(let term, preVote: false, _):
+      return Headline(.election, "\(name) starts an election in term \(term).", "It votes for itself and asks the others for their votes.")
+    case .decided(let index, _, let votesForValue, let votes, _, _, .quorum):
+      return Headline(
+        .replication, "\(name) chooses \(value(at: index, node)) for index \(index).",
+        "\(votes) nodes have voted, \(votesForValue) for this value. That is enough to choose, but not yet to commit.")
+    case .entriesCut(let leader, let positions, _):
+      return positions.first.map {
+        Headline(
+          .replication, "\(name) truncates its log at index \($0.index).", "Those entries conflict with the log of \(nodeName(leader)).")
+      }
+    default: return nil
+    }
+  }
+
+  private func routine(_ node: NodeID, _ decision: Decision) -> Headline? {
+    let name: String = nodeName(node)
+    switch decision {
+    case .slotFilled(let index, _, _, _, _):
+      return Headline(
+        .fastTrack, "\(name) accepts \(value(at: index, node)) at index \(index).", "It is self-approved: no leader has chosen it yet.")
+    case .fastVoteCounted(let index, let voter, let content, let votesForValue, _, let voters):
+      let entry: Entry? = delivered?.entries.first { $0.content == content }
+      guard let entry, cluster.commits[index] == nil else { return nil }
+      return Headline(
+        .fastTrack, "\(name) counts \(nodeName(voter))'s vote for \(label(EntryValue(entry))) at index \(index).",
+        "That makes \(votesForValue) of the \(QuorumSize.fast(voters: voters)) needed for a fast commit.")
+    case .frontiersLearned(_, let commit, let fast):
+      guard record.facts.contains(where: { if case .applied(node, _, _) = $0 { true } else { false } }) else { return nil }
+      return Headline(.commit, "\(name) learns that index \(max(commit, fast)) is committed.")
+    default: return nil
+    }
+  }
+
+  private var delivered: Message? {
+    if case .delivered(let item)? = record.facts.first { item.message } else { nil }
+  }
+
+  private func value(at index: LogIndex, _ node: NodeID) -> String {
+    let replica: Replica? = cluster.node(node)?.raft?.replica
+    return (replica?.log.entry(at: index) ?? replica?.slots.entry(at: index)).map { label(EntryValue($0)) } ?? "a value"
+  }
+
+  private func label(_ value: EntryValue) -> String {
+    if value == .noop { return "a no-op" }
+    return "‘" + ValueLabels([value.tag], length: 2 * ValueNames.labelLength)[value.tag] + "’"
+  }
+}

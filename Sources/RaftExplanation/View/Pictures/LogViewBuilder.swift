@@ -1,0 +1,125 @@
+import ClusterView
+import Raft
+import RaftSimulation
+
+/// Decides each node's role and the state of each of its cells.
+struct LogViewBuilder {
+  private let cluster: Cluster
+  private let rows: [NodeRow]
+  private let values: ValueNames
+  private let latestLeader: (node: NodeID, term: Term)?
+
+  init(cluster: Cluster, rows: [NodeRow], values: ValueNames) {
+    self.cluster = cluster
+    self.rows = rows
+    self.values = values
+    latestLeader = cluster.latestLeader
+  }
+
+  func columns(indexes: ClosedRange<LogIndex>?) -> [LogColumn] {
+    guard let indexes else { return [] }
+    return indexes.map { index in
+      var column: LogColumn = LogColumn(index: index)
+      guard let commit = cluster.commits[index] else { return column }
+      column.track = commit.track == .fast ? .fast : .classic
+      column.delays = commit.delaysAtLeader
+      return column
+    }
+  }
+
+  func nodes(indexes: ClosedRange<LogIndex>?) -> [NodeView] {
+    rows.map { row in
+      var node: NodeView = NodeView(id: row.id, name: nodeName(row.id), role: role(of: row), term: row.term)
+      node.pendingWrites = row.waitingWrites.map(\.text)
+      if let clock = row.electionClock, clock.timeoutTicks > 0, [.follower, .candidate, .preCandidate].contains(node.role) {
+        node.timer = Double(max(clock.timeoutTicks - clock.elapsedTicks, 0)) / Double(clock.timeoutTicks)
+      }
+      guard let indexes else { return node }
+      node.cells = zip(indexes, row.cells).enumerated().map { position, pair in
+        var cell: LogCell = cell(pair.1, at: pair.0, position: position)
+        cell.isViolation = !cluster.violations.isEmpty && isViolation(row, at: pair.0, position: position)
+        return cell
+      }
+      return node
+    }
+  }
+
+  private func role(of row: NodeRow) -> NodeView.Role {
+    if row.isUnknown { return .unknown }
+    if !row.isAlive { return .crashed }
+    return switch row.role {
+    case .leader: row.term < latestLeader?.term ?? 0 ? .staleLeader : .leader
+    case .candidate: .candidate
+    case .preCandidate: .preCandidate
+    case .follower: row.isLearner ? .learner : row.isMember ? .follower : .nonMember
+    }
+  }
+
+  private func cell(_ source: CellView, at index: LogIndex, position: Int) -> LogCell {
+    guard case .entry(let entry) = source else { return LogCell(source == .compacted ? .compacted : .empty) }
+    var cell: LogCell = LogCell(entry.approval == .selfApproved ? .selfApproved : .leaderApproved)
+    if entry.isCommitted {
+      cell.state = .committed
+    } else if let reference = reference(at: index, position: position), !reference.isSameEntry(as: entry.entry) {
+      cell.state = .conflict
+    }
+    cell.value = entry.value.displayText
+    cell.term = entry.approval == .leaderApproved ? entry.term : nil
+    cell.isRival = entry.approval == .selfApproved && values.isRival(entry.content, at: index)
+    cell.isDurable = entry.isDurable
+    cell.isNew = entry.changedByEvent
+    return cell
+  }
+
+  /// The entry that others are compared with: the committed one, or else the latest leader's, even if that node has crashed since.
+  private func reference(at index: LogIndex, position: Int) -> Entry? {
+    if let commit = cluster.commits[index] { return commit.entry }
+    return rows.first { $0.id == latestLeader?.node }?.approvedEntry(at: position)?.entry
+  }
+
+  /// Whether the cell is evidence against state machine safety, leader completeness, log matching or exactly-once commits.
+  private func isViolation(_ row: NodeRow, at index: LogIndex, position: Int) -> Bool {
+    if row.cells[position] == .compacted { return false }
+    let held: EntryView? = row.approvedEntry(at: position)
+    if let commit = cluster.commits[index], held?.entry.isSameEntry(as: commit.entry) != true {
+      if held?.isCommitted == true || (role(of: row) == .leader && row.term >= commit.entry.term) { return true }
+    }
+    guard let held else { return false }
+    let others: [EntryView] = rows.compactMap { $0.approvedEntry(at: position) }
+    if others.contains(where: { $0.term == held.term && !$0.entry.hasSameValue(as: held.entry) }) { return true }
+    guard held.isCommitted, held.content != .none else { return false }
+    return row.cells.indices.contains { other in
+      other != position && row.approvedEntry(at: other).map { $0.isCommitted && $0.content == held.content } == true
+    }
+  }
+}
+
+extension Cluster {
+  /// The leader of the highest term that has had one, whether or not it still leads or runs.
+  var latestLeader: (node: NodeID, term: Term)? {
+    var leaders: [(node: NodeID, term: Term)] = nodes.compactMap { node in
+      node.raft.flatMap { $0.replica.role == .leader ? (node.id, $0.replica.term) : nil }
+    }
+    // Elections are listed in the order in which they began, and a late winner may have a lower term.
+    for election in elections.elections.reversed().lazy.filter(\.isWon).prefix(nodes.count) {
+      leaders.append((election.candidate, election.term))
+    }
+    return leaders.max { $0.term < $1.term }
+  }
+}
+
+extension Election {
+  var isWon: Bool { if case .won = outcome { true } else { false } }
+}
+
+extension NodeRow {
+  fileprivate func approvedEntry(at position: Int) -> EntryView? {
+    guard case .entry(let entry) = cells[position], entry.approval == .leaderApproved else { return nil }
+    return entry
+  }
+}
+
+extension Entry {
+  /// Recovery gives a value a new term, so entries with a content ID are compared by that. All others are identified by their term.
+  fileprivate func isSameEntry(as other: Entry) -> Bool { hasSameValue(as: other) && (content != .none || term == other.term) }
+}

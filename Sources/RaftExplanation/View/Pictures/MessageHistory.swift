@@ -1,0 +1,129 @@
+import ClusterView
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// The past of a sequence diagram: the messages that have ended, and the events worth a row. Heartbeats are left out.
+public struct MessageHistory: Hashable, Sendable {
+  struct EndedMessage: Hashable, Sendable {
+    var item: InFlightMessage
+    var event: Int
+    var wasReceived: Bool
+    var changedNothing: Bool = false
+  }
+
+  /// A note whose value has not been shortened yet. The label depends on the other values in the picture.
+  struct Note: Hashable, Sendable {
+    var kind: SequenceNote.Kind
+    var event: Int = 0
+    var node: NodeID?
+    var text: String
+    var value: String?
+    var suffix: String = ""
+
+    func note(_ values: ValueNames) -> SequenceNote {
+      SequenceNote(kind, event: event, node: node, text: text + (value.map(values.label) ?? "") + suffix)
+    }
+  }
+
+  private(set) var messages: [EndedMessage] = []
+  private(set) var notes: [Note] = []
+
+  public init() {}
+
+  /// Adds the events of a run from `first` up to its cursor.
+  public mutating func extend(from first: Int, in run: Run) {
+    guard max(first, 1) <= run.cursor else { return }
+    var commits: [Int: [CommitRecord]] = [:]
+    var index: LogIndex = run.cluster.commits.lastIndex
+    while let commit = run.cluster.commits[index], commit.event >= first {
+      commits[commit.event, default: []].insert(commit, at: 0)
+      index -= 1
+    }
+    for record in run.records(max(first, 1)...run.cursor) {
+      var found: [Note] = record.facts.compactMap { Self.note(for: $0, in: run) }
+      found += commits[record.number].map(Self.notes) ?? []
+      found += record.violations.prefix(1).map { Note(kind: .violation, text: "violated: \($0.checker)") }
+      for var note in found {
+        note.event = record.number
+        notes.append(note)
+      }
+      addMessages(of: record)
+    }
+  }
+
+  /// Forgets all but the most recent messages, and the notes that precede them.
+  public mutating func trim(toMessageCount count: Int) {
+    messages = messages.suffix(count)
+    notes = notes.suffix(count)
+    if messages.count == count, let first = messages.first?.item.sentByEvent { notes.removeAll { $0.event < first } }
+  }
+
+  private mutating func addMessages(of record: EventRecord) {
+    for fact in record.facts {
+      switch fact {
+      case .delivered(let item) where !item.isHeartbeat:
+        let isIdle: Bool = item.message.kind == .appendResponse && !item.message.reject && record.facts.allSatisfy(Self.isIdle)
+        messages.append(EndedMessage(item: item, event: record.number, wasReceived: true, changedNothing: isIdle))
+      case .dropped(let item), .lost(let item, _):
+        if !item.isHeartbeat { messages.append(EndedMessage(item: item, event: record.number, wasReceived: false)) }
+      default: break
+      }
+    }
+  }
+
+  private static func isIdle(_ fact: Fact) -> Bool {
+    switch fact {
+    case .delivered, .unneeded: true
+    default: false
+    }
+  }
+
+  private static func note(for fact: Fact, in run: Run) -> Note? {
+    switch fact {
+    case .requested(let request, let value): proposal(value, at: request.client)
+    case .recorded(let node, .proposed(let values)): values.first.map { proposal($0, at: node) }
+    case .readAsked(let request): Note(kind: .request, node: request.node, text: "client at \(nodeName(request.node)) reads")
+    case .readAnswered(let answer): Note(kind: .other, node: answer.request.node, text: "\(nodeName(answer.request.node)) answers the read")
+    case .memberAsked(_, let node), .jointAsked(_, let node), .leaveAsked(let node):
+      Note(kind: .request, node: node, text: "\(nodeName(node)) is asked to reconfigure")
+    case .crashed(let node, _): Note(kind: .crash, node: node, text: "\(nodeName(node)) crashes")
+    case .restarted(let node, _): Note(kind: .restart, node: node, text: "\(nodeName(node)) restarts")
+    case .joined(let node): Note(kind: .restart, node: node, text: "\(nodeName(node)) joins")
+    case .linksCut(let links): Note(kind: .cut, text: run.splitsCluster(links) ? "the network splits" : "links are cut")
+    case .linksMended: Note(kind: .heal, text: "links are healed")
+    case .decision(let node, let decision): note(for: decision, at: node)
+    default: nil
+    }
+  }
+
+  private static func proposal(_ value: EntryValue, at node: NodeID) -> Note {
+    Note(kind: .request, node: node, text: "client at \(nodeName(node)) proposes ", value: value.displayText)
+  }
+
+  private static func note(for decision: Decision, at node: NodeID) -> Note? {
+    let name: String = nodeName(node)
+    return switch decision {
+    case .campaignStarted(let term, let isPreVote, _):
+      Note(kind: .timeout, node: node, text: isPreVote ? "\(name) starts a pre-vote" : "\(name) campaigns in term \(term)")
+    case .roleChanged(.leader, let term, _): Note(kind: .elected, node: node, text: "\(name) is elected in term \(term)")
+    case .recovered(let index, _, _, _, _): Note(kind: .decision, node: node, text: "\(name) recovers index \(index)")
+    case .quorumLost: Note(kind: .other, node: node, text: "\(name) steps down")
+    case .snapshotRestored: Note(kind: .other, node: node, text: "\(name) installs a snapshot")
+    default: nil
+    }
+  }
+
+  /// One note per entry that an event committed, or one for all of them if there are many.
+  private static func notes(for commits: [CommitRecord]) -> [Note] {
+    guard let first = commits.first, let last = commits.last else { return [] }
+    let text: String = "\(nodeName(last.committedBy)) commits "
+    if commits.count > 3 { return [Note(kind: .commit, node: last.committedBy, text: text + "indexes \(first.index)-\(last.index)")] }
+    return commits.map { commit in
+      let delays: String = commit.delaysAtLeader.map { ", " + counted($0, "delay") } ?? ""
+      return Note(
+        kind: .commit, node: commit.committedBy, text: text, value: commit.value.displayText,
+        suffix: (commit.track == .fast ? " FAST" : "") + delays)
+    }
+  }
+}

@@ -1,0 +1,92 @@
+import ClusterView
+import Raft
+import RaftSimulation
+
+/// Describes messages in a few ordinary words.
+struct MessageViewBuilder {
+  let values: ValueNames
+
+  func view(of item: InFlightMessage, status: MessageStatus) -> MessageView {
+    var view: MessageView = MessageView(number: item.number, from: item.sender, to: item.message.to, content: content(of: item.message))
+    view.delay = item.delay
+    view.sentIn = item.sentByEvent
+    view.isRoutine = item.isHeartbeat
+    view.status =
+      switch status {
+      case .inFlight: .inFlight
+      case .held: .held
+      case .cutOff, .receiverDown, .swallowed: .blocked
+      }
+    return view
+  }
+
+  func view(of ended: MessageHistory.EndedMessage) -> MessageView {
+    var view: MessageView = view(of: ended.item, status: .inFlight)
+    view.status = ended.wasReceived ? .received : .lost
+    view.endedIn = ended.event
+    view.isRoutine = ended.changedNothing
+    return view
+  }
+
+  private func content(of message: Message) -> MessageView.Content {
+    var content: MessageView.Content = MessageView.Content(kind: message.kind, verb: Self.verb(of: message), purpose: message.kind.purpose)
+    let entries: [Entry] = message.entries
+    switch message.kind {
+    case .propose: content.value = values.label(entries)
+    case .append where entries.isEmpty: content.value = "(commit \(max(message.commit, message.fastCommit)))"
+    case .fastVote where message.reject: content.detail = "index \(message.index)"
+    case .append, .fastProposal, .fastVote:
+      content.value = values.label(entries)
+      content.detail = Self.indexes(of: entries)
+      content.isRival = message.kind != .append && entries.last.map { values.isRival($0.content, at: $0.index) } == true
+    case .appendResponse, .readIndexResponse: content.detail = "index \(message.index)"
+    case .snapshot: content.detail = "index \(message.snapshot?.index ?? 0)"
+    case .voteResponse where !entries.isEmpty:
+      content.verb = "yes, reports"
+      content.value = values.label(entries)
+      content.detail = Self.indexes(of: entries)
+    case .vote, .preVote, .voteResponse, .preVoteResponse: content.detail = "term \(message.term)"
+    default: break
+    }
+    return content
+  }
+
+  private static func indexes(of entries: [Entry]) -> String {
+    guard let first = entries.first?.index, let last = entries.last?.index else { return "" }
+    return first == last ? "index \(first)" : "indexes \(first)-\(last)"
+  }
+
+  private static func verb(of message: Message) -> String {
+    switch message.kind {
+    case .propose: "forward"
+    case .fastProposal: "propose"
+    case .fastVote: message.reject ? "index taken" : "vote"
+    case .append: "append"
+    case .appendResponse: message.reject ? "reject" : "ack"
+    case .vote: "request vote"
+    case .preVote: "pre-vote"
+    case .voteResponse, .preVoteResponse: message.reject ? "no" : "yes"
+    case .snapshot: "snapshot"
+    case .heartbeat: message.context.isEmpty ? "heartbeat" : "confirm read"
+    case .heartbeatResponse: message.context.isEmpty ? "heartbeat ack" : "read confirmed"
+    case .readIndex: "read request"
+    case .readIndexResponse: "read reply"
+    case .timeoutNow: "campaign now"
+    case .transferLeader: "transfer"
+    case .hup, .beat, .unreachable, .snapshotStatus, .checkQuorum, .forgetLeader, .storageAppend, .storageAppendResponse, .storageApply,
+      .storageApplyResponse:
+      message.kind.description
+    }
+  }
+}
+
+extension MessageKind {
+  fileprivate var purpose: MessageView.Purpose {
+    switch self {
+    case .fastProposal, .fastVote: .fastTrack
+    case .propose, .append, .appendResponse, .snapshot: .replication
+    case .vote, .voteResponse, .preVote, .preVoteResponse, .timeoutNow, .transferLeader: .election
+    default: .other
+    }
+  }
+}

@@ -1,0 +1,90 @@
+import ClusterView
+import Raft
+import RaftSession
+import RaftSimulation
+
+extension Run {
+  /// How many events before the cursor the sequence diagram covers by default.
+  private static let sequenceEventCount: Int = 256
+
+  /// The pictures of the cluster at the cursor.
+  ///
+  /// - Parameters:
+  ///   - indexes: The log indexes to show, clamped to those that exist. Nil shows all of them.
+  ///   - history: The past that the sequence diagram shows. Nil shows the most recent events.
+  public func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil) -> ClusterView {
+    let history: MessageHistory = history ?? messageHistory(from: cursor - Self.sequenceEventCount + 1)
+    let details: ViewBuilder = ViewBuilder(cluster: cluster, touched: record(of: cursor)?.touched ?? [], window: indexes)
+    let rows: [NodeRow] = details.rows
+    let values: ValueNames = ValueNames(history: history, cluster: cluster, rows: rows)
+    let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, rows: rows, values: values)
+    let messages: MessageViewBuilder = MessageViewBuilder(values: values)
+
+    var view: ClusterView = ClusterView()
+    view.nodes = logs.nodes(indexes: details.window)
+    view.columns = logs.columns(indexes: details.window)
+    view.lastIndex = details.indexLast
+    view.term = details.term
+    view.fastTrack = fastTrackState(details.fastTrack)
+    view.network = network(details.links, details.members, rows)
+    view.messages = cluster.network.messages.map { messages.view(of: $0, status: cluster.network.status(of: $0)) }
+    view.sequence = SequenceRow.rows(
+      messages: history.messages.map(messages.view) + view.messages, notes: history.notes.map { $0.note(values) })
+    view.tallies = TallyViewBuilder(details: details, values: values).tallies
+    view.membership = details.members.summary(in: view)
+    view.violatedProperty = cluster.violations.first?.checker
+    return view
+  }
+
+  /// The messages that ended, and the notable events, from `first` up to the cursor.
+  public func messageHistory(from first: Int) -> MessageHistory {
+    var history: MessageHistory = MessageHistory()
+    history.extend(from: first, in: self)
+    return history
+  }
+
+  private func fastTrackState(_ track: FastTrackView) -> FastTrackState {
+    if track != .off && !cluster.fastProposalsOn { return .switchedOff }
+    return switch track {
+    case .off: .unsupported
+    case .open: .open
+    case .closed(let reason): .closed(reason: reason)
+    case .noLeader: .closed(reason: nil)
+    }
+  }
+
+  private func network(_ links: LinkView, _ members: MembershipView, _ rows: [NodeRow]) -> NetworkView {
+    var network: NetworkView = NetworkView()
+    if !links.cutLinks.isEmpty {
+      let cut: Set<Link> = Set(links.cutLinks)
+      network = NetworkView(nodes: rows.map(\.id)) {
+        cut.contains(Link(from: $0, to: $1))
+      } hasQuorum: { side in
+        let running: [NodeID] = side.filter { !links.downNodes.contains($0) }
+        return members.voters.count(where: running.contains) >= members.classicQuorum
+          && members.votersOutgoing.count(where: running.contains) >= members.classicQuorumOutgoing
+      }
+    }
+    network.impairedLinkCount = links.impairments.count
+    return network
+  }
+}
+
+extension MembershipView {
+  fileprivate func summary(in view: ClusterView) -> String? {
+    if isPlain { return nil }
+    var parts: [String] = [
+      isJoint ? "Joint configuration: new \(view.list(voters)), old \(view.list(votersOutgoing))" : "Voters: \(view.list(voters))"
+    ]
+    if !learners.isEmpty { parts.append("learners: \(view.list(learners))") }
+    if !learnersNext.isEmpty { parts.append("learners next: \(view.list(learnersNext))") }
+    if let pending {
+      parts.append("\(pending.tag) is pending at index \(pending.index)")
+    } else if isJoint {
+      parts.append(leavesByItself ? "ends automatically" : ":leave ends it")
+    } else if let barrier {
+      parts.append("fast track waits for index \(barrier)")
+    }
+    return parts.joined(separator: "; ")
+  }
+}

@@ -1,0 +1,105 @@
+import ClusterView
+import Raft
+import RaftSession
+import RaftSimulation
+
+extension Run {
+  /// What the event at the cursor did. Nil at the start of the run.
+  public func headline(_ view: ClusterView) -> Headline? {
+    guard let record = record(of: cursor) else { return nil }
+    guard var headline = HeadlineBuilder(cluster: cluster, view: view, record: record).headline ?? mainLine(of: cursor).map(Headline.init)
+    else {
+      return nil
+    }
+    if headline.tone != .violation, let stale = view.nodes.first(where: { $0.role == .staleLeader }) {
+      headline.detail +=
+        (headline.detail.isEmpty ? "" : " ") + "\(stale.name) is stale: it still believes that it leads term \(stale.term)."
+    }
+    return headline
+  }
+
+  /// The most significant line of an event.
+  public func mainLine(of event: Int) -> EventLine? {
+    let lines: [EventLine] = lines(of: event)
+    let weight: Int? = lines.map(\.kind.weight).max()
+    // An election matters more than the no-op that follows it.
+    if weight == LineKind.election.weight, record(of: event)?.milestones.contains(.election) == true,
+      let elected = lines.last(where: { $0.kind == .election })
+    {
+      return elected
+    }
+    // Recovery ends at the first index with no report, so its first line is the interesting one.
+    if weight == LineKind.recovery.weight, !lines.contains(where: \.kind.isCommit) { return lines.first { $0.kind == .recovery } }
+    return lines.last { $0.kind.weight == weight }
+  }
+
+  /// Whether cutting these links alone partitions the cluster.
+  func splitsCluster(_ links: [Link]) -> Bool {
+    !NetworkView(nodes: nodeIDs, isCut: { links.contains(Link(from: $0, to: $1)) }, hasQuorum: { _ in false }).sides.isEmpty
+  }
+
+  /// A word or two for the timeline, such as `S1 elected`. Milestones after the cursor get a generic label.
+  public func label(of milestone: Milestone) -> String {
+    switch (milestone.kind, input(of: milestone.event)) {
+    case (.election, _):
+      let election: Election? = cluster.elections.elections.last { $0.outcome == .won(event: milestone.event) }
+      return election.map { "\(nodeName($0.candidate)) elected" } ?? "election"
+    case (.commitFast, _), (.commitClassic, _):
+      guard let commit = cluster.commits.last(madeIn: milestone.event) else { return "commit" }
+      return ValueLabels([commit.value.displayText], length: 10)[commit.value.displayText] + " committed"
+    case (.fault, .crash(let node, _)?): return "\(nodeName(node)) crashed"
+    case (.fault, .cut(let links)?): return splitsCluster(links) ? "partition" : "link cut"
+    case (.heal, .restart(let node)?): return "\(nodeName(node)) restarted"
+    case (.heal, .heal?), (.heal, .mend?): return "healed"
+    case (.membership, _): return "new members"
+    default: return milestone.kind.name
+    }
+  }
+}
+
+extension CommitHistory {
+  /// The highest index that was first committed in the event.
+  func last(madeIn event: Int) -> CommitRecord? {
+    guard var low = records.first?.index else { return nil }
+    var high: LogIndex = lastIndex
+    while low < high {
+      let middle: LogIndex = high - (high - low) / 2
+      if self[middle]?.event ?? 0 <= event { low = middle } else { high = middle - 1 }
+    }
+    return self[low].flatMap { $0.event == event ? $0 : nil }
+  }
+}
+
+extension Headline {
+  /// An event line as a sentence.
+  public init(_ line: EventLine) {
+    let text: String = line.node.map { "\(nodeName($0)) \(line.text)" } ?? line.text.prefix(1).uppercased() + line.text.dropFirst()
+    self.init(line.kind.tone, text.last == "." ? text : text + ".")
+  }
+}
+
+extension LineKind {
+  /// How significant a line is among the lines of its event.
+  public var weight: Int {
+    switch self {
+    case .violation: 3
+    case .fastCommit, .classicCommit, .recovery: 2
+    case .neutral: 0
+    default: 1
+    }
+  }
+
+  public var isCommit: Bool { self == .fastCommit || self == .classicCommit }
+
+  fileprivate var tone: Headline.Tone {
+    switch self {
+    case .selfApproved: .fastTrack
+    case .leaderApproved, .decision, .recovery: .replication
+    case .fastCommit, .classicCommit: .commit
+    case .election: .election
+    case .fault: .fault
+    case .violation: .violation
+    case .neutral, .refused, .heal, .read, .membership: .neutral
+    }
+  }
+}

@@ -1,0 +1,164 @@
+import ClusterView
+import Raft
+import RaftSimulation
+
+/// Converts the core's counts into the one form that the votes pane draws.
+struct TallyViewBuilder {
+  let details: ViewBuilder
+  let values: ValueNames
+
+  private static let recentCommitCount: Int = 12
+  private var cluster: Cluster { details.cluster }
+
+  var tallies: [VoteTally] {
+    let counts: [CountView] = details.counts.open
+    let elections: [VoteTally] = counts.filter(\.isElection).map(tally)
+    let fast: [VoteTally] = details.tallies.filter { cluster.commits[$0.index] == nil }.map(tally)
+    let others: [VoteTally] = counts.filter { !$0.isElection }.compactMap(withoutCommittedIndexes).map(tally)
+    return elections + fast + others + decided
+  }
+
+  /// The recent commits, the last election and the last read, newest first.
+  private var decided: [VoteTally] {
+    var found: [(event: Int, tally: VoteTally)] = details.counts.finished.map { ($0.event, tally($0)) }
+    var index: LogIndex = cluster.commits.lastIndex
+    while cluster.commits.lastIndex - index < LogIndex(Self.recentCommitCount), let commit = cluster.commits[index] {
+      if let tally = tally(commit) { found.append((commit.event, tally)) }
+      index -= 1
+    }
+    return found.sorted { $0.event > $1.event }.map(\.tally)
+  }
+
+  /// After a fast commit the leader still counts copies, but that count decides nothing.
+  private func withoutCommittedIndexes(_ count: CountView) -> CountView? {
+    guard case .entries(let range, let tags) = count.subject else { return count }
+    guard range.upperBound > cluster.commits.lastIndex else { return nil }
+    var count: CountView = count
+    count.subject = .entries(max(range.lowerBound, cluster.commits.lastIndex + 1)...range.upperBound, tags: tags)
+    return count
+  }
+
+  private func tally(_ source: TallyView) -> VoteTally {
+    var tally: VoteTally = VoteTally(title: "index \(source.index)", purpose: .fastTrack)
+    let leader: NodeID? = details.leader?.id
+    let voters: [NodeID] = source.candidates.flatMap { $0.voters + $0.incoming.map(\.voter) } + source.silent.map(\.node)
+    tally.options = source.candidates.map { candidate in
+      let marks: [(NodeID, VoteTally.Mark)] = voters.map { voter in
+        if candidate.voters.contains(voter) { return (voter, voter == leader ? .own : .counted) }
+        if isUnreachable(voter, from: leader) { return (voter, .unreachable) }
+        return (voter, candidate.incoming.contains { $0.voter == voter } ? .inFlight : .missing)
+      }
+      var option: VoteTally.Option = VoteTally.Option(label: values.label(candidate.tag), marks: Dictionary(marks) { first, _ in first })
+      option.isRival = values.isRival(candidate.content, at: source.index)
+      return option
+    }
+    // Keep the first value on top, so that lines do not swap places as votes arrive.
+    tally.options = tally.options.filter { !$0.isRival } + tally.options.filter(\.isRival)
+    tally.thresholds = [
+      VoteTally.Threshold(
+        "\(counted(source.classicQuorum, "vote")): the leader chooses", isReached: source.voteCount >= source.classicQuorum),
+      VoteTally.Threshold("\(counted(source.fastQuorum, "equal vote")): fast commit", isReached: source.votesShortToCommitFast == 0),
+    ]
+    tally.note = source.decidedTag.map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" }
+    return tally.options.isEmpty ? withoutVotes(tally, at: source.index, voters: voters) : tally
+  }
+
+  /// The leader holds a value in its slot, but no vote has been sent yet.
+  private func withoutVotes(_ tally: VoteTally, at index: LogIndex, voters: [NodeID]) -> VoteTally {
+    var tally: VoteTally = tally
+    let label: String = details.leader?.raft?.replica.slots.entry(at: index).map(values.label) ?? ""
+    tally.options = [VoteTally.Option(label: label, marks: Dictionary(voters.map { ($0, .missing) }) { first, _ in first })]
+    return tally
+  }
+
+  private func tally(_ source: CountView) -> VoteTally {
+    var tally: VoteTally
+    let label: String
+    let counter: NodeID?
+    let rule: (noun: String, plural: String, effect: String, outcome: String)
+    switch source.subject {
+    case .election(let node, let term):
+      (tally, label, counter) = (VoteTally(title: "term \(term)", purpose: .election), nodeName(node), node)
+      rule = ("vote", "votes", "elected", "elected")
+    case .preVote(let node, _):
+      (tally, label, counter) = (VoteTally(title: "pre-vote", purpose: .election), nodeName(node), node)
+      rule = ("pre-vote", "pre-votes", "it campaigns", "passed")
+    case .read(let request):
+      (tally, label, counter) = (VoteTally(title: "read", purpose: .other), values.label(request.key), details.leader?.id)
+      rule = ("ack", "acks", "the read is safe", "confirmed")
+    case .entries(let range, _):
+      let title: String = range.count == 1 ? "index \(range.lowerBound)" : "index \(range.lowerBound)-\(range.upperBound)"
+      let entry: Entry? = details.leader?.raft?.replica.log.entry(at: range.upperBound)
+      (tally, counter) = (VoteTally(title: title, purpose: .replication), details.leader?.id)
+      label = (range.count == 1 ? "" : "…") + (entry.map(values.label) ?? "")
+      rule = ("copy", "copies", cluster.settings.fastPath ? "classic commit" : "commit", "committed")
+    }
+    let marks: [(NodeID, VoteTally.Mark)] = source.ballots.map {
+      ($0.voter, mark(of: $0, counter: counter, isOpen: source.outcome == .open))
+    }
+    tally.options = [VoteTally.Option(label: label, marks: Dictionary(marks) { first, _ in first })]
+    tally.thresholds = Self.thresholds(source.count, rule.noun, rule.plural, effect: rule.effect)
+    tally.note = source.note
+    switch source.outcome {
+    case .open: break
+    case .reached: tally.outcome = .reached(rule.outcome)
+    case .failed(let reason): (tally.outcome, tally.note) = (.failed("lost"), reason)
+    }
+    return tally
+  }
+
+  private func tally(_ commit: CommitRecord) -> VoteTally? {
+    guard let count = commit.count else { return nil }
+    let isFast: Bool = commit.track == .fast
+    var tally: VoteTally = VoteTally(title: "index \(commit.index)", purpose: isFast ? .fastTrack : .replication)
+    let agreeing: [NodeID] = count.agreeing
+    let marks: [(NodeID, VoteTally.Mark)] = count.halves.flatMap(\.voters).map { voter in
+      (voter, !agreeing.contains(voter) ? .missing : voter == commit.committedBy ? .own : .counted)
+    }
+    tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: Dictionary(marks) { first, _ in first })]
+    if isFast {
+      let classic: Int = QuorumSize.classic(voters: count.incoming.voters.count)
+      tally.thresholds = [VoteTally.Threshold("\(counted(classic, "vote")): the leader chooses", isReached: true)]
+      tally.thresholds += Self.thresholds(count, "equal vote", "equal votes", effect: "fast commit")
+    } else {
+      tally.thresholds = Self.thresholds(count, "copy", "copies", effect: cluster.settings.fastPath ? "classic commit" : "commit")
+    }
+    tally.outcome = .reached(isFast ? "FAST" : cluster.settings.fastPath ? "classic" : "commit")
+    return tally
+  }
+
+  private static func thresholds(_ count: QuorumCount, _ noun: String, _ plural: String, effect: String) -> [VoteTally.Threshold] {
+    guard let outgoing = count.outgoing else {
+      return [VoteTally.Threshold("\(counted(count.incoming.needed, noun, plural)): \(effect)", isReached: count.isReached)]
+    }
+    return [
+      VoteTally.Threshold("\(count.incoming.needed) of the new voters, and", isReached: count.incoming.isReached),
+      VoteTally.Threshold("\(outgoing.needed) of the old: \(effect)", isReached: outgoing.isReached),
+    ]
+  }
+
+  private func mark(of ballot: Ballot, counter: NodeID?, isOpen: Bool) -> VoteTally.Mark {
+    switch ballot.state {
+    case .agrees: ballot.voter == counter ? .own : .counted
+    case .refuses: .refused
+    case .answers(_, let agrees): agrees ? .inFlight : .missing
+    case .writes, .asked, .silent: isOpen && isUnreachable(ballot.voter, from: counter) ? .unreachable : .missing
+    }
+  }
+
+  /// Whether no answer can arrive from the voter. One that was sent before the voter crashed still can.
+  private func isUnreachable(_ voter: NodeID, from counter: NodeID?) -> Bool {
+    guard let counter, voter != counter else { return false }
+    if cluster.network.isCut(Link(from: voter, to: counter)) { return true }
+    return cluster.node(voter)?.isAlive != true && !cluster.network.messages.contains { $0.sender == voter && $0.message.to == counter }
+  }
+}
+
+extension CountView {
+  fileprivate var isElection: Bool {
+    switch subject {
+    case .election, .preVote: true
+    case .entries, .read: false
+    }
+  }
+}

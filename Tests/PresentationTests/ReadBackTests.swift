@@ -1,0 +1,134 @@
+import Presentation
+import Raft
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import TestSupport
+import Testing
+
+@Suite("The drawn cells match the cluster") struct ReadBackTests {
+  private static let sizes = [Size(width: 80, height: 24), Size(width: 120, height: 36), Size(width: 180, height: 50)]
+
+  private func randomRun(seed: UInt64) throws -> Run {
+    let nodeCount = [3, 5, 4, 5, 9][Int(seed % 5)]
+    var run = Run(settings: ClusterSettings(nodeCount: nodeCount, seed: seed, fastPath: seed % 4 != 3))
+    for line in ["campaign 1", "settle"] { _ = try run.perform(line: line) }
+    var inputs = RandomInputs(seed: seed)
+    for step in 0..<10 + Int(seed * 7 % 70) {
+      if step == 8 && seed % 7 < 2 { _ = try run.perform(line: "isolate \(1 + seed % 2)") }
+      if step % 23 == 9, let message = run.cluster.network.messages.last { run.act(.hold(message.number)) }
+      run.act(inputs.next(run.cluster))
+    }
+    return run
+  }
+
+  @Test func randomRunsWithFaults() throws {
+    var shapes: Set<String> = []
+    for seed in Seeds.range(usual: 200) {
+      let run = try randomRun(seed: seed)
+      var screen = ClusterScreen(run: run)
+      screen.use(.etcd)
+      let reader = ScreenReader(screen.frame(size: Self.sizes[Int(seed % 3)], glyphs: .unicode))
+      shapes.formUnion(checkLogs(reader, run.cluster, seed: seed))
+      guard checkMessages(reader, run.cluster, seed: seed) > 0 else { continue }
+      screen.handle(.character("E"))
+      let tall = ScreenReader(screen.frame(size: Size(width: 100, height: 10 + run.cluster.network.messages.count + 14), glyphs: .unicode))
+      #expect(checkMessages(tall, run.cluster, seed: seed) == 0, "seed \(seed)")
+    }
+    #expect(shapes == ["empty", "self-approved", "leader-approved", "committed", "conflict"])
+  }
+
+  /// - Returns: How many messages had no room.
+  private func checkMessages(_ reader: ScreenReader, _ cluster: Cluster, seed: UInt64) -> Int {
+    var missing = cluster.network.messages.map {
+      ScreenReader.PendingMessage(kind: "\($0.message.kind)", from: $0.sender, to: $0.message.to)
+    }
+    let (drawn, hidden) = reader.pendingMessages
+    for message in drawn {
+      guard let position = missing.firstIndex(of: message) else {
+        Issue.record("seed \(seed): \(message) is drawn but not in flight\n\(reader.buffer.picture())")
+        continue
+      }
+      missing.remove(at: position)
+    }
+    #expect(missing.count == hidden, "seed \(seed): \(missing) not drawn\n\(reader.buffer.picture())")
+    return hidden
+  }
+
+  /// - Returns: The states that were seen.
+  private func checkLogs(_ reader: ScreenReader, _ cluster: Cluster, seed: UInt64) -> Set<String> {
+    var seen: Set<String> = []
+    let logs = reader.logs
+    #expect(Set(logs.keys) == Set(cluster.nodes.map(\.id)), "seed \(seed)\n\(reader.buffer.picture())")
+    let winner = cluster.elections.elections.filter { if case .won = $0.outcome { true } else { false } }.max { $0.term < $1.term }
+    for node in cluster.nodes {
+      guard let (role, blocks) = logs[node.id] else { continue }
+      let leads = node.raft?.replica.role == .leader
+      #expect((role == "LEADER") == (leads && node.raft?.replica.term == winner?.term), "seed \(seed), S\(node.id) is \(role)")
+      #expect((role == "crashed") == !node.isAlive, "seed \(seed), S\(node.id) is \(role)")
+      for (index, block) in blocks {
+        let reference = cluster.commits[index]?.entry ?? winner.flatMap { cluster.node($0.candidate)?.approved(at: index) }
+        let (state, texts) = expectation(node, index, reference: reference)
+        seen.insert(state)
+        #expect(texts.contains(block.text), "seed \(seed), S\(node.id) at \(index)\n\(reader.buffer.picture())")
+        #expect((block.style.role == .conflict) == (state == "conflict" && node.isAlive), "seed \(seed), S\(node.id) at \(index)")
+      }
+    }
+    return seen
+  }
+
+  /// The state of a cell and the texts that may show it, without spaces.
+  private func expectation(_ node: SimulatedNode, _ index: LogIndex, reference: Entry?) -> (state: String, texts: [String]) {
+    let slot = node.raft.map { $0.replica.slots.entry(at: index) } ?? node.disk.slots.first { $0.index == index }
+    guard let entry = node.approved(at: index) ?? slot else { return ("empty", [""]) }
+    let value = entry.data.isEmpty ? "no-op" : EntryValue(entry).tag
+    let isApproved = node.approved(at: index) != nil
+    if isApproved && index <= max(node.raft?.frontier ?? node.disk.hardState.commit, node.application.appliedIndex) {
+      return ("committed", ["\(value)t\(entry.term)✓", "\(value)✓"])
+    }
+    let differs = reference.map { $0.data != entry.data || (entry.content == .none ? $0.term != entry.term : $0.content != entry.content) }
+    let sign = differs == true ? "≠" : ""
+    let state = differs == true ? "conflict" : isApproved ? "leader-approved" : "self-approved"
+    return (state, isApproved ? ["[\(value)t\(entry.term)\(sign)]", "[\(value)\(sign)]"] : ["(\(value)\(sign))"])
+  }
+
+  private func reader(_ lines: [String], nodes: Int = 5, size: Size = sizes[1]) throws -> ScreenReader {
+    var run = Run(settings: ClusterSettings(nodeCount: nodes, fastPath: false))
+    for line in lines { _ = try run.perform(line: line) }
+    var screen = ClusterScreen(run: run)
+    return ScreenReader(screen.frame(size: size, glyphs: .unicode))
+  }
+
+  @Test(arguments: sizes) func aStaleLeadersEntryConflictsEvenAfterTheNewLeaderCrashed(size: Size) throws {
+    let reader = try reader(
+      ["campaign 1", "settle", "partition 1 2 | 3 4 5", "propose 1 x", "campaign 4", "settle", "propose 4 y", "settle", "crash leader"],
+      size: size)
+    let logs = reader.logs
+    #expect(logs[1]?.role == "stale" && logs[1]?.blocks[2]?.text == "[xt1≠]" && logs[3]?.blocks[2]?.text == "no-opt2✓")
+    let status = reader.buffer.picture().prefix { $0 != "\n" }
+    #expect(status.contains("Partitioned: S1 S2 | S3 S4 S5") && status.contains("no leader"))
+  }
+
+  @Test func noOpsOfDifferentTermsDiffer() throws {
+    let lines = ["campaign 1", "deliver all MsgVote", "deliver all MsgVoteResp", "isolate 1", "campaign 2", "settle"]
+    #expect(try reader(lines, nodes: 3).logs[1]?.blocks[1]?.text == "[no-opt1≠]")
+  }
+
+  @Test func aViolationIsMarkedInItsCell() throws {
+    let stage = try Stage()
+    stage.command("open break-m4")
+    stage.type("G")
+    let logs = ScreenReader(stage.application.frame(size: Self.sizes[1], glyphs: .unicode)).logs
+    #expect(logs.filter { $0.value.blocks.values.contains { $0.text.contains("!!") } }.map(\.key) == [1])
+  }
+
+  @Test func longValuesStayDistinctInNarrowCells() throws {
+    let lines = ["campaign 1", "settle"] + (2040...2049).map { "propose 1 order-\($0)" } + ["settle"]
+    let texts = try #require(try reader(lines, size: Self.sizes[0]).logs[1]).blocks.values.map(\.text).filter { !$0.isEmpty }
+    #expect(texts.count >= 5 && Set(texts).count == texts.count)
+  }
+}
+
+extension SimulatedNode {
+  fileprivate func approved(at index: LogIndex) -> Entry? { raft.map { $0.replica.log.entry(at: index) } ?? disk.entry(at: index) }
+}
