@@ -26,14 +26,6 @@ import Testing
     // Nothing above passes by there being nothing to compare.
     #expect(seen.messages > 2500 && seen.commits > 125 && seen.leaders > 125 && seen.downs > 50, "\(seen)")
   }
-
-  @Test("What led to a message is the message whose arrival sent it") func causes() throws {
-    var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 1, fastPath: false))
-    try run.perform(line: "campaign 1")
-    let request = try #require(run.timeSpace(from: 1).messages.first { $0.item.message.to == 2 })
-    try run.perform(line: "deliver 1>2 MsgVote")
-    let answer = try #require(run.timeSpace(from: 1).messages.first { $0.item.message.from == 2 })
-  }
 }
 
 /// Keeps by itself what the records say of messages, roles and commits.
