@@ -34,7 +34,7 @@ struct ScreenReader {
     let end = rows[header.y][(header.x + 1)...].firstIndex(of: "│") ?? buffer.size.width
     let columns = words(header.y, header.x..<end).compactMap { word in LogIndex(word.text).map { (index: $0, x: word.x) } }
     var result: [NodeID: (role: String, blocks: [LogIndex: Block])] = [:]
-    for y in header.y + 1..<(find("╭", from: header.y)?.y ?? rows.count) {
+    for y in header.y + 1..<(find("─ Messages", from: header.y)?.y ?? rows.count) {
       let label = words(y, header.x + 1..<end)
       guard label.count > 1, label[0].x == header.x + 1, label[0].text.first == "S", let node = NodeID(label[0].text.dropFirst()) else {
         continue
@@ -67,7 +67,7 @@ struct ScreenReader {
     var y = title.y + 2
     while rows[y][title.x - 1] != "╰" {
       defer { y += 1 }
-      let label = words(y, (lanes.last?.x ?? 0) + 2..<right).map(\.text)
+      let label = words(y, (lanes.last?.x ?? 0) + 2..<right).map(\.text).filter { $0.first != "#" }
       let ends = label.first?.split(separator: "→").map { nodes(named: $0, among: lanes.map(\.node)) } ?? []
       guard ends.count == 2, label.count > 1 else { continue }
       let kind = String(label[1].prefix { $0.isLetter })

@@ -72,7 +72,8 @@ import Testing
     ])
   func exampleIsCompiled(article: String, file: String) throws {
     let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/Raft/Raft.docc/\(article).md"))
-    #expect(blocks.first == (try SourceTree.text("Tests/RaftTests/Documentation/\(file).swift")))
+    let folder = file == "ThreeNodes" ? "RepositoryTests" : "RaftTests/Documentation"
+    #expect(blocks.first == (try SourceTree.text("Tests/\(folder)/\(file).swift")))
   }
 
   @Test("The key-value server in the manual is the one that is run")

@@ -39,8 +39,10 @@ struct FolderArrows {
     arrows = found.mapValues { $0.sorted() }
   }
 
-  /// The top level of a module counts as a folder. The core's `FastTrack` extends `Replica`, so the two count as one.
+  /// The top level of a module counts as a folder. The core's `FastTrack` extends `Replica`, so the two count as one. The parts
+  /// of its `Instrumentation` sit at different layers, so they count separately.
   private static func folder(of path: String) -> String {
+    if path.hasPrefix("Instrumentation/") { return path.split(separator: "/").prefix(2).joined(separator: "/") }
     let folder = path.contains("/") ? String(path.prefix { $0 != "/" }) : "."
     return folder == "FastTrack" ? "Replica" : folder
   }

@@ -138,7 +138,7 @@ extension ClusterScreen {
     }
     switch pending {
     case .mark:
-      bookmarks.marks[letter] = Mark(branch: run.branch, event: run.cursor)
+      bookmarks.marks[letter] = Bookmark(branch: run.branch, event: run.cursor)
       notice = Notice(text: "event \(run.cursor) is marked \(letter)", kind: .information)
     case .jump:
       guard let mark = bookmarks.marks[letter] else {

@@ -68,7 +68,7 @@ extension ClusterScreen {
     run.seek(to: event)
   }
 
-  mutating func go(to mark: Mark) {
+  mutating func go(to mark: Bookmark) {
     if mark.branch != run.branch { run.checkout(mark.branch, at: mark.event) } else { run.seek(to: mark.event) }
     settle()
   }
@@ -82,7 +82,7 @@ extension ClusterScreen {
       problem("nothing to undo: nobody has intervened before this event")
       return
     }
-    bookmarks.undone.append(Mark(branch: run.branch, event: event))
+    bookmarks.undone.append(Bookmark(branch: run.branch, event: event))
     let command = Command(for: input)
     run.seek(to: event - 1)
     notice = Notice(text: "before :\(command)   \(keyName(of: .redo)) goes forward again", kind: .information)

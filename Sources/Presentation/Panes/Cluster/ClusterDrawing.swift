@@ -24,7 +24,6 @@ struct ClusterDrawing {
       guard strip != geometry.sides.last else { continue }
       let wall: Rect = Rect(x: strip.maxX, y: room.y, width: 1, height: room.height)
       for row in 0..<wall.height { canvas.write(StyledText("┃", .linkCut, .bold), row: row, in: wall) }
-      placer.reserve(wall)
     }
     for node in view.nodes {
       guard let box = geometry.boxes[node.id] else { continue }
@@ -34,7 +33,7 @@ struct ClusterDrawing {
     for cut in view.network.cuts.prefix(Self.singleLabelLimit) {
       let text: StyledText = canvas.glyphs.show(StyledText(" \(cut.text(in: view)) cut ", .linkCut, .reverse))
       guard let middle = geometry.point(from: cut.from, to: cut.to, fraction: 0.5),
-        let place = placer.place(width: text.columns, near: middle)
+        let place = placer.place(width: text.columns, near: middle, within: geometry.side(of: cut.from))
       else { continue }
       canvas.write(text, row: 0, in: place)
     }
@@ -94,10 +93,10 @@ struct ClusterDrawing {
       let points: [Point] = group.messages.compactMap { geometry.point(from: $0.from, to: $0.to, fraction: 0.5) }
       let count: Int = max(points.count, 1)
       let middle: Point = Point(x: points.reduce(0) { $0 + $1.x } / count, y: points.reduce(0) { $0 + $1.y } / count)
-      var place: Rect? = placer.place(width: text.columns, near: middle)
+      var place: Rect? = placer.place(width: text.columns, near: middle, within: geometry.side(of: group.hub))
       if place == nil {
         text = label(group, canvas.glyphs, isBrief: true)
-        place = placer.place(width: text.columns, near: middle)
+        place = placer.place(width: text.columns, near: middle, within: geometry.side(of: group.hub))
       }
       if let message = group.messages.first(where: { $0.number == travel?.message }) {
         let start: Point = place.map { Point(x: $0.x + $0.width / 2, y: $0.y) } ?? middle

@@ -51,8 +51,9 @@ struct ClusterGeometry {
     let columnCounts: [Int] = groups.map { ($0.nodes.count + rowLimit - 1) / rowLimit }
     let spare: Int = room.width - columnCounts.reduce(0, +) * width - (groups.count - 1)
     guard spare >= 0 else { return false }
-    let total: Int = groups.reduce(0) { $0 + $1.nodes.count + 2 }
-    sides = room.splitColumns(zip(groups, columnCounts).map { .exactly($1 * width + spare * ($0.nodes.count + 2) / total) }, gap: 1)
+    let total: Int = groups.reduce(0) { $0 + $1.nodes.count * $1.nodes.count }
+    sides = room.splitColumns(
+      zip(groups, columnCounts).map { .exactly($1 * width + spare * $0.nodes.count * $0.nodes.count / total) }, gap: 1)
     for (group, (strip, columnCount)) in zip(groups, zip(sides, columnCounts)) {
       let rowCount: Int = (group.nodes.count + columnCount - 1) / columnCount
       let slack: Int = strip.height - 1 - Self.boxHeight
@@ -66,6 +67,9 @@ struct ClusterGeometry {
     }
     return true
   }
+
+  /// The side of the wall that a node is on. Nil without a partition.
+  func side(of node: NodeID) -> Rect? { boxes[node].flatMap { box in sides.first { $0.contains(box.origin) } } }
 
   /// The point at a fraction of the way from one node to another.
   func point(from: NodeID, to: NodeID, fraction: Double) -> Point? {
@@ -98,12 +102,13 @@ struct LabelPlacer {
   }
 
   /// Reserves the free place nearest to a point. Nil if there is none.
-  mutating func place(width: Int, near target: Point) -> Rect? {
+  mutating func place(width: Int, near target: Point, within side: Rect?) -> Rect? {
+    let area: Rect = side ?? room
     var best: (cost: Int, rect: Rect)?
     let wanted: Int = target.x - width / 2
     for (row, ranges) in taken.enumerated() {
-      for x in [min(max(wanted, room.x), room.maxX - width)] + ranges.flatMap({ [$0.upperBound + 1, $0.lowerBound - 1 - width] }) {
-        guard x >= room.x, x + width <= room.maxX, !ranges.contains(where: { $0.overlaps(x - 1..<x + width + 1) }) else { continue }
+      for x in [min(max(wanted, area.x), area.maxX - width)] + ranges.flatMap({ [$0.upperBound + 1, $0.lowerBound - 1 - width] }) {
+        guard x >= area.x, x + width <= area.maxX, !ranges.contains(where: { $0.overlaps(x - 1..<x + width + 1) }) else { continue }
         let cost: Int = abs(x - wanted) + 3 * abs(room.y + row - target.y)
         if cost < best?.cost ?? .max { best = (cost, Rect(x: x, y: room.y + row, width: width, height: 1)) }
       }

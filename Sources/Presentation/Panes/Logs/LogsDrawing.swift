@@ -19,10 +19,10 @@ struct LogsDrawing {
   private static func wallCount(_ view: ClusterView) -> Int { view.network.sides.count > 3 ? 0 : max(view.network.sides.count - 1, 0) }
 
   private static func notes(_ view: ClusterView) -> [StyledText] {
-    var notes: [StyledText] = view.membership.map { [StyledText($0, .milestone)] } ?? []
+    var notes: [StyledText] = view.membership.map { [StyledText(" " + $0, .milestone)] } ?? []
     var faults: [String] = view.network.cuts.isEmpty ? [] : ["Cut: " + view.network.cuts.map { $0.text(in: view) }.joined(separator: ", ")]
     if view.network.impairedLinkCount > 0 { faults.append("Slow, lossy or filtered links: \(view.network.impairedLinkCount)") }
-    if !faults.isEmpty { notes.append(StyledText(faults.joined(separator: "   "), .linkCut)) }
+    if !faults.isEmpty { notes.append(StyledText(" " + faults.joined(separator: "   "), .linkCut)) }
     return notes
   }
 

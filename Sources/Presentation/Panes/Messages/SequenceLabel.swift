@@ -18,7 +18,9 @@ struct SequenceLabel {
     let style: Style = Style(content.role)
     var head: StyledText = StyledText(number, .dim) + StyledText(group.route(in: view) + " ", content.role, .bold)
     // The kind alone does not say whether a reply accepts or refuses.
-    head.append(prefersNames ? kind + (group.isReply && content.value.isEmpty ? " \(content.verb)" : "") : content.verb, style)
+    head.append(
+      prefersNames ? kind + (group.isReply && content.purpose != .other && content.value.isEmpty ? " \(content.verb)" : "") : content.verb,
+      style)
     if !content.value.isEmpty { head.append(" " + content.value, content.role, .bold) }
     let detail: StyledText = StyledText(content.detail.isEmpty ? "" : ", " + content.detail, style)
     let status: StyledText = StyledText(status(of: group), .text)

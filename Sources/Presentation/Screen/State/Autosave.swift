@@ -18,14 +18,14 @@ struct Autosave: Sendable {
   /// Whether a save has been requested and has not finished.
   var isSaving: Bool = false
   /// How much of the run the file already holds.
-  private var written: Mark?
+  private var written: Bookmark?
 
   /// The changes since the last call. A branch is written once and then only appended to.
   mutating func takeWork(of run: Run, hasUnsaved: Bool) -> KeptWork {
     // Don't autosave live sessions: they are unbounded and hold no user edits.
     if run.isLive && run.branch == 0 { return written == nil ? .nothing : .more("") }
-    let before: Mark? = written
-    written = hasUnsaved ? Mark(branch: run.branch, event: run.eventCount) : nil
+    let before: Bookmark? = written
+    written = hasUnsaved ? Bookmark(branch: run.branch, event: run.eventCount) : nil
     guard hasUnsaved else { return .nothing }
     guard let before, before.branch == run.branch, before.event <= run.eventCount else {
       return .whole(branch: run.branch, text: run.journalText(title: "Unsaved session"))

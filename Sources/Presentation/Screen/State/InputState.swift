@@ -23,14 +23,14 @@ struct InputState: Sendable {
 }
 
 /// An event on a branch.
-struct Mark: Hashable, Sendable {
+struct Bookmark: Hashable, Sendable {
   var branch: Branch.ID
   var event: Int
 }
 
 /// The places in the run that the user can return to.
 struct Bookmarks: Sendable {
-  var marks: [Character: Mark] = [:]
+  var marks: [Character: Bookmark] = [:]
   /// The redo stack.
-  var undone: [Mark] = []
+  var undone: [Bookmark] = []
 }
