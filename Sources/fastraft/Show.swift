@@ -10,7 +10,7 @@ import UserFiles
 /// `fastraft [FILE]`: the screen, or the same as lines of text. The options are the program's own, so that `fastraft --help` shows them.
 struct Show: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "show", abstract: "Open a cluster on the screen. This is what happens without a subcommand.",
+    commandName: "show", abstract: "Show a cluster on the screen. This is the default subcommand.",
     usage: Fastraft.screenUsage, shouldDisplay: false)
 
   @Argument(
@@ -24,14 +24,14 @@ struct Show: ParsableCommand {
   func validate() throws {
     if file != nil && options.describesCluster {
       throw ValidationError(
-        "--nodes, --seed and --classic describe a new cluster; a scenario's own is expected in its first line (cluster nodes=5 seed=7 fast)"
+        "--nodes, --seed and --classic apply only to a new cluster; a scenario sets these in its first line (cluster nodes=5 seed=7 fast)"
       )
     }
     if options.plain && options.audience.isGiven {
-      throw ValidationError("--present and --autoplay are for the screen; they are not accepted with --plain")
+      throw ValidationError("--present and --autoplay cannot be used with --plain")
     }
     if file == nil && options.audience.autoplay && options.describesCluster {
-      throw ValidationError("--autoplay expected a scenario: a new cluster has nothing recorded that could play")
+      throw ValidationError("--autoplay needs a scenario: a new cluster has no recorded events to play")
     }
   }
 

@@ -75,7 +75,7 @@ struct Scene: Sendable {
   /// What a key answers that would give away the answer to a lesson's question; nil where none is open.
   func refusal(of action: Action) -> [Order]? {
     guard self.isQuestionOpen else { return nil }
-    let text = "\(keys.name(of: action)) would give the answer away. Answer the question first, or press \(keys.name(of: .choose)) to see."
+    let text = "That would reveal the answer. Answer first, or press \(keys.name(of: .choose)) to see it."
     return [.say(Notice(text: text, kind: .information))]
   }
 }

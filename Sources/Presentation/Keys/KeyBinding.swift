@@ -5,11 +5,11 @@ package struct KeyBinding: Sendable {
   /// Where the line stands in the help.
   package enum Group: String, CaseIterable, Sendable {
     case time = "Time"
-    case cluster = "The cluster"
-    case network = "The network"
+    case cluster = "Cluster"
+    case network = "Network"
     case view = "Navigation"
-    case program = "The program"
-    case overlays = "Lists, texts, races and everything else that opens on top"
+    case program = "Program"
+    case overlays = "Dialogs, lists and races"
   }
 
   var keys: [KeyEvent]

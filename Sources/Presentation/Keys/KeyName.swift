@@ -14,7 +14,7 @@ enum KeyName {
   /// What a name may be, for messages.
   static let accepted =
     "a character, Ctrl-x, Alt-x, F1 to F12, Space, Enter, Esc, Tab, Shift-Tab, Left, Right, Up, Down, Home, End, PgUp, PgDn, Backspace, Del, Ins, "
-    + "and Ctrl-Right and the like"
+    + "or a combination such as Ctrl-Right"
 
   /// The name of a key.
   static func text(_ key: KeyEvent) -> String {
@@ -60,19 +60,19 @@ enum KeyName {
     return .modified(modifiers, key)
   }
 
-  /// Why nothing can be bound to a key: terminals send the same for another one, or it never arrives. Nil when it can.
+  /// Why nothing can be bound to a key: terminals send the same code for another one, or it never arrives. Nil when it can.
   static func obstacle(_ key: KeyEvent) -> String? {
     switch key {
-    case .character(let character) where character.isASCII && character.isNumber: "digits say how often the next key is meant"
-    case .control("h"): "terminals send the same for Backspace"
-    case .control("i"): "terminals send the same for Tab"
-    case .control("j"), .control("m"): "terminals send the same for Enter"
-    case .control("["): "terminals send the same for Esc"
-    case .control("z"): "it stops the program"
+    case .character(let character) where character.isASCII && character.isNumber: "digits set the repeat count for the next key"
+    case .control("h"): "terminals send the same code for Backspace"
+    case .control("i"): "terminals send the same code for Tab"
+    case .control("j"), .control("m"): "terminals send the same code for Enter"
+    case .control("["): "terminals send the same code for Esc"
+    case .control("z"): "it suspends the program"
     case .control("c"): "it always quits"
-    case .control("l"): "it always draws the screen anew"
+    case .control("l"): "it always redraws the screen"
     case .control(let character) where !("a"..."z").contains(character) && !"@\\]^_".contains(character): "terminals send nothing for it"
-    case .alt(let character) where "[]OPX^_".contains(character): "what terminals send for other keys begins in the same way"
+    case .alt(let character) where "[]OPX^_".contains(character): "it starts the escape sequences of other keys"
     default: nil
     }
   }

@@ -17,7 +17,7 @@ struct Presenter: Hashable, Sendable {
 
   static let opener = KeyBinding(
     [.character("v")], .present, .program, "present",
-    "Presenter mode: large words, few panes, and the keys that you press. The same key leaves it.")
+    "Toggle presenter mode, which shows large text, fewer panes and the keys you press.")
 
   /// Whether it is on.
   var isOn = false
@@ -82,8 +82,8 @@ extension Presenter {
   }
 
   private func state(of autoplay: Autoplay, _ keys: KeyMap) -> String {
-    if let seconds = autoplay.secondsLeft { return "next in \(seconds) s   \(keys.name(of: .playPause)) pauses" }
-    if autoplay.isOn { return "\(keys.name(of: .playPause)) \(autoplay.isPaused ? "continues" : "pauses")" }
-    return "\(keys.name(of: .present)) leaves presenter mode"
+    if let seconds = autoplay.secondsLeft { return "next in \(seconds) s   \(keys.name(of: .playPause)) pause" }
+    if autoplay.isOn { return "\(keys.name(of: .playPause)) \(autoplay.isPaused ? "resume" : "pause")" }
+    return "\(keys.name(of: .present)) leave presenter mode"
   }
 }

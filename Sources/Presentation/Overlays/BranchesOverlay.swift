@@ -4,15 +4,15 @@ import TerminalUI
 
 /// The branches of the run as a tree, with where each left its parent.
 struct BranchesOverlay: ListComponent {
-  static let place = "the branches"
+  static let place = "the branch list"
   static let allOffers =
-    [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "goes there"), KeyOffer(.compareBranch, label: "compares")]
+    [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "go there"), KeyOffer(.compareBranch, label: "compare")]
     + KeyOffer.close(opener: .branches)
   static let bindings = [
-    KeyBinding(onTop: [.character("=")], .compareBranch, "In the branches: compare this branch with the selected one.")
+    KeyBinding(onTop: [.character("=")], .compareBranch, "In the branch list: compare the current branch with the selected one.")
   ]
   static let opener = Opener(
-    [.character("B")], .branches, .time, "branches", "The branches: acting in the past starts one, the old future stays."
+    [.character("B")], .branches, .time, "branches", "List the branches. Acting in the past starts a new branch and keeps the old one."
   ) { scene in
     let current = BranchTree(scene.run.branches).rows.firstIndex { $0.branch.id == scene.run.branch }
     return [.open(BranchesOverlay(cursor: ListCursor(selected: current ?? 0)))]
@@ -35,7 +35,7 @@ struct BranchesOverlay: ListComponent {
     // One's own branch has one thing to be compared with: what would have been.
     if let parent = branch.parent { return [.close, .compare(parent)] }
     let key = scene.keys.name(of: .compareBranch)
-    return [.problem("this is the branch you are on, and it left no other; \(key) on another one compares the two")]
+    return [.problem("This is the current branch. Select another one and press \(key) to compare.")]
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {

@@ -6,7 +6,7 @@ import TerminalUI
 struct ComparisonOverlay: Component {
   static let place = "a comparison"
   static let allOffers =
-    [KeyOffer.rows("scroll"), KeyOffer(.choose, label: "goes to where they part")] + KeyOffer.close() + KeyOffer.pages()
+    [KeyOffer.rows("scroll"), KeyOffer(.choose, label: "go to the divergence")] + KeyOffer.close() + KeyOffer.pages()
 
   let comparison: StateComparison
   var scrolling = Scrolling()
@@ -15,7 +15,7 @@ struct ComparisonOverlay: Component {
 
   var offers: [KeyOffer] {
     var offers = Self.allOffers
-    if comparison.parting == nil { offers[1].label = "goes to the first" }
+    if comparison.parting == nil { offers[1].label = "go to the first" }
     return offers
   }
 
@@ -27,16 +27,16 @@ struct ComparisonOverlay: Component {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
     let width = min(110, rect.width)
     var lines = [
-      StyledText(comparison.one.text, .heading, .bold) + StyledText("  against  ", .dim)
+      StyledText(comparison.one.text, .heading, .bold) + StyledText("  versus  ", .dim)
         + StyledText(comparison.other.text, .heading, .bold)
     ]
     if let moment = comparison.momentText { lines.append(StyledText(moment, .dim)) }
     if let parting = comparison.parting {
       lines += [StyledText(), StyledText(parting.text(comparison), .text)]
-      if let first = parting.differences.first { lines.append(StyledText("  there first: ", .dim) + StyledText(first.text, .conflict)) }
+      if let first = parting.differences.first { lines.append(StyledText("  first difference there: ", .dim) + StyledText(first.text, .conflict)) }
     }
     lines.append(StyledText())
-    if comparison.differences.isEmpty { lines.append(StyledText("the same in every respect", .success)) }
+    if comparison.differences.isEmpty { lines.append(StyledText("The two states are identical.", .success)) }
     if let first = comparison.differences.first {
       lines.append(StyledText("first difference  ", .dim) + StyledText(first.text, .conflict, .bold))
       lines += comparison.differences.dropFirst().map { StyledText("  \($0.text)", .text) }

@@ -6,7 +6,7 @@ import TerminalUI
 /// A search that goes on from the state under the cursor, while a person watches: how it gets on, and what it found.
 struct ExploreOverlay: Component {
   static let place = "a search"
-  static let allOffers = [KeyOffer.rows("scroll"), KeyOffer(.choose, label: "goes there")] + KeyOffer.close()
+  static let allOffers = [KeyOffer.rows("scroll"), KeyOffer(.choose, label: "go there")] + KeyOffer.close()
 
   /// How many steps are tried between two pictures: a few hundredths of a second.
   private static let transitionsPerPicture = 300
@@ -28,8 +28,8 @@ struct ExploreOverlay: Component {
   }
 
   var offers: [KeyOffer] {
-    if isRunning { return KeyOffer.close("stops") }
-    if canGoOn { return [KeyOffer(.choose, label: "searches on, to \(statesNext) states")] + KeyOffer.close() }
+    if isRunning { return KeyOffer.close("stop") }
+    if canGoOn { return [KeyOffer(.choose, label: "continue to \(statesNext) states")] + KeyOffer.close() }
     return schedule.isEmpty ? KeyOffer.close() : Self.allOffers
   }
 
@@ -60,7 +60,7 @@ struct ExploreOverlay: Component {
     if press.action == .choose { return search.report.counterexample.map { [.close, .follow($0)] } }
     guard press.action == .close else { return nil }
     if !isRunning { return [.close] }
-    let text = "the search was stopped after \(search.report.states) states; nothing was broken in them"
+    let text = "Search stopped after \(search.report.states) states. No violation found."
     return [.close, .say(Notice(text: text, kind: .information))]
   }
 
@@ -74,8 +74,8 @@ struct ExploreOverlay: Component {
   }
 
   private static let rules =
-    "Each message may arrive at any time, in any order, or never; nodes campaign, propose, crash and start again. Acknowledgements and votes "
-    + "follow at once. Clocks move only within the bounds. What is cut, held or down stays so."
+    "Messages can arrive at any time, in any order, or never. Nodes can campaign, propose, crash and restart. Acknowledgements and votes "
+    + "follow immediately. Clocks advance only within the bounds. Cut links, held messages and crashed nodes stay as they are."
 
   private var lines: [StyledText] {
     let report = search.report
@@ -89,7 +89,7 @@ struct ExploreOverlay: Component {
       StyledText(
         "\(report.states) states seen, \(report.frontier) still to expand, depth \(report.depth), \(report.transitions) steps tried", .text),
       StyledText("new states by ", .dim) + StyledText(report.coverage.isEmpty ? "nothing yet" : report.coverage, .text),
-      StyledText("within ", .dim) + StyledText("\(search.bounds), states ≤ \(statesMax)", .text),
+      StyledText("bounds: ", .dim) + StyledText("\(search.bounds), states ≤ \(statesMax)", .text),
     ]
     return lines
   }
@@ -98,10 +98,10 @@ struct ExploreOverlay: Component {
     let report = search.report
     if let found = report.counterexample {
       let steps = found.steps.count == 1 ? "1 step" : "\(found.steps.count) steps"
-      return StyledText("broken after \(steps): \(found.violation.checker): \(found.violation.explanation)", .conflict, .bold)
+      return StyledText("Violation after \(steps): \(found.violation.checker): \(found.violation.explanation)", .conflict, .bold)
     }
-    if isRunning { return StyledText("searching for a schedule that breaks a safety property", .text, .bold) }
-    if report.isExhausted { return StyledText("exhausted: no schedule within these bounds breaks a safety property", .success, .bold) }
-    return StyledText("not exhausted: nothing is broken in the first \(report.states) states", .text, .bold)
+    if isRunning { return StyledText("Searching for a schedule that violates an invariant.", .text, .bold) }
+    if report.isExhausted { return StyledText("Search complete: no schedule within these bounds violates an invariant.", .success, .bold) }
+    return StyledText("Search incomplete: no violation in the first \(report.states) states.", .text, .bold)
   }
 }

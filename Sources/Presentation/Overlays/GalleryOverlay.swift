@@ -28,10 +28,10 @@ struct GalleryItem: Hashable, Sendable {
 struct GalleryOverlay: ListComponent {
   static let place = "the gallery"
   static let allOffers =
-    [KeyOffer.rows("select"), KeyOffer(.choose, label: "opens it"), KeyOffer(.search, label: "searches")] + KeyOffer.close(opener: .gallery)
+    [KeyOffer.rows("select"), KeyOffer(.choose, label: "open"), KeyOffer(.search, label: "search")] + KeyOffer.close(opener: .gallery)
   static let opener = Opener(
     [.character("O")], .gallery, .program, "gallery",
-    "The gallery: scenarios and lessons that come with the program, each with one line."
+    "Browse the built-in scenarios and lessons."
   ) { _ in [.open(GalleryOverlay())] }
 
   /// The rows of what the selected one shows.
@@ -41,14 +41,14 @@ struct GalleryOverlay: ListComponent {
   private var filter = ListFilter()
 
   var isTyping: Bool { filter.isTyping }
-  var offers: [KeyOffer] { filter.offers(enter: "opens it") ?? Self.allOffers }
+  var offers: [KeyOffer] { filter.offers(enter: "open") ?? Self.allOffers }
 
   private var items: [GalleryItem] { GalleryItem.all.filter { filter.accepts("\($0.kind) \($0.name) \($0.summary)") } }
 
   func count(_ scene: Scene) -> Int { items.count }
 
   func take(_ row: Int, _ scene: Scene) -> [Order] {
-    guard items.indices.contains(row) else { return [.problem("nothing in the gallery has “\(filter.text ?? "")”")] }
+    guard items.indices.contains(row) else { return [.problem("Nothing in the gallery matches “\(filter.text ?? "")”.")] }
     let item = items[row]
     return [.replaceRun(item.kind == .lesson ? .lesson(item.name) : .scenario(item.name))]
   }

@@ -7,11 +7,11 @@ struct GlossaryOverlay: ListComponent {
   static let place = "the glossary"
   static let allOffers =
     [
-      KeyOffer.rows("select"), KeyOffer(fixed: "1-9", label: "goes to a word"), KeyOffer(.search, label: "searches"),
-      KeyOffer(.choose, label: "closes", place: .help),
+      KeyOffer.rows("select"), KeyOffer(fixed: "1-9", label: "related term"), KeyOffer(.search, label: "search"),
+      KeyOffer(.choose, label: "close", place: .help),
     ] + KeyOffer.close(opener: .glossary)
   static let opener = Opener(
-    [.character("V")], .glossary, .view, "words", "The glossary: every word that the program uses, and what it means."
+    [.character("V")], .glossary, .view, "glossary", "Open the glossary of terms."
   ) { _ in [.open(GlossaryOverlay())] }
 
   private static let listRows = 8
@@ -25,7 +25,7 @@ struct GlossaryOverlay: ListComponent {
   }
 
   var isTyping: Bool { filter.isTyping }
-  var offers: [KeyOffer] { filter.offers(enter: "closes") ?? Self.allOffers }
+  var offers: [KeyOffer] { filter.offers(enter: "close") ?? Self.allOffers }
 
   private var entries: [Glossary.Entry] {
     Glossary.entries.filter { entry in

@@ -6,7 +6,7 @@ struct InspectorOverlay: ReadingComponent {
   let backdrop: Backdrop = .logs
   static let allOffers = KeyOffer.reading(opener: .inspect)
   static let opener = Opener(
-    [.character("i"), .enter], .inspect, .view, "inspect", "Everything about what is under the cursor."
+    [.character("i"), .enter], .inspect, .view, "inspect", "Inspect the selected node and message."
   ) { _ in [.open(InspectorOverlay())] }
 
   static let width = 70

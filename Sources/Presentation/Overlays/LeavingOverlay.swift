@@ -2,15 +2,15 @@ import TerminalUI
 
 /// Whether to go on although something is not saved, or a lesson is open.
 struct LeavingOverlay: Component {
-  static let place = "the question before leaving"
+  static let place = "the quit confirmation"
   static let allOffers = [
-    KeyOffer(.quitAnyway, label: "quits"), KeyOffer(.saveFirst, label: "saves first"), KeyOffer(.stay, label: "stays"),
+    KeyOffer(.quitAnyway, label: "quit"), KeyOffer(.saveFirst, label: "save first"), KeyOffer(.stay, label: "cancel"),
     KeyOffer(.help, label: "help", place: .bar),
   ]
   static let bindings = [
-    KeyBinding(onTop: [.character("q"), .enter], .quitAnyway, "Where something is not saved: quit all the same."),
-    KeyBinding(onTop: [.character("s")], .saveFirst, "Where something is not saved: save it first."),
-    KeyBinding(onTop: [.escape, .character("n")], .stay, "Where a question is asked: no, stay."),
+    KeyBinding(onTop: [.character("q"), .enter], .quitAnyway, "With unsaved changes: quit anyway."),
+    KeyBinding(onTop: [.character("s")], .saveFirst, "With unsaved changes: save first."),
+    KeyBinding(onTop: [.escape, .character("n")], .stay, "In a confirmation: answer no."),
   ]
 
   /// What loses it; nil for the end of the program.
@@ -21,8 +21,8 @@ struct LeavingOverlay: Component {
 
   var offers: [KeyOffer] {
     var offers = Self.allOffers
-    if lesson != nil { offers[1] = KeyOffer(.gallery, label: "opens other lessons and scenarios") }
-    if opening != nil { offers[0] = KeyOffer(.choose, label: "opens it") }
+    if lesson != nil { offers[1] = KeyOffer(.gallery, label: "open the gallery") }
+    if opening != nil { offers[0] = KeyOffer(.choose, label: "open") }
     return offers
   }
 
@@ -39,14 +39,14 @@ struct LeavingOverlay: Component {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
     var line = 0
     if let lesson {
-      let lines = [StyledText("You leave the lesson \"\(lesson)\".", .text), StyledText("Your place in it is kept.", .explanation)]
+      let lines = [StyledText("You are leaving the lesson \"\(lesson)\".", .text), StyledText("Your progress is saved.", .explanation)]
       canvas.text("Leave?", lines, from: &line, width: 66, offers)
       return
     }
     let isOne = unsavedCount == 1
     let lines = [
-      StyledText("\(unsavedCount) thing\(isOne ? "" : "s") that you did \(isOne ? "is" : "are") not saved.", .text), StyledText(),
-      StyledText("Saved as a scenario, it can be opened, run and shared again.", .explanation),
+      StyledText("You have \(unsavedCount) unsaved change\(isOne ? "" : "s").", .text), StyledText(),
+      StyledText("Save the run as a scenario to reopen or share it later.", .explanation),
     ]
     canvas.text("Leave?", lines, from: &line, width: 66, offers)
   }

@@ -9,30 +9,30 @@ import TerminalUI
 struct LinksOverlay: Component {
   static let place = "the link matrix"
   private static let cutting = [
-    KeyOffer(.cutBothWays, label: "cut or mend", help: "Cut or mend the link both ways."),
-    KeyOffer(.cutOneWay, label: "one way only", help: "Cut or mend this direction only."),
+    KeyOffer(.cutBothWays, label: "cut or heal", help: "Cut or heal the link in both directions."),
+    KeyOffer(.cutOneWay, label: "one way only", help: "Cut or heal this direction only."),
   ]
   private static let moving = [KeyOffer.rows("row", place: .bar), KeyOffer(.columnLeft, .columnRight, label: "column", place: .bar)]
   private static let healing = [
-    KeyOffer(.isolate, label: "isolate the row's node", help: "Cut the row's node off from all others."),
-    KeyOffer(.heal, label: "heal all", help: "Mend every link."),
+    KeyOffer(.isolate, label: "isolate the row's node", help: "Isolate this row's node from all others."),
+    KeyOffer(.heal, label: "heal all", help: "Heal all links."),
   ]
   private static let messages = [
-    KeyOffer(.deliverLink, label: "deliver", help: "Deliver all messages that are on their way there."),
-    KeyOffer(.drop, label: "drop", help: "Lose them."), KeyOffer(.hold, label: "hold", help: "Hold them back."),
-    KeyOffer(.releaseLink, label: "release", help: "Let those go that are held back."),
+    KeyOffer(.deliverLink, label: "deliver", help: "Deliver all messages in flight on this link."),
+    KeyOffer(.drop, label: "drop", help: "Drop all messages on this link."), KeyOffer(.hold, label: "hold", help: "Hold all messages on this link."),
+    KeyOffer(.releaseLink, label: "release", help: "Release the held messages on this link."),
   ]
   static let allOffers = cutting + moving + healing + messages + KeyOffer.close("close", opener: .links)
   static let bindings = [
-    KeyBinding(onTop: [.enter, .character("b")], .cutBothWays, "In the link matrix: cut or mend both ways."),
-    KeyBinding(onTop: [.character(" ")], .cutOneWay, "In the link matrix: cut or mend one way."),
-    KeyBinding(onTop: [.character("i")], .isolate, "In the link matrix: cut the row's node off from all others."),
-    KeyBinding(onTop: [.character("e")], .deliverLink, "In the link matrix: deliver all messages of the link."),
-    KeyBinding(onTop: [.character("S")], .releaseLink, "In the link matrix: let all held messages of the link go."),
+    KeyBinding(onTop: [.enter, .character("b")], .cutBothWays, "In the link matrix: cut or heal both directions."),
+    KeyBinding(onTop: [.character(" ")], .cutOneWay, "In the link matrix: cut or heal one direction."),
+    KeyBinding(onTop: [.character("i")], .isolate, "In the link matrix: isolate the selected row's node."),
+    KeyBinding(onTop: [.character("e")], .deliverLink, "In the link matrix: deliver all messages on the link."),
+    KeyBinding(onTop: [.character("S")], .releaseLink, "In the link matrix: release the link's held messages."),
   ]
   static let opener = Opener(
     [.character("c")], .links, .network, "cut",
-    "The link matrix: cut and mend links in one direction or in both, or deliver all messages of a link."
+    "Open the link matrix to cut or heal links, or to deliver all messages on a link."
   ) { scene in [.open(LinksOverlay(isAlone: scene.run.nodeIDs.count < 2))] }
 
   /// Whether there is one node only, and so no link.
@@ -68,7 +68,7 @@ struct LinksOverlay: Component {
   }
 
   private func toggle(_ links: [Link], _ scene: Scene) -> [Order] {
-    guard links[0].from != links[0].to else { return [.problem("a node always reaches itself")] }
+    guard links[0].from != links[0].to else { return [.problem("A node can always reach itself.")] }
     return [.act(scene.view.links.isCut(from: links[0].from, to: links[0].to) ? .mend(links) : .cut(links))]
   }
 
@@ -81,7 +81,7 @@ struct LinksOverlay: Component {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
     if isAlone {
       let room = canvas.box("Links", offers, width: 64, height: 3)
-      canvas.write(StyledText("a cluster of one node has no links", .explanation), row: 0, in: room)
+      canvas.write(StyledText("A single-node cluster has no links.", .explanation), row: 0, in: room)
       return
     }
     let view = scene.view
@@ -101,7 +101,7 @@ struct LinksOverlay: Component {
     }
     writeImpairment(from: ids, row: ids.count + 1, in: room, on: &canvas, view)
     for (row, hints) in [
-      Self.cutting, Self.healing + KeyOffer.close("close"), Self.messages + [KeyOffer(fixed: "the messages", label: "there")],
+      Self.cutting, Self.healing + KeyOffer.close("close"), Self.messages + [KeyOffer(fixed: "all messages", label: "on it")],
     ].enumerated() {
       canvas.writeHints(hints, row: ids.count + 2 + row, in: room)
     }

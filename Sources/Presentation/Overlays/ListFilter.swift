@@ -35,7 +35,7 @@ struct ListFilter: Hashable, Sendable {
   func offers(enter label: String) -> [KeyOffer]? {
     guard isTyping else { return nil }
     return [
-      KeyOffer(fixed: "↑ ↓", label: "select"), KeyOffer(fixed: "Enter", label: label), KeyOffer(fixed: "Esc", label: "ends the search"),
+      KeyOffer(fixed: "↑ ↓", label: "select"), KeyOffer(fixed: "Enter", label: label), KeyOffer(fixed: "Esc", label: "end search"),
     ]
   }
 

@@ -5,11 +5,11 @@ import TerminalUI
 
 /// Changes of the membership, and what else is done to one node's log.
 struct MembersOverlay: ListComponent {
-  static let place = "the list of members"
-  static let allOffers = [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "does it")] + KeyOffer.close(opener: .members)
+  static let place = "the membership menu"
+  static let allOffers = [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "run")] + KeyOffer.close(opener: .members)
   static let opener = Opener(
     [.character("M")], .members, .cluster, "members",
-    "Add and remove members, change several at once, transfer the leadership, take snapshots, compact logs."
+    "Change the membership, transfer leadership, take a snapshot or compact a log."
   ) { scene in [.open(MembersOverlay(scene))] }
 
   private var choices: [(command: Command, help: String)]
@@ -19,20 +19,20 @@ struct MembersOverlay: ListComponent {
     let (node, ids) = (scene.selectedNode, scene.run.nodeIDs)
     // In a cluster that is full nobody can be added.
     let next = (1...NodeID(ClusterSettings.nodeCountMax)).first { !ids.contains($0) }
-    choices = [(.transfer(.id(node), nil), "hand the leadership to S\(node)")]
+    choices = [(.transfer(.id(node), nil), "transfer leadership to S\(node)")]
     if let next { choices += [(.add(next, nil), "add S\(next) as a voter"), (.learner(next, nil), "add S\(next) as a learner")] }
     choices += [(.add(node, nil), "make S\(node) a voter"), (.remove(node, nil), "remove S\(node) from the cluster")]
     if let next {
       let both = [MemberChange(kind: .add, node: next), MemberChange(kind: .remove, node: node)]
       choices += [
-        (.joint(JointChange(both)), "both in one joint change. The leader leaves the joint configuration by itself"),
-        (.joint(JointChange(both, transition: .jointExplicit)), "the same, and it stays joint until you leave"),
+        (.joint(JointChange(both)), "add and remove in one joint change, then leave the joint configuration automatically"),
+        (.joint(JointChange(both, transition: .jointExplicit)), "the same, but stay joint until you run leave"),
       ]
     }
     choices += [
       (.leave(), "leave the joint configuration"),
       (.snapshot(.id(node)), "take a snapshot at S\(node)"),
-      (.compact(.id(node), nil), "cut the log of S\(node) as far as allowed"),
+      (.compact(.id(node), nil), "compact S\(node)'s log as far as possible"),
     ]
   }
 

@@ -44,16 +44,16 @@ struct PromptOverlay: Component {
   var backdrop: Backdrop { kind == .command ? .dimmed : .visible }
 
   var offers: [KeyOffer] {
-    let ends = [KeyOffer(fixed: "Enter", label: submitLabel), KeyOffer(fixed: "Esc", label: "closes")]
-    return kind == .command ? [ends[0], KeyOffer(fixed: "Tab", label: "completes"), KeyOffer(fixed: "↑", label: "recalls"), ends[1]] : ends
+    let ends = [KeyOffer(fixed: "Enter", label: submitLabel), KeyOffer(fixed: "Esc", label: "close")]
+    return kind == .command ? [ends[0], KeyOffer(fixed: "Tab", label: "complete"), KeyOffer(fixed: "↑", label: "history"), ends[1]] : ends
   }
 
   private var submitLabel: String {
     switch kind {
-    case .propose: "proposes"
-    case .read: "reads"
-    case .command: "does it"
-    case .search: "searches"
+    case .propose: "propose"
+    case .read: "read"
+    case .command: "run"
+    case .search: "search"
     }
   }
 
@@ -92,7 +92,7 @@ struct PromptOverlay: Component {
     guard lines.count > 1 else { return nil }
     let shown = lines.prefix(8).map { "  " + ($0.count > 60 ? $0.prefix(59) + "…" : $0) }
     let more = lines.count > shown.count ? ["  and \(lines.count - shown.count) more"] : []
-    return QuestionOverlay("Run \(lines.count) pasted lines?", shown + more, yes: "runs them", [.lines(lines)])
+    return QuestionOverlay("Run \(lines.count) pasted lines?", shown + more, yes: "run", [.lines(lines)])
   }
 
   private func submit() -> [Order] {
@@ -126,6 +126,6 @@ struct PromptOverlay: Component {
       canvas.write(text, row: row, in: room)
       canvas.hit(room.row(row), .choice(row))
     }
-    canvas.writeHints([KeyOffer(fixed: "Tab", label: "completes")], row: height, in: room.columns(1))
+    canvas.writeHints([KeyOffer(fixed: "Tab", label: "complete")], row: height, in: room.columns(1))
   }
 }

@@ -5,9 +5,9 @@ struct QuestionOverlay: Component {
   static let place = "a question"
   static let allOffers = [
     KeyOffer(.confirm, label: "yes"), KeyOffer(.stay, label: "no"), KeyOffer(.help, label: "help", place: .bar),
-    KeyOffer(.leave, label: "no, and quit", place: .help),
+    KeyOffer(.leave, label: "answer no and quit", place: .help),
   ]
-  static let bindings = [KeyBinding(onTop: [.character("y")], .confirm, "Where a question is asked: yes, do it.")]
+  static let bindings = [KeyBinding(onTop: [.character("y")], .confirm, "In a confirmation: answer yes.")]
 
   let title: String
   let lines: [String]

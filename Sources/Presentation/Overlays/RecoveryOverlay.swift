@@ -5,20 +5,20 @@ import TerminalUI
 
 /// The recovery microscope: what the voters of an election reported, slot by slot, and what the new leader made of it (R9, R10).
 struct RecoveryOverlay: Component {
-  static let place = "the recovery microscope"
+  static let place = "the recovery view"
   let backdrop: Backdrop = .logs
   static let allOffers =
     [
-      KeyOffer(.columnLeft, .columnRight, label: "elections"), KeyOffer.rows("scroll"), KeyOffer(fixed: "1-9", label: "a node's answer"),
-      KeyOffer(.choose, label: "its end"),
+      KeyOffer(.columnLeft, .columnRight, label: "elections"), KeyOffer.rows("scroll"), KeyOffer(fixed: "1-9", label: "go to a vote"),
+      KeyOffer(.choose, label: "go to the end"),
     ] + KeyOffer.close(opener: .recovery)
   static let opener = Opener(
-    [.character("R")], .recovery, .view, "recovery", "The recovery microscope: what voters reported in an election, slot by slot."
+    [.character("R")], .recovery, .view, "recovery", "Show recovery: what the voters in an election reported for each index."
   ) { scene in
     if let refusal = scene.refusal(of: .recovery) { return refusal }
     let count = scene.run.recoveries.count
     guard count > 0 else {
-      return [.problem("no election up to here; \(scene.keys.name(of: .campaign)) lets the selected node start one")]
+      return [.problem("No election yet. Press \(scene.keys.name(of: .campaign)) to start one at the selected node.")]
     }
     return [.open(RecoveryOverlay(election: count - 1))]
   }
@@ -46,10 +46,10 @@ struct RecoveryOverlay: Component {
   /// Goes to the event in which a voter's answer reached the candidate.
   private static func go(toAnswerOf voter: NodeID, in report: RecoveryReport, _ keys: KeyMap) -> [Order] {
     let event = report.grants.first { $0.voter == voter }?.event ?? report.refusals.first { $0.voter == voter }?.event
-    guard let event else { return [.problem("S\(voter) gave no answer in this election")] }
-    let answer = "the answer of S\(voter) in the election of term \(report.term)"
-    let next = "\(keys.name(of: .why)) says why, \(keys.name(of: .recovery)) goes back"
-    return [.close, .seek(event), .say(Notice(text: "\(answer); \(next)", kind: .information))]
+    guard let event else { return [.problem("S\(voter) did not respond in this election.")] }
+    let answer = "This is S\(voter)'s response in term \(report.term)."
+    let next = "Press \(keys.name(of: .why)) to see why, or \(keys.name(of: .recovery)) to go back."
+    return [.close, .seek(event), .say(Notice(text: "\(answer) \(next)", kind: .information))]
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
@@ -64,7 +64,7 @@ struct RecoveryOverlay: Component {
 
   private func lines(_ recoveries: [RecoveryReport], _ scene: Scene, _ glyphs: GlyphSet) -> [StyledText] {
     guard !recoveries.isEmpty else {
-      return [StyledText("no election yet; \(scene.keys.name(of: .campaign)) lets the selected node start one", .dim)]
+      return [StyledText("No election yet. Press \(scene.keys.name(of: .campaign)) to start one at the selected node.", .dim)]
     }
     let report = recoveries[min(max(election, 0), recoveries.count - 1)]
     var lines = [StyledText(report.headline, .title, .bold), StyledText()]
@@ -72,13 +72,13 @@ struct RecoveryOverlay: Component {
     lines.append(StyledText())
     lines +=
       report.isFastPath
-      ? Self.slotLines(report, glyphs) : [StyledText("classic Raft: grants report nothing, the candidate's own log is all there is", .dim)]
+      ? Self.slotLines(report, glyphs) : [StyledText("In classic Raft, votes carry no entries. The new leader keeps its own log.", .dim)]
     if report.isFastPath && report.slots.isEmpty && report.grants.allSatisfy({ $0.reportedCount == 0 }) {
       lines += [
         StyledText(),
         StyledText(
-          "To see something recovered: crash a leader right after a fast commit, :drop all from it, and let another node stand. "
-            + "The scenario leader-dies-after-fast-commit does it (\(scene.keys.name(of: .gallery))).", .explanation),
+          "To see a recovery, crash the leader right after a fast commit, :drop all its messages, and start an election. "
+            + "The scenario leader-dies-after-fast-commit shows this. Press \(scene.keys.name(of: .gallery)) to find it in the gallery.", .explanation),
       ]
     }
     return lines
@@ -86,12 +86,12 @@ struct RecoveryOverlay: Component {
 
   private static func grantLines(_ report: RecoveryReport) -> [StyledText] {
     var lines = [
-      StyledText("grants  ", .dim)
+      StyledText("votes  ", .dim)
         + StyledText("\(report.grantCount) of \(report.quorum) needed", report.grantCount >= report.quorum ? .reached : .shortfall, .bold)
-        + StyledText("   the candidate's log ends at \(report.logEnd.index) of term \(report.logEnd.term)", .dim)
+        + StyledText("   the candidate's log ends at index \(report.logEnd.index), term \(report.logEnd.term)", .dim)
     ]
     for grant in report.grants {
-      let own = grant.messages.isEmpty ? "its own" : grant.messages.map { "message \($0)" }.joined(separator: ", ")
+      let own = grant.messages.isEmpty ? "own vote" : grant.messages.map { "message \($0)" }.joined(separator: ", ")
       let entries = grant.reportedCount == 1 ? "1 entry" : "\(grant.reportedCount) entries"
       lines.append(
         StyledText(
@@ -100,7 +100,7 @@ struct RecoveryOverlay: Component {
     }
     for refusal in report.refusals {
       let message = refusal.message.map { "   message \($0), event \(refusal.event)" } ?? ", event \(refusal.event)"
-      lines.append(StyledText("  \(nodeName(refusal.voter))  refuses\(message)", .messageLost))
+      lines.append(StyledText("  \(nodeName(refusal.voter))  rejects\(message)", .messageLost))
     }
     return lines
   }
@@ -109,13 +109,13 @@ struct RecoveryOverlay: Component {
     var lines: [StyledText] = []
     for slot in report.slots {
       lines.append(
-        StyledText("index \(slot.index)", .heading, .bold) + StyledText("   \(report.majority) equal reports force a value", .dim))
+        StyledText("index \(slot.index)", .heading, .bold) + StyledText("   \(report.majority) matching reports force a value", .dim))
       lines += slot.reports.map { line(of: $0) }
       lines += report.lateReports.filter { $0.index == slot.index }.map { line(of: $0, isLate: true) }
-      let verdict = slot.isByMajority ? "must be taken" : "may be taken"
+      let verdict = slot.isByMajority ? "must be chosen" : "may be chosen"
       var choice = StyledText("  \(glyphs.arrowRight) ", .dim)
       choice.append(EntryValue.quoted(tag: slot.choice.tag), .leaderApproved, .bold)
-      choice.append("  \(slot.choice.voters.count) of \(report.grantCount) reports, \(verdict); stamped with term \(slot.newTerm)", .text)
+      choice.append("  \(slot.choice.voters.count) of \(report.grantCount) reports, \(verdict); appended in term \(slot.newTerm)", .text)
       lines += [choice, StyledText()]
     }
     if let end = report.endIndex { lines += endLines(report, end) }
@@ -125,25 +125,25 @@ struct RecoveryOverlay: Component {
   /// Where the new leader's own entry stands, and what came too late to stand there.
   private static func endLines(_ report: RecoveryReport, _ end: LogIndex) -> [StyledText] {
     let late = report.lateReports.filter { $0.index >= end }
-    let who = late.isEmpty ? "nobody reports anything" : "no answer that counts reports anything"
-    return [StyledText("index \(end)   \(who): the no-op stands here", .dim)]
+    let who = late.isEmpty ? "no voter reported an entry" : "no counted vote reported an entry"
+    return [StyledText("index \(end)   \(who), so the no-op goes here", .dim)]
       + late.map { line(of: $0, isLate: true) + StyledText($0.index == end ? "" : ", for index \($0.index)", .dim) }
   }
 
   private static func line(of report: RecoveryReport.Report, isLate: Bool = false) -> StyledText {
     var line = StyledText("  \(nodeName(report.voter))  ", .text)
-    let entry = (report.tag ?? "?") + report.term.lowDigits
+    let entry = report.tag ?? "?"
     switch report.holding {
     case .nothing: line.append("nothing", .missing)
     case .selfApproved:
-      line.append("(\(entry))", .selfApproved)
+      line.append("( \(entry) )", .selfApproved)
       line.append("  self-approved", .dim)
     case .leaderApproved:
-      line.append("[\(entry)]", .leaderApproved)
-      line.append("  stale leader-approved, of term \(report.term)", .dim)
+      line.append("[ \(entry) t\(report.term) ]", .leaderApproved)
+      line.append("  stale, leader-approved in term \(report.term)", .dim)
     }
     let event = report.event.map { ", event \($0)" } ?? ""
-    line.append(report.message.map { "   by message \($0)\(event)" } ?? "   its own", .dim)
+    line.append(report.message.map { "   in message \($0)\(event)" } ?? "   own vote", .dim)
     if isLate { line.append("   too late to count", .warning) }
     return line
   }

@@ -2,12 +2,12 @@ import TerminalUI
 
 /// A token that opens the same state elsewhere. It stands from edge to edge, so that the mouse selects nothing else with it.
 struct ShareOverlay: Component {
-  static let place = "a token"
+  static let place = "the share dialog"
   static let allOffers = KeyOffer.reading()
 
   private static let help =
-    "This line opens the same state in another terminal. It is now in the clipboard, unless your terminal does not let programs write there. "
-    + "When you quit, the line is also printed in one piece."
+    "This command opens the same state in another terminal. It has been copied to the clipboard, if your terminal allows that. "
+    + "It is also printed on one line when you quit."
 
   let line: String
   var scrolling = Scrolling()

@@ -2,7 +2,7 @@ import TerminalUI
 
 /// A text to read, such as a rule.
 struct TextOverlay: ReadingComponent {
-  static let place = "a text"
+  static let place = "a text dialog"
   static let allOffers = KeyOffer.reading()
   static let width = 80
 

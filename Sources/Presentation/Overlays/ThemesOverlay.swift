@@ -3,7 +3,7 @@ import TerminalUI
 /// The themes, painted as the cursor moves.
 struct ThemesOverlay: ListComponent {
   static let place = "the list of themes"
-  static let allOffers = [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "takes it")] + KeyOffer.close(opener: .theme)
+  static let allOffers = [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "select")] + KeyOffer.close(opener: .theme)
 
   let names: [String]
   var cursor: ListCursor

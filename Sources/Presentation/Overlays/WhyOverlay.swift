@@ -5,14 +5,14 @@ import TerminalUI
 
 /// Why each line of an event happened; the selected one with its numbers, causes and rule.
 struct WhyOverlay: Component {
-  static let place = "the reasons"
+  static let place = "the explanation"
   let backdrop: Backdrop = .logs
   static let allOffers =
     [
-      KeyOffer.rows("lines"), KeyOffer(.pageDown, label: "scrolls"), KeyOffer(.choose, label: "or a number: to the cause"),
-    ] + KeyOffer.close(opener: .why) + [KeyOffer(.pageUp, label: "scrolls back", place: .help)]
+      KeyOffer.rows("lines"), KeyOffer(.pageDown, label: "scroll"), KeyOffer(.choose, label: "or 1-9 go to cause"),
+    ] + KeyOffer.close(opener: .why) + [KeyOffer(.pageUp, label: "scroll up", place: .help)]
   static let opener = Opener(
-    [.character("w")], .why, .view, "why", "Why this happened: the rule, the numbers that were compared, the causes."
+    [.character("w")], .why, .view, "why", "Explain this event: its rule, the numbers behind it and its causes."
   ) { scene in open(at: scene.run.cursor, scene.run, scene.keys) }
 
   private let whys: [Why]
@@ -29,7 +29,7 @@ struct WhyOverlay: Component {
 
   static func open(at event: Int, _ run: Run, _ keys: KeyMap) -> [Order] {
     guard let overlay = WhyOverlay(event: event, of: run) else {
-      return [.problem("this is the start of the run; \(keys.name(of: .forward)) continues")]
+      return [.problem("This is the start of the run. Press \(keys.name(of: .forward)) to step forward.")]
     }
     return [.open(overlay)]
   }
@@ -84,7 +84,7 @@ struct WhyOverlay: Component {
   private static func lines(_ why: Why) -> [StyledText] {
     var lines = [StyledText(why.paragraph, .text)]
     lines += why.arithmetic.map { StyledText("    ", .text) + StyledText($0, .match) }
-    if !why.causes.isEmpty { lines += [StyledText(), StyledText("because of", .dim)] }
+    if !why.causes.isEmpty { lines += [StyledText(), StyledText("caused by", .dim)] }
     for (position, cause) in why.causes.enumerated() {
       lines.append(
         StyledText("  \(position + 1) ", .text, .bold) + StyledText("event \(cause.event)  ", .dim) + StyledText(cause.text, .text))

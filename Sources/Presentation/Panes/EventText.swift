@@ -20,7 +20,7 @@ struct EventText {
   /// What stands where nothing has happened yet: the scenario's own title, whole, and how to go on.
   func startLines(width: Int) -> [StyledText] {
     let title = title.map { glyphs.show(StyledText($0, .text, .bold)).wrapped(toColumns: max(width, 1)) } ?? []
-    return title + [StyledText("the start of the run; \(keys.name(of: .forward)) continues", .dim)]
+    return title + [StyledText("Start of the run. Press \(keys.name(of: .forward)) to step forward.", .dim)]
   }
 
   /// A line with its number and its node.
@@ -45,7 +45,7 @@ struct EventText {
   }
 
   /// A rule by its name, and where to read the whole of it.
-  private func shortCitation(of rule: Rule) -> String { "\(rule.name), \(rule.title)   \(keys.name(of: .why)) says more" }
+  private func shortCitation(of rule: Rule) -> String { "\(rule.name), \(rule.title)   \(keys.name(of: .why)) for details" }
 
   func paint(of kind: LineKind) -> StyleRole {
     switch kind {

@@ -4,7 +4,7 @@ import TerminalUI
 
 /// What happened, in words with the reason, newest last; below it the rule behind the newest.
 struct EventsPane: Component, Hashable {
-  static let place = "the events"
+  static let place = "the Events pane"
   static let sees: Scene.Aspects = []
   static let allOffers = [KeyOffer.rows("events", place: .help).asInTable]
 

@@ -44,7 +44,7 @@ struct InspectorText {
   private func nodeLines(_ row: NodeRow) -> [StyledText] {
     let role: String = scene.cluster.nodes.first { $0.id == row.id }?.role.rawValue ?? ""
     var lines = [StyledText(nodeName(row.id), .heading, .bold) + StyledText("  \(role), term \(row.term)", .text)]
-    if role == "crashed" { lines.append(StyledText("This node is down. Below is what its disk holds.", .fault)) }
+    if role == "crashed" { lines.append(StyledText("This node is down. Its persisted state is shown below.", .fault)) }
     lines.append(field("vote", row.vote == noNode ? "none" : nodeName(row.vote)))
     lines.append(field("leader", row.leader == noNode ? "unknown" : nodeName(row.leader)))
     lines.append(field("commit", frontiers(row.commit, row.fast)))
@@ -53,7 +53,7 @@ struct InspectorText {
     if row.snapshotIndex > 1 { lines.append(field("snapshot", "at \(row.snapshotIndex)")) }
     if let progress = row.progress, row.id != view.leader { lines.append(field("progress", progress.text)) }
     for write in row.waitingWrites { lines.append(field("writes", write.text)) }
-    if let clock = row.electionClock { lines.append(field("times out", "after \(clock.timeoutTicks) ticks, \(clock.elapsedTicks) passed")) }
+    if let clock = row.electionClock { lines.append(field("election timeout", "\(clock.timeoutTicks) ticks, \(clock.elapsedTicks) elapsed")) }
     if let closure = row.fastClosure { lines.append(field("fast track", "closed: \(closure)")) }
     for proposal in row.pendingProposals {
       lines.append(field("proposing", "at \(proposal.index), attempt \(proposal.attempt)"))
@@ -77,14 +77,14 @@ struct InspectorText {
       StyledText("\(item.number) \(item.kind)", .heading, .bold)
         + StyledText("  \(nodeName(item.from)) \(glyphs.arrowRight) \(nodeName(item.to))", .text)
     ]
-    lines.append(field("says", item.text))
+    lines.append(field("content", item.text))
     if message.term > 0 { lines.append(field("term", "\(message.term)")) }
-    if message.index > 0 { lines.append(field("index", "\(message.index)" + (message.logTerm > 0 ? ", of term \(message.logTerm)" : ""))) }
+    if message.index > 0 { lines.append(field("index", "\(message.index)" + (message.logTerm > 0 ? ", term \(message.logTerm)" : ""))) }
     if !message.entries.isEmpty { lines.append(field("entries", message.entries.map { "\($0.index)" }.joined(separator: " "))) }
     if message.commit > 0 || message.fastCommit > 0 {
-      lines.append(field(view.fastPath ? "frontiers" : "commit", frontiers(message.commit, message.fastCommit)))
+      lines.append(field(view.fastPath ? "commit indexes" : "commit", frontiers(message.commit, message.fastCommit)))
     }
-    if message.reject { lines.append(StyledText("refuses", .warning)) }
+    if message.reject { lines.append(StyledText("rejects the request", .warning)) }
     lines.append(field("sent", item.delayText))
     if let status = item.statusText { lines.append(field("status", status)) }
     return lines
@@ -96,12 +96,12 @@ struct InspectorText {
     lines.append(field("voters", members.voters.map(nodeName).joined(separator: " ")))
     if !members.votersOutgoing.isEmpty { lines.append(field("outgoing", members.votersOutgoing.map(nodeName).joined(separator: " "))) }
     if !members.learners.isEmpty { lines.append(field("learners", members.learners.map(nodeName).joined(separator: " "))) }
-    if !members.learnersNext.isEmpty { lines.append(field("learners to be", members.learnersNext.map(nodeName).joined(separator: " "))) }
-    let outgoing = members.isJoint ? ", and \(members.classicQuorumOutgoing) of the outgoing half" : ""
+    if !members.learnersNext.isEmpty { lines.append(field("next learners", members.learnersNext.map(nodeName).joined(separator: " "))) }
+    let outgoing = members.isJoint ? ", and \(members.classicQuorumOutgoing) of the outgoing voters" : ""
     lines.append(
       field(
         "quorum" + fastOnly("s"), fastOnly("classic ") + "\(members.classicQuorum)\(outgoing)" + fastOnly(", fast \(members.fastQuorum)")))
-    if let pending = members.pending { lines.append(field("waits to be applied", "\(pending.tag) at \(pending.index)")) }
+    if let pending = members.pending { lines.append(field("pending change", "\(pending.tag) at \(pending.index)")) }
     if let barrier = members.barrier { lines.append(field("fast barrier", "\(barrier), not committed yet")) }
     return lines
   }

@@ -9,7 +9,7 @@ extension ClusterScreen {
   mutating func performCommand(_ line: String) {
     guard let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name) else { return perform(line: line) }
     // As it was typed: a file's name may have several spaces.
-    if !verb.perform(&self, line[name.endIndex...].trimmingSpaces) { problem("usage: \(verb.usage)   \(verb.help)") }
+    if !verb.perform(&self, line[name.endIndex...].trimmingSpaces) { problem("Usage: \(verb.usage)   \(verb.help)") }
   }
 
   /// Puts another run in the place of this one.
@@ -32,7 +32,7 @@ extension ClusterScreen {
     let line = "\(verb) \(node)"
     if ClusterOrder(line) == nil && (node != "leader" || run.leaderID == nil) { return false }
     if !order({ try $0.orders(for: line) }) {
-      problem("\(verb) is for real nodes while you watch them: fastraft serve --nodes 3 --allow-faults")
+      problem(":\(verb) needs a live cluster: fastraft serve --nodes 3 --allow-faults")
     }
     return true
   }

@@ -12,7 +12,7 @@ extension ClusterScreen {
       return
     }
     if let broken = run.cluster.violations.first {
-      problem("\(broken.checker) is broken already since event \(broken.event); go back before it (:goto \(max(broken.event - 1, 0)))")
+      problem("\(broken.checker) was already violated at event \(broken.event). Run :goto \(max(broken.event - 1, 0)) first.")
       return
     }
     playback.play.isPlaying = false
@@ -27,8 +27,8 @@ extension ClusterScreen {
     autosave.unsavedCount += 1
     bookmarks.undone = []
     showNewest()
-    let branch = leavesFuture ? "   on a new branch; the old future stays (\(keyName(of: .branches)))" : ""
-    notice = Notice(text: "violated: \(found.violation.checker): \(found.violation.explanation)" + branch, kind: .problem)
+    let branch = leavesFuture ? "   started a new branch (press \(keyName(of: .branches)) to list them)" : ""
+    notice = Notice(text: "Violated: \(found.violation.checker): \(found.violation.explanation)" + branch, kind: .problem)
   }
 
   /// Goes to the event that has broken a safety property, and says why.
@@ -45,7 +45,7 @@ extension ClusterScreen {
     let parts = words.split(separator: " ").map(String.init)
     if parts.count == 2, let one = Int(parts[0]), let other = Int(parts[1]) {
       guard (0...run.eventCount).contains(one), (0...run.eventCount).contains(other) else {
-        problem("this branch has the events 0 to \(run.eventCount)")
+        problem("This branch has events 0 to \(run.eventCount).")
         return true
       }
       show(run.compare(one, other))
@@ -53,7 +53,7 @@ extension ClusterScreen {
     }
     guard !words.isEmpty else { return false }
     guard let branch = run.branches.last(where: { $0.name == words || "\($0.id)" == words }) else {
-      problem("there is no branch \"\(words)\"; there are \(run.branches.map(\.name).joined(separator: ", "))")
+      problem("No branch named \"\(words)\". Branches: \(run.branches.map(\.name).joined(separator: ", "))")
       return true
     }
     compare(branch: branch.id)

@@ -32,7 +32,7 @@ extension ClusterScreen {
     if isTyping {
       handleOnTop(.paste(text))
     } else {
-      notice = Notice(text: "pasted text does nothing here; \(keyName(of: .command)) takes it as a command", kind: .information)
+      notice = Notice(text: "Pasted text was ignored. Press \(keyName(of: .command)) first to paste a command.", kind: .information)
     }
   }
 
@@ -119,15 +119,15 @@ extension ClusterScreen {
   private mutating func answerUnbound(_ key: KeyEvent) {
     guard let action = keyMap.action(for: key, in: .messages), let hint = keyMap.bindings.first(where: { $0.action == action })?.hint
     else {
-      problem("\(KeyName.text(key)) does nothing here; \(keyName(of: .help)) shows every key")
+      problem("\(KeyName.text(key)) does nothing here. Press \(keyName(of: .help)) for help.")
       return
     }
     focus.pane = .messages
     let isEmpty = run.messagesInFlight.isEmpty
     let next =
       isEmpty
-      ? "nothing is in flight" : "\(KeyName.text(key)) again: \(hint)   \(keyName(of: .rowDown)) \(keyName(of: .rowUp)) select"
-    notice = Notice(text: "The keys now act on the messages: \(next)", kind: .information)
+      ? "Nothing is in flight." : "Select with \(keyName(of: .rowDown)) \(keyName(of: .rowUp)), then press \(KeyName.text(key)) again (\(hint))."
+    notice = Notice(text: "Switched to Messages. \(next)", kind: .information)
   }
 
   private mutating func finish(_ pending: InputState.PendingLetter, _ key: KeyEvent) {
@@ -139,14 +139,14 @@ extension ClusterScreen {
     switch pending {
     case .mark:
       bookmarks.marks[letter] = Mark(branch: run.branch, event: run.cursor)
-      notice = Notice(text: "event \(run.cursor) is marked \(letter)", kind: .information)
+      notice = Notice(text: "Set mark \(letter) at event \(run.cursor).", kind: .information)
     case .jump:
       guard let mark = bookmarks.marks[letter] else {
-        notice = Notice(text: "nothing is marked \(letter)", kind: .problem)
+        notice = Notice(text: "Mark \(letter) is not set.", kind: .problem)
         return
       }
       go(to: mark)
-      notice = Notice(text: "back at mark \(letter)", kind: .information)
+      notice = Notice(text: "Jumped to mark \(letter).", kind: .information)
     }
   }
 
@@ -203,7 +203,7 @@ extension ClusterScreen {
     let (wasAtHead, wasLive) = (run.isAtHead, run.isAtLiveHead)
     var record = times > 1 ? run.act(input) : showing { $0.act(input) }
     for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.act(input) }
-    let branching = wasLive ? liveBranching : "   on a new branch; the old future stays (\(keyName(of: .branches)))"
+    let branching = wasLive ? liveBranching : "   started a new branch (press \(keyName(of: .branches)) to list them)"
     notice = Notice(text: ":\(command)" + (wasAtHead && !wasLive ? "" : branching), kind: .command)
     if input.isIntervention { autosave.unsavedCount += 1 }
     bookmarks.undone = []
@@ -218,8 +218,8 @@ extension ClusterScreen {
       performCommand(line)
       let hasFailed = notice?.kind == .problem
       guard hasFailed || stack.count != depth || !effects.isEmpty, number + 1 < lines.count else { continue }
-      let reason = hasFailed ? notice?.text ?? "" : "it has opened something"
-      problem("line \(number + 1) of \(lines.count): \(reason); the lines after it were not run")
+      let reason = hasFailed ? notice?.text ?? "" : "it opened a dialog or a file"
+      problem("Stopped at line \(number + 1) of \(lines.count), skipping the rest: \(reason)")
       return
     }
   }
@@ -254,7 +254,7 @@ extension ClusterScreen {
   private mutating func reportViolations(since event: Int) {
     guard let violation = run.violation(after: event) else { return }
     playback.play.isPlaying = false
-    notice = Notice(text: "violated: \(violation.checker): \(violation.explanation)", kind: .problem)
+    notice = Notice(text: "Violated: \(violation.checker): \(violation.explanation)", kind: .problem)
   }
 
   mutating func problem(_ text: String) { notice = Notice(text: text, kind: .problem) }

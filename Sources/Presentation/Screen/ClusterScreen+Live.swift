@@ -18,7 +18,7 @@ extension ClusterScreen {
     }
     if run.isAtLiveHead { state.read(run) }
     let missing = state.missingInputCount - (live?.missingInputCount ?? 0)
-    if missing > 0 { problem("This screen was too slow: \(missing) ticks, messages and requests of nodes are unknown.") }
+    if missing > 0 { problem("The screen fell behind and missed \(missing) ticks, messages and requests.") }
     live = state
     if !steps.isEmpty { settle() }
     return hasChanged
@@ -34,13 +34,13 @@ extension ClusterScreen {
     for step in steps { run.follow(step) }
     if isAtEnd {
       run.stopFollowing()
-      notice = Notice(text: "All \(run.branches[0].eventCount) events of the recordings are read.", kind: .information)
+      notice = Notice(text: "Loaded all \(run.branches[0].eventCount) recorded events.", kind: .information)
     }
     settle()
   }
 
   /// What became of the cluster when somebody acted in it.
-  var liveBranching: String { "   only in the simulation; \(keyName(of: .end)) returns to the cluster" }
+  var liveBranching: String { "   simulated only; press \(keyName(of: .end)) to return to the live cluster" }
 
   /// Asks real nodes to do something, if they take orders and the screen goes with them.
   ///
@@ -59,15 +59,15 @@ extension ClusterScreen {
     live?.orders.note(order)
     guard let live else { return }
     _ = follow([RecordedStep(node: order.nodes.first ?? focus.node, time: 0, event: order.event)], live)
-    notice = Notice(text: ":\(order)   at the real nodes", kind: .command)
+    notice = Notice(text: ":\(order)   applied to the live cluster", kind: .command)
   }
 
   /// Refuses to put another run in the place of a cluster that runs: its events would go there, and keys meant for that run would reach its nodes.
   ///
   /// - Returns: whether there is such a cluster.
   mutating func keepsToCluster() -> Bool {
-    let doing = isReadingRecordings ? "still reads recordings" : "watches real nodes"
-    if run.isLive { problem("This screen \(doing). Open scenarios and lessons in another terminal.") }
+    let doing = isReadingRecordings ? "Recordings are still loading" : "A live cluster is open"
+    if run.isLive { problem("\(doing). Open scenarios and lessons in another terminal.") }
     return run.isLive
   }
 
@@ -77,7 +77,7 @@ extension ClusterScreen {
   mutating func waitsForCluster() -> Bool {
     guard run.isAtLiveHead else { return false }
     playback.play.isPlaying = false
-    notice = Notice(text: "This is the newest event. The next one comes by itself.", kind: .information)
+    notice = Notice(text: "This is the latest event. Waiting for the cluster.", kind: .information)
     return true
   }
 
@@ -89,8 +89,8 @@ extension ClusterScreen {
     live?.isHeld = !isHeld
     let text =
       isHeld
-      ? "goes with the cluster again"
-      : "stands still while the cluster runs; \(keyName(of: .end)) goes with it again, \(keyName(of: .playPause)) plays on from here"
+      ? "Following the live cluster again."
+      : "View paused. Press \(keyName(of: .end)) to follow the cluster, or \(keyName(of: .playPause)) to play from here."
     notice = Notice(text: text, kind: .information)
     return true
   }
@@ -101,7 +101,7 @@ extension ClusterScreen {
   mutating func returnToCluster() -> Bool {
     guard run.isLive, run.branch != 0, run.isAtHead else { return false }
     run.checkout(0)
-    notice = Notice(text: "back at the cluster; what was simulated is a branch (\(keyName(of: .branches)))", kind: .information)
+    notice = Notice(text: "Back to the live cluster. Press \(keyName(of: .branches)) to find the simulated branch.", kind: .information)
     return true
   }
 }

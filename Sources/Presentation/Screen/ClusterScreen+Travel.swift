@@ -52,7 +52,7 @@ extension ClusterScreen {
     if waitsForCluster() { return false }
     let start = run.cursor
     guard let record = run.stepToMilestone(eventCountMax: Self.eventCountToMilestoneMax) else {
-      notice = Notice(text: "nothing new would happen by itself: \(keyName(of: .propose)) proposes a value", kind: .information)
+      notice = Notice(text: "Nothing new is going to happen. Press \(keyName(of: .propose)) to propose a value.", kind: .information)
       return false
     }
     notice = Notice(text: ":step \(run.cursor - start)", kind: .command)
@@ -62,7 +62,7 @@ extension ClusterScreen {
 
   private mutating func goToPreviousMilestone() {
     guard let event = run.previousMilestone(before: run.cursor) else {
-      notice = Notice(text: "no milestone before this event", kind: .information)
+      notice = Notice(text: "There is no earlier milestone.", kind: .information)
       return
     }
     run.seek(to: event)
@@ -78,19 +78,19 @@ extension ClusterScreen {
     var event = run.cursor
     while event > 0, run.input(of: event)?.isIntervention != true { event -= 1 }
     guard event > 0, let input = run.input(of: event) else {
-      if run.settings.isRecorded { return problem("what real nodes did cannot be undone; \(keyName(of: .back)) looks back at it") }
-      problem("nothing to undo: nobody has intervened before this event")
+      if run.settings.isRecorded { return problem("Events from real nodes cannot be undone. Press \(keyName(of: .back)) to step back.") }
+      problem("Nothing to undo.")
       return
     }
     bookmarks.undone.append(Mark(branch: run.branch, event: event))
     let command = Command(for: input)
     run.seek(to: event - 1)
-    notice = Notice(text: "before :\(command)   \(keyName(of: .redo)) goes forward again", kind: .information)
+    notice = Notice(text: "Undid :\(command). Press \(keyName(of: .redo)) to redo.", kind: .information)
   }
 
   mutating func redo() {
     guard let mark = bookmarks.undone.popLast() else {
-      problem("nothing to redo")
+      problem("Nothing to redo.")
       return
     }
     go(to: mark)
@@ -110,23 +110,23 @@ extension ClusterScreen {
 
   private mutating func tellPlay() {
     notice = Notice(
-      text: playback.play.isPlaying ? "playing, \(playback.play.text)" : "paused; speed \(playback.play.text)", kind: .information)
+      text: playback.play.isPlaying ? "Playing at \(playback.play.text)." : "Paused. Speed: \(playback.play.text).", kind: .information)
   }
 
   /// Looks for the search text among the events, from the cursor on, and behind the last event from the first one again; backwards likewise.
   mutating func search(forward: Bool) {
     guard !input.searchText.isEmpty else {
-      problem("nothing to search for yet: \(keyName(of: .search)) asks")
+      problem("No search yet. Press \(keyName(of: .search)) to search.")
       return
     }
     let (earlier, later) = ((0..<run.cursor).dropLast(), run.cursor..<run.eventCount)
     if let event = eventMatching(in: forward ? later : earlier, forward: forward) {
       goToMatch(event, more: "")
     } else if let event = eventMatching(in: forward ? earlier : later, forward: forward) {
-      goToMatch(event, more: forward ? ", from the first event again" : ", from the last event again")
+      goToMatch(event, more: forward ? ", wrapped to the start" : ", wrapped to the end")
     } else {
       let isHere = eventMatching(in: max(0, run.cursor - 1)..<run.cursor, forward: true) != nil
-      problem("\"\(input.searchText)\" is in no \(isHere ? "other " : "")event")
+      problem("No \(isHere ? "other " : "")event matches \"\(input.searchText)\".")
     }
   }
 

@@ -125,7 +125,7 @@ public struct ClusterScreen: Sendable {
   mutating func stopForViolation(_ record: EventRecord) {
     playback.play.isPlaying = false
     guard let violation = record.violations.first else { return }
-    notice = Notice(text: "violated: \(violation.checker): \(violation.explanation)", kind: .problem)
+    notice = Notice(text: "Violated: \(violation.checker): \(violation.explanation)", kind: .problem)
   }
 
   /// Starts over with a scenario that was read from a file.
@@ -152,7 +152,7 @@ public struct ClusterScreen: Sendable {
   public mutating func askToReplace(file path: String, with text: String) {
     open(
       QuestionOverlay(
-        "Replace it?", ["\(path) exists already.", "What is in it now would be lost."], yes: "replaces it",
+        "Replace the file?", ["\(path) already exists.", "Its contents will be overwritten."], yes: "replace",
         [.ask(.replace(path: path, text: text))]))
   }
 

@@ -22,17 +22,17 @@ extension Scene {
 
   /// Lets the selected node start an election.
   var campaign: [Order] {
-    atSelected(.campaign(selectedNode), whileAlive: true, "is down and cannot campaign; \(keys.name(of: .restart)) restarts it")
+    atSelected(.campaign(selectedNode), whileAlive: true, "is down and cannot campaign. Press \(keys.name(of: .restart)) to restart it.")
   }
 
   /// Crashes the selected node.
-  var crash: [Order] { atSelected(.crash(selectedNode, .now), whileAlive: true, "is down already; \(keys.name(of: .restart)) restarts it") }
+  var crash: [Order] { atSelected(.crash(selectedNode, .now), whileAlive: true, "is already down. Press \(keys.name(of: .restart)) to restart it.") }
 
   /// Restarts the selected node; where that one runs, the only one that is down.
   var restart: [Order] {
     let down = view.rows.filter { !$0.isAlive }
     if selectedRow?.isAlive == true, down.count == 1 { return [.act(.restart(down[0].id))] }
-    return atSelected(.restart(selectedNode), whileAlive: false, "runs; \(keys.name(of: .crash)) crashes it")
+    return atSelected(.restart(selectedNode), whileAlive: false, "is already running. Press \(keys.name(of: .crash)) to crash it.")
   }
 
   /// An input for the selected node while it is up, or while it is down; otherwise why not.
@@ -43,7 +43,7 @@ extension Scene {
   /// Crashes the leader.
   var crashOfLeader: [Order] {
     guard let leader = run.leaderID else {
-      return [.problem("no leader to kill; \(keys.name(of: .campaign)) lets the selected node start an election")]
+      return [.problem("There is no leader to crash. Press \(keys.name(of: .campaign)) to start an election.")]
     }
     return [.act(.crash(leader, .now))]
   }
@@ -51,7 +51,7 @@ extension Scene {
   /// Lets new proposals go the other way than now.
   var trackSwitch: [Order] {
     guard view.fastPath else {
-      return [.problem("this cluster runs without the fast track for its whole life (R17); start without --classic")]
+      return [.problem("This cluster has no fast track (R17). Start fastraft without --classic.")]
     }
     return [.act(.fastProposals(!view.fastProposalsOn))]
   }
@@ -62,7 +62,7 @@ extension Scene {
     let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map(\.id)
     let first = followers.contains(selectedNode) ? selectedNode : followers.first
     guard let first, let second = followers.first(where: { $0 > first }) ?? followers.first(where: { $0 != first }) else {
-      return [.problem("contention takes two live followers")]
+      return [.problem("Contention needs two running followers.")]
     }
     let values = run.suggestedValues(count: 2)
     return [.perform(.contend(zip([first, second], values).map { Contender(node: .id($0), value: $1) }))]

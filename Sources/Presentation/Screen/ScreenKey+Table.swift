@@ -13,36 +13,36 @@ extension ScreenKey {
   private static let time: [ScreenKey] = [
     KeyBinding(
       [.character("l"), .right], .forward, .time, "step",
-      "One event forward. At the end of the run, the oldest message arrives, or all clocks tick."
+      "Step forward one event. At the end of the run, deliver the oldest message or tick all clocks."
     )
     .travelling { $0.stepForward($1 ?? 1) },
-    KeyBinding([.character("h"), .left], .back, .time, "back", "One event back. A number before the key repeats it.")
+    KeyBinding([.character("h"), .left], .back, .time, "back", "Step back one event. Type a number first to repeat.")
       .travelling { $0.run.seek(to: $0.run.cursor - ($1 ?? 1)) },
     KeyBinding(
       [.character("L")], .nextMilestone, .time, "next milestone",
-      "Forward to the next election, decision, commit or fault. At the end, the run continues until there is one."
+      "Jump to the next election, decision, commit or fault. At the end of the run, simulate until one occurs."
     )
     .travelling { $0.goForward(milestones: $1 ?? 1) },
-    KeyBinding([.character("H")], .previousMilestone, .time, "previous milestone", "Back to the previous one.")
+    KeyBinding([.character("H")], .previousMilestone, .time, "previous milestone", "Jump to the previous election, decision, commit or fault.")
       .travelling { $0.goBack(milestones: $1 ?? 1) },
-    KeyBinding([.character("g"), .home], .start, .time, "start", "To the start of the run. With a number, to that event.")
+    KeyBinding([.character("g"), .home], .start, .time, "start", "Go to the start of the run. Type a number first to go to that event.")
       .travelling { $0.run.seek(to: $1 ?? 0) },
-    KeyBinding([.character("G"), .end], .end, .time, "end", "To the end of the run.")
+    KeyBinding([.character("G"), .end], .end, .time, "end", "Go to the end of the run.")
       .travelling { $0.goToEnd(or: $1) },
-    KeyBinding([.character(" ")], .playPause, .time, "play", "Play and pause: time passes, messages arrive by themselves.")
+    KeyBinding([.character(" ")], .playPause, .time, "play", "Play or pause. While playing, time passes and messages are delivered.")
       .once { $0.playOrPause() },
     KeyBinding([.character("[")], .slower, .time, "slower", "Play more slowly.")
       .once { $0.changeSpeed(by: -1) },
     KeyBinding([.character("]")], .faster, .time, "faster", "Play faster.")
       .once { $0.changeSpeed(by: 1) },
-    KeyBinding([.character("u")], .undo, .time, "undo", "Back to before the last intervention. Nothing is lost.")
+    KeyBinding([.character("u")], .undo, .time, "undo", "Undo your last action. Its events are kept.")
       .travelling { screen, _ in screen.undo() },
-    KeyBinding([.control("r")], .redo, .time, "redo", "Forward again to after it.")
+    KeyBinding([.control("r")], .redo, .time, "redo", "Redo.")
       .travelling { screen, _ in screen.redo() },
     KeyBinding([.character("m")], .mark, .time, "mark", "Mark this event with a letter.")
-      .travelling { screen, _ in screen.ask(.mark, "mark event \(screen.run.cursor) with which letter?") },
+      .travelling { screen, _ in screen.ask(.mark, "Press a letter to mark event \(screen.run.cursor).") },
     KeyBinding([.character("'")], .jump, .time, "jump", "Jump to a mark.")
-      .travelling { screen, _ in screen.ask(.jump, "jump to which mark?") },
+      .travelling { screen, _ in screen.ask(.jump, "Press the letter of the mark to jump to.") },
     .opening(BranchesOverlay.opener),
   ]
 
@@ -51,30 +51,30 @@ extension ScreenKey {
       .asking {
         $0.askingForValue
       },
-    KeyBinding([.character("P")], .contend, .cluster, "contend", "Two nodes propose at once, for the same index.")
+    KeyBinding([.character("P")], .contend, .cluster, "contend", "Propose at two nodes at once, competing for the same index.")
       .asking {
         $0.contention
       },
-    KeyBinding([.character("o")], .read, .cluster, "read", "Read a key, linearizably, at the selected node.")
+    KeyBinding([.character("o")], .read, .cluster, "read", "Do a linearizable read at the selected node.")
       .asking { $0.askingForKey },
     KeyBinding(
-      [.character("K")], .killLeader, .cluster, "kill leader", "Crash the leader: its memory is lost, its disk stays."
+      [.character("K")], .killLeader, .cluster, "crash leader", "Crash the leader. It loses its memory but keeps its disk."
     )
     .asking { $0.crashOfLeader },
     KeyBinding([.character("x")], .crash, .cluster, "crash", "Crash the selected node.")
       .asking { $0.crash },
     KeyBinding([.character("X")], .restart, .cluster, "restart", "Restart the selected node from its disk.")
       .asking { $0.restart },
-    KeyBinding([.character("t")], .campaign, .cluster, "elect", "Let the selected node time out: it starts an election.")
+    KeyBinding([.character("t")], .campaign, .cluster, "elect", "Start an election at the selected node.")
       .asking {
         $0.campaign
       },
-    KeyBinding([.character(".")], .tick, .cluster, "tick", "Let all nodes tick once: heartbeats, timeouts, retries.")
+    KeyBinding([.character(".")], .tick, .cluster, "tick", "Tick all nodes once. Ticks drive heartbeats, timeouts and retries.")
       .asking {
         [.act(.tick(nil), times: $0.repeatsAtOnce)]
       },
     KeyBinding(
-      [.character("S")], .stepNode, .cluster, "step node", "Step only the selected node: its oldest message arrives, or its clock ticks."
+      [.character("S")], .stepNode, .cluster, "step node", "Step only the selected node: deliver its oldest message or tick its clock."
     )
     .asking { [.perform(.step($0.repeatsAtOnce, .id($0.selectedNode)))] },
     KeyBinding(
@@ -88,26 +88,26 @@ extension ScreenKey {
   private static let network: [ScreenKey] = [
     .opening(PartitionOverlay.opener),
     .opening(LinksOverlay.opener),
-    KeyBinding([.character("C")], .heal, .network, "heal", "Mend every link.")
+    KeyBinding([.character("C")], .heal, .network, "heal", "Heal all links.")
       .asking { _ in [.perform(.heal())] },
     KeyBinding([.enter], .deliver, .network, "deliver", "Deliver the selected message now.", panes: [.messages]).answeredByPane,
-    KeyBinding([.character("d")], .drop, .network, "drop", "Lose the selected message.", panes: [.messages]).answeredByPane,
-    KeyBinding([.character("D")], .duplicate, .network, "duplicate", "Send the selected message a second time.", panes: [.messages])
+    KeyBinding([.character("d")], .drop, .network, "drop", "Drop the selected message.", panes: [.messages]).answeredByPane,
+    KeyBinding([.character("D")], .duplicate, .network, "duplicate", "Duplicate the selected message.", panes: [.messages])
       .answeredByPane,
-    KeyBinding([.character("s")], .hold, .network, "hold", "Hold the selected message back, or let it go again.", panes: [.messages])
+    KeyBinding([.character("s")], .hold, .network, "hold", "Hold or release the selected message.", panes: [.messages])
       .answeredByPane,
-    KeyBinding([.character("r")], .reorder, .network, "reorder", "Let the selected message arrive last.", panes: [.messages])
+    KeyBinding([.character("r")], .reorder, .network, "reorder", "Move the selected message to the end of the queue.", panes: [.messages])
       .answeredByPane,
     KeyBinding(
-      [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. A number multiplies that.", panes: [.messages]
+      [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. Type a number first to multiply the delay.", panes: [.messages]
     )
     .answeredByPane,
-    KeyBinding([.character(",")], .cause, .network, "cause", "Go from the selected message to the one that led to it.", panes: [.messages])
+    KeyBinding([.character(",")], .cause, .network, "cause", "Go to the message that caused the selected one.", panes: [.messages])
       .answeredByPane,
   ]
 
   private static let view: [ScreenKey] = [
-    KeyBinding([.character("E")], .enlarge, .view, "enlarge", "Give the messages the whole screen, or go back.")
+    KeyBinding([.character("E")], .enlarge, .view, "enlarge", "Toggle full screen for the Messages pane.")
       .once { $0.focus.toggleEnlargedMessages() },
     KeyBinding([.character("Y")], .events, .view, "events", "Show or hide the list of events.")
       .once { $0.focus.toggleEvents() },
@@ -117,9 +117,9 @@ extension ScreenKey {
     ).answeredByPane,
     KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Show more detail.", panes: [.messages]).answeredByPane,
     KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Show more history.", panes: [.messages]).answeredByPane,
-    KeyBinding([.character("j"), .down], .rowDown, .view, "down", "Next row: node, message, event or index.")
+    KeyBinding([.character("j"), .down], .rowDown, .view, "down", "Select the next node, message, event or index.")
       .doing { $0.selectNode(by: $1.count ?? 1) },
-    KeyBinding([.character("k"), .up], .rowUp, .view, "up", "Previous row.")
+    KeyBinding([.character("k"), .up], .rowUp, .view, "up", "Select the previous row.")
       .doing { $0.selectNode(by: -($1.count ?? 1)) },
     KeyBinding([.tab], .nextPane, .view, "pane", "Next pane.")
       .once { $0.moveFocus(by: 1) },
@@ -129,13 +129,13 @@ extension ScreenKey {
     KeyBinding([.character(">"), .pageDown], .newerIndexes, .view, "newer", "Scroll the logs to higher indexes.").answeredByPane,
     .opening(LegendOverlay.opener),
     .opening(GlossaryOverlay.opener),
-    KeyBinding([.character("J")], .names, .view, "names", "Name messages as the Raft paper does, or as etcd/raft does.")
+    KeyBinding([.character("J")], .names, .view, "names", "Switch message names between the Raft paper's and etcd/raft's.")
       .once { $0.changeNames() },
-    KeyBinding([.character("/")], .search, .view, "search", "Search the events for a text.")
+    KeyBinding([.character("/")], .search, .view, "search", "Search the events.")
       .once { $0.open(PromptOverlay(.search, suggestion: $0.input.searchText)) },
-    KeyBinding([.character("n")], .searchNext, .view, "next", "Next event with that text.")
+    KeyBinding([.character("n")], .searchNext, .view, "next", "Go to the next match.")
       .once { $0.search(forward: true) },
-    KeyBinding([.character("N")], .searchPrevious, .view, "previous", "Previous event with that text.")
+    KeyBinding([.character("N")], .searchPrevious, .view, "previous", "Go to the previous match.")
       .once { $0.search(forward: false) },
     .opening(InspectorOverlay.opener),
     .opening(WhyOverlay.opener),
@@ -144,34 +144,34 @@ extension ScreenKey {
   ]
 
   private static let program: [ScreenKey] = [
-    KeyBinding([.character("y")], .share, .program, "share", "A token that opens this very state in another terminal: fastraft TOKEN.")
+    KeyBinding([.character("y")], .share, .program, "share", "Copy a token for this state. Open it elsewhere with fastraft TOKEN.")
       .once { $0.share() },
     KeyBinding(
       [.character("e")], .export, .program, "export",
-      "Write the run as a web page, JSON lines, ShiViz, Mermaid or asciicast, the screen as SVG or text."
+      "Export the run as a web page, JSON lines, ShiViz, Mermaid or asciicast, or the screen as SVG or text."
     )
     .once { $0.open(PromptOverlay(.command, text: "export ")) },
     KeyBinding(
-      [.character(":")], .command, .program, "command", "The command palette. Tab completes a word, and Up brings back earlier commands."
+      [.character(":")], .command, .program, "command", "Open the command palette. Tab completes a word, and Up recalls earlier commands."
     )
     .once { $0.open(PromptOverlay(.command)) },
     .opening(GalleryOverlay.opener),
     Presenter.opener.once { $0.present(!$0.presenter.isOn) },
     KeyBinding(
       [.character("A")], .autoplay, .program, "autoplay",
-      "Play the recorded run by itself, with pauses at what matters. The key for play pauses and resumes."
+      "Play the recorded run automatically, pausing at important events. The play key pauses and resumes."
     )
     .once { $0.autoplay(!$0.playback.autoplay.isOn) },
     KeyBinding([.character("T")], .theme, .program, "theme", "Choose a theme.")
       .once { $0.open(ThemesOverlay(names: $0.preferences.themeNames, current: $0.preferences.themeName)) },
-    KeyBinding([.character("?"), .function(1)], .help, .program, "help", "This help.")
+    KeyBinding([.character("?"), .function(1)], .help, .program, "help", "Show this help.")
       .once { $0.openHelp() },
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
-      "Leave what is open. At the top level it quits, which Esc never does. It asks first when something is not saved."
+      "Close the current view, or quit from the main screen (Esc never quits). Asks first if there are unsaved changes."
     )
     .doing { $0.leave(by: $1.key) },
-    KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit at once.")
+    KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit without asking.")
       .once { $0.effects.append(.quit) },
   ]
 }

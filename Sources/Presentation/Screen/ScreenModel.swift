@@ -42,7 +42,7 @@ extension ScreenModel {
   /// The answer is no.
   public mutating func offer(unsavedSession path: String) {}
   /// The answer is no.
-  public mutating func askToReplace(file path: String, with text: String) { report(problem: "\(path): exists already") }
+  public mutating func askToReplace(file path: String, with text: String) { report(problem: "\(path): already exists") }
 }
 
 extension ClusterScreen: ScreenModel {}

@@ -51,7 +51,7 @@ extension ScreenVerb {
 
   /// A verb that takes `on` or `off`. The action gets nil for neither.
   static func switching(_ name: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, Bool?) -> Void) -> ScreenVerb {
-    ScreenVerb(usage: "\(name) [on|off]", help: help + " Without on or off, it switches.") { screen, word in
+    ScreenVerb(usage: "\(name) [on|off]", help: help + " Toggles if you omit on or off.") { screen, word in
       guard ["", "on", "off"].contains(word) else { return false }
       act(&screen, word.isEmpty ? nil : word == "on")
       return true

@@ -47,9 +47,9 @@ extension ClusterScreen {
     // A file name that wraps in the middle is hard to copy, so it gets its own line.
     let parts: [Substring] = path.split(separator: "/", omittingEmptySubsequences: false)
     let lines: [String] = [
-      "The last session ended before it was saved.", "It is in the file \(parts.last ?? "")",
-      "in the folder \(parts.dropLast().joined(separator: "/"))",
+      "The last session ended before it was saved.", "File: \(parts.last ?? "")",
+      "Folder: \(parts.dropLast().joined(separator: "/"))",
     ]
-    open(QuestionOverlay("Resume your last session?", lines, yes: "opens it", [.ask(.open(path: path))]))
+    open(QuestionOverlay("Resume your last session?", lines, yes: "open", [.ask(.open(path: path))]))
   }
 }

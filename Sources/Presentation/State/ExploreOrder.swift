@@ -9,7 +9,7 @@ struct ExploreOrder: Hashable, Sendable {
 
   /// The settings by name, with what they mean.
   static let settings: [(name: String, help: String)] =
-    OnwardBounds.Setting.allCases.map { ($0.rawValue, $0.help) } + [("states", "the most states to meet")]
+    OnwardBounds.Setting.allCases.map { ($0.rawValue, $0.help) } + [("states", "the maximum number of states to visit")]
 
   /// No more fit into the memory of most machines.
   static let statesRange = 1...2_000_000

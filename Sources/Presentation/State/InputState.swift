@@ -8,7 +8,7 @@ struct InputState: Sendable {
     case jump
 
     var offers: [KeyOffer] {
-      [KeyOffer(fixed: "a-z", label: self == .mark ? "names the mark" : "jumps to the mark"), KeyOffer(fixed: "Esc", label: "cancels")]
+      [KeyOffer(fixed: "a-z", label: self == .mark ? "set mark" : "jump to mark"), KeyOffer(fixed: "Esc", label: "cancel")]
     }
   }
 

@@ -54,7 +54,7 @@ public struct LiveState: Hashable, Sendable {
     if !isAtHead { return "past" }
     let words = orders.words
     if let first = words.first { return "live, \(first)" + (words.count > 1 ? " +\(words.count - 1)" : "") }
-    if lagMilliseconds < Self.lagShownMilliseconds { return takesOrders ? "live, keys act" : "live" }
+    if lagMilliseconds < Self.lagShownMilliseconds { return takesOrders ? "live, faults on" : "live" }
     return lagMilliseconds < 10_000 ? "live, \(Double(lagMilliseconds / 100) / 10) s late" : "live, \(lagMilliseconds / 1000) s late"
   }
 }

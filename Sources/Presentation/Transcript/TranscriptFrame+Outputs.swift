@@ -21,7 +21,7 @@ extension TranscriptFrame {
     firstLine = first
     let shown = lines[first..<min(first + height, lines.count)]
     let note = lines.count > height ? "\(first + 1) to \(first + shown.count) of \(lines.count)" : ""
-    let rooms = [("Expected, from the file", halves[0]), ("Ours", halves[1])].map { title, half in
+    let rooms = [("Expected", halves[0]), ("Actual", halves[1])].map { title, half in
       Panel(title, note: note).draw(in: half, glyphs: glyphs, on: &canvas.buffer)
     }
     for (row, line) in shown.enumerated() {

@@ -96,7 +96,7 @@ public struct TranscriptScreen: ScreenModel, Sendable {
       canvas.drawKeyBar(TranscriptViewer.offers, in: canvas.bounds.row(size.height - 1))
       if var line = helpLine {
         let lines = HelpOverlay.lines(TranscriptViewer.offers, keyMap, glyphs)
-        canvas.text("Help", lines, from: &line, width: 64, [KeyOffer(fixed: "any key", label: "closes")])
+        canvas.text("Help", lines, from: &line, width: 64, [KeyOffer(fixed: "any key", label: "close")])
       }
     }
     hits = canvas.hits

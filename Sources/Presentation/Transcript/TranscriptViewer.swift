@@ -59,7 +59,7 @@ struct TranscriptViewer: Sendable {
   private mutating func goToDifference(after: Bool) {
     let all = steps.indices.filter { !steps[$0].passed }
     guard let step = after ? all.first(where: { $0 > cursor }) : all.last(where: { $0 < cursor }) else {
-      notice = all.isEmpty ? "no directive differs" : "no directive differs \(after ? "further on" : "before this one")"
+      notice = all.isEmpty ? "All directives match." : "No \(after ? "later" : "earlier") directive differs."
       return
     }
     go(to: step)

@@ -24,7 +24,7 @@ struct Start {
     if file.hasPrefix("fastraft1.") {
       let opened = try Self.opened(file)
       run = opened.run
-      title = "shared at event \(run.cursor) of \(run.eventCount)" + (opened.isOfOtherVersion ? " by another version" : "")
+      title = "shared at event \(run.cursor) of \(run.eventCount)" + (opened.isOfOtherVersion ? " from another version" : "")
       problem = opened.difference
       return
     }

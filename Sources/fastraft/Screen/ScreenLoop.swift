@@ -41,7 +41,7 @@ struct ScreenLoop<Model: ScreenModel> {
         environment[$0]
       }
     } catch {
-      if case .typeCannotBeDrawnOn = error, model is ClusterScreen { throw Failure.unusable("\(error); --plain writes lines instead") }
+      if case .typeCannotBeDrawnOn = error, model is ClusterScreen { throw Failure.unusable("\(error); use --plain for text output") }
       throw Failure.unusable("\(error)")
     }
     if setting.options.mouse { session.setMouse(true) }
@@ -130,7 +130,7 @@ struct ScreenLoop<Model: ScreenModel> {
   }
 
   private static func farewell(_ path: String) -> String {
-    "what you did is not lost: it is in \(path), and offered at the next start"
+    "your session is saved in \(path); you can resume it at the next start"
   }
 
   /// How long keys may keep the screen from being painted.
@@ -173,7 +173,7 @@ struct ScreenLoop<Model: ScreenModel> {
       let file = try TextFile.output(name)
       if !isReplacing && file.obstacle == .exists { return application.askToReplace(file: name, with: text) }
       if isReplacing { try TextFile.replace(name, text) } else { try TextFile.writeNew(name, text) }
-      application.report("saved \(file.path)")
+      application.report("Saved \(file.path)")
     } catch { application.report(problem: "\(error)") }
   }
 
