@@ -7,7 +7,8 @@ import RaftSimulation
 import TerminalUI
 import UserFiles
 
-/// `fastraft [FILE]`: the screen, or the same as lines of text. The options are the program's own, so that `fastraft --help` shows them.
+/// `fastraft [FILE]`: shows a cluster on the screen or as plain text. Its options are declared on the root command, so that `fastraft
+/// --help` lists them.
 struct Show: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Show a cluster on the screen. This is the default subcommand.",
@@ -49,7 +50,7 @@ struct Show: ParsableCommand {
     if file == nil && !options.audience.isGiven { model.welcome() }
     try model.begin(with: options.audience, setting.configuration)
     var loop = try ScreenLoop(model: model, setting: setting)
-    // A room that watches is not asked.
+    // Don't interrupt a presentation with this question.
     if !options.audience.isGiven { loop.offerUnsavedSession() }
     try loop.run()
   }

@@ -7,7 +7,7 @@ import RaftSimulation
 import TerminalUI
 import UserFiles
 
-/// `fastraft-bench frame`: from a key press to the painted frame, with ncurses on a real terminal device.
+/// `fastraft-bench frame`: measures the latency from a key press to the painted frame, using ncurses on a pseudo-terminal.
 struct FrameBenchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "frame",
@@ -33,10 +33,10 @@ struct FrameBenchmark: ParsableCommand {
   private static let motionPercentMax = 5.0
   private static let bytesMax = (median: 2000.0, p99: 4000.0)
 
-  /// How many times longer a frame of the large cluster may take than one of the small: it draws nearly twice the nodes, and the length of
-  /// the log has to make no difference.
+  /// The maximum ratio of the large cluster's frame time to the small one's. It draws almost twice as many nodes, and the log's length must
+  /// not matter.
   private static let ratioMax = 3.0
-  /// What computing a state of long ago may take: the journal's own limit.
+  /// The time allowed for recomputing an old state, which is the journal's own limit.
   private static let replayMillisecondsMax = 50.0
 
   func run() throws {
@@ -69,7 +69,7 @@ struct FrameBenchmark: ParsableCommand {
     return (holds, all)
   }
 
-  /// The painting of both clusters side by side, script by script.
+  /// Prints the painting times of both clusters for each script, and checks their ratio.
   private func compare(_ small: [[FrameResult]], _ large: [[FrameResult]]) -> Bool {
     var holds = true
     for (position, size) in Self.sizes.enumerated() {
@@ -86,13 +86,13 @@ struct FrameBenchmark: ParsableCommand {
     return holds
   }
 
-  /// A run with as many entries: proposals and writes of keys on the fast track, some in contention.
+  /// Builds a run with the given number of entries, from fast-track proposals and key writes, some of them contended.
   private func makeRun(nodes: Int, entries: Int) throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: nodes, seed: 1, fastPath: true))
     try run.perform(line: "campaign 1")
     try run.perform(line: "settle")
     var number = 0
-    // The bulk of a long log comes in batches from the leader; its end is a mixture.
+    // Fill most of a long log with batches from the leader, and use a mixed workload for the rest.
     while run.view(indexes: 1...1).indexLast + 1000 < entries {
       for _ in 0..<100 {
         number += 1
@@ -113,8 +113,8 @@ struct FrameBenchmark: ParsableCommand {
     return run
   }
 
-  /// Many nodes with long logs have to scroll smoothly: cursors, indexes, panes and overlays; and a jump has to be painted as fast as anything
-  /// else, behind the time that the journal takes to compute the state.
+  /// Checks the limits for a large cluster. Scrolling must be smooth, and a jump must paint as fast as any other key, apart from the time
+  /// that the journal needs to recompute the state.
   private func judgeLong(_ results: [FrameResult]) -> Bool {
     let scrolling = sum("scrolling", of: results, FrameScript.scrollingNames)
     let jumps = sum("jumps", of: results, FrameScript.jumpNames)

@@ -1,21 +1,19 @@
 import TerminalUI
 
-/// What the keys of a script cost.
+/// The measurements for one key script.
 struct FrameResult {
-  /// The script's name.
   var name: String
-  /// Processor time from the key to the painted frame, in milliseconds.
+  /// The CPU time from the key press to the painted frame, in milliseconds.
   private(set) var processor = Samples()
-  /// The part of it that draws and paints, in milliseconds; the rest is what the key does.
+  /// The part of the CPU time spent drawing and painting, in milliseconds. The rest is key handling.
   private(set) var painting = Samples()
-  /// The same by the clock on the wall, which other programs slow down.
+  /// The wall-clock time from the key press to the painted frame, which other processes can inflate.
   private(set) var clock = Samples()
-  /// What each key wrote to the terminal.
+  /// The bytes written to the terminal for each key.
   private(set) var bytes = Samples()
-  /// What each step forward wrote.
+  /// The bytes written for each forward step.
   private(set) var stepBytes = Samples()
 
-  /// A script before its first key.
   init(name: String) { self.name = name }
 
   mutating func add(key: KeyEvent, processor: Double, painting: Double, clock: Double, bytes: Double) {
@@ -34,11 +32,11 @@ struct FrameResult {
     stepBytes.add(other.stepBytes)
   }
 
-  /// What stands above the lines.
+  /// The table's header row.
   static let heading =
     "  keys | processor ms median   p99   max | painting ms median   p99 | clock ms median   p99 | bytes median   p99   max"
 
-  /// The result as a line of the table.
+  /// The result as a table row.
   var line: String {
     name.padding(24) + format(Double(processor.values.count), 6, digits: 0)
       + format(processor.median, 22, digits: 2) + format(processor.percentile(99), 6, digits: 2) + format(processor.maximum, 6, digits: 2)

@@ -1,11 +1,11 @@
 import TerminalUI
 
-/// The keys that are pressed, in groups that are told apart in the results.
+/// A named sequence of key presses that is reported as one row of the results.
 struct FrameScript {
   var name: String
   var keys: [KeyEvent]
 
-  /// A person's session, several rounds of it.
+  /// Scripts that model a typical session, each repeated `rounds` times.
   static func all(rounds: Int) -> [FrameScript] {
     [
       FrameScript(name: "propose and step", keys: repeated(rounds, "p\nllllllllllllllllllll")),
@@ -20,10 +20,10 @@ struct FrameScript {
     ]
   }
 
-  /// The scripts that move over what is there, without an event.
+  /// The scripts that only navigate and create no events.
   static let scrollingNames = ["cursors and panes", "overlays"]
 
-  /// The scripts that travel through time, which computes states anew from a checkpoint.
+  /// The scripts that jump in time, which recomputes states from a checkpoint.
   static let jumpNames = ["back and forth", "to the start and the end", "events of long ago"]
 
   private static func repeated(_ count: Int, _ text: String) -> [KeyEvent] {

@@ -6,9 +6,9 @@ import RaftSimulation
 import TerminalUI
 import UserFiles
 
-/// Plays scripts of keys on a terminal and measures each key.
+/// Plays key scripts on a terminal and measures each key press.
 enum FrameStage {
-  /// What was measured, script by script. Every script starts at the end of the run.
+  /// Returns one result per script. Every script starts at the end of the run.
   static func play(_ scripts: [FrameScript], on run: Run, size: Size) throws -> [FrameResult] {
     try withTerminal(size) { session, terminal in scripts.map { play($0, on: run, session, terminal) } }
   }
@@ -16,7 +16,7 @@ enum FrameStage {
   private static func play(_ script: FrameScript, on run: Run, _ session: TerminalSession, _ terminal: PseudoTerminal) -> FrameResult {
     var application = ClusterScreen(run: run)
     session.paint(application.frame(size: session.size, glyphs: session.glyphs))
-    // The run was copied for this script; its first event makes the copy, which a program with one run never does.
+    // The first event triggers a copy-on-write of the shared run. The real program never pays for that, so do it before measuring.
     application.handle(.character("."))
     session.paint(application.frame(size: session.size, glyphs: session.glyphs))
     _ = terminal.takeByteCount()
@@ -36,7 +36,7 @@ enum FrameStage {
     return result
   }
 
-  /// Proposes and steps, each message seen until it has arrived: what a person sees who never pauses.
+  /// Measures animation by proposing and stepping continuously, letting each animation finish.
   static func move(on run: Run, stepCount: Int, size: Size) throws -> MotionResult {
     try withTerminal(size) { session, terminal in
       var application = ClusterScreen(run: run)
@@ -59,7 +59,7 @@ enum FrameStage {
     }
   }
 
-  /// Gives a terminal of some size to the body, as the only one that the program has.
+  /// Runs `body` with a pseudo-terminal of the given size as the process's only terminal.
   private static func withTerminal<Result>(_ size: Size, _ body: (TerminalSession, PseudoTerminal) throws -> Result) throws -> Result {
     let theme = try ThemeLibrary { _ in nil }.theme(named: ThemeLibrary.defaultName)
     let terminal = try PseudoTerminal(columns: size.width, rows: size.height)

@@ -4,15 +4,15 @@ extension Canvas {
   /// The most keys that the footer shows, including the key for help.
   private static let keyBarLimit: Int = 10
 
-  /// The hints of those offers that are told on the component itself.
+  /// The hints that are shown on the component's own frame.
   func hints(_ offers: [KeyOffer]) -> [OfferHint] {
     offers.filter { $0.place == .everywhere || $0.place == .frame }.compactMap { keys.hint(for: $0, among: offers) }
   }
 
-  /// What the keys do, as one line: `j k scroll, Esc closes`.
+  /// The hints as one line: `j k scroll, Esc close`.
   func hintText(_ offers: [KeyOffer]) -> String { hints(offers).map(\.text).joined(separator: ", ") }
 
-  /// Lets the hints be clicked that are drawn from a place on.
+  /// Makes a line of hints that starts at `origin` clickable.
   mutating func hitHints(_ offers: [KeyOffer], separator: String, at origin: Point) {
     var column = origin.x
     for hint in hints(offers) {
@@ -22,7 +22,7 @@ extension Canvas {
     }
   }
 
-  /// Draws what keys do in a line of a pane, with more air between them, as far as there is room; each can be clicked.
+  /// Draws a line of clickable, widely spaced hints inside a pane, truncated to fit.
   mutating func writeHints(_ offers: [KeyOffer], keyStyle: Style = Style(.dim), row: Int, in rect: Rect) {
     var line = StyledText()
     for hint in hints(offers) {
@@ -35,9 +35,9 @@ extension Canvas {
     hitHints(offers, separator: "   ", at: Point(x: rect.x, y: rect.y + row))
   }
 
-  /// The last line of the screen: the keys of whatever has them.
+  /// Draws the footer, which lists the keys of the focused component.
   ///
-  /// - Parameter last: what stays in sight, whatever else has room.
+  /// - Parameter last: A hint that is always shown, even if others have to be omitted.
   mutating func drawKeyBar(_ offers: [KeyOffer], last: KeyOffer? = nil, in rect: Rect) {
     guard !rect.isEmpty else { return }
     let all = offers + (last.map { [$0] } ?? [])

@@ -1,18 +1,15 @@
 import TerminalUI
 
-/// What components draw on: cells, and where clicks mean what.
+/// The surface that components draw on: a cell buffer and its clickable areas.
 struct Canvas: Sendable {
-  /// The cells.
   var buffer: CellBuffer
-  /// Where clicks mean what; what was drawn last lies on top.
+  /// The clickable areas in drawing order, so later ones cover earlier ones.
   var hits: [Hit] = []
-  /// Who is drawing.
+  /// The component that is currently drawing.
   var owner = Hit.Owner.main
   /// The area that a dialog fills instead of being centred.
   var dock: Rect?
-  /// The characters that are drawn with.
   let glyphs: GlyphSet
-  /// Which key does what.
   let keys: KeyMap
 
   init(size: Size, glyphs: GlyphSet, keys: KeyMap) {
@@ -21,36 +18,35 @@ struct Canvas: Sendable {
     self.keys = keys
   }
 
-  /// The whole screen.
   var bounds: Rect { buffer.bounds }
 
-  /// Writes one line, cut where the room ends.
+  /// Writes one line, truncated to fit.
   mutating func write(_ text: StyledText, row: Int, column: Int = 0, in rect: Rect) {
     guard row >= 0 && row < rect.height else { return }
     buffer.write(glyphs.show(text), row: row, column: column, in: rect, ellipsis: glyphs.ellipsis)
   }
 
-  /// Draws one symbol, or its stand-in, in the first row of a rectangle.
+  /// Draws one symbol, or its ASCII fallback, in the first row of a rectangle.
   mutating func put(_ symbol: String, _ style: Style, column: Int, in rect: Rect) {
     buffer.write(glyphs.hasHalfBlocks ? symbol : glyphs.show(symbol), style, row: 0, column: column, in: rect)
   }
 
-  /// Writes as many entries of a pane's key as fit on the lower edge of its frame.
+  /// Writes as many legend entries as fit on the bottom edge of a pane's frame.
   mutating func writeKey(_ entries: [StyledText], below frame: Rect) {
     let text: StyledText = StyledText.joining(entries, within: frame.width - 5, glyphs)
     if !text.isEmpty { buffer.write(" " + text + " ", row: frame.height - 1, column: 2, in: frame) }
   }
 
-  /// Remembers what a click means.
+  /// Registers a clickable area.
   mutating func hit(_ rect: Rect, _ target: Hit.Target) { hits.append(Hit(rect: rect, target: target, owner: owner)) }
 
-  /// Draws the frame of a pane, which a click there focuses; the room inside.
+  /// Draws a pane's frame and returns its interior. Clicking the pane focuses it.
   mutating func panel(_ pane: Pane, _ title: StyledText, note: StyledText = StyledText(), isFocused: Bool, in rect: Rect) -> Rect {
     hit(rect, .pane(pane))
     return Panel(title, note: note, isFocused: isFocused).draw(in: rect, glyphs: glyphs, on: &buffer)
   }
 
-  /// A box in the middle, cleared, with a frame and with the keys at its lower edge; the room inside.
+  /// Draws an empty dialog with key hints on its bottom edge, and returns its interior.
   mutating func box(_ title: String, note: String? = nil, _ offers: [KeyOffer] = [], width: Int, height: Int) -> Rect {
     let rect = dock ?? bounds.centered(Size(width: min(width, buffer.size.width), height: min(height, buffer.size.height)))
     buffer.fill(rect)
@@ -64,8 +60,8 @@ struct Canvas: Sendable {
     return room
   }
 
-  /// A text in a box, from a line on; arrows at the right tell that there is more. The line becomes one from which there is something to see.
-  /// - Parameter targets: What a click on a line means, where it means something.
+  /// Draws scrollable text in a dialog, starting at line `first`, which is clamped to the text's length.
+  /// - Parameter targets: The click target of each line, if it has one.
   mutating func text(
     _ title: String, _ lines: [StyledText], from first: inout Int, width: Int, _ offers: [KeyOffer], targets: [Hit.Target?] = []
   ) {
@@ -78,21 +74,21 @@ struct Canvas: Sendable {
     drawMore(first: first, count: lines.count, beside: room)
   }
 
-  /// Arrows at the right of a room whose lines go on above or below.
+  /// Draws arrows on the right edge if there are more lines above or below.
   mutating func drawMore(first: Int, count: Int, beside room: Rect) {
     let edge = Rect(x: room.maxX + 1, y: room.y, width: 1, height: room.height)
     if first > 0 { write(StyledText(glyphs.arrowUp, .borderFocused, .bold), row: 0, in: edge) }
     if first + room.height < count { write(StyledText(glyphs.arrowDown, .borderFocused, .bold), row: room.height - 1, in: edge) }
   }
 
-  /// A list whose rows can be clicked.
+  /// Draws a list with clickable rows.
   mutating func list(_ rows: [StyledText], _ cursor: ListCursor, in room: Rect) {
     for (line, row) in ScrollingList(rows, cursor: cursor).draw(in: room, glyphs: glyphs, on: &buffer).enumerated() {
       hit(room.row(line), .choice(row))
     }
   }
 
-  /// A list in a box.
+  /// Draws a list in a dialog.
   mutating func choice(_ title: String, _ rows: [StyledText], _ cursor: ListCursor, _ offers: [KeyOffer]) {
     let width = max(rows.map(\.columns).max() ?? 0, title.columns + hintText(offers).columns + 4) + 4
     list(rows, cursor, in: box(title, offers, width: width, height: rows.count + 2))

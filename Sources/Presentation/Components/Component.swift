@@ -2,42 +2,41 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// A part of the screen: a pane, something that lies on top, or a mode. It owns its state, its keys and what they do, and how it is drawn; it
-/// sees a ``Scene`` to draw from, changes nothing but itself, and answers with ``Order``s.
+/// A pane, overlay or full-screen mode. It owns its state, handles its keys and draws itself from a ``Scene``. It mutates only itself, and
+/// requests other changes by returning ``Order``s.
 protocol Component: Sendable {
-  /// Where a person is in it, for messages: `the link matrix`.
+  /// The component's name in messages, such as `the link matrix`.
   static var place: String { get }
-  /// The keys that are its own, beside those that mean the same elsewhere.
+  /// The key bindings that only this component uses.
   static var bindings: [KeyBinding] { get }
-  /// All that it may ever offer. No key may do two things among them.
+  /// Every action that the component can offer, in any state. Their keys must not conflict.
   static var allOffers: [KeyOffer] { get }
 
-  /// What it takes now, the most useful first.
+  /// The actions that are available now, most useful first.
   var offers: [KeyOffer] { get }
-  /// Whether keys are letters of a text.
+  /// Whether key presses are treated as text input.
   var isTyping: Bool { get }
-  /// Whether digits in front of a key say how often.
+  /// Whether digits before a key are treated as a repeat count.
   var takesCounts: Bool { get }
-  /// Whether it fills the screen: nothing below is drawn.
+  /// Whether the component fills the screen, so that nothing under it is drawn.
   var isWhole: Bool { get }
   /// What stays readable of the main screen while this overlay is open.
   var backdrop: Backdrop { get }
-  /// What it sees of that which changes most. It is not drawn again when anything else does.
+  /// The frequently changing parts of the scene that the component depends on. Changes to the others don't redraw it.
   static var sees: Scene.Aspects { get }
-  /// How long the program may sleep before something moves by itself, in milliseconds; nil while nothing does.
+  /// The time until the component next needs to update, in milliseconds, or nil if it is idle.
   var wakeAfterMilliseconds: Int? { get }
 
-  /// Takes a key.
+  /// Handles a key press.
   ///
-  /// - Returns: what is to be done; nil when the key means nothing here.
+  /// - Returns: The actions to perform, or nil if the key was not handled.
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]?
-  /// Takes a click on something that it drew.
+  /// Handles a click on one of the component's targets.
   mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order]
-  /// Lets time pass; see ``ScreenModel/elapse(milliseconds:)``.
+  /// Advances time. See ``ScreenModel/elapse(milliseconds:)``.
   mutating func elapse(milliseconds: Int) -> Bool
-  /// Draws itself.
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene)
-  /// Whether another one is in the same state, so that it looks the same from the same scene.
+  /// Whether `other` is in the same state, and so would draw the same output for the same scene.
   func isSame(as other: any Component) -> Bool
 }
 
@@ -62,31 +61,30 @@ extension Component where Self: Equatable {
 /// What stays readable of the main screen under an overlay.
 enum Backdrop: Hashable, Sendable {
   case dimmed
-  /// The overlay is docked below the logs, because it talks about them.
+  /// The overlay is docked below the logs, because it refers to them.
   case logs
-  /// The overlay only takes the bottom lines.
+  /// The overlay covers only the bottom lines.
   case visible
 }
 
-/// A key that was pressed, as a component gets it.
+/// A key press as it is delivered to a component.
 struct Press: Sendable {
-  /// The key.
   var key: KeyEvent
-  /// What it means among the component's offers.
+  /// The action that the key is bound to in this component.
   var action: Action?
-  /// The number that was typed before it.
+  /// The repeat count that was typed before the key.
   var count: Int?
 
-  /// What a text that is only read does with a key that does not scroll: it closes. Help is asked for elsewhere.
+  /// The default handling in read-only dialogs: any bound key closes the dialog, except for help, which the screen handles.
   var closing: [Order]? { action == nil || action == .help ? nil : [.close] }
 
-  /// The number that says how often, if the key is its next digit.
+  /// The repeat count with this key appended, if the key is a digit that can extend it.
   var longerCount: Int? {
     guard let digit, digit > 0 || count != nil else { return nil }
     return min((count ?? 0) * 10 + digit, 1_000_000)
   }
 
-  /// The digit that the key is, from 0 to 9.
+  /// The key's value if it is a digit from 0 to 9.
   var digit: Int? {
     if case .character(let character) = key, character.isASCII { character.wholeNumberValue } else { nil }
   }

@@ -3,40 +3,37 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// What a click on a part of the last frame means.
+/// A clickable area of the last frame.
 struct Hit: Hashable, Sendable {
-  /// Who has drawn there.
+  /// The component that drew the area.
   enum Owner: Hashable, Sendable {
-    /// The main screen itself.
     case main
-    /// A pane.
     case pane(Pane)
-    /// What lies on top, counted from the lowest.
+    /// An overlay, by its position in the stack. The bottom one is 0.
     case top(Int)
   }
 
-  /// The thing that was drawn there.
   enum Target: Hashable, Sendable {
     case node(NodeID)
-    /// What a node holds at an index.
+    /// A cell in a node's log.
     case cell(NodeID, LogIndex)
     case event(Int)
-    /// The line of the run: the event of each column. It can be dragged along.
+    /// The timeline, with the event at each column. It supports dragging.
     case timeline([Int])
     case pane(Pane)
     case action(Action)
     /// The same as pressing a key.
     case key(KeyEvent)
-    /// What is left of the screen beside what lies on top.
+    /// The area outside the open overlay.
     case beside
     case message(MessageNumber)
     /// A write that is waiting for a slow disk.
     case write(NodeID, position: Int)
     /// A row of a list.
     case choice(Int)
-    /// A direction of a link in the link matrix.
+    /// One direction of a link in the link matrix.
     case link(row: Int, column: Int)
-    /// Nothing, though something lies below.
+    /// Absorbs the click, so that it doesn't reach what is underneath.
     case nothing
   }
 
@@ -46,7 +43,7 @@ struct Hit: Hashable, Sendable {
 }
 
 extension OfferHint {
-  /// Where clicks press which key, for a hint that is drawn in a place. What it says belongs to its last key.
+  /// The clickable area of each key in a hint drawn at `place`. The label counts as part of the last key.
   func hits(in place: Rect) -> [Hit] {
     var hits: [Hit] = []
     var column = 0

@@ -1,21 +1,19 @@
 import TerminalUI
 
-/// What the panes looked like when they were drawn last. A pane that would be drawn from the same things again is put there as it was.
+/// Caches the rendered panes, so that a pane whose inputs haven't changed isn't redrawn.
 ///
-/// It holds nothing of the run: a run that two hold is copied when it goes on.
+/// It must not hold the run: a second reference would make the next step copy it.
 struct KeptPictures: Sendable {
-  /// Everything that a pane is drawn from.
+  /// The cache key: every input that affects how a pane is drawn.
   struct Source: Sendable {
-    /// The pane with its state, such as how far it was scrolled.
+    /// The pane, including state such as its scroll position.
     var component: any Component
-    /// Where it goes.
     var rect: Rect
-    /// What it sees of the run.
     var sight: Sight.Source
-    /// What else it sees.
+    /// The rest of the scene.
     var circumstances: Scene.Circumstances
 
-    /// Whether the same picture comes of both.
+    /// Whether both keys produce the same output.
     func isSame(as other: Source) -> Bool {
       rect == other.rect && sight == other.sight && circumstances == other.circumstances && component.isSame(as: other.component)
     }
@@ -28,12 +26,12 @@ struct KeptPictures: Sendable {
   }
 
   private var pictures: [Pane: Picture] = [:]
-  /// How many times a pane had to be drawn.
+  /// The number of cache misses.
   var drawingCount = 0
 
-  /// Puts a pane on the canvas as it was drawn last.
+  /// Copies a cached pane to the canvas.
   ///
-  /// - Returns: whether it was drawn from the same things.
+  /// - Returns: Whether the cache had an entry for `source`.
   func put(_ pane: Pane, from source: Source, on canvas: inout Canvas) -> Bool {
     guard let picture = pictures[pane], picture.source.isSame(as: source) else { return false }
     canvas.buffer.put(picture.cells, at: source.rect.origin)
@@ -41,7 +39,7 @@ struct KeptPictures: Sendable {
     return true
   }
 
-  /// Keeps what a pane has drawn, with what a click means there.
+  /// Caches a pane's cells and clickable areas.
   mutating func keep(_ pane: Pane, from source: Source, on canvas: Canvas, hits: ArraySlice<Hit>) {
     pictures[pane] = Picture(source: source, cells: canvas.buffer.part(source.rect), hits: Array(hits))
   }

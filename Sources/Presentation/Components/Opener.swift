@@ -1,9 +1,9 @@
 import TerminalUI
 
-/// The key of the main screen that opens a component.
+/// The key on the main screen that opens a component.
 struct Opener: Sendable {
   let binding: KeyBinding
-  /// Opens it, or says why not.
+  /// Returns the actions that open the component, or a notice that explains why it can't be opened.
   let orders: @Sendable (Scene) -> [Order]
 
   init(

@@ -5,55 +5,54 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// What a component asks for. The compositor carries it out, in order.
+/// An action that a component asks the screen to perform.
 enum Order: Sendable {
-  /// Give the simulation an input, so many times.
+  /// Apply an input to the simulation, possibly several times.
   case act(Input, times: Int = 1)
-  /// Perform a command. Real nodes that cannot obey it may have an order that comes closest.
+  /// Run a command. If a live cluster doesn't support it, `atRealNodes` is the closest equivalent.
   case perform(Command, atRealNodes: ClusterOrder? = nil)
-  /// Perform a line of the palette.
+  /// Run a line from the command palette.
   case line(String)
-  /// Perform lines of the palette, as long as all goes well.
+  /// Run several palette lines, stopping at the first failure.
   case lines([String])
-  /// Keep a line that was typed, for the next time.
+  /// Add a line to the command history.
   case remember(String)
-  /// Put another run in the place of this one.
+  /// Replace the current run.
   case replaceRun(RunSource, asksBeforeLosing: Bool = true)
-  /// Go to an event of this branch.
+  /// Go to an event on this branch.
   case seek(Int)
   /// Go to the end of another branch.
   case checkout(Branch.ID)
   /// Compare this branch with another.
   case compare(Branch.ID)
-  /// Let a set of messages arrive, after an input that is needed first.
+  /// Apply the `opening` inputs, then deliver a set of messages.
   case carryOut(WhyNot.Way, opening: [Input])
-  /// Take the schedule that a search has found.
+  /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
-  /// Select a node.
   case select(NodeID)
   /// Select a message and focus the messages pane.
   case selectMessage(MessageNumber)
-  /// Give a pane the keys.
+  /// Focus a pane.
   case focus(Pane)
-  /// Show a stop of the lesson.
+  /// Show a page of the lesson.
   case turn(toStop: Int)
-  /// Go on in the lesson.
+  /// Move through the lesson.
   case read(ReadingStep)
-  /// End play mode.
+  /// Pause playback.
   case pause
-  /// Do what a key does on the main screen.
+  /// Perform an action of the main screen.
   case main(Action)
-  /// Look for a text in later events.
+  /// Search later events for a string.
   case search(String)
-  /// Put something on top.
+  /// Open an overlay.
   case open(any Component)
-  /// Take away what lies on top.
+  /// Close the topmost overlay.
   case close
-  /// Answer the person.
+  /// Show a notice.
   case say(Notice)
-  /// Ask something of the world outside.
+  /// Ask the executable to perform an effect.
   case ask(ScreenEffect)
 
-  /// Answers why nothing happened.
+  /// Shows an error notice.
   static func problem(_ text: String) -> Order { .say(Notice(text: text, kind: .problem)) }
 }

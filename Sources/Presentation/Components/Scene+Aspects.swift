@@ -1,22 +1,22 @@
 import Raft
 
 extension Scene {
-  /// What changes more often than the run: with each key, and while a message travels with each picture.
+  /// The parts of a scene that change more often than the run does: on every key press or animation frame.
   struct Aspects: OptionSet, Sendable {
     let rawValue: Int
 
-    /// Which node is selected.
+    /// The selected node.
     static let node = Aspects(rawValue: 1)
-    /// Which message is selected.
+    /// The selected message.
     static let message = Aspects(rawValue: 2)
-    /// The message that is seen to travel.
+    /// The message that is being animated.
     static let travel = Aspects(rawValue: 4)
     static let all: Aspects = [.node, .message, .travel]
   }
 }
 
 extension Scene.Circumstances {
-  /// Leaves only that to be seen which somebody shows, so that nothing else can make a difference.
+  /// Clears the aspects that a pane doesn't use, so that changes to them can't invalidate its cached output.
   mutating func hideAll(but aspects: Scene.Aspects) {
     if !aspects.contains(.node) { selectedNode = noNode }
     if !aspects.contains(.message) { selectedMessage = nil }

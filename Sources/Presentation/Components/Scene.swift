@@ -5,53 +5,47 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// What there is to show, and how: the model that components draw from. It is read only.
+/// The read-only state that components draw from.
 @dynamicMemberLookup
 struct Scene: Sendable {
-  /// Everything beside the run that a picture depends on. Pictures are told apart by it, so whatever else components shall see belongs here.
+  /// Everything other than the run that affects drawing. It is part of the cache key, so any new state that components read belongs here.
   struct Circumstances: Hashable, Sendable {
-    /// The node that is selected.
     var selectedNode: NodeID
-    /// The message that is selected.
     var selectedMessage: MessageNumber?
-    /// The characters that are drawn with.
     var glyphs = GlyphSet.unicode
     var names: MessageNames = .etcd
     /// Whether the user chose the message names.
     var prefersNames: Bool = false
-    /// How much there is room for.
     var layout: ScreenLayout?
-    /// Whether the component that draws has the keys.
+    /// Whether the component being drawn has the focus.
     var isFocused = false
-    /// Whether a room watches.
+    /// Whether presenter mode is on.
     var isPresented = false
-    /// The message that is seen to travel, if one is.
+    /// The message that is being animated, if any.
     var travel: Travel?
-    /// What has happened last in a cluster that runs, while the picture goes with it.
+    /// The latest events of a live cluster, while the view is following it.
     var liveLines: [EventLine]?
-    /// What the run is called, if it was opened by name.
+    /// The run's title, if it was opened by name.
     var title: String?
-    /// The number that was typed before a key.
+    /// The repeat count that was typed before the key.
     var repeats: Int?
-    /// How far a person has read in each lesson.
+    /// The user's progress in each lesson.
     var lessonProgress = LessonProgress()
-    /// Whether a lesson plays on to its next text.
+    /// Whether a lesson is playing the events that lead to its next page.
     var isReadingOn = false
-    /// Whether it plays by itself.
+    /// Whether autoplay is on.
     var isPlayingByItself = false
-    /// Whether a lesson asks something that nobody has answered yet. What would answer it is covered then.
+    /// Whether a lesson question is unanswered. Anything that would reveal the answer is hidden until then.
     var isQuestionOpen = false
   }
 
-  /// The run with its cursor.
   let run: Run
-  /// Which key does what; it stays the same as long as the screen does.
+  /// The key bindings, which never change during the screen's lifetime.
   let keys: KeyMap
-  /// Everything else.
   @Boxed var circumstances: Circumstances
   private let sight: Sight?
 
-  /// - Parameter sight: what is seen of the run, where that was computed already.
+  /// - Parameter sight: The run's view model, if it has already been computed.
   init(run: Run, sight: Sight? = nil, selectedNode: NodeID, keys: KeyMap) {
     self.run = run
     self.sight = sight
@@ -64,7 +58,7 @@ struct Scene: Sendable {
     set { circumstances[keyPath: path] = newValue }
   }
 
-  /// The pictures of the cluster at the cursor.
+  /// The view model of the cluster at the cursor.
   var cluster: ClusterView { sight?.cluster ?? run.clusterView(indexes: 1...1) }
 
   var headline: Headline? { sight?.headline }
@@ -72,7 +66,7 @@ struct Scene: Sendable {
   /// The simulation's details, for the inspector and for commands. Computed on every call.
   var view: ClusterDetails { run.view(indexes: sight?.source.indexes ?? 1...1) }
 
-  /// What a key answers that would give away the answer to a lesson's question; nil where none is open.
+  /// The notice to show instead of an action that would reveal the answer to a lesson question. Nil if no question is open.
   func refusal(of action: Action) -> [Order]? {
     guard self.isQuestionOpen else { return nil }
     let text = "That would reveal the answer. Answer first, or press \(keys.name(of: .choose)) to see it."

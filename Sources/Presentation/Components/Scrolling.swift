@@ -1,13 +1,13 @@
-/// Which line of a text stands at the top. Drawing limits it to what there is.
+/// A scroll position. It is clamped to the text's length when the text is drawn.
 struct Scrolling: Hashable, Sendable {
-  /// The first line that is shown.
+  /// The first visible line.
   var line = 0
 
   private static let pageLines = 10
 
-  /// Does what a key says.
+  /// Applies a scrolling action.
   ///
-  /// - Returns: whether it was one for scrolling.
+  /// - Returns: Whether the action was handled.
   mutating func handle(_ action: Action?) -> Bool {
     switch action {
     case .rowDown: line += 1
@@ -18,7 +18,7 @@ struct Scrolling: Hashable, Sendable {
     return true
   }
 
-  /// Does what a key says that turns pages.
+  /// Applies a page-up or page-down action, and returns whether it was handled.
   mutating func turnPage(_ action: Action?) -> Bool {
     switch action {
     case .pageDown: line += Self.pageLines

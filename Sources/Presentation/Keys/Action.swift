@@ -1,4 +1,4 @@
-/// What a key can do. Each action has its line in ``ScreenKey/all``, or in the table of the component that answers it.
+/// An action that a key can be bound to. Each one is listed in ``ScreenKey/all`` or in the bindings of the component that handles it.
 enum Action: String, Hashable, Sendable {
   case forward, back, nextMilestone, previousMilestone, start, end, undo, redo
   case playPause, slower, faster
@@ -10,7 +10,7 @@ enum Action: String, Hashable, Sendable {
   case search, searchNext, searchPrevious, mark, jump, branches
   case inspect, why, whyNot, recovery, legend, glossary, names
   case gallery, present, autoplay, theme, share, export, command, help, leave, quit
-  // In lists, texts and whatever else lies on top.
+  // Actions in overlays.
   case choose, close, pageDown, pageUp, columnLeft, columnRight, compareBranch
   case cutBothWays, cutOneWay, isolate, deliverLink, releaseLink
   case loseMore

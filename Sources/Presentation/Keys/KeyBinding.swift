@@ -1,8 +1,8 @@
 import TerminalUI
 
-/// One line of the key table, from which keys are looked up and help and hints are made.
+/// An entry in the key table, which drives key lookup, the help and the footer.
 package struct KeyBinding: Sendable {
-  /// Where the line stands in the help.
+  /// The section of the help that lists the binding.
   package enum Group: String, CaseIterable, Sendable {
     case time = "Time"
     case cluster = "Cluster"
@@ -15,11 +15,11 @@ package struct KeyBinding: Sendable {
   var keys: [KeyEvent]
   var action: Action
   package var group: Group
-  /// A word or two for the hint bar.
+  /// A short label for the footer.
   var hint: String
   /// A sentence for the help.
   package var help: String
-  /// The panes where the key works; nil for all. One that works only in what lies on top has none.
+  /// The panes in which the key works: nil for all panes, or empty if it works only in overlays.
   package var panes: [Pane]?
 
   init(
@@ -33,15 +33,15 @@ package struct KeyBinding: Sendable {
     self.panes = panes
   }
 
-  /// A key that works only in what lies on top.
+  /// Creates a binding that works only in overlays.
   init(onTop keys: [KeyEvent], _ action: Action, _ help: String) {
     self.init(keys, action, .overlays, "", help, panes: [])
   }
 
-  /// The keys as they are shown, such as `l →`.
+  /// The keys formatted for display, such as `l →`.
   package var keyText: String { keys.map(KeyName.text).joined(separator: " ") }
 
-  /// Where it works, behind the help: ` (in In flight)`; empty where that is everywhere, or said by the group.
+  /// A suffix for the help text, such as ` (in Messages)`. Empty if the key works in every pane or only in overlays.
   package var placeText: String {
     guard let panes, !panes.isEmpty else { return "" }
     return " (in \(panes.map(\.title).joined(separator: ", ")))"

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// The names of keys, as help shows them and as a configuration file spells them.
+/// Converts between keys and the names used in the help and in configuration files.
 enum KeyName {
   private static let named: [(name: String, key: KeyEvent)] = [
     ("Space", .character(" ")), ("Enter", .enter), ("Esc", .escape), ("Tab", .tab), ("Shift-Tab", .backTab), ("←", .left), ("→", .right),
@@ -11,14 +11,13 @@ enum KeyName {
   /// Other spellings that are easier to type.
   private static let spelled: [(name: String, key: KeyEvent)] = [("Left", .left), ("Right", .right), ("Up", .up), ("Down", .down)]
 
-  /// What a name may be, for messages.
+  /// The accepted key names, for error messages.
   static let accepted =
     "a character, Ctrl-x, Alt-x, F1 to F12, Space, Enter, Esc, Tab, Shift-Tab, Left, Right, Up, Down, Home, End, PgUp, PgDn, Backspace, Del, Ins, "
     + "or a combination such as Ctrl-Right"
 
-  /// The name of a key.
   static func text(_ key: KeyEvent) -> String {
-    // Most keys are letters, and a frame asks for many of them.
+    // Fast path: most keys are letters, and each frame formats many of them.
     if case .character(let character) = key, character != " " { return String(character) }
     if let known = named.first(where: { $0.key == key }) { return known.name }
     switch key {
@@ -35,7 +34,7 @@ enum KeyName {
     ("Ctrl-", .control), ("Alt-", .alt), ("Super-", .super), ("Shift-", .shift),
   ]
 
-  /// The key with a name, nil when there is none.
+  /// Parses a key name, or returns nil if it is unknown.
   static func key(_ name: String) -> KeyEvent? {
     if let known = (named + spelled).first(where: { $0.name.lowercased() == name.lowercased() }) { return known.key }
     if name.count == 1, let character = name.first { return .character(character) }
@@ -48,7 +47,7 @@ enum KeyName {
     return modifiedKey(name)
   }
 
-  /// A key that has no character, with modifiers: `Ctrl-Right`.
+  /// Parses a non-character key with modifiers, such as `Ctrl-Right`.
   private static func modifiedKey(_ name: String) -> KeyEvent? {
     var modifiers: KeyModifiers = []
     var rest = name[...]
@@ -60,7 +59,7 @@ enum KeyName {
     return .modified(modifiers, key)
   }
 
-  /// Why nothing can be bound to a key: terminals send the same code for another one, or it never arrives. Nil when it can.
+  /// The reason why a key can't be bound, or nil if it can. Some keys are reserved, and terminals send others ambiguously or not at all.
   static func obstacle(_ key: KeyEvent) -> String? {
     switch key {
     case .character(let character) where character.isASCII && character.isNumber: "digits set the repeat count for the next key"

@@ -1,30 +1,29 @@
-/// What a component takes: actions whose keys it answers, and what they do there. Hints, help and clicks are made from it.
+/// Actions that a component handles, with their description. Hints, help entries and click targets are generated from it.
 struct KeyOffer: Sendable {
-  /// Where it is told.
+  /// Where the hint is shown.
   enum Place: Hashable, Sendable {
-    /// On the frame of the component and in the bar of keys.
+    /// On the component's frame and in the footer.
     case everywhere
     /// On the component only.
     case frame
-    /// In the bar of keys.
+    /// In the footer only.
     case bar
     /// In the help only.
     case help
   }
 
-  /// The actions, one key of each of which is shown.
+  /// The hint shows one key for each of these actions.
   var actions: [Action]
-  /// What they do, in a word or two. When that changes, what the help said is no longer true.
+  /// A short label. Changing it also resets the help text, which would otherwise be out of date.
   var label: String {
     didSet { help = label }
   }
-  /// The same for the help, in a sentence; the label where that says it all.
+  /// A sentence for the help. Defaults to the label.
   var help: String
-  /// The keys as they are shown that nobody can change, such as `1-9`.
+  /// The display text for keys that can't be rebound, such as `1-9`.
   var fixedKeys: String
-  /// Where it is told.
   var place: Place
-  /// Whether its keys do what the table of keys says of them, so that the help of the main screen need not tell them again.
+  /// Whether the key table already describes these keys, so that the main help doesn't need to list them twice.
   private(set) var isAsInTable = false
 
   init(_ actions: Action..., label: String, help: String? = nil, place: Place = .everywhere) {
@@ -35,7 +34,7 @@ struct KeyOffer: Sendable {
     fixedKeys = ""
   }
 
-  /// Keys that are what they are, whatever a person has bound.
+  /// Creates a hint for keys that can't be rebound.
   init(fixed keys: String, label: String, place: Place = .everywhere) {
     actions = []
     fixedKeys = keys
@@ -44,7 +43,7 @@ struct KeyOffer: Sendable {
     self.place = place
   }
 
-  /// The same offer, by a pane that gives the keys no meaning of its own.
+  /// A copy for a pane in which the keys have their standard meaning.
   var asInTable: KeyOffer {
     var offer = self
     offer.isAsInTable = true

@@ -1,17 +1,16 @@
 import TerminalUI
 
-/// Presenter mode: what a room that watches needs to see. Fewer panes, large words, and the keys that are pressed.
+/// Presenter mode, for showing the screen to an audience: fewer panes, large text and a list of recent key presses.
 struct Presenter: Hashable, Sendable {
-  /// A key that was pressed, with what it does.
+  /// A key press and its label.
   struct ShownKey: Hashable, Sendable {
-    /// The key's name.
     var name: String
-    /// What it does, in a word or two; empty for what is typed.
+    /// A short description of the key's action. Empty for text input.
     var label: String
-    /// How often in a row.
+    /// The number of consecutive presses.
     var count = 1
 
-    /// How it is shown, such as `l step ×6`.
+    /// The display text, such as `l step ×6`.
     var text: String { [name, label, count > 1 ? "×\(count)" : ""].filter { !$0.isEmpty }.joined(separator: " ") }
   }
 
@@ -19,27 +18,26 @@ struct Presenter: Hashable, Sendable {
     [.character("v")], .present, .program, "present",
     "Toggle presenter mode, which shows large text, fewer panes and the keys you press.")
 
-  /// Whether it is on.
   var isOn = false
-  /// The last keys, the newest last.
+  /// The most recent keys, oldest first.
   private(set) var keys: [ShownKey] = []
 
   private static let keyCountMax = 12
 
-  /// Sees a key before anybody takes it.
+  /// Records a key before it is dispatched.
   ///
-  /// - Parameter pane: who has the keys; nil where something lies on top, or a letter is asked for.
+  /// - Parameter pane: The focused pane, or nil if an overlay is open or the screen is waiting for a mark's letter.
   mutating func handle(_ press: Press, in pane: Pane?, isTyping: Bool, _ keyMap: KeyMap) {
     guard isOn else { return }
-    // A number belongs to the key that it repeats: 7l.
+    // A repeat count is shown together with its key, as in 7l.
     if let pane, pane != .lesson, press.digit != nil { return }
-    // What is typed is seen where it is typed.
+    // Text input is already visible in the prompt.
     if isTyping, case .character = press.key { return }
     let name = (press.count.map(String.init) ?? "") + KeyName.text(press.key)
     show(ShownKey(name: name, label: pane.map { Self.label(of: press.key, in: $0, keyMap) } ?? ""))
   }
 
-  /// What a key does on the main screen, in a word or two.
+  /// The label of a key on the main screen.
   private static func label(of key: KeyEvent, in pane: Pane, _ keyMap: KeyMap) -> String {
     let offers = LessonPane.allOffers
     if pane == .lesson, let action = keyMap.action(for: key, among: offers),
@@ -62,7 +60,7 @@ struct Presenter: Hashable, Sendable {
 }
 
 extension Presenter {
-  /// Draws the keys that were pressed last, and how what plays by itself is paused.
+  /// Draws the recent keys and the autoplay status.
   func draw(in rect: Rect, on canvas: inout Canvas, _ autoplay: Autoplay) {
     let glyphs = canvas.glyphs
     canvas.buffer.fill(rect, surface: .keyHint)

@@ -2,7 +2,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// The branches of the run as a tree, with where each left its parent.
+/// Shows the run's branches as a tree, with the event at which each one forked.
 struct BranchesOverlay: ListComponent {
   static let place = "the branch list"
   static let allOffers =
@@ -32,7 +32,7 @@ struct BranchesOverlay: ListComponent {
 
   private func compare(_ branch: Branch, _ scene: Scene) -> [Order] {
     if branch.id != scene.run.branch { return [.close, .compare(branch.id)] }
-    // One's own branch has one thing to be compared with: what would have been.
+    // If the current branch is selected, compare it with its parent.
     if let parent = branch.parent { return [.close, .compare(parent)] }
     let key = scene.keys.name(of: .compareBranch)
     return [.problem("This is the current branch. Select another one and press \(key) to compare.")]

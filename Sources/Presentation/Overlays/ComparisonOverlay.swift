@@ -2,7 +2,7 @@ import RaftExplanation
 import RaftSimulation
 import TerminalUI
 
-/// Two states beside each other: where they stand, where their branches part, and all that differs, the first named in full.
+/// Compares two states. Shows where their branches diverge and lists every difference, highlighting the first.
 struct ComparisonOverlay: Component {
   static let place = "a comparison"
   static let allOffers =
@@ -33,7 +33,9 @@ struct ComparisonOverlay: Component {
     if let moment = comparison.momentText { lines.append(StyledText(moment, .dim)) }
     if let parting = comparison.parting {
       lines += [StyledText(), StyledText(parting.text(comparison), .text)]
-      if let first = parting.differences.first { lines.append(StyledText("  first difference there: ", .dim) + StyledText(first.text, .conflict)) }
+      if let first = parting.differences.first {
+        lines.append(StyledText("  first difference there: ", .dim) + StyledText(first.text, .conflict))
+      }
     }
     lines.append(StyledText())
     if comparison.differences.isEmpty { lines.append(StyledText("The two states are identical.", .success)) }

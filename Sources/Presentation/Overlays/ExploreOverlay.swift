@@ -3,21 +3,21 @@ import RaftSimulation
 import RaftVerification
 import TerminalUI
 
-/// A search that goes on from the state under the cursor, while a person watches: how it gets on, and what it found.
+/// Searches for a violation from the state at the cursor, and shows the progress and the result.
 struct ExploreOverlay: Component {
   static let place = "a search"
   static let allOffers = [KeyOffer.rows("scroll"), KeyOffer(.choose, label: "go there")] + KeyOffer.close()
 
-  /// How many steps are tried between two pictures: a few hundredths of a second.
+  /// The number of transitions to try per frame, which takes a few tens of milliseconds.
   private static let transitionsPerPicture = 300
 
   private var search: OnwardSearch
-  /// How many states it may meet.
+  /// The maximum number of states to visit.
   private var statesMax: Int
-  /// What it goes on from.
+  /// The run that the search starts from.
   private let run: Run
   private var isRunning = true
-  /// The schedule that was found, in the words of commands.
+  /// The counterexample, written as commands.
   private var schedule: [OnwardReport.Counterexample.StepText] = []
   private var scrolling = Scrolling()
 
@@ -33,12 +33,12 @@ struct ExploreOverlay: Component {
     return schedule.isEmpty ? KeyOffer.close() : Self.allOffers
   }
 
-  /// Whether it has only come to the number of states that it was allowed.
+  /// Whether the search stopped only because it reached the state limit.
   private var canGoOn: Bool {
     !isRunning && search.report.counterexample == nil && !search.report.isExhausted && statesNext > statesMax
   }
 
-  /// How many states it may meet when it is told to go on.
+  /// The state limit to use if the user continues the search.
   private var statesNext: Int { min(4 * statesMax, ExploreOrder.statesRange.upperBound) }
 
   var wakeAfterMilliseconds: Int? { isRunning ? 1 : nil }

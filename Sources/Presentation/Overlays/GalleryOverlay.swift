@@ -4,27 +4,26 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// A scenario or a lesson that comes with the program, as the gallery lists it.
+/// A built-in scenario or lesson in the gallery.
 struct GalleryItem: Hashable, Sendable {
-  /// What opens.
   enum Kind: String, Hashable, Sendable {
     case lesson, scenario
   }
 
   var kind: Kind
   var name: String
-  /// What it shows, in one line.
+  /// A one-line description.
   var summary: String
-  /// The place of a lesson in the course, from 1 on.
+  /// A lesson's position in the course, starting at 1.
   var number: Int?
 
-  /// All of them: lessons, then scenarios, each in the order in which a newcomer would open them.
+  /// Lessons first, then scenarios, each in the recommended order for a newcomer.
   static let all =
     BuiltInLesson.all.enumerated().map { GalleryItem(kind: .lesson, name: $1.name, summary: $1.teaches, number: $0 + 1) }
     + BuiltInScenario.all.map { GalleryItem(kind: .scenario, name: $0.name, summary: $0.title) }
 }
 
-/// Scenarios and lessons by name; below the list the whole of what the selected one shows.
+/// Lists the built-in scenarios and lessons, with the selected one's full description below.
 struct GalleryOverlay: ListComponent {
   static let place = "the gallery"
   static let allOffers =
@@ -34,7 +33,7 @@ struct GalleryOverlay: ListComponent {
     "Browse the built-in scenarios and lessons."
   ) { _ in [.open(GalleryOverlay())] }
 
-  /// The rows of what the selected one shows.
+  /// The height of the description.
   private static let detailRows = 3
 
   var cursor = ListCursor()
@@ -77,7 +76,7 @@ struct GalleryOverlay: ListComponent {
     for (row, line) in detail.prefix(Self.detailRows).enumerated() { canvas.write(line, row: rows + 1 + row, in: room) }
   }
 
-  /// `lesson 12  the-fast-track  ✓  how a proposal …`
+  /// Formats rows such as `lesson 12  the-fast-track  ✓  how a proposal …`.
   private static func lines(_ items: [GalleryItem], width: Int, _ progress: LessonProgress, _ glyphs: GlyphSet) -> [StyledText] {
     let columns = GalleryItem.all.map(\.name.columns).max() ?? 0
     let room = max(width - columns - 20, 8)
@@ -90,7 +89,7 @@ struct GalleryOverlay: ListComponent {
     }
   }
 
-  /// How far a person has read: `✓`, or `3/9`.
+  /// Formats the progress in a lesson as `✓` or `3/9`.
   private static func mark(_ mark: LessonProgress.Mark?, _ glyphs: GlyphSet) -> StyledText {
     guard let mark else { return StyledText("".padded(toColumns: 7)) }
     return mark.isWhole

@@ -2,7 +2,7 @@ import RaftExplanation
 import RaftSession
 import TerminalUI
 
-/// Every word of the vocabulary; below the list what the selected one means, with the words that belong to it one key away.
+/// Lists the glossary terms, with the selected term's definition and links to related terms below.
 struct GlossaryOverlay: ListComponent {
   static let place = "the glossary"
   static let allOffers =
@@ -19,7 +19,7 @@ struct GlossaryOverlay: ListComponent {
   var cursor = ListCursor()
   private var filter = ListFilter()
 
-  /// Opens the glossary at a word.
+  /// Opens the glossary with a term selected.
   init(at word: String? = nil) {
     if let word { go(to: word) }
   }
@@ -34,7 +34,7 @@ struct GlossaryOverlay: ListComponent {
     }
   }
 
-  /// The words that belong to the selected one and have an entry of their own.
+  /// The terms related to the selected one that have their own entries.
   private var related: [String] {
     guard entries.indices.contains(cursor.selected) else { return [] }
     return entries[cursor.selected].related.filter { Glossary.entry(for: $0) != nil }
@@ -66,7 +66,7 @@ struct GlossaryOverlay: ListComponent {
     return handleRow(filter.forList(press), scene)
   }
 
-  /// A click on a word shows it, and one on a word that belongs to it goes there.
+  /// Clicking a row selects the term without closing the list. Links to related terms are handled as digit keys.
   mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
     if case .choice(let row) = target { cursor.move(to: row, count: entries.count) }
     return []
@@ -91,7 +91,7 @@ struct GlossaryOverlay: ListComponent {
     drawLinks(in: text.rows(row + 1), on: &canvas)
   }
 
-  /// The words that belong to the selected one, each with its digit.
+  /// Draws the related terms, each with the digit that jumps to it.
   private func drawLinks(in room: Rect, on canvas: inout Canvas) {
     var (row, column) = (0, 0)
     for (number, word) in related.prefix(9).enumerated() {

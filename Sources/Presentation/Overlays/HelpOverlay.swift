@@ -1,16 +1,15 @@
 import TerminalUI
 
-/// Every key of whatever has them.
+/// Lists the keys of the focused pane or overlay.
 struct HelpOverlay: ReadingComponent {
   static let place = "the help"
   static let allOffers = KeyOffer.reading(opener: .help)
   static let width = 76
 
-  /// What it is about.
   enum Subject: Sendable {
-    /// The main screen, while a pane has the keys and makes these offers.
+    /// The main screen, with the focused pane and its actions.
     case main(Pane, [KeyOffer])
-    /// What lies below.
+    /// The overlay from which the help was opened.
     case component(place: String, [KeyOffer])
   }
 
@@ -38,7 +37,7 @@ struct HelpOverlay: ReadingComponent {
     lines += section("In this pane", Self.lines(own, scene.keys, scene.glyphs))
     for group in KeyBinding.Group.allCases {
       let told = scene.keys.bindings(in: pane).filter { $0.group == group }.flatMap { binding -> [StyledText] in
-        // A key is told once, with what it does here.
+        // List each key once, with its meaning in this pane.
         let keys = binding.keys.filter {
           scene.keys.action(for: $0, among: own) == nil && scene.keys.action(for: $0, in: pane) == binding.action
         }
@@ -59,7 +58,7 @@ struct HelpOverlay: ReadingComponent {
     lines.isEmpty ? [] : [StyledText(heading, .heading, .bold)] + lines + [StyledText()]
   }
 
-  /// What the keys do where these offers are made.
+  /// Formats the help entries for a list of actions.
   static func lines(_ offers: [KeyOffer], _ map: KeyMap, _ glyphs: GlyphSet) -> [StyledText] {
     offers.flatMap { offer -> [StyledText] in
       if !offer.fixedKeys.isEmpty { return line(offer.fixedKeys, offer.help, glyphs) }

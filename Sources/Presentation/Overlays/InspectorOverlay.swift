@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// Everything about what is under the cursor.
+/// Shows the details of the selected node and message.
 struct InspectorOverlay: ReadingComponent {
   static let place = "the inspector"
   let backdrop: Backdrop = .logs

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// Whether to go on although something is not saved, or a lesson is open.
+/// Asks for confirmation before the user discards unsaved changes or leaves a lesson.
 struct LeavingOverlay: Component {
   static let place = "the quit confirmation"
   static let allOffers = [
@@ -13,10 +13,10 @@ struct LeavingOverlay: Component {
     KeyBinding(onTop: [.escape, .character("n")], .stay, "In a confirmation: answer no."),
   ]
 
-  /// What loses it; nil for the end of the program.
+  /// The action to perform if the user confirms, or nil to quit.
   let opening: Order?
   let unsavedCount: Int
-  /// The lesson that is left; nil outside of lessons.
+  /// The title of the open lesson, if any.
   var lesson: String?
 
   var offers: [KeyOffer] {

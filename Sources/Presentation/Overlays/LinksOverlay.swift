@@ -5,7 +5,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// The link matrix: a row sends, a column receives. Links are cut and mended there, and all messages of one are handled together.
+/// The link matrix, with senders as rows and receivers as columns. The user can cut or heal a link, or act on all of its messages at once.
 struct LinksOverlay: Component {
   static let place = "the link matrix"
   private static let cutting = [
@@ -19,7 +19,8 @@ struct LinksOverlay: Component {
   ]
   private static let messages = [
     KeyOffer(.deliverLink, label: "deliver", help: "Deliver all messages in flight on this link."),
-    KeyOffer(.drop, label: "drop", help: "Drop all messages on this link."), KeyOffer(.hold, label: "hold", help: "Hold all messages on this link."),
+    KeyOffer(.drop, label: "drop", help: "Drop all messages on this link."),
+    KeyOffer(.hold, label: "hold", help: "Hold all messages on this link."),
     KeyOffer(.releaseLink, label: "release", help: "Release the held messages on this link."),
   ]
   static let allOffers = cutting + moving + healing + messages + KeyOffer.close("close", opener: .links)
@@ -35,7 +36,7 @@ struct LinksOverlay: Component {
     "Open the link matrix to cut or heal links, or to deliver all messages on a link."
   ) { scene in [.open(LinksOverlay(isAlone: scene.run.nodeIDs.count < 2))] }
 
-  /// Whether there is one node only, and so no link.
+  /// Whether the cluster has a single node, and therefore no links.
   let isAlone: Bool
   private var row = 0
   private var column = 1
@@ -107,7 +108,7 @@ struct LinksOverlay: Component {
     }
   }
 
-  /// What is wrong on the link that is selected, if something is and it is not cut.
+  /// Describes any fault on the selected link, other than a cut.
   private func writeImpairment(from ids: [NodeID], row: Int, in room: Rect, on canvas: inout Canvas, _ view: ClusterDetails) {
     guard ids.indices.contains(self.row), ids.indices.contains(column) else { return }
     let (from, to) = (ids[self.row], ids[column])
@@ -115,7 +116,7 @@ struct LinksOverlay: Component {
     canvas.write(StyledText(" \(Link(from: from, to: to)): \(text)", .warning), row: row, in: room)
   }
 
-  /// `→`, and how many messages are on their way there; `~→` where some are lost, late or stopped.
+  /// Formats a cell as `→` and the number of messages in flight, or `~→` if the link drops, delays or blocks some messages.
   private static func text(_ from: NodeID, _ to: NodeID, _ view: ClusterDetails, _ glyphs: GlyphSet) -> StyledText {
     if from == to { return StyledText(glyphs.middleDot, .dim) }
     if view.links.isCut(from: from, to: to) { return StyledText("-/-", .linkCut, .bold) }

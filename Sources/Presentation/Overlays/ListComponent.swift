@@ -1,14 +1,12 @@
 import TerminalUI
 
-/// A list on top, one row of which is taken.
+/// An overlay in which the user chooses one row of a list.
 protocol ListComponent: Component {
-  /// The row that is pointed at.
   var cursor: ListCursor { get set }
-  /// How many rows there are.
   func count(_ scene: Scene) -> Int
-  /// What pointing at a row does.
+  /// Returns the actions to perform when the cursor moves to a row.
   func point(at row: Int) -> [Order]
-  /// What taking a row does, beside closing the list.
+  /// Returns the actions to perform when a row is chosen, after the list closes.
   func take(_ row: Int, _ scene: Scene) -> [Order]
 }
 
@@ -17,7 +15,7 @@ extension ListComponent {
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? { handleRow(press, scene) }
 
-  /// Moves, takes or closes.
+  /// The default key handling: move the cursor, choose a row or close the list.
   mutating func handleRow(_ press: Press, _ scene: Scene) -> [Order]? {
     switch press.action {
     case .rowDown: cursor.move(by: 1, count: count(scene))
@@ -28,7 +26,7 @@ extension ListComponent {
     return point(at: cursor.selected)
   }
 
-  /// The first click on a row points at it, one on the row that is pointed at takes it.
+  /// The first click selects a row, and a second click chooses it.
   mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
     guard case .choice(let row) = target, row < count(scene) else { return [] }
     if row == cursor.selected { return [.close] + take(row, scene) }

@@ -1,24 +1,23 @@
 import TerminalUI
 
-/// What a person types to find a row of a list.
+/// A search string that filters the rows of a list.
 struct ListFilter: Hashable, Sendable {
-  /// The text; nil while nothing is looked for.
+  /// Nil if no filter is active.
   private(set) var text: String?
-  /// Whether keys are letters of it.
+  /// Whether key presses currently edit the filter.
   private(set) var isTyping = false
 
-  /// Whether a row is shown.
+  /// Whether a row contains every word of the filter, ignoring case.
   func accepts(_ row: String) -> Bool {
     guard let text, !text.isEmpty else { return true }
     return text.lowercased().split(separator: " ").allSatisfy { row.lowercased().contains($0) }
   }
 
-  /// Begins to take letters.
   mutating func begin() { (text, isTyping) = (text ?? "", true) }
 
-  /// Takes a key of the text.
+  /// Edits the filter.
   ///
-  /// - Returns: whether it was one; Enter and the arrows are left to the list.
+  /// - Returns: Whether the key was handled. Enter and the arrow keys are left to the list.
   mutating func handle(_ key: KeyEvent) -> Bool {
     guard isTyping else { return false }
     switch key {
@@ -31,7 +30,7 @@ struct ListFilter: Hashable, Sendable {
     return true
   }
 
-  /// What the keys do while they are letters, whatever a person has bound; nil at other times.
+  /// The fixed key hints to show while the user is typing, or nil otherwise.
   func offers(enter label: String) -> [KeyOffer]? {
     guard isTyping else { return nil }
     return [
@@ -39,11 +38,11 @@ struct ListFilter: Hashable, Sendable {
     ]
   }
 
-  /// A key that was left to the list, with what it means there.
+  /// Maps a key that the filter didn't handle to its list action.
   func forList(_ press: Press) -> Press {
     isTyping ? Press(key: press.key, action: [.up: .rowUp, .down: .rowDown, .enter: .choose][press.key]) : press
   }
 
-  /// What stands beside the list's name: ` /snap`.
+  /// The suffix for the list's title, such as ` /snap`.
   var title: String { text.map { " /\($0)" } ?? "" }
 }

@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Changes of the membership, and what else is done to one node's log.
+/// A menu of membership changes, leadership transfer, snapshots and log compaction.
 struct MembersOverlay: ListComponent {
   static let place = "the membership menu"
   static let allOffers = [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "run")] + KeyOffer.close(opener: .members)
@@ -17,7 +17,7 @@ struct MembersOverlay: ListComponent {
 
   init(_ scene: Scene) {
     let (node, ids) = (scene.selectedNode, scene.run.nodeIDs)
-    // In a cluster that is full nobody can be added.
+    // Nil if the cluster already has the maximum number of nodes.
     let next = (1...NodeID(ClusterSettings.nodeCountMax)).first { !ids.contains($0) }
     choices = [(.transfer(.id(node), nil), "transfer leadership to S\(node)")]
     if let next { choices += [(.add(next, nil), "add S\(next) as a voter"), (.learner(next, nil), "add S\(next) as a learner")] }

@@ -3,26 +3,24 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// A question at the bottom of the screen; above it, what a command may become.
+/// A text prompt at the bottom of the screen. Command completions appear above it.
 struct PromptOverlay: Component {
   static let place = "a question"
   static let allOffers: [KeyOffer] = []
 
-  /// What is asked.
   enum Kind: Hashable, Sendable {
     /// A value to propose at a node.
     case propose(NodeID)
     /// A key to read at a node.
     case read(NodeID)
-    /// A command.
     case command
-    /// A text to find among the events.
+    /// A string to search for in the events.
     case search
   }
 
   let kind: Kind
   private var editor: LineEditor
-  /// What Enter takes when nothing is typed.
+  /// The default answer, used if the input is empty.
   private let suggestion: String
   private var completer: @Sendable (String, Run) -> [Completion] = { _, _ in [] }
 
@@ -34,7 +32,7 @@ struct PromptOverlay: Component {
     editor = LineEditor(text: text)
   }
 
-  /// The same with the lines that were typed before and all that a line may become.
+  /// Provides the command history and the source of completions.
   mutating func prepare(history: [String], completer: @escaping @Sendable (String, Run) -> [Completion]) {
     editor = LineEditor(text: editor.text, history: history)
     self.completer = completer
@@ -84,7 +82,8 @@ struct PromptOverlay: Component {
     }
   }
 
-  /// Several lines are several commands, and a person may not know what is in the clipboard. Nothing for one line: it is typed.
+  /// Asks for confirmation before running a multi-line paste, because the user may not know what is in the clipboard. Returns nil for a
+  /// single line, which is inserted as text.
   private func question(pasted text: String) -> QuestionOverlay? {
     let before = editor.textBeforeCursor
     let lines = (before + text + editor.text.dropFirst(before.count)).split(whereSeparator: \.isNewline).map(String.init)

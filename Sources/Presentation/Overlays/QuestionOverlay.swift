@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// A question that is answered before something is done that a person may not have meant.
+/// A yes-or-no confirmation dialog.
 struct QuestionOverlay: Component {
   static let place = "a question"
   static let allOffers = [
@@ -11,9 +11,9 @@ struct QuestionOverlay: Component {
 
   let title: String
   let lines: [String]
-  /// What yes does, in a word or two.
+  /// The label of the key that confirms.
   let answer: String
-  /// What yes does.
+  /// The actions to perform if the user confirms.
   let orders: [Order]
 
   init(_ title: String, _ lines: [String], yes answer: String, _ orders: [Order]) {
@@ -29,7 +29,7 @@ struct QuestionOverlay: Component {
     switch press.action {
     case .confirm: [.close] + orders
     case .stay: [.close]
-    // Whoever wants to leave has no use for the answer.
+    // Let the user quit without answering.
     case .leave: [.close, .main(.leave)]
     default: nil
     }

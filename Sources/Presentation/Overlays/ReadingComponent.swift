@@ -1,14 +1,12 @@
 import TerminalUI
 
-/// A text on top that is only read.
+/// A read-only text dialog.
 protocol ReadingComponent: Component {
-  /// How wide it is, with its frame, where there is room.
+  /// The preferred width, including the frame.
   static var width: Int { get }
-  /// Which line stands at the top.
   var scrolling: Scrolling { get set }
-  /// What stands in its frame.
   func title(_ glyphs: GlyphSet) -> String
-  /// The text, broken into lines for a width.
+  /// The text, wrapped to `width`.
   func lines(width: Int, _ scene: Scene) -> [StyledText]
 }
 

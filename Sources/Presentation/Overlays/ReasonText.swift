@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// Breaks lines of reasons: those of a list go on indented, paragraphs do not.
+/// Wraps the lines of an explanation. List items get a hanging indent, and paragraphs don't.
 struct ReasonText {
   let glyphs: GlyphSet
   let width: Int
@@ -12,7 +12,7 @@ struct ReasonText {
     return glyphs.show(line).wrapped(toColumns: width, hangingIndent: isItem ? 6 : 0)
   }
 
-  /// Lets each part of a line that was broken mean what the line means.
+  /// Wraps lines, giving each resulting row the click target of its original line.
   func wrap(_ lines: [StyledText], _ targets: [Hit.Target?]) -> (lines: [StyledText], targets: [Hit.Target?]) {
     var result: (lines: [StyledText], targets: [Hit.Target?]) = ([], [])
     for (position, line) in lines.enumerated() {

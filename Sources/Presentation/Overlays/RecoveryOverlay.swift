@@ -3,7 +3,7 @@ import RaftExplanation
 import RaftSimulation
 import TerminalUI
 
-/// The recovery microscope: what the voters of an election reported, slot by slot, and what the new leader made of it (R9, R10).
+/// Shows what the voters in an election reported for each slot, and which values the new leader chose (R9, R10).
 struct RecoveryOverlay: Component {
   static let place = "the recovery view"
   let backdrop: Backdrop = .logs
@@ -26,7 +26,7 @@ struct RecoveryOverlay: Component {
   private var election: Int
   private var scrolling = Scrolling()
 
-  /// Opens an election, counted from 0.
+  /// - Parameter election: The election's zero-based position in the run.
   private init(election: Int) { self.election = election }
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
@@ -43,7 +43,7 @@ struct RecoveryOverlay: Component {
     return []
   }
 
-  /// Goes to the event in which a voter's answer reached the candidate.
+  /// Goes to the event in which a voter's response reached the candidate.
   private static func go(toAnswerOf voter: NodeID, in report: RecoveryReport, _ keys: KeyMap) -> [Order] {
     let event = report.grants.first { $0.voter == voter }?.event ?? report.refusals.first { $0.voter == voter }?.event
     guard let event else { return [.problem("S\(voter) did not respond in this election.")] }
@@ -78,7 +78,8 @@ struct RecoveryOverlay: Component {
         StyledText(),
         StyledText(
           "To see a recovery, crash the leader right after a fast commit, :drop all its messages, and start an election. "
-            + "The scenario leader-dies-after-fast-commit shows this. Press \(scene.keys.name(of: .gallery)) to find it in the gallery.", .explanation),
+            + "The scenario leader-dies-after-fast-commit shows this. Press \(scene.keys.name(of: .gallery)) to find it in the gallery.",
+          .explanation),
       ]
     }
     return lines
@@ -122,7 +123,7 @@ struct RecoveryOverlay: Component {
     return lines
   }
 
-  /// Where the new leader's own entry stands, and what came too late to stand there.
+  /// Describes the index of the new leader's no-op, and any reports at or after it that arrived too late.
   private static func endLines(_ report: RecoveryReport, _ end: LogIndex) -> [StyledText] {
     let late = report.lateReports.filter { $0.index >= end }
     let who = late.isEmpty ? "no voter reported an entry" : "no counted vote reported an entry"

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// A token that opens the same state elsewhere. It stands from edge to edge, so that the mouse selects nothing else with it.
+/// Shows a token that opens the same state in another terminal. It spans the full width, so that a mouse selection includes no borders.
 struct ShareOverlay: Component {
   static let place = "the share dialog"
   static let allOffers = KeyOffer.reading()

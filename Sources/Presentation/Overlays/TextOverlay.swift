@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// A text to read, such as a rule.
+/// Shows plain text, such as the description of a rule.
 struct TextOverlay: ReadingComponent {
   static let place = "a text dialog"
   static let allOffers = KeyOffer.reading()

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// The themes, painted as the cursor moves.
+/// Lists the themes and applies each one as the cursor moves to it.
 struct ThemesOverlay: ListComponent {
   static let place = "the list of themes"
   static let allOffers = [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "select")] + KeyOffer.close(opener: .theme)

@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Why each line of an event happened; the selected one with its numbers, causes and rule.
+/// Explains each line of an event, and shows the arithmetic, causes and rule for the selected line.
 struct WhyOverlay: Component {
   static let place = "the explanation"
   let backdrop: Backdrop = .logs
@@ -19,7 +19,7 @@ struct WhyOverlay: Component {
   private var selected: Int
   private var scrolling = Scrolling()
 
-  /// The reasons of an event, at the line that tells most.
+  /// Explains an event, with its most important line selected.
   private init?(event: Int, of run: Run) {
     whys = run.lines(of: event).compactMap { run.explainWhy(event: $0.event, part: $0.part) }
     if whys.isEmpty { return nil }
@@ -52,7 +52,7 @@ struct WhyOverlay: Component {
     return []
   }
 
-  /// Goes to a cause and shows its reasons in turn, so that Enter again and again walks back to where it all began.
+  /// Goes to a cause and explains it, so that pressing Enter repeatedly leads back to the root cause.
   private func jump(toCause number: Int, _ scene: Scene) -> [Order] {
     guard number > 0, number <= whys[selected].causes.count else { return [] }
     let event = whys[selected].causes[number - 1].event
@@ -63,7 +63,7 @@ struct WhyOverlay: Component {
     let width = min(92, rect.width)
     let why = whys[selected]
     var lines = whys.indices.map { heading($0, canvas.glyphs) } + [StyledText()] + Self.lines(why)
-    // The causes are the last lines but the citation.
+    // The causes come last, followed only by the citation.
     let firstCause = lines.count - why.causes.count - (why.citation == nil ? 0 : 2)
     var targets: [Hit.Target?] = whys.indices.map { .choice($0) }
     targets += [Hit.Target?](repeating: nil, count: max(firstCause - targets.count, 0))

@@ -4,26 +4,25 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// An event in words, as several parts of the screen tell it.
+/// Formats an event's description for the panes that show it.
 struct EventText {
   let run: Run
-  /// The event.
   let event: Int
-  /// What the run is called, if it was opened by name.
+  /// The run's title, if it was opened by name.
   var title: String?
   let keys: KeyMap
   let glyphs: GlyphSet
 
-  /// The columns of an event's number and node.
+  /// The width of the event number and node columns.
   static let indent = 11
 
-  /// What stands where nothing has happened yet: the scenario's own title, whole, and how to go on.
+  /// The placeholder before the first event: the scenario's full title and the key that steps forward.
   func startLines(width: Int) -> [StyledText] {
     let title = title.map { glyphs.show(StyledText($0, .text, .bold)).wrapped(toColumns: max(width, 1)) } ?? []
     return title + [StyledText("Start of the run. Press \(keys.name(of: .forward)) to step forward.", .dim)]
   }
 
-  /// A line with its number and its node.
+  /// Formats a line with its event number and node.
   func text(of line: EventLine) -> StyledText {
     var text = StyledText((line.label + " ").padded(toColumns: max(7, line.label.count + 1)), .dim)
     text.append((line.node.map(nodeName) ?? "").padded(toColumns: 4), .text, line.part == 0 ? .bold : [])
@@ -31,20 +30,20 @@ struct EventText {
     return text
   }
 
-  /// The line that tells most.
+  /// The event's most important line.
   var telling: EventLine? { run.mainLine(of: event) }
 
-  /// The rule behind the event, if it follows one.
+  /// The protocol rule that explains the event, if any.
   var rule: Rule? { telling?.rule ?? run.lines(of: event).last { $0.rule != nil }?.rule }
 
-  /// The rule in so many lines at most, or its name.
+  /// The rule's full citation, or just its name if the citation needs more than `linesMax` lines.
   func citationLines(width: Int, linesMax: Int = 2) -> [StyledText] {
     guard let rule else { return [] }
     let lines = glyphs.show(StyledText(rule.citation, .explanation)).wrapped(toColumns: width)
     return lines.count <= linesMax ? lines : [glyphs.show(StyledText(shortCitation(of: rule), .explanation))]
   }
 
-  /// A rule by its name, and where to read the whole of it.
+  /// The rule's name and the key that shows its full text.
   private func shortCitation(of rule: Rule) -> String { "\(rule.name), \(rule.title)   \(keys.name(of: .why)) for details" }
 
   func paint(of kind: LineKind) -> StyleRole {

@@ -2,13 +2,13 @@ import Raft
 import RaftSimulation
 import TerminalUI
 
-/// What happened, in words with the reason, newest last; below it the rule behind the newest.
+/// Lists the events and their reasons, newest last, with the rule for the newest one below.
 struct EventsPane: Component, Hashable {
   static let place = "the Events pane"
   static let sees: Scene.Aspects = []
   static let allOffers = [KeyOffer.rows("events", place: .help).asInTable]
 
-  /// How many events before the newest are left out.
+  /// How many events the list is scrolled back.
   private var back = 0
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
@@ -43,14 +43,14 @@ struct EventsPane: Component, Hashable {
       for (row, line) in text.startLines(width: room.width).enumerated() { canvas.write(line, row: row, in: room) }
       return
     }
-    // Whole sentences, so that the reason at their end is never cut; the newest stay in sight.
+    // Wrap instead of truncating, because the reason is at the end of each sentence. Keep the newest lines visible.
     let parts = lines.flatMap { line in
       canvas.glyphs.show(text.text(of: line)).wrapped(toColumns: max(room.width, 1), hangingIndent: EventText.indent).enumerated().map {
         (event: line.event, isFirst: $0.offset == 0, text: $0.element)
       }
     }
     var shown = parts.suffix(room.height)
-    // A sentence whose beginning has scrolled away would only puzzle.
+    // Hide a sentence whose start has scrolled out of view.
     if shown.contains(where: \.isFirst) { shown = shown.drop { !$0.isFirst } }
     let newest = shown.lastIndex { $0.isFirst } ?? shown.startIndex
     for (row, part) in shown.enumerated() {

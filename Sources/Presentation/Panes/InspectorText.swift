@@ -4,7 +4,7 @@ import RaftExplanation
 import RaftSimulation
 import TerminalUI
 
-/// Everything about the selected node and the selected message, in lines.
+/// Formats the details of the selected node and message.
 struct InspectorText {
   let scene: Scene
   @Boxed private var view: ClusterDetails
@@ -28,14 +28,14 @@ struct InspectorText {
     return lines.flatMap { $0.isEmpty ? [$0] : glyphs.show($0).wrapped(toColumns: max(width, 1), hangingIndent: 2) }
   }
 
-  /// A message that has ended its way is selected only where a person has pointed at it, so it comes first.
+  /// The selected message, if it is no longer in flight. The user must have selected it explicitly, so it is listed first.
   private var pastMessage: FlowItem? {
     guard let number = scene.selectedMessage, !view.flow.contains(where: { $0.number == number }) else { return nil }
     let ended: MessageView? = scene.cluster.sequence.lazy.compactMap(\.group).flatMap(\.messages).first { $0.number == number }
     return ended?.endedIn.flatMap { scene.run.endedMessage(number, in: $0) }
   }
 
-  /// Draws as much as there is room for beside the panes of a wide screen.
+  /// Draws the inspector as a side panel on a wide screen, truncated to fit.
   func draw(in rect: Rect, on canvas: inout Canvas) {
     let room = Panel("Inspector").draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
     for (row, line) in lines(width: room.width).prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
@@ -53,7 +53,9 @@ struct InspectorText {
     if row.snapshotIndex > 1 { lines.append(field("snapshot", "at \(row.snapshotIndex)")) }
     if let progress = row.progress, row.id != view.leader { lines.append(field("progress", progress.text)) }
     for write in row.waitingWrites { lines.append(field("writes", write.text)) }
-    if let clock = row.electionClock { lines.append(field("election timeout", "\(clock.timeoutTicks) ticks, \(clock.elapsedTicks) elapsed")) }
+    if let clock = row.electionClock {
+      lines.append(field("election timeout", "\(clock.timeoutTicks) ticks, \(clock.elapsedTicks) elapsed"))
+    }
     if let closure = row.fastClosure { lines.append(field("fast track", "closed: \(closure)")) }
     for proposal in row.pendingProposals {
       lines.append(field("proposing", "at \(proposal.index), attempt \(proposal.attempt)"))
@@ -106,7 +108,7 @@ struct InspectorText {
     return lines
   }
 
-  /// A classic cluster has no word of the fast track.
+  /// Omits fast-track wording in a classic cluster.
   private func fastOnly(_ text: String) -> String { view.fastPath ? text : "" }
 
   private func frontiers(_ commit: LogIndex, _ fast: LogIndex) -> String { "\(commit)" + fastOnly(" classic, \(fast) fast") }

@@ -2,7 +2,7 @@ import RaftLessons
 import RaftSession
 
 extension ClusterScreen {
-  /// Takes over what a person has chosen, where something else is opened.
+  /// Carries the user's settings over from the previous screen when another run is opened.
   mutating func keepChoices(of other: ClusterScreen) {
     presenter = other.presenter
     hasMotion = other.hasMotion
@@ -12,13 +12,13 @@ extension ClusterScreen {
     input.commandHistory = other.input.commandHistory
   }
 
-  /// What messages are called. Lessons begin with the paper's names, which their readers may know.
+  /// The naming scheme for messages. Lessons default to the Raft paper's names, which readers are more likely to know.
   var names: MessageNames { preferences.messageNames ?? (lesson.pane == nil ? .etcd : .paper) }
 
-  /// Calls messages so from now on.
+  /// Sets the naming scheme for messages.
   public mutating func use(_ names: MessageNames) { preferences.messageNames = names }
 
-  /// Goes from one set of names to the other, and says so.
+  /// Toggles the naming scheme and shows a notice.
   mutating func changeNames() {
     use(names == .paper ? .etcd : .paper)
     notice = Notice(
@@ -26,10 +26,10 @@ extension ClusterScreen {
       kind: .information)
   }
 
-  /// Takes in what was read before, in this program or an earlier one.
+  /// Merges in lesson progress from this session or an earlier one.
   public mutating func remember(_ progress: LessonProgress) { lesson.progress.add(progress) }
 
-  /// Remembers how far a lesson was read, if it is one that comes with the program.
+  /// Records the progress in a lesson, if it is built in.
   mutating func keepProgress(in lesson: LessonPane) {
     guard let number = BuiltInLesson.number(ofTitle: lesson.title) else { return }
     let name = BuiltInLesson.all[number - 1].name

@@ -5,16 +5,16 @@ import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// Performs a line from the palette: one of the screen's commands, or one of the simulation's.
+  /// Runs a line from the palette, which can be a screen command or a simulation command.
   mutating func performCommand(_ line: String) {
     guard let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name) else { return perform(line: line) }
-    // As it was typed: a file's name may have several spaces.
+    // Pass the argument as typed, because a file name can contain consecutive spaces.
     if !verb.perform(&self, line[name.endIndex...].trimmingSpaces) { problem("Usage: \(verb.usage)   \(verb.help)") }
   }
 
-  /// Puts another run in the place of this one.
+  /// Replaces the current run.
   ///
-  /// - Parameter asksBeforeLosing: whether a person is asked before what is not saved makes room for something else.
+  /// - Parameter asksBeforeLosing: Whether to ask for confirmation if there are unsaved changes.
   mutating func replaceRun(from source: RunSource, asksBeforeLosing: Bool = true) {
     if asksBeforeLosing && hasUnsaved {
       return open(LeavingOverlay(opening: .replaceRun(source, asksBeforeLosing: false), unsavedCount: autosave.unsavedCount))
@@ -25,9 +25,9 @@ extension ClusterScreen {
     }
   }
 
-  /// Asks a real node for something that no simulated node does.
+  /// Sends a command that only real nodes support.
   ///
-  /// - Returns: whether the word names a node.
+  /// - Returns: Whether `node` names a node.
   mutating func orderRealNode(_ node: String, to verb: String) -> Bool {
     let line = "\(verb) \(node)"
     if ClusterOrder(line) == nil && (node != "leader" || run.leaderID == nil) { return false }
@@ -42,7 +42,7 @@ extension ClusterScreen {
     effects.append(.save(path: Self.path(file), text: run.sessionText(title: scenarioTitle ?? "")))
   }
 
-  /// A file's name, without the quotes that a person may have put around it as in a shell.
+  /// Removes shell-style quotes from a file name.
   static func path(_ text: String) -> String {
     guard text.count > 1, let first = text.first, first == text.last, first == "\"" || first == "'" else { return text }
     return String(text.dropFirst().dropLast())
@@ -56,7 +56,7 @@ extension ClusterScreen {
     do { try load(scenario: builtIn.text, from: builtIn.name) } catch { problem("\(error)") }
   }
 
-  /// The executable has put a theme to use.
+  /// Records that the executable has applied a theme.
   public mutating func adopted(theme: String) { preferences.themeName = theme }
 }
 

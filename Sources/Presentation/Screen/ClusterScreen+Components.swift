@@ -69,7 +69,7 @@ extension ClusterScreen {
     settle()
   }
 
-  /// Puts something on top.
+  /// Opens an overlay.
   mutating func open(_ component: any Component) {
     var component = component
     if var prompt = component as? PromptOverlay {
@@ -80,7 +80,7 @@ extension ClusterScreen {
     stack.append(component)
   }
 
-  /// Carries out what a component asks for.
+  /// Performs the actions that a component requested, in order.
   mutating func carryOut(_ orders: [Order]) {
     for order in orders { carryOut(order) }
   }

@@ -4,7 +4,7 @@ import RaftSimulation
 import RaftVerification
 
 extension ClusterScreen {
-  /// Searches on from the state under the cursor.
+  /// Starts a search from the state at the cursor.
   mutating func explore(_ words: String) {
     let order: ExploreOrder
     do { order = try ExploreOrder(words: words) } catch {
@@ -20,7 +20,7 @@ extension ClusterScreen {
     open(ExploreOverlay(from: run, order))
   }
 
-  /// Takes the schedule that was found, up to the moment of the violation.
+  /// Replays a counterexample up to the violation.
   mutating func follow(_ found: OnwardReport.Counterexample) {
     let leavesFuture = !run.isAtHead
     for input in found.inputs { run.act(input) }
@@ -31,16 +31,16 @@ extension ClusterScreen {
     notice = Notice(text: "Violated: \(found.violation.checker): \(found.violation.explanation)" + branch, kind: .problem)
   }
 
-  /// Goes to the event that has broken a safety property, and says why.
+  /// Goes to the first event that violated an invariant and explains it.
   public mutating func explainViolation() {
     guard let event = run.cluster.violations.first?.event else { return }
     carryOut([.seek(event)])
     carryOut(WhyOverlay.open(at: event, run, keyMap))
   }
 
-  /// Compares two events of this branch, or this branch with another, by number or name.
+  /// Compares two events on this branch, or this branch with another one given by number or name.
   ///
-  /// - Returns: whether the words were understood.
+  /// - Returns: Whether the arguments could be parsed.
   mutating func compare(_ words: String) -> Bool {
     let parts = words.split(separator: " ").map(String.init)
     if parts.count == 2, let one = Int(parts[0]), let other = Int(parts[1]) {
@@ -60,7 +60,7 @@ extension ClusterScreen {
     return true
   }
 
-  /// Shows in what another branch differs from this one.
+  /// Shows how another branch differs from this one.
   mutating func compare(branch: Branch.ID) {
     if let comparison = run.compare(branch: branch) { show(comparison) }
   }
@@ -70,7 +70,7 @@ extension ClusterScreen {
     notice = nil
   }
 
-  /// Performs the smallest set of deliveries that is enough.
+  /// Applies the `opening` inputs, then delivers the minimal set of messages that "why not" found.
   mutating func carryOut(_ way: WhyNot.Way, opening: [Input]) {
     for input in opening { act(input) }
     run.carryOut(way)

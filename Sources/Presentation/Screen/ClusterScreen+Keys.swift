@@ -5,9 +5,9 @@ import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// Takes a key.
+  /// Handles a key press, mouse event or paste.
   public mutating func handle(_ key: KeyEvent) {
-    // Nobody waits for a picture.
+    // Any key cancels the animation.
     playback.motion = nil
     if focus.showsWelcome, stack.isEmpty, key.isTyped {
       focus.showsWelcome = false
@@ -18,14 +18,14 @@ extension ClusterScreen {
     case .resize: return
     case .paste(let text): take(pasted: text)
     default:
-      // What plays in a lesson goes on only if the key says so.
+      // Stop lesson playback, unless the key itself started or changed it.
       let before = lesson.passage
       press(keyMap.meant(key))
       if lesson.passage == before { lesson.passage = nil }
     }
   }
 
-  /// Pasted text is text where a person types; anywhere else its letters must not become commands.
+  /// Accepts pasted text only in a text field. Anywhere else, its letters would be run as key commands.
   private mutating func take(pasted text: String) {
     input.pendingLetter = nil
     input.count = nil
@@ -65,9 +65,9 @@ extension ClusterScreen {
     perform(action, repeats: repeats, key: key)
   }
 
-  /// Gives a key to what lies on top; what it does not know is help.
+  /// Sends a key to the topmost overlay. If the overlay doesn't handle the help key, opens the help.
   ///
-  /// - Parameter meant: what the mouse means by it, whatever key a person has bound to that.
+  /// - Parameter meant: The action for a mouse gesture, which applies regardless of the key bindings.
   mutating func handleOnTop(_ key: KeyEvent, as meant: Action? = nil) {
     let top = stack.count - 1
     if stack[top].isWhole { notice = nil }
@@ -75,7 +75,7 @@ extension ClusterScreen {
     let action = meant ?? keyMap.action(for: key, among: stack[top].offers)
     let press = Press(key: key, action: action, count: input.count)
     input.count = nil
-    // The scene must be gone before the run changes: a run that two hold is copied.
+    // Release the scene before the run changes, or the second reference would force a copy of the run.
     if let orders = stack[top].handle(press, scene()) {
       carryOut(orders)
     } else if action == .help {
@@ -83,9 +83,9 @@ extension ClusterScreen {
     }
   }
 
-  /// Gives a key to the pane that has the focus.
+  /// Sends a key to the focused pane.
   ///
-  /// - Returns: whether it took it.
+  /// - Returns: Whether the pane handled it.
   private mutating func handleInPane(_ key: KeyEvent) -> Bool {
     let action = keyMap.action(for: key, among: self[focus.pane].offers)
     guard let orders = self[focus.pane].handle(Press(key: key, action: action, count: input.count), scene(of: focus.pane)) else {
@@ -97,14 +97,14 @@ extension ClusterScreen {
     return true
   }
 
-  /// Takes a digit of the number that says how often.
+  /// Appends a digit to the repeat count, and returns false for any other key.
   private mutating func addDigit(_ key: KeyEvent) -> Bool {
     guard let longer = Press(key: key, count: input.count).longerCount else { return false }
     input.count = longer
     return true
   }
 
-  /// Opens the help of whatever has the keys.
+  /// Opens the help for the topmost overlay or the focused pane.
   mutating func openHelp() {
     guard let top = stack.last else {
       open(HelpOverlay(subject: .main(focus.pane, self[focus.pane].offers)))
@@ -114,8 +114,8 @@ extension ClusterScreen {
     open(HelpOverlay(subject: .component(place: type(of: top).place, top.offers)))
   }
 
-  /// A key that does nothing says so; one for a message, pressed elsewhere, leads to the messages first, so that nothing is done to one that
-  /// nobody pointed at.
+  /// Reports an unbound key. If the key belongs to the Messages pane, focuses that pane without acting, so that the user can see which
+  /// message would be affected.
   private mutating func answerUnbound(_ key: KeyEvent) {
     guard let action = keyMap.action(for: key, in: .messages), let hint = keyMap.bindings.first(where: { $0.action == action })?.hint
     else {
@@ -126,7 +126,8 @@ extension ClusterScreen {
     let isEmpty = run.messagesInFlight.isEmpty
     let next =
       isEmpty
-      ? "Nothing is in flight." : "Select with \(keyName(of: .rowDown)) \(keyName(of: .rowUp)), then press \(KeyName.text(key)) again (\(hint))."
+      ? "Nothing is in flight."
+      : "Select with \(keyName(of: .rowDown)) \(keyName(of: .rowUp)), then press \(KeyName.text(key)) again (\(hint))."
     notice = Notice(text: "Switched to Messages. \(next)", kind: .information)
   }
 
@@ -150,7 +151,7 @@ extension ClusterScreen {
     }
   }
 
-  /// Does what a key or a click means.
+  /// Performs an action triggered by a key or a click.
   mutating func perform(_ action: Action, repeats: Int? = nil, key: KeyEvent? = nil) {
     pauseAutoplay(for: action)
     let press = Press(key: key ?? .enter, action: action, count: repeats)
@@ -158,11 +159,12 @@ extension ClusterScreen {
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
-  /// Gives a pane what is not a key, such as a turn of the wheel; keys it was asked for already. A click elsewhere does not read on in a lesson.
+  /// Offers mouse actions, such as scrolling, to the focused pane, which has already seen key presses. The lesson pane gets only scrolling,
+  /// so that a click elsewhere doesn't advance the lesson.
   private mutating func performInPane(_ press: Press, isKey: Bool) -> Bool {
     let isForPane = !isKey && (focus.pane != .lesson || press.action == .rowDown || press.action == .rowUp)
     let orders = isForPane ? self[focus.pane].handle(press, scene(of: focus.pane)) : nil
-    // Indexes are scrolled whatever pane has the focus.
+    // The logs scroll horizontally regardless of which pane has the focus.
     guard let orders = orders ?? panes.logs.handle(press, scene()) else { return false }
     carryOut(orders)
     return true
@@ -180,10 +182,10 @@ extension ClusterScreen {
     if !ids.isEmpty { focus.node = ids[min(max(position, 0), ids.count - 1)] }
   }
 
-  /// Whether leaving would lose something. What is played in a lesson is not a session of its own.
+  /// Whether leaving would lose changes. Actions taken during a lesson don't count.
   var hasUnsaved: Bool { autosave.unsavedCount > 0 && lesson.pane == nil }
 
-  /// Leaves what is open, or quits, which Esc never does. It asks first where something would be lost or a lesson is open.
+  /// Closes the current view or quits. Esc never quits. Asks first if there are unsaved changes or a lesson is open.
   mutating func leave(by key: KeyEvent) {
     if focus.enlargesMessages {
       focus.toggleEnlargedMessages()
@@ -196,7 +198,7 @@ extension ClusterScreen {
     }
   }
 
-  /// Gives the simulation an input, so many times, and shows the command that does the same.
+  /// Applies an input to the simulation `times` times, and shows the equivalent command.
   mutating func act(_ input: Input, times: Int = 1) {
     let command = Command(for: input)
     if order({ try $0.orders(for: input) }) { return }
@@ -211,7 +213,7 @@ extension ClusterScreen {
     if !record.violations.isEmpty { stopForViolation(record) }
   }
 
-  /// Performs lines of the palette one after the other, until one cannot be performed or opens something that a person has to see.
+  /// Runs palette lines in order, stopping if one fails or opens something that needs the user's attention.
   mutating func performCommands(_ lines: [String]) {
     for (number, line) in lines.enumerated() {
       let depth = stack.count
@@ -224,13 +226,13 @@ extension ClusterScreen {
     }
   }
 
-  /// Performs a command, and shows how it is written.
+  /// Runs a command and echoes it in the notice line.
   mutating func perform(_ command: Command) {
     if order({ try $0.orders(for: command) }) { return }
     perform("\(command)") { run throws(CommandFailure) in try run.perform(command) }
   }
 
-  /// Performs a line of the command language.
+  /// Parses and runs a line of the command language.
   mutating func perform(line: String) {
     if order({ try $0.orders(for: line) }) { return }
     perform(line) { run throws(CommandFailure) in try run.perform(line: line) }
@@ -250,7 +252,7 @@ extension ClusterScreen {
     showNewest()
   }
 
-  /// What a command of several events broke stays in sight.
+  /// Reports a violation in any of the events that a command produced, not only the last one.
   private mutating func reportViolations(since event: Int) {
     guard let violation = run.violation(after: event) else { return }
     playback.play.isPlaying = false

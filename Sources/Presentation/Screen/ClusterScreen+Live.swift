@@ -2,11 +2,11 @@ import RaftRecording
 import RaftSession
 import RaftSimulation
 
-/// A cluster that runs: its events come by themselves. The screen goes with them while the cursor is at the end.
+/// Support for live clusters, whose events arrive on their own. The view follows them while the cursor is at the end of the run.
 extension ClusterScreen {
-  /// Shows what has happened in a cluster that runs.
+  /// Appends new events from a live cluster.
   ///
-  /// - Returns: whether the picture changes.
+  /// - Returns: Whether the screen needs to be redrawn.
   public mutating func follow(_ steps: [RecordedStep], _ state: LiveState) -> Bool {
     let hasChanged = liveText != state.text(isAtHead: run.isAtLiveHead, isSimulated: run.branch != 0) || !steps.isEmpty
     var state = state
@@ -24,12 +24,12 @@ extension ClusterScreen {
     return hasChanged
   }
 
-  /// What the status line says of a cluster that runs; nil for a simulated one.
+  /// The status line's text for a live cluster, or nil for a simulation.
   var liveText: String? { isReadingRecordings ? "reading" : live?.text(isAtHead: run.isAtLiveHead, isSimulated: run.branch != 0) }
 
   private var isReadingRecordings: Bool { run.isLive && live == nil }
 
-  /// Adds the next events of long recordings. Meanwhile a person may look at those before.
+  /// Appends the next batch of events from long recordings. The user can browse earlier events in the meantime.
   public mutating func readOn(_ steps: [RecordedStep], isAtEnd: Bool) {
     for step in steps { run.follow(step) }
     if isAtEnd {
@@ -39,12 +39,12 @@ extension ClusterScreen {
     settle()
   }
 
-  /// What became of the cluster when somebody acted in it.
+  /// The notice suffix for an action that forked a simulated branch from a live cluster.
   var liveBranching: String { "   simulated only; press \(keyName(of: .end)) to return to the live cluster" }
 
-  /// Asks real nodes to do something, if they take orders and the screen goes with them.
+  /// Sends commands to the real nodes, if they accept commands and the view is following them.
   ///
-  /// - Returns: whether it was for them.
+  /// - Returns: Whether the request was handled here, and so must not be simulated.
   mutating func order(_ meant: (Run) throws -> [ClusterOrder]?) -> Bool {
     guard run.isAtLiveHead, let live, live.takesOrders, !live.isHeld else { return false }
     do {
@@ -54,7 +54,7 @@ extension ClusterScreen {
     return true
   }
 
-  /// Hears that real nodes have taken an order.
+  /// Records that the real nodes have accepted a command.
   public mutating func obeyed(_ order: ClusterOrder) {
     live?.orders.note(order)
     guard let live else { return }
@@ -62,18 +62,19 @@ extension ClusterScreen {
     notice = Notice(text: ":\(order)   applied to the live cluster", kind: .command)
   }
 
-  /// Refuses to put another run in the place of a cluster that runs: its events would go there, and keys meant for that run would reach its nodes.
+  /// Refuses to replace a live run, because the cluster's events would go to the new run and keys meant for the new run would reach real
+  /// nodes.
   ///
-  /// - Returns: whether there is such a cluster.
+  /// - Returns: Whether the run is live.
   mutating func keepsToCluster() -> Bool {
     let doing = isReadingRecordings ? "Recordings are still loading" : "A live cluster is open"
     if run.isLive { problem("\(doing). Open scenarios and lessons in another terminal.") }
     return run.isLive
   }
 
-  /// Answers a key that would go on where only the cluster itself can.
+  /// Shows a notice if the user tries to step past the latest event of a live cluster.
   ///
-  /// - Returns: whether the cursor is there.
+  /// - Returns: Whether the cursor is at that event.
   mutating func waitsForCluster() -> Bool {
     guard run.isAtLiveHead else { return false }
     playback.play.isPlaying = false
@@ -81,9 +82,9 @@ extension ClusterScreen {
     return true
   }
 
-  /// Stops the picture of a cluster that runs, or lets it go on.
+  /// Pauses or resumes the view of a live cluster.
   ///
-  /// - Returns: whether there is one.
+  /// - Returns: Whether the cursor is at the latest event of a live cluster.
   mutating func holdLive() -> Bool {
     guard run.isAtLiveHead, let isHeld = live?.isHeld else { return false }
     live?.isHeld = !isHeld
@@ -95,9 +96,9 @@ extension ClusterScreen {
     return true
   }
 
-  /// Goes back to the cluster that runs, from the end of what was simulated beside it.
+  /// Returns to the live cluster from the end of a simulated branch.
   ///
-  /// - Returns: whether there is a way back.
+  /// - Returns: Whether it switched branches.
   mutating func returnToCluster() -> Bool {
     guard run.isLive, run.branch != 0, run.isAtHead else { return false }
     run.checkout(0)

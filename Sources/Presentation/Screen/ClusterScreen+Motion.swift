@@ -2,18 +2,18 @@ import RaftSession
 import RaftSimulation
 
 extension ClusterScreen {
-  /// Makes a step of one event, and lets it be seen where there is a diagram to see it in.
+  /// Performs one step, and animates it if a diagram is visible.
   mutating func showing(milliseconds: Int = Motion.usualMilliseconds, _ step: (inout Run) -> EventRecord) -> EventRecord {
-    // The copy is needed for as long as the message travels only.
+    // This copy of the run lives only until the animation ends.
     let before = hasMotion && playback.hasStage && stack.isEmpty ? run : nil
     let record = step(&run)
     playback.motion = before.flatMap { Motion(before: $0, record, milliseconds: milliseconds) }
     return record
   }
 
-  /// Lets a message travel on.
+  /// Advances the animation.
   ///
-  /// - Returns: whether there is one.
+  /// - Returns: Whether an animation was running.
   mutating func moveOn(milliseconds: Int) -> Bool {
     guard var moving = playback.motion else { return false }
     let hasArrived = moving.elapse(milliseconds: milliseconds)

@@ -3,7 +3,7 @@ import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// Takes a click, a drag or a turn of the wheel, by what the last frame drew there.
+  /// Handles a mouse event, using the clickable areas of the last frame.
   mutating func handle(_ event: MouseEvent) {
     switch event.action {
     case .wheelDown: turnWheel(.down, at: event.position)
@@ -15,10 +15,10 @@ extension ClusterScreen {
     }
   }
 
-  /// What was drawn last lies on top.
+  /// The topmost clickable area at a position, which is the one drawn last.
   private func target(at position: Point) -> Hit? { input.hits.last { $0.rect.contains(position) } }
 
-  /// The wheel scrolls what lies on top, or the pane under the pointer.
+  /// Scrolls the topmost overlay, or else the pane under the pointer.
   private mutating func turnWheel(_ key: KeyEvent, at position: Point) {
     let action = key == .down ? Action.rowDown : .rowUp
     if let top = stack.last {
@@ -49,13 +49,13 @@ extension ClusterScreen {
     }
   }
 
-  /// A click beside what lies on top closes it, and answers a question with no.
+  /// Clicking outside an overlay closes it. In a confirmation, that answers no.
   private mutating func closeByClick() {
     guard let top = stack.last else { return }
     handleOnTop(.escape, as: top.offers.flatMap(\.actions).first { $0 == .close || $0 == .stay })
   }
 
-  /// Gives a click to whoever has drawn there.
+  /// Sends a click to the component that drew the target.
   private mutating func click(_ hit: Hit) {
     switch hit.owner {
     case .main: break
@@ -65,7 +65,7 @@ extension ClusterScreen {
     }
   }
 
-  /// Follows the pointer along the timeline, wherever it is beside it.
+  /// Scrubs along the timeline, even if the pointer has moved off it.
   private mutating func drag(to position: Point) {
     guard let dragged = input.dragged, case .timeline(let events) = dragged.target, !events.isEmpty else { return }
     travel(to: events[min(max(position.x - dragged.rect.x, 0), events.count - 1)])

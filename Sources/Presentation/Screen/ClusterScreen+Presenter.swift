@@ -9,9 +9,9 @@ extension ClusterScreen {
     focus.showsWelcome = false
   }
 
-  /// The name of the first key that does something, as messages call it.
+  /// The display name of the first key bound to an action.
   func keyName(of action: Action) -> String { keyMap.name(of: action) }
 
-  /// Whether keys are letters of a text.
+  /// Whether key presses are treated as text input.
   var isTyping: Bool { stack.last?.isTyping ?? false }
 }

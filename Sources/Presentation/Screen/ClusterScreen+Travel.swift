@@ -5,7 +5,7 @@ import TerminalUI
 
 extension ClusterScreen {
   mutating func goForward(milestones count: Int) {
-    // Where one is not reached, the next would not be either, and each takes as long.
+    // Stop at the first failure, because every further attempt would take as long and fail too.
     for _ in 0..<min(count, 100) where !goToNextMilestone() { break }
   }
 
@@ -13,7 +13,7 @@ extension ClusterScreen {
     for _ in 0..<min(count, 10_000) { goToPreviousMilestone() }
   }
 
-  /// With real nodes the end is what they do now.
+  /// Goes to `event`, or else to the end of the run. From the end of a simulated branch, returns to the live cluster.
   mutating func goToEnd(or event: Int?) {
     if event != nil || !returnToCluster() { run.seek(to: event ?? run.eventCount) }
   }
@@ -36,13 +36,12 @@ extension ClusterScreen {
     }
   }
 
-  /// How many events `L` looks ahead at the end of the run before it says that nothing is to be seen: many election timeouts, and still less
-  /// than the blink of an eye.
+  /// How many events `L` simulates at the end of the run before giving up. This covers many election timeouts and still feels instant.
   private static let eventCountToMilestoneMax = 500
 
-  /// To the next milestone of the branch; where there is none, the run goes on, as `l` would step, until one has happened.
+  /// Goes to the branch's next milestone. If there is none, steps the simulation until one occurs.
   ///
-  /// - Returns: whether one was reached.
+  /// - Returns: Whether a milestone was reached.
   private mutating func goToNextMilestone() -> Bool {
     if let event = run.nextMilestone(after: run.cursor) {
       run.seek(to: event)
@@ -73,7 +72,7 @@ extension ClusterScreen {
     settle()
   }
 
-  /// Goes back to before the last thing that a person did.
+  /// Goes back to just before the user's last action.
   mutating func undo() {
     var event = run.cursor
     while event > 0, run.input(of: event)?.isIntervention != true { event -= 1 }
@@ -113,7 +112,7 @@ extension ClusterScreen {
       text: playback.play.isPlaying ? "Playing at \(playback.play.text)." : "Paused. Speed: \(playback.play.text).", kind: .information)
   }
 
-  /// Looks for the search text among the events, from the cursor on, and behind the last event from the first one again; backwards likewise.
+  /// Searches the events from the cursor in either direction, wrapping around at the ends.
   mutating func search(forward: Bool) {
     guard !input.searchText.isEmpty else {
       problem("No search yet. Press \(keyName(of: .search)) to search.")
@@ -136,8 +135,8 @@ extension ClusterScreen {
     settle()
   }
 
-  /// The first or the last event with the search text, among those that follow so many events. They are read in stretches: an old one is
-  /// computed again from the state before it.
+  /// The first or last matching event. `counts` holds event numbers minus one. Events are read in batches, because old ones have to be
+  /// recomputed from an earlier state.
   private func eventMatching(in counts: Range<Int>, forward: Bool) -> Int? {
     let stretch = 512
     var rest = counts

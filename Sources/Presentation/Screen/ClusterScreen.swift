@@ -67,7 +67,7 @@ public struct ClusterScreen: Sendable {
     return effects + (lesson.hasNewProgress ? [.keepProgress(lesson.progress.text)] : [])
   }
 
-  /// How long the program may sleep before the next event is due, in milliseconds; nil while nothing moves by itself.
+  /// The time until the next automatic update, in milliseconds, or nil if the screen is idle.
   public var wakeAfterMilliseconds: Int? {
     if let moving { return stack[moving].wakeAfterMilliseconds }
     let next =
@@ -76,24 +76,24 @@ public struct ClusterScreen: Sendable {
     return playback.motion == nil ? next : min(next ?? .max, Motion.frameMilliseconds)
   }
 
-  /// What lies on top and either moves by itself or hides all that does.
+  /// The position of the topmost overlay that either updates on a timer or covers the whole screen.
   private var moving: Int? { stack.lastIndex { $0.isWhole || $0.wakeAfterMilliseconds != nil } }
 
-  /// Lets time pass in play mode.
+  /// Advances playback and animations.
   ///
-  /// - Returns: whether something changed.
+  /// - Returns: Whether the screen needs to be redrawn.
   public mutating func elapse(milliseconds: Int) -> Bool {
     if let moving { return stack[moving].elapse(milliseconds: milliseconds) }
     let hasMoved = moveOn(milliseconds: milliseconds)
     return letPlay(milliseconds: milliseconds) || hasMoved
   }
 
-  /// A room that watches sees the seconds count down.
+  /// Presenter mode shows a countdown, so it has to wake every second.
   private var autoplayPause: Int { presenter.isOn ? playback.autoplay.countdownMilliseconds : playback.autoplay.wakeAfterMilliseconds }
 
   private mutating func letPlay(milliseconds: Int) -> Bool {
     if playback.autoplay.isRunning {
-      // Whoever opens something on top wants to read it.
+      // Hold autoplay while an overlay is open, so that the user can read it.
       let seconds = playback.autoplay.secondsLeft
       guard stack.isEmpty, playback.autoplay.elapse(milliseconds: milliseconds) else {
         return presenter.isOn && playback.autoplay.secondsLeft != seconds
@@ -121,16 +121,16 @@ public struct ClusterScreen: Sendable {
     settle()
   }
 
-  /// A broken safety property ends play mode at once: the moment must not scroll away.
+  /// Stops playback at a violation, so that it doesn't scroll out of view.
   mutating func stopForViolation(_ record: EventRecord) {
     playback.play.isPlaying = false
     guard let violation = record.violations.first else { return }
     notice = Notice(text: "Violated: \(violation.checker): \(violation.explanation)", kind: .problem)
   }
 
-  /// Starts over with a scenario that was read from a file.
+  /// Replaces the run with a scenario that was read from a file.
   ///
-  /// - Throws: ``ScenarioError`` with the file, the line and what was expected; the running one stays.
+  /// - Throws: ``ScenarioError`` with the file, the line and what was expected. The current run is kept.
   public mutating func load(scenario text: String, from file: String) throws {
     if keepsToCluster() { return }
     let scenario = try Scenario.parse(text, file: file)
@@ -148,7 +148,7 @@ public struct ClusterScreen: Sendable {
     }
   }
 
-  /// Asks whether a file that is there already shall be replaced.
+  /// Asks whether to overwrite an existing file.
   public mutating func askToReplace(file path: String, with text: String) {
     open(
       QuestionOverlay(
@@ -156,13 +156,13 @@ public struct ClusterScreen: Sendable {
         [.ask(.replace(path: path, text: text))]))
   }
 
-  /// Says why something could not be done outside.
+  /// Reports that an effect failed.
   public mutating func report(problem: String) {
     autosave.isSaving = false
     notice = Notice(text: problem, kind: .problem)
   }
 
-  /// Says what was done outside.
+  /// Reports that an effect succeeded.
   public mutating func report(_ information: String) {
     if autosave.isSaving { autosave.unsavedCount = 0 }
     autosave.isSaving = false

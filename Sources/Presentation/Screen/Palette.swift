@@ -1,11 +1,10 @@
 import RaftSession
 
-/// What can be typed in the palette.
+/// Provides completions for the command palette.
 struct Palette: Sendable {
-  /// The themes to choose from.
   var themeNames: [String] = []
 
-  /// What a line may become, best first.
+  /// The completions of a partial line, best first.
   func completions(of text: String, in run: Run) -> [Completion] {
     let words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     if words.count > 1, let verb = ScreenVerb.named(words[0]) {

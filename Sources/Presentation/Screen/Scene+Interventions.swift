@@ -3,44 +3,43 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// What keys do to the cluster, where that depends on how it stands.
+/// Key actions that depend on the cluster's current state.
 extension Scene {
   private var selectedNode: NodeID { circumstances.selectedNode }
   private var repeats: Int? { circumstances.repeats }
 
-  /// The row of the selected node.
   private var selectedRow: NodeRow? { view.rows.first { $0.id == selectedNode } }
 
-  /// How often a key acts that does a little each time.
+  /// The repeat count for small steps such as ticks, capped at 1000.
   var repeatsAtOnce: Int { min(repeats ?? 1, 1000) }
 
-  /// Asks for a value to propose at the selected node.
+  /// Prompts for a value to propose at the selected node.
   var askingForValue: [Order] { [.open(PromptOverlay(.propose(selectedNode), suggestion: run.suggestedValue))] }
 
-  /// Asks for a key to read at the selected node.
+  /// Prompts for a key to read at the selected node.
   var askingForKey: [Order] { [.open(PromptOverlay(.read(selectedNode), suggestion: selectedRow?.keyValues.first?.key ?? "k"))] }
 
-  /// Lets the selected node start an election.
+  /// Starts an election at the selected node.
   var campaign: [Order] {
     atSelected(.campaign(selectedNode), whileAlive: true, "is down and cannot campaign. Press \(keys.name(of: .restart)) to restart it.")
   }
 
-  /// Crashes the selected node.
-  var crash: [Order] { atSelected(.crash(selectedNode, .now), whileAlive: true, "is already down. Press \(keys.name(of: .restart)) to restart it.") }
+  var crash: [Order] {
+    atSelected(.crash(selectedNode, .now), whileAlive: true, "is already down. Press \(keys.name(of: .restart)) to restart it.")
+  }
 
-  /// Restarts the selected node; where that one runs, the only one that is down.
+  /// Restarts the selected node. If it is running and exactly one other node is down, restarts that one instead.
   var restart: [Order] {
     let down = view.rows.filter { !$0.isAlive }
     if selectedRow?.isAlive == true, down.count == 1 { return [.act(.restart(down[0].id))] }
     return atSelected(.restart(selectedNode), whileAlive: false, "is already running. Press \(keys.name(of: .crash)) to crash it.")
   }
 
-  /// An input for the selected node while it is up, or while it is down; otherwise why not.
+  /// Applies `input` if the selected node is up or down as `isAlive` requires. Otherwise, shows `objection`.
   private func atSelected(_ input: Input, whileAlive isAlive: Bool, _ objection: String) -> [Order] {
     (selectedRow?.isAlive ?? !isAlive) == isAlive ? [.act(input)] : [.problem("S\(selectedNode) \(objection)")]
   }
 
-  /// Crashes the leader.
   var crashOfLeader: [Order] {
     guard let leader = run.leaderID else {
       return [.problem("There is no leader to crash. Press \(keys.name(of: .campaign)) to start an election.")]
@@ -48,7 +47,7 @@ extension Scene {
     return [.act(.crash(leader, .now))]
   }
 
-  /// Lets new proposals go the other way than now.
+  /// Switches new proposals between the fast track and the classic track.
   var trackSwitch: [Order] {
     guard view.fastPath else {
       return [.problem("This cluster has no fast track (R17). Start fastraft without --classic.")]
@@ -56,7 +55,7 @@ extension Scene {
     return [.act(.fastProposals(!view.fastProposalsOn))]
   }
 
-  /// Lets the selected node and the next live follower propose at the same moment, so that they aim at the same index.
+  /// Makes the selected node and the next running follower propose at the same time, so that they compete for one index.
   var contention: [Order] {
     let view = view
     let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map(\.id)

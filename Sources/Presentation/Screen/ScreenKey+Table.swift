@@ -2,7 +2,7 @@ import RaftSession
 import TerminalUI
 
 extension KeyBinding {
-  /// Every key. The first binding that fits the focused pane is taken.
+  /// All key bindings. The first one that applies to the focused pane wins.
   package static let table = ScreenKey.all.map(\.binding) + common + Components.all.flatMap { $0.bindings }
 }
 
@@ -23,8 +23,10 @@ extension ScreenKey {
       "Jump to the next election, decision, commit or fault. At the end of the run, simulate until one occurs."
     )
     .travelling { $0.goForward(milestones: $1 ?? 1) },
-    KeyBinding([.character("H")], .previousMilestone, .time, "previous milestone", "Jump to the previous election, decision, commit or fault.")
-      .travelling { $0.goBack(milestones: $1 ?? 1) },
+    KeyBinding(
+      [.character("H")], .previousMilestone, .time, "previous milestone", "Jump to the previous election, decision, commit or fault."
+    )
+    .travelling { $0.goBack(milestones: $1 ?? 1) },
     KeyBinding([.character("g"), .home], .start, .time, "start", "Go to the start of the run. Type a number first to go to that event.")
       .travelling { $0.run.seek(to: $1 ?? 0) },
     KeyBinding([.character("G"), .end], .end, .time, "end", "Go to the end of the run.")
@@ -99,7 +101,8 @@ extension ScreenKey {
     KeyBinding([.character("r")], .reorder, .network, "reorder", "Move the selected message to the end of the queue.", panes: [.messages])
       .answeredByPane,
     KeyBinding(
-      [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. Type a number first to multiply the delay.", panes: [.messages]
+      [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. Type a number first to multiply the delay.",
+      panes: [.messages]
     )
     .answeredByPane,
     KeyBinding([.character(",")], .cause, .network, "cause", "Go to the message that caused the selected one.", panes: [.messages])
@@ -176,7 +179,7 @@ extension ScreenKey {
   ]
 }
 
-/// Whatever can lie on top of the panes or fill the screen.
+/// The registry of overlays and full-screen modes.
 package enum Components {
   static let all: [any Component.Type] = [
     BranchesOverlay.self, ComparisonOverlay.self, ExploreOverlay.self, GalleryOverlay.self, GlossaryOverlay.self, HelpOverlay.self,
@@ -187,12 +190,12 @@ package enum Components {
     RecoveryOverlay.self, ShareOverlay.self, TextOverlay.self, ThemesOverlay.self, WhyNotOverlay.self, WhyOverlay.self,
   ]
 
-  /// What each is called, for tests that want to see all of them.
+  /// The type names, so that tests can check that they cover every component.
   package static var names: Set<String> { Set(all.map { "\($0)" }) }
 }
 
 extension ClusterScreen {
-  /// What lies on top, by its name.
+  /// The type name of the topmost overlay.
   package var nameOnTop: String? { stack.last.map { "\(type(of: $0))" } }
 
   /// The pane that a small screen shows.

@@ -1,4 +1,4 @@
-/// A key of the main screen, with what it does. So there is no key that somebody has forgotten to answer.
+/// A key binding of the main screen together with its handler, so that no binding can be left unhandled.
 struct ScreenKey: Sendable {
   let binding: KeyBinding
   let perform: @Sendable (inout ClusterScreen, Press) -> Void
@@ -7,24 +7,24 @@ struct ScreenKey: Sendable {
 }
 
 extension KeyBinding {
-  /// A key that changes the screen itself.
+  /// Attaches a handler that mutates the screen directly.
   func doing(_ perform: @escaping @Sendable (inout ClusterScreen, Press) -> Void) -> ScreenKey {
     ScreenKey(binding: self, perform: perform)
   }
 
-  /// The same for a key that takes no number.
+  /// Attaches a handler that ignores the repeat count.
   func once(_ perform: @escaping @Sendable (inout ClusterScreen) -> Void) -> ScreenKey { doing { screen, _ in perform(&screen) } }
 
-  /// A key that sees the scene and gives orders, as a component does.
+  /// Attaches a handler that reads the scene and returns actions, as a component does.
   func asking(_ orders: @escaping @Sendable (Scene) -> [Order]) -> ScreenKey {
     doing { screen, press in
-      // The scene must be gone before the run changes: a run that two hold is copied.
+      // Release the scene before the run changes, or the second reference would force a copy of the run.
       let asked = orders(screen.scene(repeats: press.count))
       screen.carryOut(asked)
     }
   }
 
-  /// A key that goes through time, and so ends play mode. It gets the number that was typed before it.
+  /// Attaches a handler that moves through time, which pauses playback. The handler receives the repeat count.
   func travelling(_ go: @escaping @Sendable (inout ClusterScreen, Int?) -> Void) -> ScreenKey {
     doing { screen, press in
       screen.playback.play.isPlaying = false
@@ -33,6 +33,6 @@ extension KeyBinding {
     }
   }
 
-  /// A key that a pane answers before the screen is asked.
+  /// Marks a binding that a pane handles before it reaches the screen.
   var answeredByPane: ScreenKey { doing { _, _ in } }
 }

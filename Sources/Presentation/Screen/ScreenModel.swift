@@ -1,47 +1,46 @@
 import TerminalUI
 
-/// A state that a terminal shows: keys and time in, cells and effects out. It performs nothing itself.
+/// The state behind a terminal screen. It takes keys and elapsed time, produces cells and effects, and performs no I/O.
 public protocol ScreenModel {
-  /// Draws the screen.
   mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer
-  /// Takes a key.
+  /// Handles a key press, mouse event or paste.
   mutating func handle(_ key: KeyEvent)
-  /// How long the program may sleep before something moves by itself, in milliseconds; nil while nothing does.
+  /// The time until the next automatic update, in milliseconds, or nil if the screen is idle.
   var wakeAfterMilliseconds: Int? { get }
-  /// Lets time pass.
+  /// Advances playback and animations.
   ///
-  /// - Returns: whether something changed.
+  /// - Returns: Whether the screen needs to be redrawn.
   mutating func elapse(milliseconds: Int) -> Bool
-  /// Takes out what is to be done outside, in order.
+  /// Removes and returns the pending effects, in order.
   mutating func takeEffects() -> [ScreenEffect]
-  /// The screen, or a part of it, as a picture or a recording; nil where the state has none.
+  /// Exports the screen, or a part of it, as a picture or a recording. Returns nil if the model doesn't support that.
   mutating func picture(_ format: PictureFormat, of part: ScreenPart?, size: Size, glyphs: GlyphSet, theme: Theme) -> String?
-  /// The executable has put a theme to use.
+  /// Records that the executable has applied a theme.
   mutating func adopted(theme: String)
-  /// Says what was done outside.
+  /// Reports that an effect succeeded.
   mutating func report(_ information: String)
-  /// What was done since the last call, for a file that outlives a crash.
+  /// Returns the changes since the last call, for the autosave file.
   mutating func takeWork() -> KeptWork
-  /// Asks whether to go on where a session ended that nobody saved.
+  /// Asks whether to resume a session that ended without being saved.
   mutating func offer(unsavedSession path: String)
-  /// Asks whether a file that is there already shall be replaced.
+  /// Asks whether to overwrite an existing file.
   mutating func askToReplace(file path: String, with text: String)
-  /// Says why something could not be done outside.
+  /// Reports that an effect failed.
   mutating func report(problem: String)
-  /// Starts over with a scenario that was read from a file.
+  /// Replaces the run with a scenario that was read from a file.
   ///
-  /// - Throws: what was wrong with it, in one line; the state stays.
+  /// - Throws: An error with a one-line description. The state is left unchanged.
   mutating func load(scenario text: String, from file: String) throws
 }
 
 extension ScreenModel {
-  /// None.
+  /// By default, a model can't be exported.
   public mutating func picture(_ format: PictureFormat, of part: ScreenPart?, size: Size, glyphs: GlyphSet, theme: Theme) -> String? { nil }
-  /// Nothing.
+  /// By default, there is nothing to autosave.
   public mutating func takeWork() -> KeptWork { .nothing }
-  /// The answer is no.
+  /// By default, unsaved sessions are not resumed.
   public mutating func offer(unsavedSession path: String) {}
-  /// The answer is no.
+  /// By default, existing files are never overwritten.
   public mutating func askToReplace(file path: String, with text: String) { report(problem: "\(path): already exists") }
 }
 

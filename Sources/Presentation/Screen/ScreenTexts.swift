@@ -1,9 +1,9 @@
 import RaftLessons
 import RaftSession
 
-/// The texts of the screen that stand in tables: what keys and commands do, and what marks mean.
+/// The screen's static text: the descriptions of keys, commands and legend symbols.
 public enum ScreenTexts {
-  /// All of them, table by table.
+  /// All of the text, grouped by source table.
   public static let all: [ShownText] =
     KeyBinding.table.map { ShownText("key \($0.keyText)", $0.help) } + Verbs.all.map { ShownText("command \($0.name)", $0.help) }
     + ScreenVerb.all.map { ShownText("command \($0.name)", $0.help) }

@@ -6,7 +6,7 @@ import RaftSimulation
 import RaftVerification
 
 extension ScreenVerb {
-  /// All of them, by name.
+  /// All screen commands, sorted by name.
   package static let all: [ScreenVerb] = [
     switching("autoplay", help: "Play the recorded run automatically, with pauses.") { $0.autoplay($1 ?? !$0.playback.autoplay.isOn) },
     naming("branch NAME", help: "Name the current branch.") { $0.run.rename($0.run.branch, to: $1) },

@@ -1,30 +1,30 @@
 import RaftSession
 
-/// A command of the screen itself, beside those of the simulation: how it is written, completed and performed.
+/// A palette command that the screen handles instead of the simulation, with its syntax, completions and handler.
 package struct ScreenVerb: Sendable {
-  /// What a person has typed behind a verb, and what there is to choose from.
+  /// The context for completing a command's arguments.
   struct Typing {
-    /// The words behind the verb. The last one is not finished, and may be empty.
+    /// The arguments typed so far. The last one is incomplete and may be empty.
     let words: [String]
     let run: Run
     let themeNames: [String]
 
-    /// The words with each of the choices that the last one can become.
+    /// Completes the last argument with each matching choice.
     func finished(by choices: [Completion]) -> [Completion] {
       choices.filter { $0.text.hasPrefix(words.last ?? "") }.map { ((words.dropLast() + [$0.text]).joined(separator: " "), $0.help) }
     }
 
-    /// The same for a verb that takes one word.
+    /// Completes the argument of a command that takes only one.
     func one(of choices: [Completion]) -> [Completion] { words.count == 1 ? finished(by: choices) : [] }
   }
 
-  /// How the whole line is written. Its first word is the verb's name.
+  /// The command's syntax. The first word is its name.
   package let usage: String
-  /// What it does, in one line.
+  /// A one-line description.
   package let help: String
-  /// What the words behind the verb may become, best first.
+  /// Returns the completions of the arguments, best first.
   var completions: @Sendable (Typing) -> [Completion] = { _ in [] }
-  /// Does it, with the text behind the verb. It answers whether that text fits the usage.
+  /// Runs the command with its argument string, and returns false if the arguments don't match the usage.
   let perform: @Sendable (inout ClusterScreen, String) -> Bool
 
   var name: String { String(usage.prefix { $0 != " " }) }
@@ -33,7 +33,7 @@ package struct ScreenVerb: Sendable {
 }
 
 extension ScreenVerb {
-  /// A verb that needs nothing behind it.
+  /// Creates a command without arguments.
   static func doing(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen) -> Void) -> ScreenVerb {
     ScreenVerb(usage: usage, help: help) { screen, _ in
       act(&screen)
@@ -41,7 +41,7 @@ extension ScreenVerb {
     }
   }
 
-  /// A verb that needs a name behind it.
+  /// Creates a command that requires a name.
   static func naming(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, String) -> Void) -> ScreenVerb {
     ScreenVerb(usage: usage, help: help) { screen, name in
       if !name.isEmpty { act(&screen, name) }
@@ -49,7 +49,7 @@ extension ScreenVerb {
     }
   }
 
-  /// A verb that takes `on` or `off`. The action gets nil for neither.
+  /// Creates a command that takes `on` or `off`. The handler gets nil if neither is given.
   static func switching(_ name: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, Bool?) -> Void) -> ScreenVerb {
     ScreenVerb(usage: "\(name) [on|off]", help: help + " Toggles if you omit on or off.") { screen, word in
       guard ["", "on", "off"].contains(word) else { return false }
@@ -58,7 +58,7 @@ extension ScreenVerb {
     }.completing { $0.one(of: [("on", ""), ("off", "")]) }
   }
 
-  /// A verb that only a real node can obey.
+  /// Creates a command that only real nodes support.
   static func ordering(_ name: String, help: String) -> ScreenVerb {
     ScreenVerb(usage: "\(name) NODE", help: help) { $0.orderRealNode($1, to: name) }
   }

@@ -1,45 +1,43 @@
-/// A scenario or a lesson that plays by itself, with pauses long enough to look and to read. It keeps no clock: it is told how much time passed.
+/// Plays a scenario or lesson automatically, pausing long enough to read each step. It has no clock: the caller passes in the elapsed time.
 struct Autoplay: Hashable, Sendable {
-  /// Whether it is on.
   var isOn = false
-  /// Whether it waits for a person to let it go on.
+  /// Whether autoplay is waiting for the user to resume it.
   var isPaused = false
   private var remaining = 0.0
 
-  /// How long one stays that tells nothing, such as an acknowledgement more.
+  /// The pause after a minor event, such as a redundant acknowledgement.
   private static let millisecondsABriefEvent = 200.0
-  /// How long an event stays at the usual speed, in milliseconds.
+  /// The pause after an ordinary event.
   private static let millisecondsAnEvent = 800.0
-  /// How long one stays that the timeline marks.
+  /// The pause after a milestone.
   private static let millisecondsAMilestone = 2400.0
-  /// How long a text stays, beside the time for its words.
+  /// The base pause for a page of text, before adding time for each word.
   private static let millisecondsAText = 1500.0
-  /// Slow readers read some 200 words a minute.
+  /// Slow readers manage about 200 words per minute.
   private static let millisecondsAWord = 300.0
-  /// How much longer a question stays.
+  /// The extra pause for a question.
   private static let millisecondsAQuestion = 5000.0
-  /// The speed of play mode at which all this holds, in events a second.
+  /// The playback speed at which these pauses apply unscaled, in events per second.
   private static let usualSpeed = 5.0
 
-  /// What is on the screen, by how long it stays.
+  /// The kind of step on the screen, which determines the length of the pause.
   enum Stay: Hashable, Sendable {
-    /// An event that tells nothing new.
+    /// An event that shows nothing new.
     case brief
-    /// An event.
     case event
-    /// An event that the timeline marks.
+    /// An event that is marked on the timeline.
     case milestone
-    /// A text of so many words.
+    /// A page of a lesson.
     case text(words: Int, isQuestion: Bool)
   }
 
-  /// Whether something is going to happen by itself.
+  /// Whether autoplay is on and not paused.
   var isRunning: Bool { isOn && !isPaused }
 
   /// The time to the next step in whole milliseconds, at least 1.
   var wakeAfterMilliseconds: Int { max(Int(remaining.rounded(.up)), 1) }
 
-  /// The whole seconds to the next step, where it takes long enough to wonder; nil elsewhere.
+  /// The whole seconds until the next step, or nil if autoplay isn't running or at most a second is left.
   var secondsLeft: Int? { isRunning && remaining > 1000 ? Int((remaining / 1000).rounded(.up)) : nil }
 
   /// The time until ``secondsLeft`` changes, or the next step is due, in whole milliseconds, at least 1.
@@ -48,7 +46,7 @@ struct Autoplay: Hashable, Sendable {
     return max(Int((remaining - Double(seconds - 1) * 1000).rounded(.up)), 1)
   }
 
-  /// Waits as long as what is on the screen needs.
+  /// Starts the pause for the current step.
   mutating func wait(_ stay: Stay, eventsPerSecond: Double) {
     let usual =
       switch stay {
@@ -61,9 +59,9 @@ struct Autoplay: Hashable, Sendable {
     remaining = usual * Self.usualSpeed / eventsPerSecond
   }
 
-  /// Lets time pass.
+  /// Advances the timer.
   ///
-  /// - Returns: whether the next step is due. Time spent elsewhere is forgotten: there is never more than one.
+  /// - Returns: Whether the next step is due. Excess time is discarded, so at most one step is ever due.
   mutating func elapse(milliseconds: Int) -> Bool {
     guard isRunning else { return false }
     remaining -= Double(milliseconds)

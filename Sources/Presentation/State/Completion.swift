@@ -1,2 +1,2 @@
-/// A line as it may be, with what it does.
+/// A suggested command line and its description.
 typealias Completion = (text: String, help: String)

@@ -1,25 +1,23 @@
 import RaftVerification
 
-/// What `:explore` was asked for.
+/// The arguments of `:explore`.
 struct ExploreOrder: Hashable, Sendable {
-  /// The bounds of the search.
   var bounds = OnwardBounds()
-  /// How many states it may meet.
+  /// The maximum number of states to visit.
   var statesMax = 20_000
 
-  /// The settings by name, with what they mean.
+  /// The names and descriptions of the settings.
   static let settings: [(name: String, help: String)] =
     OnwardBounds.Setting.allCases.map { ($0.rawValue, $0.help) } + [("states", "the maximum number of states to visit")]
 
-  /// No more fit into the memory of most machines.
+  /// More states than this would not fit in memory on most machines.
   static let statesRange = 1...2_000_000
 
-  /// An order with everything as usual.
   init() {}
 
-  /// Reads `steps=6 crashes=0`.
+  /// Parses arguments such as `steps=6 crashes=0`.
   ///
-  /// - Throws: ``Objection`` for the first word that sets nothing.
+  /// - Throws: ``Objection`` for the first invalid argument.
   init(words: String) throws(Objection) {
     for word in words.split(separator: " ") {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
@@ -41,9 +39,9 @@ struct ExploreOrder: Hashable, Sendable {
     Objection(text: "\"\(word)\": expected \(settings.map { "\($0.name)=N" }.joined(separator: " "))")
   }
 
-  /// Why an order cannot be taken.
+  /// An error in the arguments.
   struct Objection: Error, Hashable, Sendable {
-    /// The word, and what was expected.
+    /// The invalid argument and what was expected.
     var text: String
   }
 }

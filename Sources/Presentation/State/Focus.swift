@@ -1,6 +1,6 @@
 import Raft
 
-/// Which pane has the keys, which node they act on, and which panes are visible where not all fit.
+/// The focused pane, the selected node, and which panes are visible when they don't all fit.
 struct Focus: Sendable {
   var pane: Pane = .logs {
     didSet {

@@ -1,20 +1,20 @@
-/// How far a person has read in each lesson, in lines such as `leader-election 4/9`.
+/// The user's progress in each lesson, stored as lines such as `leader-election 4/9`.
 public struct LessonProgress: Hashable, Sendable {
-  /// The furthest text that was read, and how many there are.
+  /// The furthest page that was read, and the total number of pages.
   struct Mark: Hashable, Sendable {
     var stop: Int
     var count: Int
 
-    /// Whether the lesson was read to its end.
+    /// Whether the lesson was finished.
     var isWhole: Bool { stop >= count }
   }
 
   private var marks: [String: Mark] = [:]
 
-  /// Nothing was read.
+  /// Creates a record with no lessons started.
   public init() {}
 
-  /// What a file holds. Lines that nobody understands are left out.
+  /// Parses the progress file, skipping malformed lines.
   public init(text: String) {
     for line in text.split(separator: "\n") {
       let words = line.split(separator: " ")
@@ -25,20 +25,20 @@ public struct LessonProgress: Hashable, Sendable {
     }
   }
 
-  /// What a file is to hold.
+  /// The contents of the progress file.
   public var text: String { marks.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value.stop)/\($0.value.count)\n" }.joined() }
 
-  /// How far a lesson was read; nil where it was never opened.
+  /// The progress in a lesson, or nil if it was never opened.
   subscript(name: String) -> Mark? { marks[name] }
 
-  /// Takes in what was read at another time; the furthest counts.
+  /// Merges in another record, keeping the furthest page of each lesson.
   public mutating func add(_ other: LessonProgress) {
     marks.merge(other.marks) { own, other in own.count == other.count && own.stop < other.stop ? other : own }
   }
 
-  /// Takes note of a text that is read.
+  /// Records that a page was read.
   ///
-  /// - Returns: whether it is further than ever.
+  /// - Returns: Whether the stored progress changed.
   mutating func reach(_ stop: Int, of count: Int, in name: String) -> Bool {
     if let mark = marks[name], mark.count == count, mark.stop >= stop { return false }
     marks[name] = Mark(stop: stop, count: count)

@@ -1,41 +1,40 @@
 import RaftExplanation
 import RaftSession
 
-/// What is known of a cluster that runs, beside its events.
+/// The state of a live cluster, other than its events.
 public struct LiveState: Hashable, Sendable {
-  /// How long ago the newest event has happened, in milliseconds.
+  /// The age of the latest event, in milliseconds.
   public var lagMilliseconds: Int
-  /// How much of what has reached the nodes could not be observed.
+  /// The number of node inputs that could not be observed.
   public var missingInputCount: UInt64
-  /// Whether the nodes take orders from this screen.
+  /// Whether the nodes accept fault commands from this screen.
   public var takesOrders: Bool
-  /// What this screen has ordered, and has not ended.
+  /// The faults injected from this screen that are still active.
   var orders = StandingOrders()
-  /// Whether a person has stopped the picture.
+  /// Whether the user has paused the view.
   var isHeld = false
-  /// The newest events in words, clocks and heartbeats aside: hundreds of those pass while a person reads one line.
+  /// Descriptions of the latest events. Ticks and heartbeats are omitted, because hundreds occur in the time it takes to read one line.
   private(set) var lines: [EventLine] = []
   /// The newest messages other than heartbeats.
   private(set) var history: MessageHistory = MessageHistory()
-  /// The last event that ``lines`` has looked at.
+  /// The last event that was scanned for ``lines``.
   private var lastEvent = 0
 
-  /// What is known now.
   public init(lagMilliseconds: Int, missingInputCount: UInt64, takesOrders: Bool = false) {
     (self.lagMilliseconds, self.missingInputCount, self.takesOrders) = (lagMilliseconds, missingInputCount, takesOrders)
   }
 
-  /// How many events are looked at in one go, and how many lines are kept.
+  /// The maximum number of events to scan per update, and of lines to keep.
   private static let (eventCountMax, lineCountMax) = (1000, 100)
 
-  /// Takes over what the state before had of the person's side.
+  /// Carries the screen's own state over from the previous value.
   mutating func keep(_ before: LiveState?, isAtHead: Bool) {
     guard let before else { return }
     (isHeld, lines, lastEvent, orders) = (before.isHeld && isAtHead, before.lines, before.lastEvent, before.orders)
     history = before.history
   }
 
-  /// Reads what is new at the end of a run.
+  /// Scans the events that were appended since the last call.
   mutating func read(_ run: Run) {
     let first = max(lastEvent, run.eventCount - Self.eventCountMax) + 1
     guard first <= run.eventCount else { return }
@@ -45,10 +44,10 @@ public struct LiveState: Hashable, Sendable {
     lastEvent = run.eventCount
   }
 
-  /// From here on a delay is worth a word.
+  /// The smallest lag that the status line reports.
   private static let lagShownMilliseconds = 300
 
-  /// The state as the status line shows it.
+  /// The text for the status line.
   func text(isAtHead: Bool, isSimulated: Bool) -> String {
     if isSimulated { return "simulated" }
     if !isAtHead { return "past" }

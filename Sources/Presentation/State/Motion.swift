@@ -1,26 +1,26 @@
 import RaftSession
 import RaftSimulation
 
-/// A step that is seen while it happens: the message travels to its receiver, and then everything that came of it is there.
+/// The animation of a delivery: the message moves to its receiver, and then its effects appear.
 ///
-/// The run has made the step already. Only what is shown waits, for less time than it takes to press the next key, and any key ends it.
+/// The run has already taken the step, and only the display is delayed. The animation is shorter than the gap between key presses, and any
+/// key cancels it.
 struct Motion: Sendable {
-  /// The run as it was before.
+  /// The run before the step.
   let before: Run
-  /// The message that arrives.
   let message: MessageNumber
-  /// How long it travels, in milliseconds.
+  /// The duration in milliseconds.
   private let duration: Int
   private var elapsed = 0
 
-  /// The time from one picture to the next, in milliseconds.
+  /// The time between frames, in milliseconds.
   static let frameMilliseconds = 40
-  /// How long a message travels where nothing hurries it.
+  /// The default and maximum duration.
   static let usualMilliseconds = 240
-  /// Shorter than that nothing would be seen.
+  /// A shorter animation would not be visible.
   private static let leastMilliseconds = 80
 
-  /// Nil when no message arrived in the event, or when there is no time to see it.
+  /// Returns nil if the event delivered no message or only a heartbeat, or if there is too little time to animate it.
   init?(before: Run, _ record: EventRecord, milliseconds: Int) {
     guard milliseconds >= Self.leastMilliseconds, case .delivered(let item)? = record.facts.first, !item.isHeartbeat else { return nil }
     self.before = before
@@ -28,22 +28,21 @@ struct Motion: Sendable {
     duration = min(milliseconds, Self.usualMilliseconds)
   }
 
-  /// How much of its way it has gone, from 0 to 1.
+  /// The progress, from 0 to 1.
   var part: Double { Double(elapsed) / Double(duration) }
 
-  /// Lets time pass.
+  /// Advances the animation.
   ///
-  /// - Returns: whether it has arrived.
+  /// - Returns: Whether the message has arrived.
   mutating func elapse(milliseconds: Int) -> Bool {
     elapsed += milliseconds
     return elapsed >= duration
   }
 }
 
-/// How far a message has travelled that is seen to move.
+/// The position of an animated message.
 struct Travel: Hashable, Sendable {
-  /// The message.
   var message: MessageNumber
-  /// How much of its way it has gone, from 0 to 1.
+  /// The progress, from 0 to 1.
   var part: Double
 }

@@ -1,23 +1,18 @@
 import TerminalUI
 
-/// The line that answers the last key: the command that does the same, or why nothing happened.
+/// The line of feedback for the last key press.
 public struct Notice: Hashable, Sendable {
-  /// How it is meant.
   public enum Kind: Hashable, Sendable {
-    /// The command that does the same as the key.
+    /// The command that is equivalent to the key.
     case command
-    /// Something to know.
     case information
-    /// Why nothing happened.
+    /// An error, or the reason why a key had no effect.
     case problem
   }
 
-  /// The text.
   public var text: String
-  /// How it is meant.
   public var kind: Kind
 
-  /// How it looks.
   var role: StyleRole {
     switch kind {
     case .command: .prompt

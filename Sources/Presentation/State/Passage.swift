@@ -1,14 +1,14 @@
 import RaftSession
 
-/// The way from one text of a lesson to the next, event by event. It keeps no clock: it is told how much time passed.
+/// Times the playback of the events between two lesson pages. It has no clock: the caller passes in the elapsed time.
 struct Passage: Hashable, Sendable {
-  /// How long an event stays, in milliseconds.
+  /// The pause after each event, in milliseconds.
   let interval: Int
   private var remaining: Int
 
-  /// How long the way may take where many events lie on it, in milliseconds.
+  /// The target duration of the whole sequence.
   private static let wayMilliseconds = 7000
-  /// How long an event stays at least and at most, in milliseconds.
+  /// The allowed range of ``interval``.
   private static let stay = 100...1100
 
   init(eventCount: Int) {
@@ -19,26 +19,26 @@ struct Passage: Hashable, Sendable {
   /// The time to the next event in whole milliseconds, at least 1.
   var wakeAfterMilliseconds: Int { max(remaining, 1) }
 
-  /// Stays as long as an event needs.
+  /// Restarts the timer for the next event.
   mutating func wait() { remaining = interval }
 
-  /// Lets time pass.
+  /// Advances the timer.
   ///
-  /// - Returns: whether the next event is due.
+  /// - Returns: Whether the next event is due.
   mutating func elapse(milliseconds: Int) -> Bool {
     remaining -= milliseconds
     return remaining <= 0
   }
 }
 
-/// How a person reads on in a lesson.
+/// A way to move through a lesson.
 enum ReadingStep: Hashable, Sendable {
-  /// Play the events up to the next text; in the middle of that, show the text at once.
+  /// Play the events up to the next page. If they are already playing, skip to that page.
   case playOn
-  /// Play the events up to the next text; in the middle of that, stop.
+  /// Play the events up to the next page. If they are already playing, pause.
   case playOrPause
-  /// One event, or the next text.
+  /// Advance by one event, or to the next page.
   case oneEvent
-  /// The event before; at a text the text before.
+  /// Go back one event, or to the previous page if a page is showing.
   case back
 }

@@ -1,16 +1,14 @@
-/// Whether events follow each other by themselves, and how fast.
+/// Whether playback is running, and at what speed.
 public struct PlayState: Hashable, Sendable {
-  /// The speeds to choose from, in events a second.
+  /// The available speeds, in events per second.
   static let speeds = [0.5, 1, 2, 5, 10, 20, 50, 100]
 
-  /// Whether play mode is on.
   public var isPlaying = false
   private(set) var speedIndex = 3
   private var sinceLastEvent = 0.0
 
   init() {}
 
-  /// The speed in events a second.
   public var eventsPerSecond: Double { Self.speeds[speedIndex] }
 
   /// The time from one event to the next, in milliseconds.
@@ -19,7 +17,7 @@ public struct PlayState: Hashable, Sendable {
   /// The time until the next event is due, in milliseconds.
   var wakeAfterMilliseconds: Int { max(Int((1000 / eventsPerSecond - sinceLastEvent).rounded(.up)), 1) }
 
-  /// The speed as it is shown.
+  /// The speed formatted for display.
   var text: String {
     let speed = eventsPerSecond
     return speed == speed.rounded() ? "\(Int(speed))/s" : "\(speed)/s"
@@ -27,9 +25,9 @@ public struct PlayState: Hashable, Sendable {
 
   mutating func changeSpeed(by steps: Int) { speedIndex = min(max(speedIndex + steps, 0), Self.speeds.count - 1) }
 
-  /// Lets time pass.
+  /// Advances the timer.
   ///
-  /// - Returns: how many events are due. A backlog is never played off in a burst: time spent elsewhere is forgotten.
+  /// - Returns: The number of events that are due. It is capped, so that a long stall doesn't cause a burst of events.
   mutating func elapse(milliseconds: Int) -> Int {
     guard isPlaying else { return 0 }
     sinceLastEvent += Double(milliseconds)

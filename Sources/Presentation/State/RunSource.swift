@@ -1,7 +1,7 @@
-/// What another run is opened from.
+/// Where to load a run from.
 enum RunSource: Sendable {
-  /// A lesson that comes with the program, by its name.
+  /// The name of a built-in lesson.
   case lesson(String)
-  /// A scenario, by its name or its file.
+  /// The name of a built-in scenario, or the path of a scenario file.
   case scenario(String)
 }

@@ -1,26 +1,25 @@
 import RaftRecording
 
-/// What the state asks of the world outside; the executable carries it out.
+/// A side effect that the screen asks the executable to perform.
 public enum ScreenEffect: Hashable, Sendable {
-  /// End the program.
   case quit
-  /// Paint with another theme.
+  /// Switch to another theme.
   case theme(String)
-  /// Take mouse events, or leave them to the terminal.
+  /// Turn mouse reporting on or off.
   case mouse(Bool)
-  /// Write a new file. Where there is one already the answer is ``ScreenModel/askToReplace(file:with:)``.
+  /// Write a new file. If it already exists, the executable calls ``ScreenModel/askToReplace(file:with:)``.
   case save(path: String, text: String)
-  /// Write a file in place of the one that is there: a person was asked.
+  /// Overwrite a file, after the user has confirmed it.
   case replace(path: String, text: String)
-  /// Write a file with a picture of the screen or of a part, which takes the size and the colours of the screen to make; see
+  /// Export the screen or a part of it to a file. This needs the terminal's size and the theme, so the executable calls back into
   /// ``ScreenModel/picture(_:of:size:glyphs:theme:)``.
   case picture(path: String, PictureFormat, of: ScreenPart?)
-  /// Keep how far the lessons were read, for the next time.
+  /// Save the lesson progress.
   case keepProgress(String)
-  /// Put a line where it can be taken to another program: into the clipboard, and, whole, below the prompt once the program has ended.
+  /// Copy a line to the clipboard, and also print it when the program exits.
   case copy(String)
-  /// Give real nodes an order. The answer is ``ClusterScreen/obeyed(_:)``, or a problem.
+  /// Send a command to real nodes. The executable then calls ``ClusterScreen/obeyed(_:)`` or reports an error.
   case order(ClusterOrder)
-  /// Read a scenario file; the answer comes through ``ClusterScreen/load(scenario:from:)``.
+  /// Read a scenario file and pass it to ``ClusterScreen/load(scenario:from:)``.
   case open(path: String)
 }

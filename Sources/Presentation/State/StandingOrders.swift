@@ -2,13 +2,14 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// The orders of this screen that still hold at real nodes, and that nothing else shows: a node that is paused only says nothing.
+/// The faults injected from this screen that are still active. They are tracked here because no event shows them: a paused node just goes
+/// silent.
 struct StandingOrders: Hashable, Sendable {
   private var paused: Set<NodeID> = []
   private var stalled: Set<NodeID> = []
   private var held: Set<Link> = []
 
-  /// Takes note of an order that the nodes have taken.
+  /// Records a command that the nodes have accepted.
   mutating func note(_ order: ClusterOrder) {
     switch order {
     case .node(let node, .pause): paused.insert(node)
@@ -26,7 +27,7 @@ struct StandingOrders: Hashable, Sendable {
     }
   }
 
-  /// Each in a few words, such as `S3 paused`.
+  /// A short description of each fault, such as `S3 paused`.
   var words: [String] {
     paused.sorted().map { "\(nodeName($0)) paused" } + stalled.sorted().map { "\(nodeName($0)) stalled" }
       + held.sorted().map { "\($0) held" }

@@ -3,10 +3,10 @@ import RaftTranscripts
 import TerminalUI
 
 extension TranscriptFrame {
-  /// From which width on a node's membership is shown too.
+  /// The minimum width at which the configuration column is shown.
   private static let widthOfConfigMin = 110
 
-  /// A row a node: identity, role, term, leader, frontiers, membership, and the end of its log.
+  /// Draws one row per node: its ID, role, term, leader, commit and applied indexes, configuration and the tail of its log.
   mutating func drawNodes(_ nodes: [InteractionNode], in rect: Rect) {
     let configs = rect.width < Self.widthOfConfigMin ? [] : nodes.map { "\($0.raft.status.config)" }
     let configWidth = min(configs.map(\.columns).max() ?? 0, 48)
@@ -44,7 +44,7 @@ extension TranscriptFrame {
     return line
   }
 
-  /// What waits to be delivered or worked on, the oldest first: what `deliver-msgs` and the threads would take.
+  /// The pending messages and storage work, oldest first, as `deliver-msgs` and the storage threads would process them.
   func waiting(in environment: InteractionEnvironment) -> StyledText {
     let threads = environment.nodes.flatMap { node in
       [(node.appendWork.count, "append"), (node.applyWork.count, "apply")].filter { $0.0 > 0 }.map { "\(node.id) has \($0.0) to \($0.1)" }

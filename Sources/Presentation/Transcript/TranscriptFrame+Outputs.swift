@@ -2,17 +2,17 @@ import RaftTranscripts
 import TerminalUI
 
 extension TranscriptFrame {
-  /// A line of both outputs as it is shown.
+  /// One display row of the side-by-side diff.
   private struct Line {
     var expected = StyledText()
     var actual = StyledText()
     var isSame: Bool
   }
 
-  /// Draws both outputs side by side. What is the same stands on the same row; what is too long goes on below.
+  /// Draws the expected and actual output side by side, aligning matching lines and wrapping long ones.
   mutating func drawOutputs(of step: TranscriptStep, in room: Rect) {
     let halves = room.splitColumns([.share(1), .share(1)], gap: 1)
-    // A frame and a column of air on each side.
+    // Leave room for the border and one column of padding on each side.
     let width = min(halves[0].width, halves[1].width) - 4
     let lines = step.rows.flatMap { self.lines(of: $0, width: width) }
     let height = max(room.height - 2, 0)
@@ -30,7 +30,7 @@ extension TranscriptFrame {
     }
   }
 
-  /// The start, unless the first difference is out of sight there; then some lines before that.
+  /// The initial scroll position: the top, or just above the first difference if that would be off screen.
   private func start(of lines: [Line], height: Int) -> Int {
     guard let difference = lines.firstIndex(where: { !$0.isSame }), difference >= height else { return 0 }
     return difference - height / 3

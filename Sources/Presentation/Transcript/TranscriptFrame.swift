@@ -2,10 +2,10 @@ import Raft
 import RaftTranscripts
 import TerminalUI
 
-/// One frame of an opened transcript.
+/// Draws one frame of the transcript viewer.
 struct TranscriptFrame {
   var canvas: Canvas
-  /// The first line that is shown of the outputs, once they are drawn.
+  /// The first visible line of output, set during drawing.
   var firstLine: Int?
   let viewer: TranscriptViewer
   var glyphs: GlyphSet { canvas.glyphs }

@@ -1,20 +1,20 @@
 import RaftTranscripts
 import TerminalUI
 
-/// The state of `fastraft transcript --open`: an interaction file, directive after directive, with the cluster after each.
+/// The state of `fastraft transcript --open`, which steps through an interaction file and shows the cluster after each directive.
 public struct TranscriptScreen: ScreenModel, Sendable {
   private var viewer: TranscriptViewer
-  /// The lines of help that are scrolled away; nil while it is closed.
+  /// The help's scroll position, or nil if the help is closed.
   var helpLine: Int?
   let keyMap: KeyMap
-  /// What a click on the hints of the last frame means.
+  /// The clickable hints of the last frame.
   var hits: [Hit] = []
   private var count: Int?
   private var effects: [ScreenEffect] = []
 
-  /// Runs the file and keeps the cluster after each directive.
+  /// Runs the file and saves the cluster's state after each directive.
   ///
-  /// - Throws: ``TranscriptError`` with file, line and what was expected.
+  /// - Throws: ``TranscriptError`` with the file, the line and what was expected.
   public init(_ file: TranscriptFile, keyMap: KeyMap = .standard) throws(TranscriptError) {
     self.keyMap = keyMap
     var environment = InteractionEnvironment()
@@ -26,28 +26,26 @@ public struct TranscriptScreen: ScreenModel, Sendable {
     viewer = TranscriptViewer(name: file.name, steps: steps)
   }
 
-  /// Nothing moves by itself.
   public var wakeAfterMilliseconds: Int? { nil }
 
-  /// Nothing moves by itself.
   public mutating func elapse(milliseconds: Int) -> Bool { false }
 
-  /// Takes out what is to be done outside.
+  /// Removes and returns the pending effects.
   public mutating func takeEffects() -> [ScreenEffect] {
     defer { effects = [] }
     return effects
   }
 
-  /// A theme shows by itself.
+  /// Does nothing, because this screen doesn't track the theme.
   public mutating func adopted(theme: String) {}
-  /// Says what was done outside.
+  /// Reports that an effect succeeded.
   public mutating func report(_ information: String) { viewer.notice = information }
-  /// Says why something could not be done outside.
+  /// Reports that an effect failed.
   public mutating func report(problem: String) { viewer.notice = problem }
-  /// A transcript asks for no scenario.
+  /// Does nothing, because this screen never opens a scenario.
   public mutating func load(scenario text: String, from file: String) throws {}
 
-  /// Takes a key.
+  /// Handles a key press or mouse event.
   public mutating func handle(_ key: KeyEvent) {
     switch key {
     case .mouse(let event): return handle(event)
@@ -67,7 +65,7 @@ public struct TranscriptScreen: ScreenModel, Sendable {
     if count != nil || viewer.handle(press) { return }
     switch press.action {
     case .help: helpLine = 0
-    // Esc leaves what is open, and nothing is.
+    // Esc only closes dialogs. It never quits.
     case .leave where key == .escape: break
     case .leave, .quit: effects.append(.quit)
     default: break
@@ -88,7 +86,7 @@ public struct TranscriptScreen: ScreenModel, Sendable {
     }
   }
 
-  /// Draws the viewer, its keys, and the help where it is open.
+  /// Draws the viewer, the footer and the help if it is open.
   public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     var canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
     viewer.draw(in: canvas.bounds, on: &canvas)

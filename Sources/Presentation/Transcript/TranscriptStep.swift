@@ -1,12 +1,12 @@
 import RaftTranscripts
 
-/// One directive of a transcript: what was expected, what came, and the cluster afterwards.
+/// One directive of a transcript, with its expected output, its actual output and the resulting cluster state.
 struct TranscriptStep: Sendable {
   var directive: Directive
   var actual: String
   var environment: InteractionEnvironment
 
-  /// Both outputs side by side.
+  /// The expected and actual output, aligned line by line.
   let rows: [AlignedRow]
 
   init(directive: Directive, actual: String, environment: InteractionEnvironment) {

@@ -1,8 +1,7 @@
 import TerminalUI
 
-/// An interaction file, directive after directive. It is made like a ``Component``, but has no run to see.
+/// Steps through the directives of an interaction file. It works like a ``Component``, but has no run to draw from.
 struct TranscriptViewer: Sendable {
-  /// What the keys do.
   static let offers = [
     KeyOffer(.forward, label: "next"), KeyOffer(.back, label: "back"), KeyOffer(.start, .end, label: "start, end"),
     KeyOffer(.searchNext, .searchPrevious, label: "differences"), KeyOffer.rows("scroll"), KeyOffer(.help, label: "help"),
@@ -14,13 +13,13 @@ struct TranscriptViewer: Sendable {
   let name: String
   let steps: [TranscriptStep]
   var cursor = 0
-  /// The first line that is shown of the outputs; nil for the start, or for the first difference where the start does not show it.
+  /// The first visible line of output. If nil, the viewer picks a position that shows the first difference.
   var firstLine: Int?
   var notice = ""
 
-  /// Takes a key.
+  /// Handles a key press.
   ///
-  /// - Returns: whether it means something here.
+  /// - Returns: Whether the key was handled.
   mutating func handle(_ press: Press) -> Bool {
     let repeats = press.count
     switch press.action {
@@ -40,14 +39,14 @@ struct TranscriptViewer: Sendable {
     return true
   }
 
-  /// Draws the directive under the cursor, the cluster after it, and both outputs.
+  /// Draws the current directive, the resulting cluster state, and the expected and actual output.
   mutating func draw(in rect: Rect, on canvas: inout Canvas) {
     var frame = TranscriptFrame(canvas: canvas, viewer: self)
     frame.draw(in: rect)
     (canvas, firstLine) = (frame.canvas, frame.firstLine)
   }
 
-  /// The next frame knows where the end is.
+  /// The next frame clamps the position to the end of the output.
   mutating func scroll(by lines: Int) { firstLine = max((firstLine ?? 0) + lines, 0) }
 
   private mutating func go(to step: Int) {

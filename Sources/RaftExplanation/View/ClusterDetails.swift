@@ -2,73 +2,69 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Everything that a screen draws of a cluster at one event. Nothing of the protocol is left to compute: tallies, thresholds, reasons and
-/// memberships come from the cores, commit tracks from what the simulation saw.
+/// A detailed view of a cluster at one event. The screen needs no protocol logic of its own: tallies, quorums, reasons and configurations
+/// come from the Raft cores, and commit tracks come from the simulation.
 public struct ClusterDetails: Sendable {
-  /// The event behind which the cluster is seen.
+  /// The view shows the cluster after this event.
   public var event: Int
   /// The last event of the branch.
   public var eventCount: Int
-  /// The name of the branch.
   public var branchName: String
   /// The time in microseconds.
   public var time: UInt64
-  /// The seed of the run.
   public var seed: UInt64
-  /// Whether the cluster has the fast track at all.
+  /// Whether the cluster was configured with the fast track.
   public var fastPath: Bool
-  /// Whether new proposals may go fast.
+  /// Whether new proposals may use the fast track.
   public var fastProposalsOn: Bool
   /// The highest term of a live node.
   public var term: Term
-  /// The live leader of the highest term.
+  /// The running leader with the highest term.
   public var leader: NodeID?
-  /// Whether the fast track is open there.
+  /// The state of the fast track at that leader.
   public var fastTrack: FastTrackView
-  /// The nodes, ascending by identifier.
+  /// The nodes, sorted by ID.
   public var rows: [NodeRow]
-  /// The indexes that the rows' cells stand for; nil when there is no entry anywhere.
+  /// The log indexes that the rows' cells cover, or nil if no node has an entry.
   public var indexes: ClosedRange<LogIndex>?
-  /// The highest index at which any node holds something.
+  /// The highest index at which any node has an entry.
   public var indexLast: LogIndex
-  /// The indexes that are being voted on, or are decided and not committed, as the leader counts them.
+  /// The leader's tallies for indexes that are being voted on, or are decided but not yet committed.
   public var tallies: [TallyView]
-  /// What is being counted beside these: elections, reads, acknowledgements.
+  /// The other quorums in progress: elections, reads and append acknowledgements.
   public var counts: [CountView]
-  /// What was decided last, an election or a commit, with the count that decided it.
+  /// The most recent election, commit or read to finish, with the count that decided it.
   public var decided: CountView?
   /// The messages in flight, in the order of delivery.
   public var flow: [FlowItem]
-  /// What is cut, and who is down.
+  /// The state of the network, and which nodes are down.
   public var links: LinkView
   /// How the indexes in the window were committed.
   public var commits: [CommitRecord]
-  /// How many safety properties are checked.
+  /// The number of invariants that are checked.
   public var invariantCount: Int
-  /// Those that were broken up to here.
+  /// The violations up to this event.
   public var violations: [Violation]
-  /// The membership as the leader has it, or, while nobody leads, the node that has applied most.
+  /// The leader's configuration or, if there is no leader, that of the node with the highest applied index.
   public var members: MembershipView
-  /// Reads that wait, then the last ones that were answered.
+  /// The pending reads, followed by the most recently completed ones.
   public var reads: [ReadView]
 }
 
 /// Whether the fast track is open.
 public enum FastTrackView: Hashable, Sendable {
-  /// The cluster has none.
+  /// The cluster uses classic Raft only.
   case off
-  /// It is open.
   case open
-  /// It is closed at the leader, for this reason.
+  /// The leader has closed the fast track for the given reason.
   case closed(String)
-  /// Nobody leads.
+  /// There is no leader.
   case noLeader
 }
 
 /// A linearizable read.
 public struct ReadView: Hashable, Sendable {
-  /// What was asked for.
   public var request: ReadRequest
-  /// The answer, once there is one.
+  /// The result, or nil while the read is pending.
   public var answer: ReadAnswer?
 }

@@ -1,16 +1,15 @@
 import Raft
 import RaftSimulation
 
-/// What is not as it should be from one node to another, without being cut.
+/// A fault on one direction of a link, other than a cut.
 public struct LinkImpairment: Hashable, Sendable {
-  /// The direction.
   public var link: Link
-  /// What is wrong there: `loses 30 of 100, lets no MsgApp pass`.
+  /// A description of the loss rate, latency and blocked message types.
   public var text: String
 }
 
 extension LinkImpairment {
-  /// What is wrong in one direction; nil when nothing is.
+  /// Returns nil if the link has no such fault.
   init?(_ link: Link, in network: Network) {
     var parts: [String] = []
     let loss = network.lossPercent(on: link)

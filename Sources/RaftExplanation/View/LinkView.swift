@@ -1,20 +1,20 @@
 import Raft
 import RaftSimulation
 
-/// What is cut, and who is down.
+/// The network's faults and the nodes that are down.
 public struct LinkView: Hashable, Sendable {
-  /// The directions that are cut, in order.
+  /// The directed links that are cut, sorted.
   public var cutLinks: [Link]
-  /// The nodes that are down, ascending.
+  /// The nodes that are down, sorted by ID.
   public var downNodes: [NodeID]
 
-  /// What else is not as it should be, direction by direction in order: messages lost, kinds that do not pass, a latency of its own.
+  /// Other faults, sorted by link: message loss, blocked message types and custom latency.
   public var impairments: [LinkImpairment]
 
-  /// Whether the direction is cut.
+  /// Whether the link is cut in this direction.
   public func isCut(from: NodeID, to: NodeID) -> Bool { cutLinks.contains(Link(from: from, to: to)) }
 
-  /// What is cut, pair by pair in order, and whether both directions are.
+  /// The cut links, with each pair of nodes listed once and a flag for whether both directions are cut.
   public var pairs: [(link: Link, isBothWays: Bool)] {
     cutLinks.compactMap { link in
       guard cutLinks.contains(link.reversed) else { return (link, false) }
@@ -22,6 +22,6 @@ public struct LinkView: Hashable, Sendable {
     }
   }
 
-  /// What is not as it should be from one node to another, without being cut; nil when nothing is.
+  /// Describes any fault other than a cut on the link from one node to another.
   public func impairment(from: NodeID, to: NodeID) -> String? { impairments.first { $0.link == Link(from: from, to: to) }?.text }
 }

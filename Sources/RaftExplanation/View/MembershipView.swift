@@ -1,24 +1,22 @@
 import Raft
 
-/// A membership with its quorums, from the core.
+/// A cluster configuration and its quorum sizes.
 public struct MembershipView: Hashable, Sendable {
-  /// A change that stands in the leader's log and has not taken effect.
+  /// A configuration change that is in the leader's log but hasn't been applied.
   public struct Pending: Hashable, Sendable {
-    /// Where it stands.
     public var index: LogIndex
-    /// What it changes, in few letters: `+S6`.
+    /// A short label for the change, such as `+S6`.
     public var tag: String
   }
 
-  /// The voters; in a joint configuration those of the incoming half.
+  /// The voters. In a joint configuration, these are the incoming voters.
   public var voters: [NodeID]
   /// The voters of the outgoing half; empty unless the configuration is joint.
   public var votersOutgoing: [NodeID]
-  /// The learners.
   public var learners: [NodeID]
-  /// Voters of the outgoing half that become learners when the joint configuration is left.
+  /// The outgoing voters that become learners when the cluster leaves the joint configuration.
   public var learnersNext: [NodeID]
-  /// Whether the leader leaves the joint configuration by itself.
+  /// Whether the leader leaves the joint configuration automatically.
   public var leavesByItself: Bool
   /// The classic quorum of ``voters``.
   public var classicQuorum: Int
@@ -26,18 +24,19 @@ public struct MembershipView: Hashable, Sendable {
   public var fastQuorum: Int
   /// The classic quorum of ``votersOutgoing``; 0 unless the configuration is joint.
   public var classicQuorumOutgoing: Int
-  /// The change that waits to take effect at the leader, if one does.
+  /// The change that the leader has yet to apply, if any.
   public var pending: Pending?
-  /// The no-op behind the last change, while it is not committed on the classic track: until then the fast track is closed (rule R14).
+  /// The index of the no-op after the last change, until it is committed on the classic track. The fast track is closed until then (rule
+  /// R14).
   public var barrier: LogIndex?
 
-  /// Whether two halves have to agree.
+  /// Whether this is a joint configuration.
   public var isJoint: Bool { !votersOutgoing.isEmpty }
 
-  /// Whether all members are voters of one configuration and nothing about it is under way.
+  /// Whether every member is a voter and no change is in progress.
   public var isPlain: Bool { !isJoint && learners.isEmpty && pending == nil && barrier == nil }
 
-  /// What a node is in it.
+  /// A node's role in this configuration.
   public func standing(of node: NodeID) -> Standing {
     switch (voters.contains(node), votersOutgoing.contains(node)) {
     case (true, true): .voter
@@ -47,17 +46,17 @@ public struct MembershipView: Hashable, Sendable {
     }
   }
 
-  /// What a node can be in a membership.
+  /// The roles that a node can have in a configuration.
   public enum Standing: Hashable, Sendable {
-    /// It votes, in both halves where there are two.
+    /// A voter. In a joint configuration, it is in both halves.
     case voter
-    /// It votes in the incoming half only: it is joining.
+    /// A voter in the incoming half only, so it is joining.
     case incoming
-    /// It votes in the outgoing half only: it is leaving, or becomes a learner.
+    /// A voter in the outgoing half only, so it is leaving or becoming a learner.
     case outgoing
-    /// It holds the log and has no vote.
+    /// A member that replicates the log but doesn't vote.
     case learner
-    /// It is no member.
+    /// Not a member.
     case none
   }
 }

@@ -1,76 +1,71 @@
 import Raft
 import RaftSimulation
 
-/// One node's row.
+/// The state of one node.
 public struct NodeRow: Sendable {
-  /// The node.
   public var id: NodeID
-  /// Whether it is up. Of a node that is down, the row shows what is on its disk.
+  /// Whether the node is running. If it is down, the row shows its persisted state.
   public var isAlive: Bool
-  /// Whether nothing is known of it now: it comes from recordings, and has none of this time. Then it is not up either.
+  /// Whether the node's state is unknown because no recording covers this time. If so, ``isAlive`` is false.
   public var isUnknown = false
-  /// Its role.
   public var role: Role
-  /// Whether it is a learner in its own configuration.
+  /// Whether the node is a learner in its own configuration.
   public var isLearner: Bool
-  /// What it is in the leader's configuration.
+  /// The node's role in the leader's configuration.
   public var standing: MembershipView.Standing
-  /// Its term.
   public var term: Term
-  /// Whom it voted for in that term.
+  /// The candidate that the node voted for in its current term.
   public var vote: NodeID
-  /// Whom it takes for the leader.
+  /// The node that it believes to be the leader.
   public var leader: NodeID
-  /// Its commit index: the classic frontier.
+  /// The commit index on the classic track.
   public var commit: LogIndex
-  /// Its fast frontier, which may be below ``commit``.
+  /// The commit index on the fast track, which may be lower than ``commit``.
   public var fast: LogIndex
-  /// What its application has applied.
+  /// The last index that the application has applied.
   public var applied: LogIndex
-  /// The first index of its log that is not cut.
+  /// The first log index that hasn't been compacted.
   public var logFirst: LogIndex
   /// The last leader-approved index.
   public var logLast: LogIndex
   /// The index of its latest snapshot.
   public var snapshotIndex: LogIndex
-  /// At a leader: why the fast track is closed.
+  /// Why the fast track is closed. Set only on a leader.
   public var fastClosure: String?
-  /// Its own fast proposals whose outcome it does not know.
+  /// The node's own fast proposals whose outcome it doesn't know yet.
   public var pendingProposals: [FastStatus.Pending]
-  /// Ticks since it last heard from its leader, and its election timeout in ticks; nil when it is down.
+  /// The election timer, or nil if the node is down.
   public var electionClock: ElectionClock?
-  /// How the leader replicates to it; nil without a leader, and where it is no member.
+  /// The leader's replication progress for this node. Nil if there is no leader or the node isn't a member.
   public var progress: ProgressView?
-  /// Writes that wait for its slow disk, oldest first.
+  /// The writes waiting for the node's slow disk, oldest first.
   public var waitingWrites: [WriteView]
-  /// Whether it is going to crash at its next write.
+  /// The point in its next write at which the node is set to crash, if any.
   public var crashPoint: CrashPoint?
-  /// Why it stopped itself, if it did.
+  /// Why the node halted, if it did.
   public var haltReason: String?
-  /// What stands at each index of the view's window, in order.
+  /// One cell for each index in the view's window.
   public var cells: [CellView]
-  /// What its application stores, ascending by key.
+  /// The application's key-value pairs, sorted by key.
   public var keyValues: [KeyValue]
 
-  /// Whether the leader's configuration has it, as a voter or a learner.
+  /// Whether the node is a voter or learner in the leader's configuration.
   public var isMember: Bool { standing != .none }
 }
 
-/// How close a node is to campaigning.
+/// A node's election timer.
 public struct ElectionClock: Hashable, Sendable {
-  /// Ticks since it last heard from its leader, or, at a leader, since it last counted who is active.
+  /// The ticks since the node last heard from the leader or, on a leader, since its last quorum check.
   public var elapsedTicks: Int
-  /// After how many it campaigns.
+  /// The number of ticks after which the node starts an election.
   public var timeoutTicks: Int
 }
 
-/// What a node holds at an index.
+/// The contents of a node's log at one index.
 public enum CellView: Hashable, Sendable {
-  /// Nothing.
   case missing
-  /// An entry that it has cut away.
+  /// An entry that has been compacted.
   case compacted
-  /// An entry.
   case entry(EntryView)
 }
 
@@ -78,37 +73,32 @@ public enum CellView: Hashable, Sendable {
 public struct EntryView: Hashable, Sendable {
   /// Who approved an entry.
   public enum Approval: Hashable, Sendable {
-    /// The node itself: it stands in a slot.
+    /// The node approved the entry itself, and stores it in a slot.
     case selfApproved
-    /// A leader: it stands in the log.
+    /// A leader approved the entry, and it is in the log.
     case leaderApproved
   }
 
-  /// The entry itself.
   public var entry: Entry
-  /// What it means.
+  /// The decoded payload.
   public var value: EntryValue
-  /// Who approved it.
   public var approval: Approval
-  /// Whether this node knows it to be committed.
+  /// Whether this node knows that the entry is committed.
   public var isCommitted: Bool
   /// Whether this node has applied it.
   public var isApplied: Bool
-  /// Whether it is on the node's disk, and not only in its memory while the write waits.
+  /// Whether the entry has been persisted, as opposed to waiting in memory for a write.
   public var isDurable: Bool
-  /// On which track its index was committed first, if this node knows of the commit.
+  /// The track on which the index was first committed, if this node knows of the commit.
   public var track: CommitTrack?
-  /// Whether the leader holds another value at this index.
+  /// Whether the leader has a different value at this index.
   public var differsFromLeader: Bool
-  /// Whether the node wrote it in the event that is shown.
+  /// Whether the node wrote the entry in the current event.
   public var changedByEvent: Bool
 
-  /// Where it stands.
   public var index: LogIndex { entry.index }
-  /// Its term.
   public var term: Term { entry.term }
-  /// Its content identifier.
   public var content: ContentID { entry.content }
-  /// The value in few letters.
+  /// A short label for the value.
   public var tag: String { value.tag }
 }

@@ -1,18 +1,17 @@
 import Raft
 
-/// How a leader replicates to a node.
+/// The leader's replication progress for one node.
 public struct ProgressView: Hashable, Sendable {
-  /// Up to where the node's log is known to be the leader's.
+  /// The highest index at which the node's log is known to match the leader's.
   public var match: LogIndex
-  /// What is sent next.
+  /// The index of the next entry to send.
   public var next: LogIndex
-  /// How it is sent.
   public var state: ProgressState
-  /// Whether nothing is sent for now.
+  /// Whether replication to the node is paused.
   public var isPaused: Bool
-  /// How many appends are on their way.
+  /// The number of appends in flight.
   public var inflightCount: Int
-  /// The index of the snapshot that the node is to restore first, or 0.
+  /// The index of the snapshot that the node must restore first, or 0.
   public var pendingSnapshot: LogIndex
 
   init(_ progress: PeerProgress) {
@@ -24,16 +23,16 @@ public struct ProgressView: Hashable, Sendable {
     pendingSnapshot = progress.pendingSnapshot
   }
 
-  /// The state in a word: `replicate`, `probe`, `snapshot`.
+  /// The state's name: `replicate`, `probe` or `snapshot`.
   public var stateText: String { String("\(state)".dropFirst(5)).lowercased() }
 
-  /// The same in few words: `match 3 next 5 replicate 1 sent`.
+  /// A short summary, such as `match 3 next 5 replicate 1 sent`.
   public var shortText: String {
     let more = isPaused ? " paused" : inflightCount > 0 ? " \(inflightCount) sent" : ""
     return "match \(match) next \(next) \(stateText)\(more)"
   }
 
-  /// All of it in words: `matches 3, next 5, replicate, 1 in flight, paused`.
+  /// A full description, such as `matches 3, next 5, replicate, 1 in flight, paused`.
   public var text: String {
     var parts = ["matches \(match)", "next \(next)", stateText]
     if pendingSnapshot > 0 { parts[2] += " at \(pendingSnapshot)" }

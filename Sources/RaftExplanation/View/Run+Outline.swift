@@ -2,34 +2,34 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// What is asked at every key: a whole ``ClusterDetails`` would write out every message for it.
+/// Cheap queries for use on every key press. Building a full ``ClusterDetails`` would format every message.
 extension Run {
-  /// The node that leads in the highest term, if one does.
+  /// The leader with the highest term, if any.
   public var leaderID: NodeID? { cluster.leader }
 
-  /// Whether a client has asked for anything yet.
+  /// Whether any client request has been made.
   public var hasRequests: Bool { !cluster.requests.isEmpty }
 
-  /// Every node, up or down, member or not.
+  /// All nodes, including those that are down or aren't members.
   public var nodeIDs: [NodeID] { cluster.nodes.map(\.id) }
 
-  /// The highest index at which any node holds something.
+  /// The highest index at which any node has an entry.
   public var indexLast: LogIndex { cluster.nodes.map(ViewBuilder.indexLast).max() ?? 0 }
 
-  /// Who votes and who learns, as ``ClusterDetails/members`` has it.
+  /// The same configuration as ``ClusterDetails/members``.
   public var membership: MembershipView { ViewBuilder(cluster: cluster, touched: [], window: nil).members }
 
   /// The messages in flight, in the order of delivery.
   public var messagesInFlight: [InFlightMessage] { cluster.network.messages }
 
-  /// The message that would arrive next, heartbeats aside.
+  /// The next message to be delivered, ignoring heartbeats.
   public var firstArriving: MessageNumber? {
     cluster.network.messages.first { !$0.isHeartbeat && cluster.network.status(of: $0) == .inFlight }?.number
   }
 
-  /// How many writes wait for slow disks.
+  /// The number of writes waiting for slow disks.
   public var waitingWriteCount: Int { cluster.nodes.reduce(0) { $0 + $1.waitingWrites.count } }
 
-  /// The first broken safety property behind an event, if one is.
+  /// The first invariant violation after an event, if any.
   public func violation(after event: Int) -> Violation? { cluster.violations.first { $0.event > event } }
 }

@@ -3,11 +3,10 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// Everything that a screen draws at the cursor.
+  /// Builds the detailed view of the cluster at the cursor.
   ///
-  /// - Parameter indexes: the window of the log matrix; nil stands for every index. It is clipped to what there is.
-  ///
-  /// Complexity: linear in the window, the messages in flight and the nodes.
+  /// - Parameter indexes: The log indexes to include, or nil for all. The range is clamped to the indexes that exist.
+  /// - Complexity: Linear in the number of indexes, messages in flight and nodes.
   public func view(indexes: ClosedRange<LogIndex>? = nil) -> ClusterDetails {
     let touched = cursor == 0 ? [] : record(of: cursor)?.touched ?? []
     let builder = ViewBuilder(cluster: cluster, touched: touched, window: indexes)
@@ -21,7 +20,7 @@ extension Run {
       violations: cluster.violations, members: builder.members, reads: builder.reads)
   }
 
-  /// The details of a message that was delivered or lost in an event.
+  /// The details of a message that was delivered or dropped in an event.
   public func endedMessage(_ number: MessageNumber, in event: Int) -> FlowItem? {
     for fact in record(of: event)?.facts ?? [] {
       switch fact {
@@ -35,6 +34,6 @@ extension Run {
     return nil
   }
 
-  /// What a message says, without its kind and link.
+  /// A summary of a message's contents, without its type, sender or receiver.
   public func text(of item: InFlightMessage) -> String { Explainer(cluster).text(of: item.message) }
 }

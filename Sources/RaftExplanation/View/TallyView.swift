@@ -1,53 +1,49 @@
 import Raft
 import RaftSimulation
 
-/// The votes at one index, as the leader counts them, and the ones on their way to it.
+/// The leader's tally of the votes for one index, plus the votes still in flight.
 public struct TallyView: Hashable, Sendable {
-  /// One value's supporters.
+  /// A proposed value and its votes.
   public struct Candidate: Hashable, Sendable {
-    /// The value in few letters.
+    /// A short label for the value.
     public var tag: String
-    /// Its name.
     public var content: ContentID
-    /// Who voted for it and was counted, ascending.
+    /// The voters whose votes have been counted, sorted by ID.
     public var voters: [NodeID]
-    /// Votes for it that are in flight to the leader and would count.
+    /// The votes for this value that are in flight and would count on arrival.
     public var incoming: [VoteOnTheWay]
   }
 
   /// A vote in flight.
   public struct VoteOnTheWay: Hashable, Sendable {
-    /// The voter.
     public var voter: NodeID
-    /// The message that carries it.
+    /// The message that carries the vote.
     public var message: MessageNumber
   }
 
-  /// A voter that has not been heard, with none of its votes on the way.
+  /// A voter whose vote has not been counted and is not in flight.
   public struct SilentVoter: Hashable, Sendable {
-    /// The voter.
     public var node: NodeID
-    /// Why: `down`, `link cut`, `proposal not received`.
+    /// Why the vote is missing, such as `down`, `link cut` or `proposal not received`.
     public var reason: String
   }
 
-  /// The index.
   public var index: LogIndex
   /// The values, most votes first.
   public var candidates: [Candidate]
-  /// The value that the leader has chosen, once it has.
+  /// The value that the leader has chosen, if any.
   public var decidedTag: String?
-  /// How many voters there are.
+  /// The total number of voters.
   public var voterCount: Int
-  /// How many have voted.
+  /// The number of votes counted.
   public var voteCount: Int
-  /// How many votes let the leader choose.
+  /// The number of votes that the leader needs to choose a value.
   public var classicQuorum: Int
-  /// How many votes for one value commit it.
+  /// The number of votes for one value that commit it on the fast track.
   public var fastQuorum: Int
-  /// Who is missing.
+  /// The voters whose votes are missing.
   public var silent: [SilentVoter]
 
-  /// How many more votes for the leading value commit it on the fast track.
+  /// How many more votes the leading value needs to commit on the fast track.
   public var votesShortToCommitFast: Int { max(0, fastQuorum - (candidates.first?.voters.count ?? 0)) }
 }

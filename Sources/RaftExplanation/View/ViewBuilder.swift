@@ -1,12 +1,12 @@
 import Raft
 import RaftSimulation
 
-/// Puts a view together.
+/// Builds the parts of a ``ClusterDetails``.
 struct ViewBuilder {
   let cluster: Cluster
   let leader: SimulatedNode?
   let indexLast: LogIndex
-  /// The indexes that cells are made for.
+  /// The log indexes to build cells for.
   let window: ClosedRange<LogIndex>?
   private let touched: Set<TouchedEntry>
   private let explainer: Explainer
@@ -29,7 +29,7 @@ struct ViewBuilder {
     return max(replica.log.lastIndex, replica.slots.lastIndex)
   }
 
-  /// The highest term of a live node, or, with all down, the highest on a disk.
+  /// The highest term of any running node or, if all are down, the highest persisted term.
   var term: Term {
     let alive = cluster.nodes.compactMap { $0.raft?.replica.term }.max()
     return alive ?? cluster.nodes.map { $0.disk.hardState.term }.max() ?? 0
@@ -71,7 +71,7 @@ struct ViewBuilder {
       + cluster.readAnswers.suffix(8).reversed().map { ReadView(request: $0.request, answer: $0) }
   }
 
-  /// The membership where it counts: at the leader; while nobody leads, at the node that has applied most, be it up or down.
+  /// The leader's configuration. If there is no leader, uses the node with the highest applied index, even if it is down.
   var members: MembershipView {
     let source = leader ?? cluster.nodes.max { $0.application.appliedIndex < $1.application.appliedIndex }
     let state = source?.raft?.replica.tracker.config.confState ?? source?.confState ?? cluster.initialConfState
@@ -97,7 +97,6 @@ struct ViewBuilder {
 }
 
 extension ViewBuilder {
-  /// The nodes' rows.
   var rows: [NodeRow] {
     let members = members
     return cluster.nodes.map { row(of: $0, standing: members.standing(of: $0.id)) }
@@ -144,7 +143,7 @@ extension ViewBuilder {
       changedByEvent: touched.contains(TouchedEntry(node: node.id, index: entry.index)))
   }
 
-  /// Whether the leader holds another value there, in its log or, above it, in its slot.
+  /// Whether the leader has a different value at the entry's index, in its log or in a slot.
   private func differs(_ entry: Entry, at node: SimulatedNode) -> Bool {
     guard let leader, leader.id != node.id else { return false }
     guard let held = Self.approved(at: entry.index, in: leader) ?? Self.slot(at: entry.index, in: leader) else { return false }
@@ -163,7 +162,7 @@ extension ViewBuilder {
 }
 
 extension ViewBuilder {
-  /// The leader's tallies, with the votes on their way.
+  /// The leader's tallies, including the votes in flight.
   var tallies: [TallyView] {
     guard let leader, let raft = leader.raft else { return [] }
     let votes = cluster.network.messages.filter {
@@ -172,12 +171,12 @@ extension ViewBuilder {
     let voters = raft.replica.tracker.config.voters.voters.ids
     let counted = raft.fastStatus.tallies
     let open = undecidedIndexes(votes, raft.replica).filter { index in !counted.contains { $0.index == index } }
-    // Where a vote is only on its way, or only the leader's own slot is filled, nothing is counted yet, but an index waits.
+    // Add empty tallies for indexes that so far have only votes in flight or an entry in the leader's own slot.
     let waiting = open.map { FastTally(index: $0, voterCount: raft.replica.tracker.config.voters.incoming.voters.count) }
     return (counted + waiting).sorted { $0.index < $1.index }.map { tally($0, votes: votes, voters: voters, leader: leader.id) }
   }
 
-  /// The indexes beyond the leader's frontier for which it holds a slot or is about to hear a vote, ascending.
+  /// The uncommitted indexes for which the leader has a slot entry or an incoming vote, sorted.
   private func undecidedIndexes(_ votes: [InFlightMessage], _ replica: Replica) -> [LogIndex] {
     let announced = votes.flatMap { $0.message.entries.map(\.index) } + replica.slots.entries.map(\.index)
     return Set(announced).filter { $0 > replica.log.frontier }.sorted()

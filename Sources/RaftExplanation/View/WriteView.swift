@@ -1,16 +1,14 @@
 import Raft
 import RaftSimulation
 
-/// A write that waits for a node's slow disk.
+/// A write that is waiting for a node's slow disk.
 public struct WriteView: Hashable, Sendable {
-  /// The node.
   public var node: NodeID
-  /// How many writes of the node go before it.
+  /// The number of writes ahead of this one in the node's queue.
   public var position: Int
-  /// What is to be written.
   public var write: StorageWrite
 
-  /// What is to be written, in words: `entries 3 a, 4 b; vote for S1 in term 2`.
+  /// A description of the write, such as `3 a, 4 b; term 2, vote for S1, commit 2`.
   public var text: String {
     var parts: [String] = []
     if let snapshot = write.snapshot { parts.append("snapshot at \(snapshot.index)") }

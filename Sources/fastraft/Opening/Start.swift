@@ -2,21 +2,20 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// What the program opens with: a scenario at its first event, or a new cluster with a leader.
+/// The initial run: a scenario, a shared state, or a new cluster with a leader.
 struct Start {
-  /// The run.
   var run: Run
   /// The scenario's title, if there is one.
   var title: String?
-  /// What the scenario printed when it was run whole.
+  /// The output of running the whole scenario.
   var output: [String] = []
-  /// What failed in it, if anything did.
+  /// The error to show at startup, if any.
   var problem: String?
 
   init(file: String?, settings: ClusterSettings) throws {
     guard let file else {
       run = Run(settings: settings)
-      // The first screen is alive: a leader has been elected.
+      // Elect a leader, so that the first screen shows a working cluster.
       run.act(.campaign(1))
       _ = try? run.perform(.settle())
       return
@@ -37,16 +36,16 @@ struct Start {
     if case .failed(let failure) = outcome {
       problem = failure.description
     } else {
-      // Where something is meant to go wrong, that is what one wants to see.
+      // If the scenario demonstrates a violation, open it at that event.
       run.seek(to: run.cluster.violations.first?.event ?? 0)
     }
   }
 }
 
 extension Start {
-  /// The run of a token.
+  /// Decodes a share token.
   ///
-  /// - Throws: ``Failure`` with status 2 when the text is no token, or not a whole one.
+  /// - Throws: ``Failure`` with exit status 2 if the token is invalid or truncated.
   static func opened(_ token: String) throws -> ShareToken.Opened {
     do { return try ShareToken.open(token) } catch { throw Failure.unusable(error.description) }
   }

@@ -6,7 +6,8 @@ import RaftRecording
 import TerminalUI
 import UserFiles
 
-/// Connects the state of the screen with a terminal: reads keys, lets time pass, paints, carries out effects. The only place with a clock.
+/// The event loop that connects a screen model to the terminal. It reads keys, advances time, paints and performs effects. No other part of
+/// the screen reads a clock.
 struct ScreenLoop<Model: ScreenModel> {
   private let session: TerminalSession
   private let library: ThemeLibrary
@@ -14,20 +15,21 @@ struct ScreenLoop<Model: ScreenModel> {
   private var theme: Theme
   private var files = SessionFiles { ProcessInfo.processInfo.environment[$0] }
   private var isOver = false
-  /// What was copied last. A terminal may have refused it, and cuts it at its margin.
+  /// The last text that was copied. It is printed on exit, because the terminal may have refused the copy, and the dialog splits it across
+  /// lines.
   private var copied: String?
-  /// What became of the picture when the model heard of what happens elsewhere.
+  /// The result of polling for external events.
   enum News {
     case same, changed
-    /// More is waiting.
+    /// The model changed, and more events are waiting.
     case changesOn
-    /// It has changed for the last time.
+    /// The model changed, and there will be no more events.
     case last
   }
 
-  /// Brings the model what happens elsewhere; nil where nothing does.
+  /// Passes external events to the model. Nil if there is no event source.
   var feed: ((inout Model) -> News)?
-  /// Gives real nodes an order, and tells the model what came of it.
+  /// Sends a command to real nodes and reports the result to the model.
   var send: ((ClusterOrder, inout Model) -> Void)?
   private var news = News.same
 
@@ -48,7 +50,7 @@ struct ScreenLoop<Model: ScreenModel> {
     if setting.letsTerminalDecide && session.depth > .monochrome && brightness() == .light { use(theme: ThemeLibrary.lightName) }
   }
 
-  /// What the terminal shows text on: what it says itself, if it does so at once, or what its environment says.
+  /// Whether the terminal's background is light or dark. Queries the terminal, and falls back to `COLORFGBG` if it doesn't reply in time.
   private func brightness() -> Brightness? {
     session.askForBackground()
     let start = ContinuousClock.now
@@ -59,23 +61,23 @@ struct ScreenLoop<Model: ScreenModel> {
     return session.background ?? ProcessInfo.processInfo.environment["COLORFGBG"].flatMap(Brightness.init(colorFGBG:))
   }
 
-  /// How long the first picture waits for the terminal's answer: nobody notices, and most answer in a tenth of it.
+  /// How long to delay the first frame for the terminal's reply. This is too short to notice, and most terminals reply ten times faster.
   private static var answerMilliseconds: Int { 150 }
 
-  /// Asks whether to go on where an earlier program ended that had no time to ask.
+  /// Offers to resume a session that ended without a chance to save.
   mutating func offerUnsavedSession() {
     let environment = ProcessInfo.processInfo.environment
     if let path = SessionFiles.takeLeft(environment: { environment[$0] }) { application.offer(unsavedSession: path) }
   }
 
-  /// Runs until a person quits or a signal ends the program. Whatever happens, the terminal is given back.
+  /// Runs until the user quits or a signal arrives. The terminal is always restored.
   mutating func run() throws {
     defer { session.close() }
     var isDirty = true
     var last = ContinuousClock.now
     var painted = last - Self.paintingLatest
     while !isOver {
-      // Whoever types faster than the screen can be painted sees less of it, and never waits.
+      // Skip frames while input is waiting, so that painting never delays key handling.
       let isBusy = session.hasWaitingInput || news == .changesOn
       if isDirty && (!isBusy || ContinuousClock.now - painted >= Self.paintingLatest) {
         session.paint(application.frame(size: session.size, glyphs: session.glyphs))
@@ -83,7 +85,7 @@ struct ScreenLoop<Model: ScreenModel> {
         painted = ContinuousClock.now
       }
       let event = session.nextEvent(timeoutMilliseconds: wakeAfterMilliseconds)
-      // Whole milliseconds only; the rest counts next time.
+      // Consume only whole milliseconds, and carry the remainder over.
       let elapsed = Int((ContinuousClock.now - last) / .milliseconds(1))
       last += .milliseconds(elapsed)
       let hasMoved = application.elapse(milliseconds: elapsed)
@@ -106,19 +108,19 @@ struct ScreenLoop<Model: ScreenModel> {
       carryOutEffects()
       keepWork()
     }
-    // Whoever quits was asked, or has said not to be.
+    // Remove the autosave: the user either confirmed quitting or chose to quit without being asked.
     files.remove()
     session.close()
     if let copied { try Output.line(copied) }
   }
 
-  /// How long the loop may sleep. What happens elsewhere is looked at often enough to seem immediate.
+  /// How long the loop may sleep. External events are polled often enough to appear immediate.
   private var wakeAfterMilliseconds: Int? {
     let next = application.wakeAfterMilliseconds
     return feed == nil ? next : min(next ?? 50, news == .changesOn ? 1 : 50)
   }
 
-  /// Writes down what was done before anything else can go wrong.
+  /// Updates the autosave file right away, so that a crash loses nothing.
   private mutating func keepWork() {
     let before = files.path
     switch application.takeWork() {
@@ -133,7 +135,7 @@ struct ScreenLoop<Model: ScreenModel> {
     "your session is saved in \(path); you can resume it at the next start"
   }
 
-  /// How long keys may keep the screen from being painted.
+  /// The longest time that pending input can postpone a frame.
   private static var paintingLatest: Duration { .milliseconds(100) }
 
   private mutating func carryOutEffects() {
@@ -147,7 +149,7 @@ struct ScreenLoop<Model: ScreenModel> {
       case .picture(let path, let format, let part):
         if let text = application.picture(format, of: part, size: session.size, glyphs: session.glyphs, theme: theme) { save(path, text) }
       case .keepProgress(let text):
-        // Another window may have read on meanwhile.
+        // Merge with the file, because another instance may have saved progress in the meantime.
         var progress = LessonProgress(text: text)
         progress.add(LessonProgress(text: StateFile.lessons.read()))
         StateFile.lessons.write(progress.text)

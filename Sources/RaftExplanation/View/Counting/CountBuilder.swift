@@ -1,19 +1,19 @@
 import Raft
 import RaftSimulation
 
-/// Finds what is being counted in a cluster, and what was decided last.
+/// Finds the quorums that a cluster is waiting for, and the most recent decision.
 struct CountBuilder {
   let cluster: Cluster
-  /// The live leader of the highest term.
+  /// The running leader with the highest term.
   let leader: SimulatedNode?
 
-  /// Everything that waits for more answers, the newest first: elections, reads, entries.
+  /// The elections, reads and entries that are waiting for more responses, in that order.
   var open: [CountView] { elections + reads + entries }
 
-  /// What was decided last, with the count that decided it: an election, a commit or a read.
+  /// The most recent election, commit or read to finish, with the count that decided it.
   var decided: CountView? { ([lastCommit].compactMap { $0 } + finished).max { $0.event < $1.event } }
 
-  /// The last election that has ended and the last read that was confirmed.
+  /// The last finished election and the last confirmed read.
   var finished: [CountView] {
     let election = cluster.elections.elections.last { !$0.isRunning }.flatMap(view)
     let read = cluster.lastReadRound.map {
@@ -26,7 +26,7 @@ struct CountBuilder {
 }
 
 extension CountBuilder {
-  /// How a voter stands that has not been counted, by what is on its way between it and whoever counts.
+  /// The state of a voter that hasn't been counted yet, based on the messages in flight between it and `counter`.
   private func state(
     of voter: NodeID, countedBy counter: NodeID, answer: (Message) -> Bool, request: (Message) -> Bool
   ) -> Ballot.State {
@@ -59,7 +59,7 @@ extension CountBuilder {
 }
 
 extension CountBuilder {
-  /// The elections under way, the last one first.
+  /// The elections in progress, newest first.
   private var elections: [CountView] {
     let asking = cluster.nodes.filter { $0.isAlive && $0.raft?.replica.role == .preCandidate }.compactMap(preVote)
     return asking + cluster.elections.elections.suffix(cluster.nodes.count).reversed().filter(\.isRunning).compactMap(view)
@@ -97,7 +97,7 @@ extension CountBuilder {
     }
   }
 
-  /// Before anybody has been counted, a candidate's own vote waits for its disk.
+  /// The count before any vote is recorded, while the candidate's own vote is still being persisted.
   private func firstCount(of election: Election) -> QuorumCount? {
     guard election.isRunning, let replica = cluster.running(election.candidate)?.replica else { return nil }
     return replica.count { replica.campaignVote(of: $0) }
@@ -126,10 +126,10 @@ extension CountBuilder {
 }
 
 extension CountBuilder {
-  /// How many groups of entries are told apart.
+  /// The maximum number of entry groups to show.
   private static let groupCountMax = 3
 
-  /// The entries that the leader has not committed by acknowledgements, those together that the same voters have acknowledged.
+  /// The entries that the leader hasn't committed on the classic track, grouped by which voters have acknowledged them.
   private var entries: [CountView] {
     guard let leader, let replica = leader.raft?.replica else { return [] }
     var groups: [CountView] = []
@@ -158,14 +158,14 @@ extension CountBuilder {
           $0.kind == .append && ($0.entries.last?.index ?? 0) >= index || $0.kind == .snapshot && ($0.snapshot?.index ?? 0) >= index
         })
     }
-    // A leader commits by counting only what it appended itself (Raft paper, section 5.4.2).
+    // A leader commits by counting replicas only for entries of its own term (Raft paper, section 5.4.2).
     let term = replica.log.termOrZero(at: index)
     let note = term < replica.term && count.isReached ? "from term \(term): commits only with an entry of term \(replica.term)" : nil
     return CountView(
       subject: .entries(index...index, tags: [tag]), event: cluster.eventCount, count: count, ballots: ballots, outcome: .open, note: note)
   }
 
-  /// The entries that were committed last, together, with the count that did it.
+  /// The most recently committed group of entries, with the count that committed it.
   private var lastCommit: CountView? {
     let commits = cluster.commits
     guard let last = commits[commits.lastIndex], let count = last.count else { return nil }
@@ -179,7 +179,7 @@ extension CountBuilder {
 }
 
 extension CountBuilder {
-  /// The reads for which a leader asks whether it still leads.
+  /// The reads that are waiting for the leader to confirm its leadership.
   private var reads: [CountView] {
     guard let leader, let replica = leader.raft?.replica, let leadership = replica.leadership else { return [] }
     let readOnly = leadership.readOnly

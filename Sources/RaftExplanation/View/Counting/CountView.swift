@@ -1,68 +1,62 @@
 import Raft
 import RaftSimulation
 
-/// Something that voters decide by their number, as far as it has come: an election, the acknowledgements of entries, a read's round.
+/// The progress toward a quorum in an election, an append or a read.
 ///
-/// All numbers are the core's: who agrees, how many have to, half by half of a joint configuration.
+/// The votes and thresholds come from the Raft core, separately for each half of a joint configuration.
 public struct CountView: Hashable, Sendable {
-  /// What is decided.
+  /// What the quorum decides.
   public enum Subject: Hashable, Sendable {
     /// Whether the node would win an election in the term (Raft thesis, section 9.6).
     case preVote(NodeID, Term)
-    /// Whether the node leads in the term.
+    /// Whether the node becomes the leader of the term.
     case election(NodeID, Term)
-    /// Whether entries of the leader's log are committed, and the values of the first and the last.
+    /// Whether a range of the leader's entries is committed. `tags` holds the first and last values.
     case entries(ClosedRange<LogIndex>, tags: [String])
-    /// Whether the leader still leads, so that a read may be answered (Raft thesis, section 6.4).
+    /// Whether the leader is still the leader, so that it can serve a read (Raft thesis, section 6.4).
     case read(ReadRequest)
   }
 
-  /// How far it has come.
+  /// The result so far.
   public enum Outcome: Hashable, Sendable {
-    /// Answers are awaited.
+    /// More responses are needed.
     case open
-    /// Enough have agreed.
+    /// A quorum has agreed.
     case reached
-    /// It has come to nothing, for this reason.
+    /// The attempt failed for the given reason.
     case failed(String)
   }
 
-  /// What is decided.
   public var subject: Subject
-  /// The event that began it.
+  /// The event at which the count started or, if it has finished, was decided.
   public var event: Int
-  /// Who agrees, half by half.
+  /// The votes in each half of the configuration.
   public var count: QuorumCount
-  /// Where each voter stands, ascending.
+  /// Each voter's state, sorted by ID.
   public var ballots: [Ballot]
-  /// How far it has come.
   public var outcome: Outcome
-  /// On which track the entries were committed first, once they are.
+  /// The track on which the entries were first committed, if they are committed.
   public var track: CommitTrack?
-  /// What else has to be known, such as why enough acknowledgements commit nothing yet.
+  /// An extra explanation, such as why a quorum of acknowledgements hasn't committed the entries.
   public var note: String?
 }
 
-/// Where a voter stands.
+/// One voter's state in a count.
 public struct Ballot: Hashable, Sendable {
-  /// Where a voter can stand.
   public enum State: Hashable, Sendable {
-    /// It agrees.
     case agrees
-    /// It refuses, for this reason, if the run knows it.
+    /// The voter rejected the request, with the reason if it is known.
     case refuses(String?)
-    /// Its answer is on its way in a message.
+    /// The response is in flight.
     case answers(MessageNumber, agrees: Bool)
-    /// Its answer waits until a write has reached its slow disk.
+    /// The response is waiting for a write to the voter's slow disk.
     case writes
-    /// It is being asked by a message.
+    /// The request is in flight.
     case asked(MessageNumber)
-    /// Nothing is on its way, for this reason.
+    /// No request or response is in flight, for the given reason.
     case silent(String)
   }
 
-  /// The voter.
   public var voter: NodeID
-  /// Where it stands.
   public var state: State
 }
