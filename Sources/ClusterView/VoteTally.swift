@@ -32,7 +32,7 @@ public struct VoteTally: Hashable, Sendable {
   }
 
   public struct Threshold: Hashable, Sendable {
-    /// The rule in words, such as `4 equal votes commit it`.
+    /// The rule in words, such as `4 equal votes to commit fast`.
     public var text: String
     public var isReached: Bool
 

@@ -7,10 +7,11 @@ import RaftSimulation
 import TerminalUI
 import UserFiles
 
-/// `fastraft [FILE]`: the screen, or the same as lines of text. The options are the program's own, so that `fastraft --help` shows them.
+/// `fastraft [FILE]`: shows a cluster on the screen or as plain text. Its options are declared on the root command, so that `fastraft
+/// --help` lists them.
 struct Show: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "show", abstract: "Open a cluster on the screen. This is what happens without a subcommand.",
+    commandName: "show", abstract: "Show a cluster on the screen. This is the default subcommand.",
     usage: Fastraft.screenUsage, shouldDisplay: false)
 
   @Argument(
@@ -24,14 +25,14 @@ struct Show: ParsableCommand {
   func validate() throws {
     if file != nil && options.describesCluster {
       throw ValidationError(
-        "--nodes, --seed and --classic describe a new cluster; a scenario's own is expected in its first line (cluster nodes=5 seed=7 fast)"
+        "--nodes, --seed and --classic apply only to a new cluster; a scenario sets these in its first line (cluster nodes=5 seed=7 fast)"
       )
     }
     if options.plain && options.audience.isGiven {
-      throw ValidationError("--present and --autoplay are for the screen; they are not accepted with --plain")
+      throw ValidationError("--present and --autoplay cannot be used with --plain")
     }
     if file == nil && options.audience.autoplay && options.describesCluster {
-      throw ValidationError("--autoplay expected a scenario: a new cluster has nothing recorded that could play")
+      throw ValidationError("--autoplay needs a scenario: a new cluster has no recorded events to play")
     }
   }
 
@@ -49,7 +50,7 @@ struct Show: ParsableCommand {
     if file == nil && !options.audience.isGiven { model.welcome() }
     try model.begin(with: options.audience, setting.configuration)
     var loop = try ScreenLoop(model: model, setting: setting)
-    // A room that watches is not asked.
+    // Don't interrupt a presentation with this question.
     if !options.audience.isGiven { loop.offerUnsavedSession() }
     try loop.run()
   }

@@ -7,19 +7,19 @@ import RaftSimulation
 import TerminalUI
 import UserFiles
 
-/// `fastraft-bench frame`: from a key press to the painted frame, with ncurses on a real terminal device.
+/// `fastraft-bench frame`: measures the latency from a key press to the painted frame, using ncurses on a pseudo-terminal.
 struct FrameBenchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "frame",
-    abstract: "Time from a key press to the painted frame, and bytes that it writes; fails when they are over their limits.",
+    abstract: "Measure the time from a key press to the painted frame, and the bytes written. Fails if a limit is exceeded.",
     discussion: """
-      Five nodes with a log of 1,000 entries, and nine with 10,000; scripts of keys at three sizes of the terminal. The limits: a key press is painted within 16 ms \
-      at the 99th percentile at every size. With nine nodes this holds for keys that scroll, and for the frame of every other. Behind a jump the journal has 50 ms \
-      of its own. Messages that are seen to travel take 5 % of a core. No frame of the large cluster takes three times as long as one of the small. A step writes 2,000 bytes at the median and 4,000 at the 99th percentile to 120×36. Time is judged \
-      by the processor's, which a busy machine does not change; painting waits for nothing else, so on a quiet one the clock says the same.
+      Plays key scripts at three terminal sizes, on five nodes with 1,000 entries and on nine nodes with 10,000. Times are CPU times, so a \
+      busy machine barely affects them. The limits: a key is painted within 16 ms at p99, and within 5 ms at 120x36 with five nodes. A jump \
+      may take another 50 ms to replay the journal. Animation uses at most 5% of a core. No frame of the large cluster takes three times \
+      as long as one of the small cluster. A step at 120x36 writes at most 2,000 bytes at the median and 4,000 at p99.
       """)
 
-  @Option(name: .long, help: "How many entries the log holds: one cluster of --nodes instead of the usual two.")
+  @Option(name: .long, help: "Measure one cluster with this many log entries instead of the usual two.")
   var entries: Int?
 
   @Option(name: .long, help: "How many nodes that cluster has.")
@@ -33,10 +33,10 @@ struct FrameBenchmark: ParsableCommand {
   private static let motionPercentMax = 5.0
   private static let bytesMax = (median: 2000.0, p99: 4000.0)
 
-  /// How many times longer a frame of the large cluster may take than one of the small: it draws nearly twice the nodes, and the length of
-  /// the log has to make no difference.
+  /// The maximum ratio of the large cluster's frame time to the small one's. It draws almost twice as many nodes, and the log's length must
+  /// not matter.
   private static let ratioMax = 3.0
-  /// What computing a state of long ago may take: the journal's own limit.
+  /// The time allowed for recomputing an old state, which is the journal's own limit.
   private static let replayMillisecondsMax = 50.0
 
   func run() throws {
@@ -63,13 +63,13 @@ struct FrameBenchmark: ParsableCommand {
       holds = (nodes <= 5 ? judge(results, size) : judgeLong(results)) && holds
       let motion = try FrameStage.move(on: run, stepCount: 10 * rounds, size: size)
       print(motion.line)
-      holds = verdict("messages that are seen to travel take, of one core", motion.percentOfCore, Self.motionPercentMax, "%") && holds
+      holds = verdict("animation, share of one core", motion.percentOfCore, Self.motionPercentMax, "%") && holds
       all.append(results)
     }
     return (holds, all)
   }
 
-  /// The painting of both clusters side by side, script by script.
+  /// Prints the painting times of both clusters for each script, and checks their ratio.
   private func compare(_ small: [[FrameResult]], _ large: [[FrameResult]]) -> Bool {
     var holds = true
     for (position, size) in Self.sizes.enumerated() {
@@ -86,13 +86,13 @@ struct FrameBenchmark: ParsableCommand {
     return holds
   }
 
-  /// A run with as many entries: proposals and writes of keys on the fast track, some in contention.
+  /// Builds a run with the given number of entries, from fast-track proposals and key writes, some of them contended.
   private func makeRun(nodes: Int, entries: Int) throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: nodes, seed: 1, fastPath: true))
     try run.perform(line: "campaign 1")
     try run.perform(line: "settle")
     var number = 0
-    // The bulk of a long log comes in batches from the leader; its end is a mixture.
+    // Fill most of a long log with batches from the leader, and use a mixed workload for the rest.
     while run.view(indexes: 1...1).indexLast + 1000 < entries {
       for _ in 0..<100 {
         number += 1
@@ -113,8 +113,8 @@ struct FrameBenchmark: ParsableCommand {
     return run
   }
 
-  /// Many nodes with long logs have to scroll smoothly: cursors, indexes, panes and overlays; and a jump has to be painted as fast as anything
-  /// else, behind the time that the journal takes to compute the state.
+  /// Checks the limits for a large cluster. Scrolling must be smooth, and a jump must paint as fast as any other key, apart from the time
+  /// that the journal needs to recompute the state.
   private func judgeLong(_ results: [FrameResult]) -> Bool {
     let scrolling = sum("scrolling", of: results, FrameScript.scrollingNames)
     let jumps = sum("jumps", of: results, FrameScript.jumpNames)
@@ -122,7 +122,7 @@ struct FrameBenchmark: ParsableCommand {
     print(jumps.line)
     let all = sum("all keys", of: results, results.map(\.name))
     var holds = verdict(
-      "a key press that scrolls is painted, p99 of the processor time", scrolling.processor.percentile(99), Self.millisecondsMax, "ms")
+      "scrolling key to painted frame, CPU time at p99", scrolling.processor.percentile(99), Self.millisecondsMax, "ms")
     holds =
       verdict("after any key the frame is drawn and painted, p99", all.painting.percentile(99), Self.millisecondsMax, "ms") && holds
     return verdict(
@@ -138,7 +138,8 @@ struct FrameBenchmark: ParsableCommand {
   private func judge(_ results: [FrameResult], _ size: Size) -> Bool {
     let all = sum("all keys", of: results, results.map(\.name))
     print(all.line)
-    var holds = verdict("a key press is painted, p99 of the processor time", all.processor.percentile(99), Self.millisecondsMax, "ms")
+    let limit: Double = size == Size(width: 120, height: 36) ? 5 : Self.millisecondsMax
+    var holds = verdict("key to painted frame, CPU time at p99", all.processor.percentile(99), limit, "ms")
     if size == Size(width: 120, height: 36), let steps = results.first {
       holds = verdict("a step writes, median", steps.stepBytes.median, Self.bytesMax.median, "bytes") && holds
       holds = verdict("a step writes, p99", steps.stepBytes.percentile(99), Self.bytesMax.p99, "bytes") && holds

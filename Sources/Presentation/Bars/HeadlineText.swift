@@ -36,10 +36,16 @@ struct HeadlineText {
   func draw(in rect: Rect, includesLead: Bool, on canvas: inout Canvas) {
     let room: Rect = rect.columns(1, count: rect.width - 2)
     guard !room.isEmpty else { return }
-    var text: StyledText = StyledText(includesLead ? headline.lead + " " : "", headline.tone.role, .bold)
-    if !headline.detail.isEmpty { text.append(headline.detail + " ", .text) }
-    var lines: [StyledText] = canvas.glyphs.show(text + StyledText(advice, .dim)).wrapped(toColumns: room.width)
-    if lines.count > room.height { lines = canvas.glyphs.show(text).wrapped(toColumns: room.width) }
+    let lead: StyledText = StyledText(includesLead ? headline.lead + " " : "", headline.tone.role, .bold)
+    var sentences: [StyledText] = headline.detail.split(separator: ". ").map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
+    sentences.append(StyledText(advice, .dim))
+    func wrapped() -> [StyledText] { canvas.glyphs.show(sentences.reduce(lead, +)).wrapped(toColumns: room.width) }
+    var lines: [StyledText] = wrapped()
+    // Drop whole sentences from the end rather than cut one short. A violation's explanation is worth showing even in part.
+    while lines.count > room.height && sentences.count > (headline.tone == .violation ? 1 : 0) {
+      sentences.removeLast()
+      lines = wrapped()
+    }
     if lines.count > room.height { lines[room.height - 1] += StyledText(" ") + lines[room.height] }
     for (row, line) in lines.prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
   }

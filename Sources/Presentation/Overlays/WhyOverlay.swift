@@ -3,23 +3,23 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Why each line of an event happened; the selected one with its numbers, causes and rule.
+/// Explains each line of an event, and shows the arithmetic, causes and rule for the selected line.
 struct WhyOverlay: Component {
-  static let place = "the reasons"
+  static let place = "the explanation"
   let backdrop: Backdrop = .logs
   static let allOffers =
     [
-      KeyOffer.rows("lines"), KeyOffer(.pageDown, label: "scrolls"), KeyOffer(.choose, label: "or a number: to the cause"),
-    ] + KeyOffer.close(opener: .why) + [KeyOffer(.pageUp, label: "scrolls back", place: .help)]
+      KeyOffer.rows("lines"), KeyOffer(.pageDown, label: "scroll"), KeyOffer(.choose, label: "or 1-9 go to cause"),
+    ] + KeyOffer.close(opener: .why) + [KeyOffer(.pageUp, label: "scroll up", place: .help)]
   static let opener = Opener(
-    [.character("w")], .why, .view, "why", "Why this happened: the rule, the numbers that were compared, the causes."
+    [.character("w")], .why, .view, "why", "Explain this event: its rule, the numbers behind it and its causes."
   ) { scene in open(at: scene.run.cursor, scene.run, scene.keys) }
 
   private let whys: [Why]
   private var selected: Int
   private var scrolling = Scrolling()
 
-  /// The reasons of an event, at the line that tells most.
+  /// Explains an event, with its most important line selected.
   private init?(event: Int, of run: Run) {
     whys = run.lines(of: event).compactMap { run.explainWhy(event: $0.event, part: $0.part) }
     if whys.isEmpty { return nil }
@@ -29,7 +29,7 @@ struct WhyOverlay: Component {
 
   static func open(at event: Int, _ run: Run, _ keys: KeyMap) -> [Order] {
     guard let overlay = WhyOverlay(event: event, of: run) else {
-      return [.problem("this is the start of the run; \(keys.name(of: .forward)) continues")]
+      return [.problem("This is the start of the run. Press \(keys.name(of: .forward)) to step forward.")]
     }
     return [.open(overlay)]
   }
@@ -52,7 +52,7 @@ struct WhyOverlay: Component {
     return []
   }
 
-  /// Goes to a cause and shows its reasons in turn, so that Enter again and again walks back to where it all began.
+  /// Goes to a cause and explains it, so that pressing Enter repeatedly leads back to the root cause.
   private func jump(toCause number: Int, _ scene: Scene) -> [Order] {
     guard number > 0, number <= whys[selected].causes.count else { return [] }
     let event = whys[selected].causes[number - 1].event
@@ -63,7 +63,7 @@ struct WhyOverlay: Component {
     let width = min(92, rect.width)
     let why = whys[selected]
     var lines = whys.indices.map { heading($0, canvas.glyphs) } + [StyledText()] + Self.lines(why)
-    // The causes are the last lines but the citation.
+    // The causes come last, followed only by the citation.
     let firstCause = lines.count - why.causes.count - (why.citation == nil ? 0 : 2)
     var targets: [Hit.Target?] = whys.indices.map { .choice($0) }
     targets += [Hit.Target?](repeating: nil, count: max(firstCause - targets.count, 0))
@@ -84,7 +84,7 @@ struct WhyOverlay: Component {
   private static func lines(_ why: Why) -> [StyledText] {
     var lines = [StyledText(why.paragraph, .text)]
     lines += why.arithmetic.map { StyledText("    ", .text) + StyledText($0, .match) }
-    if !why.causes.isEmpty { lines += [StyledText(), StyledText("because of", .dim)] }
+    if !why.causes.isEmpty { lines += [StyledText(), StyledText("caused by", .dim)] }
     for (position, cause) in why.causes.enumerated() {
       lines.append(
         StyledText("  \(position + 1) ", .text, .bold) + StyledText("event \(cause.event)  ", .dim) + StyledText(cause.text, .text))

@@ -5,7 +5,7 @@ import TerminalUI
 
 extension ClusterScreen {
   mutating func goForward(milestones count: Int) {
-    // Where one is not reached, the next would not be either, and each takes as long.
+    // Stop at the first failure, because every further attempt would take as long and fail too.
     for _ in 0..<min(count, 100) where !goToNextMilestone() { break }
   }
 
@@ -13,7 +13,7 @@ extension ClusterScreen {
     for _ in 0..<min(count, 10_000) { goToPreviousMilestone() }
   }
 
-  /// With real nodes the end is what they do now.
+  /// Goes to `event`, or else to the end of the run. From the end of a simulated branch, returns to the live cluster.
   mutating func goToEnd(or event: Int?) {
     if event != nil || !returnToCluster() { run.seek(to: event ?? run.eventCount) }
   }
@@ -36,13 +36,12 @@ extension ClusterScreen {
     }
   }
 
-  /// How many events `L` looks ahead at the end of the run before it says that nothing is to be seen: many election timeouts, and still less
-  /// than the blink of an eye.
+  /// How many events `L` simulates at the end of the run before giving up. This covers many election timeouts and still feels instant.
   private static let eventCountToMilestoneMax = 500
 
-  /// To the next milestone of the branch; where there is none, the run goes on, as `l` would step, until one has happened.
+  /// Goes to the branch's next milestone. If there is none, steps the simulation until one occurs.
   ///
-  /// - Returns: whether one was reached.
+  /// - Returns: Whether a milestone was reached.
   private mutating func goToNextMilestone() -> Bool {
     if let event = run.nextMilestone(after: run.cursor) {
       run.seek(to: event)
@@ -52,7 +51,7 @@ extension ClusterScreen {
     if waitsForCluster() { return false }
     let start = run.cursor
     guard let record = run.stepToMilestone(eventCountMax: Self.eventCountToMilestoneMax) else {
-      notice = Notice(text: "nothing new would happen by itself: \(keyName(of: .propose)) proposes a value", kind: .information)
+      notice = Notice(text: "Nothing new is going to happen. Press \(keyName(of: .propose)) to propose a value.", kind: .information)
       return false
     }
     notice = Notice(text: ":step \(run.cursor - start)", kind: .command)
@@ -62,7 +61,7 @@ extension ClusterScreen {
 
   private mutating func goToPreviousMilestone() {
     guard let event = run.previousMilestone(before: run.cursor) else {
-      notice = Notice(text: "no milestone before this event", kind: .information)
+      notice = Notice(text: "There is no earlier milestone.", kind: .information)
       return
     }
     run.seek(to: event)
@@ -73,24 +72,24 @@ extension ClusterScreen {
     settle()
   }
 
-  /// Goes back to before the last thing that a person did.
+  /// Goes back to just before the user's last action.
   mutating func undo() {
     var event = run.cursor
     while event > 0, run.input(of: event)?.isIntervention != true { event -= 1 }
     guard event > 0, let input = run.input(of: event) else {
-      if run.settings.isRecorded { return problem("what real nodes did cannot be undone; \(keyName(of: .back)) looks back at it") }
-      problem("nothing to undo: nobody has intervened before this event")
+      if run.settings.isRecorded { return problem("Events from real nodes cannot be undone. Press \(keyName(of: .back)) to step back.") }
+      problem("Nothing to undo.")
       return
     }
     bookmarks.undone.append(Bookmark(branch: run.branch, event: event))
     let command = Command(for: input)
     run.seek(to: event - 1)
-    notice = Notice(text: "before :\(command)   \(keyName(of: .redo)) goes forward again", kind: .information)
+    notice = Notice(text: "Undid :\(command). Press \(keyName(of: .redo)) to redo.", kind: .information)
   }
 
   mutating func redo() {
     guard let mark = bookmarks.undone.popLast() else {
-      problem("nothing to redo")
+      problem("Nothing to redo.")
       return
     }
     go(to: mark)
@@ -110,23 +109,23 @@ extension ClusterScreen {
 
   private mutating func tellPlay() {
     notice = Notice(
-      text: playback.play.isPlaying ? "playing, \(playback.play.text)" : "paused; speed \(playback.play.text)", kind: .information)
+      text: playback.play.isPlaying ? "Playing at \(playback.play.text)." : "Paused. Speed: \(playback.play.text).", kind: .information)
   }
 
-  /// Looks for the search text among the events, from the cursor on, and behind the last event from the first one again; backwards likewise.
+  /// Searches the events from the cursor in either direction, wrapping around at the ends.
   mutating func search(forward: Bool) {
     guard !input.searchText.isEmpty else {
-      problem("nothing to search for yet: \(keyName(of: .search)) asks")
+      problem("No search yet. Press \(keyName(of: .search)) to search.")
       return
     }
     let (earlier, later) = ((0..<run.cursor).dropLast(), run.cursor..<run.eventCount)
     if let event = eventMatching(in: forward ? later : earlier, forward: forward) {
       goToMatch(event, more: "")
     } else if let event = eventMatching(in: forward ? earlier : later, forward: forward) {
-      goToMatch(event, more: forward ? ", from the first event again" : ", from the last event again")
+      goToMatch(event, more: forward ? ", wrapped to the start" : ", wrapped to the end")
     } else {
       let isHere = eventMatching(in: max(0, run.cursor - 1)..<run.cursor, forward: true) != nil
-      problem("\"\(input.searchText)\" is in no \(isHere ? "other " : "")event")
+      problem("No \(isHere ? "other " : "")event matches \"\(input.searchText)\".")
     }
   }
 
@@ -136,8 +135,8 @@ extension ClusterScreen {
     settle()
   }
 
-  /// The first or the last event with the search text, among those that follow so many events. They are read in stretches: an old one is
-  /// computed again from the state before it.
+  /// The first or last matching event. `counts` holds event numbers minus one. Events are read in batches, because old ones have to be
+  /// recomputed from an earlier state.
   private func eventMatching(in counts: Range<Int>, forward: Bool) -> Int? {
     let stretch = 512
     var rest = counts

@@ -22,7 +22,7 @@ struct SequenceDrawing {
     let nodes: [NodeID]
 
     init(_ view: ClusterView, width: Int) {
-      let (count, label): (Int, Int) = (max(view.nodes.count, 1), max(38, width / 2 - 4))
+      let (count, label): (Int, Int) = (max(view.nodes.count, 1), max(view.nodes.count > 7 ? 36 : 38, width / 2 - 4))
       gutter = (width - 8 - label) / count >= 5 ? 8 : 3
       spacing = min(max((width - gutter - label) / count, 3), 10)
       nodes = view.nodes.map(\.id)

@@ -23,17 +23,21 @@ struct SequenceLabel {
       style)
     if !content.value.isEmpty { head.append(" " + content.value, content.role, .bold) }
     let detail: StyledText = StyledText(content.detail.isEmpty ? "" : ", " + content.detail, style)
-    let status: StyledText = StyledText(status(of: group), .text)
+    let status: StyledText = StyledText(status(of: group, among: [.lost, .blocked, .held, .inFlight]), .text)
+    let moving: Int = group.messages.count { $0.status == .inFlight }
+    let briefs: [StyledText] = [self.status(of: group, among: [.inFlight]), moving > 0 ? " (\(moving) in flight)" : ""].map {
+      head + StyledText($0)
+    }
     let name: StyledText = StyledText(prefersNames ? "" : "  " + kind, .dim)
     let forms: [StyledText] = [
-      head + detail + status + name, isSingle ? head + status + name : head + detail + status, head + status, head,
+      head + detail + status + name, isSingle ? head + status + name : head + detail + status, head + status,
     ]
-    return forms.lazy.map(glyphs.show).first { $0.columns <= width } ?? glyphs.show(head)
+    return (forms + briefs).lazy.map(glyphs.show).first { $0.columns <= width } ?? glyphs.show(head)
   }
 
   /// ` (in flight)` or ` (S3 lost; S4,S5 in flight)`. Empty if all have arrived.
-  private func status(of group: MessageGroup) -> String {
-    let parts: [String] = [MessageView.Status.lost, .blocked, .held, .inFlight].compactMap { status in
+  private func status(of group: MessageGroup, among statuses: [MessageView.Status]) -> String {
+    let parts: [String] = statuses.compactMap { status in
       guard let some = group.filter({ $0.status == status }) else { return nil }
       return some.messages.count == group.messages.count
         ? status.word : "\(view.list(some.messages.map(group.peer).sorted())) \(status.word)"

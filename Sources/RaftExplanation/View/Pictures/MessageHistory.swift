@@ -43,7 +43,7 @@ public struct MessageHistory: Hashable, Sendable {
     for record in run.records(max(first, 1)...run.cursor) {
       var found: [Note] = record.facts.compactMap { Self.note(for: $0, in: run) }
       found += commits[record.number].map(Self.notes) ?? []
-      found += record.violations.prefix(1).map { Note(kind: .violation, text: "violated: \($0.checker)") }
+      found += record.violations.prefix(1).map { Note(kind: .violation, text: "Violated: \($0.checker)") }
       for var note in found {
         note.event = record.number
         notes.append(note)

@@ -56,8 +56,8 @@ struct TallyViewBuilder {
     tally.options = tally.options.filter { !$0.isRival } + tally.options.filter(\.isRival)
     tally.thresholds = [
       VoteTally.Threshold(
-        "\(counted(source.classicQuorum, "vote")): the leader chooses", isReached: source.voteCount >= source.classicQuorum),
-      VoteTally.Threshold("\(counted(source.fastQuorum, "equal vote")): fast commit", isReached: source.votesShortToCommitFast == 0),
+        "\(counted(source.classicQuorum, "vote")) to choose a value", isReached: source.voteCount >= source.classicQuorum),
+      VoteTally.Threshold("\(counted(source.fastQuorum, "equal vote")) to commit fast", isReached: source.votesShortToCommitFast == 0),
     ]
     tally.note = source.decidedTag.map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" }
     return tally.options.isEmpty ? withoutVotes(tally, at: source.index, voters: voters) : tally
@@ -79,19 +79,19 @@ struct TallyViewBuilder {
     switch source.subject {
     case .election(let node, let term):
       (tally, label, counter) = (VoteTally(title: "term \(term)", purpose: .election), nodeName(node), node)
-      rule = ("vote", "votes", "elected", "elected")
+      rule = ("vote", "votes", "win", "elected")
     case .preVote(let node, _):
       (tally, label, counter) = (VoteTally(title: "pre-vote", purpose: .election), nodeName(node), node)
-      rule = ("pre-vote", "pre-votes", "it campaigns", "passed")
+      rule = ("pre-vote", "pre-votes", "campaign", "passed")
     case .read(let request):
       (tally, label, counter) = (VoteTally(title: "read", purpose: .other), values.label(request.key), details.leader?.id)
-      rule = ("ack", "acks", "the read is safe", "confirmed")
+      rule = ("ack", "acks", "confirm the read", "confirmed")
     case .entries(let range, _):
       let title: String = range.count == 1 ? "index \(range.lowerBound)" : "index \(range.lowerBound)-\(range.upperBound)"
       let entry: Entry? = details.leader?.raft?.replica.log.entry(at: range.upperBound)
       (tally, counter) = (VoteTally(title: title, purpose: .replication), details.leader?.id)
       label = (range.count == 1 ? "" : "…") + (entry.map(values.label) ?? "")
-      rule = ("copy", "copies", cluster.settings.fastPath ? "classic commit" : "commit", "committed")
+      rule = ("copy", "copies", "commit", "committed")
     }
     let marks: [(NodeID, VoteTally.Mark)] = source.ballots.map {
       ($0.voter, mark(of: $0, counter: counter, isOpen: source.outcome == .open))
@@ -118,22 +118,22 @@ struct TallyViewBuilder {
     tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: Dictionary(marks) { first, _ in first })]
     if isFast {
       let classic: Int = QuorumSize.classic(voters: count.incoming.voters.count)
-      tally.thresholds = [VoteTally.Threshold("\(counted(classic, "vote")): the leader chooses", isReached: true)]
-      tally.thresholds += Self.thresholds(count, "equal vote", "equal votes", effect: "fast commit")
+      tally.thresholds = [VoteTally.Threshold("\(counted(classic, "vote")) to choose a value", isReached: true)]
+      tally.thresholds += Self.thresholds(count, "equal vote", "equal votes", effect: "commit fast")
     } else {
-      tally.thresholds = Self.thresholds(count, "copy", "copies", effect: cluster.settings.fastPath ? "classic commit" : "commit")
+      tally.thresholds = Self.thresholds(count, "copy", "copies", effect: "commit")
     }
-    tally.outcome = .reached(isFast ? "FAST" : cluster.settings.fastPath ? "classic" : "commit")
+    tally.outcome = .reached(isFast ? "FAST" : cluster.settings.fastPath ? "classic" : "committed")
     return tally
   }
 
   private static func thresholds(_ count: QuorumCount, _ noun: String, _ plural: String, effect: String) -> [VoteTally.Threshold] {
     guard let outgoing = count.outgoing else {
-      return [VoteTally.Threshold("\(counted(count.incoming.needed, noun, plural)): \(effect)", isReached: count.isReached)]
+      return [VoteTally.Threshold("\(counted(count.incoming.needed, noun, plural)) to \(effect)", isReached: count.isReached)]
     }
     return [
       VoteTally.Threshold("\(count.incoming.needed) of the new voters, and", isReached: count.incoming.isReached),
-      VoteTally.Threshold("\(outgoing.needed) of the old: \(effect)", isReached: outgoing.isReached),
+      VoteTally.Threshold("\(outgoing.needed) of the old to \(effect)", isReached: outgoing.isReached),
     ]
   }
 
