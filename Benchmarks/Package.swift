@@ -4,14 +4,14 @@ import PackageDescription
 
 let strict: [SwiftSetting] = [.treatAllWarnings(as: .error)]
 
-/// Measures the library as its users build it: from another package, without mutant hooks or `unsafeFlags`.
+/// A separate package, so that the library is measured as its users build it: without mutant hooks or `unsafeFlags`.
 let package = Package(
   name: "benchmarks",
   platforms: [.macOS(.v15)],
   dependencies: [.package(name: "fastraft", path: "..", traits: [])],
   targets: [
     .target(name: "CAllocationCounter"),
-    // The files of `fastraft-bench core`, so that both measure the same.
+    // Shares its sources with `fastraft-bench core`, so that both run the same benchmark.
     .executableTarget(
       name: "own-storage", dependencies: ["CAllocationCounter", .product(name: "Raft", package: "fastraft")], swiftSettings: strict),
     .executableTarget(

@@ -5,8 +5,8 @@ import (
 	"go.etcd.io/etcd/raft/raftpb"
 )
 
-// A cluster of etcd's nodes, driven in rounds exactly as `CoreDriver` drives ours: every node steps its whole inbox, carries out its readies, and
-// what it sends arrives in the next round.
+// driver runs a cluster of etcd/raft nodes in rounds, exactly as `CoreDriver` runs ours. In each round, every node steps its whole inbox
+// and handles each Ready. The messages that it sends arrive in the next round.
 type driver struct {
 	nodes    []*raft.RawNode
 	storages []*raft.MemoryStorage
@@ -88,7 +88,7 @@ func (d *driver) carryOut(position int) {
 	}
 }
 
-// commit proposes and commits so many entries at all nodes.
+// commit proposes the cell's entries and runs until every node has applied them.
 func (d *driver) commit(c cell) {
 	proposer, proposed := 0, 0
 	if c.at == "follower" {
@@ -134,7 +134,7 @@ func min(a, b int) int {
 	return b
 }
 
-// A logger that drops all.
+// silent is a logger that discards its output.
 type silent struct{}
 
 func (silent) Debug(...interface{})              {}

@@ -1,4 +1,4 @@
-// Measures etcd/raft and `fastraft-bench core` by turns, cell by cell, and prints the ratio.
+// Benchmarks etcd/raft and `fastraft-bench core` alternately, cell by cell, and prints the ratios.
 //
 //	compare-with-etcd PATH/OF/fastraft-bench [PART OF A CELL'S NAME, SUCH AS "n=3 window=1 "]
 package main
@@ -22,7 +22,7 @@ func (c cell) name() string {
 	return fmt.Sprintf("n=%d window=%d batch=%d bytes=%d at=%s", c.nodes, c.window, c.batch, c.bytes, c.at)
 }
 
-// entries is how many `CoreCell` commits.
+// entries returns the number of entries to commit, matching `CoreCell`.
 func (c cell) entries() int {
 	count := 20_000
 	if c.batch > 1 {
@@ -31,7 +31,7 @@ func (c cell) entries() int {
 	return max(c.window*4, count/c.nodes*3) / c.batch * c.batch
 }
 
-// cost is the processor time for each entry, in nanoseconds: the least of three runs, as for ours.
+// cost returns the CPU time per entry in nanoseconds. As in `fastraft-bench`, it is the minimum of three runs.
 func (c cell) cost() float64 {
 	least := 0.0
 	for run := 0; run < 4; run++ {
@@ -39,7 +39,7 @@ func (c cell) cost() float64 {
 		before := processorTime()
 		d.commit(c)
 		spent := float64(processorTime()-before) / float64(c.entries())
-		// The first run warms up.
+		// The first run is a warm-up.
 		if run == 1 || run > 1 && spent < least {
 			least = spent
 		}
@@ -47,7 +47,7 @@ func (c cell) cost() float64 {
 	return least
 }
 
-// ours is what the program prints for the same cell, with a storage of another module.
+// ours returns fastraft-bench's result for the same cell, using the storage defined outside the library's module.
 func (c cell) ours(program, track string) float64 {
 	output, err := exec.Command(program, "core", "--only", c.name()+" track="+track).Output()
 	check(err)
@@ -65,7 +65,7 @@ func main() {
 		os.Exit(2)
 	}
 	wanted := strings.Join(os.Args[2:], "")
-	// Else the garbage collector's spare workers count, which run wherever a processor is idle.
+	// Otherwise the CPU time would include the garbage collector's idle workers, which run on any spare processor.
 	runtime.GOMAXPROCS(1)
 	fmt.Printf("%-50s %10s %10s %8s %10s %8s\n", "processor time for each entry, in ns", "etcd", "classic", "x etcd", "fast", "x etcd")
 	for _, nodes := range []int{3, 5, 7} {

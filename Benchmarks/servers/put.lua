@@ -1,4 +1,5 @@
--- For wrk: each connection stores one value of 64 bytes after the other. SYSTEM says how, and the threads take the PORTS in turn.
+-- A wrk script in which each connection repeatedly stores a 64-byte value. SYSTEM selects the API, and threads are assigned to PORTS
+-- round-robin.
 local ports, count = {}, 0
 for port in os.getenv("PORTS"):gmatch("%d+") do table.insert(ports, port) end
 

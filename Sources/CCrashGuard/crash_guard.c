@@ -7,7 +7,7 @@
 #include <termios.h>
 #include <unistd.h>
 
-// Room for the longest sequence that terminal descriptions give; more is cut, which then loses the last capability only.
+// Large enough for the longest terminfo restore sequence. Anything longer is truncated, which loses only the last capability.
 static char restore_bytes[1024];
 static size_t restore_length;
 static int terminal = -1;
@@ -39,8 +39,8 @@ void crash_guard_give_back(void) {
   standard_error_give_back();
 }
 
-// The handler that was there before runs as if it had been called first. Should it return, or should there have been none, the signal's own effect
-// follows as soon as this handler returns.
+// Calls the previous handler as if it had received the signal directly. If it returns, or if there was none, the signal is re-raised so
+// that its default action runs when this handler returns.
 static void chain(const struct sigaction *previous, int signal_number, siginfo_t *info, void *context) {
   if (previous->sa_flags & SA_SIGINFO) {
     previous->sa_sigaction(signal_number, info, context);
@@ -52,7 +52,7 @@ static void chain(const struct sigaction *previous, int signal_number, siginfo_t
   raise(signal_number);
 }
 
-// Twice, so that a crash while one is written finds the other.
+// Double-buffered, so that a crash during an update still finds a complete message.
 static char farewells[2][1024];
 static volatile sig_atomic_t farewell;
 
@@ -74,7 +74,7 @@ static void install_handlers(void) {
   if (handlers_are_installed) return;
   handlers_are_installed = true;
   atexit(crash_guard_give_back);
-  // A stack overflow leaves no room for a handler: it runs on a stack of its own, unless the runtime has set one up already.
+  // Run the handler on an alternate stack so that it works after a stack overflow. Keep the runtime's stack if it has installed one.
   static char alternate_stack[64 * 1024];
   stack_t current;
   if (sigaltstack(NULL, &current) == 0 && (current.ss_flags & SS_DISABLE)) {

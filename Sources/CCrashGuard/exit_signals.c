@@ -15,13 +15,13 @@ static struct sigaction previous_actions[exit_signal_count];
 static struct sigaction resize_action, stop_action;
 static bool watches_terminal;
 static volatile sig_atomic_t was_continued;
-// What the terminal is told before a stop and after it.
+// The sequences written to the terminal before suspending and after resuming.
 static struct { char bytes[32]; size_t length; } before_stop, after_stop;
 
 static void wake(void) {
   int error = errno;
   char byte = 0;
-  // A full pipe is readable already.
+  // A failed write is harmless, because a full pipe is already readable.
   ssize_t ignored = write(pipe_ends[1], &byte, 1);
   (void)ignored;
   errno = error;
@@ -52,7 +52,7 @@ static void on_resize(int signal_number, siginfo_t *info, void *context) {
   wake();
 }
 
-// The handler from before stops the process, and returns when it goes on.
+// The previous handler suspends the process and returns when it resumes.
 static void on_stop(int signal_number, siginfo_t *info, void *context) {
   write_all(STDOUT_FILENO, before_stop.bytes, before_stop.length);
   call(&stop_action, signal_number, info, context);
@@ -82,7 +82,7 @@ int exit_signals_catch(void) {
   sigemptyset(&action.sa_mask);
   for (int i = 0; i < exit_signal_count; i++) {
     sigaction(exit_signals[i], NULL, &previous_actions[i]);
-    // Started by nohup or in the background: the signal stays ignored.
+    // Leave the signal ignored if the process was started with nohup or in the background.
     if (previous_actions[i].sa_handler != SIG_IGN) sigaction(exit_signals[i], &action, NULL);
   }
   return pipe_ends[0];
@@ -115,7 +115,7 @@ void exit_signals_watch_terminal(const char *told_before_stop, const char *told_
   sigemptyset(&action.sa_mask);
   sigaction(SIGWINCH, &action, &resize_action);
   sigaction(SIGTSTP, NULL, &stop_action);
-  // A shell without job control has it ignored, and then nothing stops.
+  // A shell without job control ignores SIGTSTP. Leave it ignored in that case.
   action.sa_sigaction = on_stop;
   if ((stop_action.sa_flags & SA_SIGINFO) || stop_action.sa_handler != SIG_IGN) sigaction(SIGTSTP, &action, NULL);
   struct sigaction continuing = {.sa_handler = on_continue, .sa_flags = SA_RESTART};

@@ -1,13 +1,13 @@
-// What the files of this target share.
+// Declarations internal to this target.
 #ifndef CCRASHGUARD_INTERNAL_H
 #define CCRASHGUARD_INTERNAL_H
 
 #include "CCrashGuard.h"
 
-/// Writes all the bytes, whatever interrupts. Safe in a signal handler.
+/// Writes all the bytes, retrying short and interrupted writes. Async-signal-safe.
 void write_all(int descriptor, const char *bytes, size_t length);
 
-/// Gives the terminal back if that has not happened. Safe in a signal handler.
+/// Restores the terminal if the guard is still armed. Async-signal-safe.
 void crash_guard_give_back(void);
 
 #endif

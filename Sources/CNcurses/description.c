@@ -15,7 +15,7 @@ static bool has_string(const char *capability) {
 struct terminal_description terminal_describe(const char *name) {
   struct terminal_description description = {0};
   int status = 0;
-  // A status of 0 with a description at hand means a generic type: known, but not one to draw on.
+  // setupterm fails with status 1 if the entry exists but isn't usable by curses. Such a terminal still counts as known.
   if (setupterm(name, STDOUT_FILENO, &status) != OK && status != 1) return description;
   description.is_known = true;
   description.can_be_drawn_on = has_string("cup") && has_string("clear");
@@ -30,7 +30,7 @@ bool speaks_ansi(void) {
   return move && move != (char *)-1 && strncmp(move, "\033[", 2) == 0;
 }
 
-// tputs hands over one character at a time and has no room for a context.
+// The tputs callback receives one character at a time and has no context argument, so its state is global.
 static char *sink;
 static size_t sink_length, sink_capacity;
 
@@ -51,13 +51,13 @@ size_t terminal_restore_bytes(const char *name, char *bytes, size_t capacity) {
   sink_capacity = capacity;
   char *mouse_mode = tigetstr("XM");
   if (mouse_mode && mouse_mode != (char *)-1) {
-    // Not `tiparm`, which older ones lack. All nine have to be there.
+    // Older ncurses versions lack `tiparm`, and `tparm` requires all nine arguments.
     add(tparm(mouse_mode, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L));
   } else if (has_string("kmous")) {
-    // Old descriptions do not say how the mouse is turned off; this is what ncurses itself sends for them.
+    // Older terminfo entries don't say how to disable the mouse. This is the sequence that ncurses uses for them.
     add("\033[?1000l");
   }
-  // A button may be down; see report_movements.
+  // Motion reporting may be on if a button is held. See terminal_report_movements.
   if (has_string("kmous")) add("\033[?1002l");
   if (speaks_ansi()) add("\033[?2004l");
   add(tigetstr("rmkx"));

@@ -6,8 +6,8 @@
 #include <term.h>
 #include <unistd.h>
 
-// ncurses asks for clicks only. Movements are asked for while a button is down, so that whatever may stop the program meanwhile finds the
-// terminal as ncurses knows it. Terminals that do not know the request ignore it.
+// ncurses enables click reporting only. Motion reporting is enabled just while a button is held, so that at other times a suspend finds
+// the terminal in the state that ncurses expects. Terminals that don't support the request ignore it.
 static bool is_dragging;
 
 void terminal_report_movements(bool is_on) {

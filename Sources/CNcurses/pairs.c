@@ -1,7 +1,7 @@
 #include "shared.h"
 
-// From 6.1 on ncurses numbers pairs of colours by itself. macOS has an older one, where the pairs are numbered here, as far as they go. To try that
-// elsewhere, build with -Xcc -DCNCURSES_NUMBERS_PAIRS.
+// ncurses 6.1 and later allocate colour pairs automatically. macOS ships an older version, so a fixed-size table is used there. To test
+// that path on other platforms, build with -Xcc -DCNCURSES_NUMBERS_PAIRS.
 #if NCURSES_VERSION_MAJOR * 100 + NCURSES_VERSION_MINOR >= 601 && !defined(CNCURSES_NUMBERS_PAIRS)
 
 void forget_pairs(void) {}
@@ -26,7 +26,7 @@ int terminal_color_pair(int foreground, int background) {
   for (short i = 0; i < pair_count; i++) {
     if (pairs[i].foreground == foreground && pairs[i].background == background) return i + 1;
   }
-  // Number 0 is the terminal's own pair, and what is left when there are no more.
+  // Pair 0 is the terminal's default colours, and is the fallback when no pairs are left.
   if (pair_count + 1 >= COLOR_PAIRS || pair_count == sizeof pairs / sizeof pairs[0]) return 0;
   if (init_pair((short)(pair_count + 1), (short)foreground, (short)background) != OK) return 0;
   pairs[pair_count].foreground = (short)foreground;

@@ -13,7 +13,7 @@ bool terminal_locale_is_multibyte(void) {
   return MB_CUR_MAX > 1;
 }
 
-// What a program that was started with another size believed of it, as `docker exec` and `xargs` hand it on, would win over the kernel's.
+// Stale LINES and COLUMNS values, as inherited through `docker exec` or `xargs`, would override the size reported by the kernel.
 static void forget_size_of_environment(void) {
   struct winsize size;
   if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_row == 0 || size.ws_col == 0) return;
@@ -21,7 +21,8 @@ static void forget_size_of_environment(void) {
   unsetenv("COLUMNS");
 }
 
-// Ctrl-S, Ctrl-Q, Ctrl-V and Ctrl-\ are keys like any other; Ctrl-C and Ctrl-Z keep their meaning. ncurses is told, and sets the same after a stop.
+// Deliver Ctrl-S, Ctrl-Q, Ctrl-V and Ctrl-\ as ordinary keys. Ctrl-C and Ctrl-Z still send signals. def_prog_mode makes ncurses restore
+// these modes after a suspend.
 static void free_keys(void) {
   struct termios modes;
   if (tcgetattr(STDIN_FILENO, &modes) != 0) return;
@@ -32,7 +33,7 @@ static void free_keys(void) {
   def_prog_mode();
 }
 
-// A terminal that knows the request puts pasted text between two marks; others that speak ANSI ignore it.
+// Enables or disables bracketed paste. ANSI terminals that don't support it ignore the request.
 static void ask_for_marked_pastes(bool is_on) {
   if (!speaks_ansi()) return;
   putp(is_on ? "\033[?2004h" : "\033[?2004l");
@@ -57,14 +58,14 @@ bool terminal_open(const char *name) {
   noecho();
   nonl();
   intrflush(stdscr, FALSE);
-  // The terminal moves the lines of the events itself, instead of being sent all of them again at each step.
+  // Let the terminal scroll lines itself, so that the event list isn't resent on every step.
   idlok(stdscr, TRUE);
   keypad(stdscr, TRUE);
   free_keys();
-  // Nobody but us reads keys, so ncurses must not look for them while it draws.
+  // We read input ourselves, so stop ncurses from checking for typeahead while it draws.
   typeahead(-1);
   curs_set(0);
-  // The first read would refresh the window; nothing is drawn yet, and so nothing must be.
+  // Do the initial refresh now, while the screen is still empty, rather than implicitly on the first read.
   refresh();
   ask_for_marked_pastes(true);
   return true;
@@ -117,7 +118,7 @@ void terminal_put(int row, int column, const uint32_t *scalars, int count, int w
   attr_t all = attributes_of(attributes);
   int own_width = wcwidth(text[0]);
   if (own_width < 1 || own_width > width) {
-    // Unknown here, or wider than its place: a question mark takes the place in any locale.
+    // The character is unknown in this locale or too wide for its cell. A question mark is safe in any locale.
     text[0] = L'?';
     text[1] = 0;
     own_width = 1;
@@ -130,7 +131,7 @@ bool terminal_take_back(void) {
   struct termios modes;
   bool was_changed = tcgetattr(STDIN_FILENO, &modes) == 0 && (modes.c_lflag & (ICANON | ECHO)) != 0;
   if (was_changed) {
-    // As if ncurses had been left properly: whatever the shell has done to the terminal, the next refresh sets all of it anew.
+    // Leave and re-enter curses mode, so that the refresh resets whatever the shell changed.
     endwin();
     clearok(curscr, TRUE);
     refresh();

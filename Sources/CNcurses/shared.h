@@ -1,4 +1,4 @@
-// What the files of this target share.
+// Declarations internal to this target.
 #ifndef CNCURSES_SHARED_H
 #define CNCURSES_SHARED_H
 
@@ -14,19 +14,19 @@
 
 #include "CNcurses.h"
 
-/// Whether the terminal at hand is asked for things in the way of ANSI.
+/// Returns whether the current terminal uses ANSI escape sequences.
 bool speaks_ansi(void);
 
-/// Makes a character with its looks ready for the screen.
+/// Initializes an ncurses cell from text, attributes and a colour pair.
 bool fill_cell(cchar_t *cell, const wchar_t *text, attr_t attributes, int pair);
 
-/// A new screen has no pairs of colours yet.
+/// Resets the colour pair table for a new screen.
 void forget_pairs(void);
 
-/// Keeps the signals that ncurses answers by drawing (SIGTSTP, SIGWINCH) from coming while it draws already; ``terminal_wait`` lets them in.
+/// Blocks SIGTSTP and SIGWINCH, whose ncurses handlers draw, so that they can't interrupt drawing. ``terminal_wait`` unblocks them.
 void hold_drawing_signals(void);
 
-/// Puts the signal mask back.
+/// Restores the previous signal mask.
 void release_drawing_signals(void);
 
 #endif

@@ -22,7 +22,7 @@ void release_drawing_signals(void) {
   holds = false;
 }
 
-// A terminal that has gone away is readable for ever and has nothing to read.
+// After a hangup, the terminal always polls as readable but has no data.
 static bool is_closed(void) {
   int waiting = 0;
   return ioctl(STDIN_FILENO, FIONREAD, &waiting) != 0 || waiting == 0;

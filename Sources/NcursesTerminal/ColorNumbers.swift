@@ -1,41 +1,38 @@
 import TerminalUI
 
-/// The numbers by which a kind of terminal knows its colours.
+/// Maps colours to the colour numbers of a particular terminal type.
 package struct ColorNumbers: Hashable, Sendable {
-  /// A colour's number, -1 for the terminal's own, and what has to be added for lack of a better one.
+  /// A colour number (-1 for the terminal's default), plus any attributes needed to approximate an unavailable colour.
   package struct Answer: Hashable, Sendable {
-    /// The number.
     package var number: Int32
-    /// Attributes that stand in for brightness.
+    /// Attributes that substitute for a difference in brightness.
     package var attributes: Attributes = []
 
-    /// A number with what stands in for brightness.
     package init(number: Int32, attributes: Attributes = []) {
       self.number = number
       self.attributes = attributes
     }
   }
 
-  /// How many colours the terminal has.
+  /// The number of colours that the terminal supports.
   package var count: Int
-  /// Whether numbers are 24-bit values.
+  /// Whether colour numbers are 24-bit RGB values.
   package var isDirect: Bool
 
-  /// The numbering of a terminal.
   package init(count: Int, isDirect: Bool) {
     self.count = count
     self.isDirect = isDirect
   }
 
-  /// The depth that the terminal can show of what is wanted: 24 bits only where its description has them. The colours of a palette are never redefined,
-  /// since putting them back would lose those that a person had set.
+  /// Returns the closest supported depth. 24-bit colour is used only if terminfo advertises it. The palette is never redefined, because
+  /// resetting it would discard the user's own colours.
   package func depth(wanted: ColorDepth) -> ColorDepth {
     if wanted == .trueColor && !isDirect { return count >= 256 ? .indexed256 : .ansi16 }
     return wanted
   }
 
-  /// The number of a foreground colour on a background of that number. On eight colours there is no grey: it is the terminal's own colour, faint, or
-  /// on a background that the theme brings whichever of black and white can be seen there.
+  /// Returns the number of a foreground colour. Eight-colour terminals have no grey, so grey becomes the dimmed default colour or, on a
+  /// themed background, whichever of black and white is visible.
   package func foreground(_ color: ResolvedColor, on background: Answer) -> Answer {
     guard case .ansi(.brightBlack) = color, count < 16 else { return Answer(number: number(color)) }
     switch background.number {
@@ -45,7 +42,7 @@ package struct ColorNumbers: Hashable, Sendable {
     }
   }
 
-  /// The number of a background colour. On eight colours there is no grey to lie on; the terminal's own background is used.
+  /// Returns the number of a background colour. Eight-colour terminals have no grey, so it becomes the default background.
   package func background(_ color: ResolvedColor) -> Answer {
     if case .ansi(.brightBlack) = color, count < 16 { return Answer(number: -1) }
     return Answer(number: number(color))
@@ -57,7 +54,7 @@ package struct ColorNumbers: Hashable, Sendable {
     case .ansi(let color): Int32(count < 16 ? color.rawValue % 8 : color.rawValue)
     case .indexed(let index): Int32(index)
     case .rgb(let color):
-      // The lowest eight numbers of a direct-colour terminal still mean the ANSI colours: the blackest blues become the next one. Black is black.
+      // On a direct-colour terminal, 0–7 still select the ANSI colours. Round the near-black blues 1–7 up to 8. Zero is black either way.
       color.value == 0 ? 0 : Int32(max(8, color.value))
     }
   }

@@ -1,14 +1,14 @@
-/// A signal that asks the program to end.
+/// A signal that requests termination.
 public enum ExitSignal: Int32, Hashable, Sendable {
-  /// The terminal went away.
+  /// SIGHUP: the terminal was closed.
   case hangup = 1
-  /// Ctrl-C.
+  /// SIGINT: the user pressed Ctrl-C.
   case interrupt = 2
-  /// Somebody asked for an end with a report; there is nothing to report.
+  /// SIGQUIT. Treated as a normal exit request, without a core dump.
   case quit = 3
-  /// Somebody asked politely.
+  /// SIGTERM.
   case terminate = 15
 
-  /// The exit status that tells a shell what happened: 129, 130, 131 or 143.
+  /// The conventional shell exit status for the signal: 129, 130, 131 or 143.
   public var exitStatus: Int32 { 128 + rawValue }
 }

@@ -1,15 +1,16 @@
 import CNcurses
 import TerminalUI
 
-/// Puts buffers on the screen: the cells that are not as they were painted last. Of these ncurses sends what differs.
+/// Draws cell buffers with ncurses. Only the cells that changed since the last frame are passed on, and ncurses then sends its own diff to
+/// the terminal.
 struct Painter {
-  /// What ncurses is asked for a style.
+  /// The ncurses attributes and colour pair for a style.
   private struct Look {
     var attributes: Int32
     var pair: Int32
   }
 
-  /// The theme; a new one takes effect with the next painting.
+  /// A new theme takes effect with the next frame.
   var theme: Theme {
     didSet { forget() }
   }
@@ -18,20 +19,19 @@ struct Painter {
   private var looks: [Style: Look] = [:]
   private var painted: CellBuffer?
 
-  /// A painter on an open screen.
   init(theme: Theme, depth: ColorDepth, colors: ColorNumbers) {
     self.theme = theme
     self.depth = depth
     self.colors = colors
   }
 
-  /// Paints everything anew next time: after a change of size or of theme.
+  /// Clears the caches so that the next frame is drawn in full. Needed after a resize or theme change.
   mutating func forget() {
     looks = [:]
     painted = nil
   }
 
-  /// Puts the buffer on a screen of that size and sends the difference.
+  /// Draws the buffer, clipped to the screen size, and refreshes the terminal.
   mutating func paint(_ buffer: CellBuffer, screen: Size) {
     let area = buffer.bounds.intersection(Rect(screen))
     let before = painted.flatMap { $0.size == buffer.size ? $0 : nil }
@@ -42,7 +42,7 @@ struct Painter {
   }
 
   private mutating func paint(_ row: ArraySlice<Cell>, over before: ArraySlice<Cell>?, y: Int, width: Int) {
-    // Neighbours mostly look alike.
+    // Adjacent cells usually share a style, so cache the last lookup.
     var last: (style: Style, look: Look)?
     for x in 0..<min(width, row.count) {
       if let before, Self.hasSameBytes(row, before, at: x) { continue }
@@ -54,7 +54,7 @@ struct Painter {
     }
   }
 
-  /// Most cells are as they were, and to compare characters takes long. Equal ones with other bytes are only painted again.
+  /// Compares raw bytes, because most cells are unchanged and comparing `Character`s is slow. A false negative only causes a repaint.
   @inline(__always)
   private static func hasSameBytes(_ one: ArraySlice<Cell>, _ other: ArraySlice<Cell>, at x: Int) -> Bool {
     one.withUnsafeBufferPointer { one in
@@ -62,7 +62,7 @@ struct Painter {
     }
   }
 
-  /// Puts a cell on the screen; a wide character that has lost its second half to the screen's edge is a space.
+  /// Draws one cell. A wide character clipped by the edge of the screen is drawn as a space.
   private func put(_ cell: Cell, _ look: Look, x: Int, y: Int, width: Int) {
     let isCut = x + Int(cell.width) > width
     let scalars = cell.character.unicodeScalars
@@ -83,7 +83,7 @@ struct Painter {
     let background = colors.background(resolved.background)
     let foreground = colors.foreground(resolved.foreground, on: background)
     let attributes = resolved.attributes.union(foreground.attributes).union(background.attributes)
-    // Without colours there are no pairs, and asking for one would crash.
+    // Without colour support there are no colour pairs, and requesting one would crash.
     let isPlain = depth == .monochrome || (foreground.number < 0 && background.number < 0)
     let look = Look(
       attributes: Int32(attributes.rawValue), pair: isPlain ? 0 : terminal_color_pair(foreground.number, background.number))

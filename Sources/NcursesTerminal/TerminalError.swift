@@ -1,19 +1,18 @@
-/// Why there can be no screen. Nothing has been drawn when it is thrown.
+/// An error opening the terminal. It is thrown before anything is drawn.
 public enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
   /// Standard input is a file or a pipe.
   case inputIsNotATerminal
   /// Standard output is a file or a pipe.
   case outputIsNotATerminal
-  /// The environment does not say what the terminal is.
+  /// `TERM` is unset or empty.
   case typeNotSet
-  /// The terminal database has no such terminal.
+  /// `TERM` has no terminfo entry.
   case typeUnknown(String)
-  /// A terminal whose cursor cannot be moved, such as `dumb`.
+  /// The terminal has no cursor addressing, for example `dumb`.
   case typeCannotBeDrawnOn(String)
-  /// The terminal refused.
+  /// Initializing the terminal failed.
   case cannotBeSetUp(String)
 
-  /// One line that says what was wrong and what is accepted.
   public var description: String {
     switch self {
     case .inputIsNotATerminal: "standard input is not a terminal; the screen needs one to read keys from"
@@ -27,10 +26,10 @@ public enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// The program's exit status: the environment is unusable.
+  /// The process exit status. 2 indicates an unusable environment.
   public var exitStatus: Int32 { 2 }
 
-  /// The value of a variable may hold anything; it must not bring line breaks or escapes into the message.
+  /// Sanitizes the value of `TERM`, so that it can't inject line breaks or escape sequences into the message.
   private static func shown(_ name: String) -> String {
     String(name.prefix(60).map { $0.isASCII && !$0.isLetter && !$0.isNumber && !"-+._ ".contains($0) ? "?" : $0 })
   }

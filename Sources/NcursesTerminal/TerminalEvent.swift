@@ -1,11 +1,11 @@
 import TerminalUI
 
-/// What a wait for the person ended with.
+/// The result of waiting for input.
 public enum TerminalEvent: Hashable, Sendable {
-  /// A key, the mouse, or a new size.
+  /// A key press, mouse event or resize.
   case key(KeyEvent)
-  /// Nothing came in the time given, or something came that needs no answer.
+  /// The wait timed out, or ended early with nothing to handle.
   case timeout
-  /// The program is to end.
+  /// The program should exit.
   case ended(ExitSignal)
 }

@@ -1,22 +1,23 @@
 import CNcurses
 import TerminalUI
 
-/// Reads what was typed. ncurses draws only: it knows the keys of a terminal's description, and would let every other sequence fall apart.
+/// Reads terminal input. ncurses is used only for output, because it recognizes only the sequences in terminfo and would split any others
+/// into stray keystrokes.
 struct TerminalInput {
   private var decoder: InputDecoder
   private var piece = [UInt8](repeating: 0, count: 64 * 1024)
-  /// How long nothing has come.
+  /// The time since input last arrived.
   private var waitedMilliseconds = 0
-  /// How large the screen was when it was told last.
+  /// The most recently reported screen size.
   private var size: Size
 
-  /// The input of an open screen.
+  /// The screen must already be open.
   init() {
     decoder = InputDecoder(ownSequences: Self.ownSequences())
     size = TerminalSession.screenSize()
   }
 
-  /// The next event that is there already, without waiting.
+  /// Returns the next available event without blocking.
   mutating func next() -> KeyEvent? {
     let now = TerminalSession.screenSize()
     if now != size {
@@ -28,7 +29,7 @@ struct TerminalInput {
     return decoder.next()
   }
 
-  /// Takes what has arrived.
+  /// Feeds any available bytes to the decoder.
   mutating func read() {
     let count = terminal_read(&piece, piece.count)
     guard count > 0 else { return }
@@ -36,11 +37,11 @@ struct TerminalInput {
     decoder.feed(piece.prefix(count))
   }
 
-  /// How long to wait for the rest of what has begun; see ``InputDecoder/patienceMilliseconds``.
+  /// How long to wait for the rest of an incomplete sequence. See ``InputDecoder/patienceMilliseconds``.
   var patienceMilliseconds: Int? { decoder.patienceMilliseconds }
 
-  /// Nothing came for a while. What has begun is given up when it was waited for long enough.
-  /// - Returns: whether that was so.
+  /// Adds to the idle time, and times out an incomplete sequence once the limit is reached.
+  /// - Returns: Whether a sequence timed out.
   mutating func hasWaited(milliseconds: Int) -> Bool {
     guard let patience = decoder.patienceMilliseconds else { return false }
     waitedMilliseconds += milliseconds
@@ -50,10 +51,10 @@ struct TerminalInput {
     return true
   }
 
-  /// What the terminal has told of itself by now.
+  /// The terminal's responses to queries so far.
   var reports: TerminalReports { decoder.reports }
 
-  /// The keys that the terminal's description has, by what they send. Those of a single byte are characters, and stay that.
+  /// Loads key sequences from terminfo. Single-byte sequences are skipped, because they are decoded as characters.
   private static func ownSequences() -> [[UInt8]: KeyEvent] {
     let named: [(String, KeyEvent)] = [
       ("kcuu1", .up), ("kcud1", .down), ("kcub1", .left), ("kcuf1", .right), ("khome", .home), ("kend", .end), ("kpp", .pageUp),

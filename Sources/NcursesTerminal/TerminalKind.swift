@@ -1,16 +1,13 @@
 import CNcurses
 import TerminalUI
 
-/// Which entry of the terminal database is drawn with, and with how many colours.
+/// The terminfo entry and colour depth to render with.
 struct TerminalKind {
-  /// The entry's name.
   var name: String
-  /// How many colours are drawn with.
   var depth: ColorDepth
-  /// The numbers of its colours.
   var colors: ColorNumbers
 
-  /// Looks up what `TERM` names and, when 24-bit colour is wanted, an entry for the same terminal that has it.
+  /// Looks up `TERM`. If 24-bit colour is wanted, prefers a direct-colour entry for the same terminal.
   init(environment: (String) -> String?, choice: ColorChoice) throws(TerminalError) {
     guard let type = environment("TERM"), !type.isEmpty else { throw .typeNotSet }
     let description = terminal_describe(type)
@@ -34,12 +31,13 @@ struct TerminalKind {
     return names(for: type, ending: "-direct").lazy.compactMap(entry).first { $0.colors.isDirect }
   }
 
-  /// A direct-colour entry numbers its colours by their value; with fewer colours wanted, the plain entry of the same terminal is used.
+  /// Finds the 256-colour entry for the same terminal. A direct-colour entry interprets colour numbers as RGB, so it can't be used at lower
+  /// depths.
   private static func paletteEntry(for type: String) -> (name: String, colors: ColorNumbers)? {
     names(for: type, ending: "-256color").lazy.compactMap(entry).first { !$0.colors.isDirect && $0.colors.count >= 256 }
   }
 
-  /// `xterm-256color` gives `xterm-direct`; `xterm-kitty` gives `kitty-direct` besides.
+  /// Returns candidate entry names. For example, `xterm-256color` gives `xterm-direct`, and `xterm-kitty` also gives `kitty-direct`.
   static func names(for type: String, ending: String) -> [String] {
     let parts = type.split(separator: "-").filter { !["256color", "direct", "color", "16color", "88color"].contains($0) }
     guard let first = parts.first, let last = parts.last else { return [] }

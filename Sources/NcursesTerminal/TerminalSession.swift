@@ -2,21 +2,20 @@ import CCrashGuard
 import CNcurses
 import TerminalUI
 
-/// The terminal while the program has it: the one screen of the process.
+/// Full-screen control of the terminal. A process can have only one session at a time.
 ///
-/// Open it before other threads start, use it on the thread that opened it, and close it before the program ends. Whatever happens in between
-/// (an error, SIGINT, SIGTERM, SIGHUP, Ctrl-Z, `exit`, a crash) the terminal is given back as it was. Standard error is held back while the screen
-/// is open and written when it is closed.
+/// Open it before starting other threads, use it only on the thread that opened it, and close it before exiting. The terminal is restored
+/// even after an error, SIGINT, SIGTERM, SIGHUP, Ctrl-Z, `exit` or a crash. Standard error is buffered while the session is open and
+/// written when it closes.
 public final class TerminalSession {
-  /// The characters that the locale can show.
+  /// The glyph set that the terminal and locale support.
   public let glyphs: GlyphSet
-  /// How many colours are drawn with.
   public let depth: ColorDepth
-  /// Whether reports of the mouse are asked for. Off at first, so that text can be selected.
+  /// Whether mouse reporting is enabled. It is off by default so that the user can select text.
   public private(set) var isMouseOn = false
   private var painter: Painter
   private var input: TerminalInput
-  /// Keys that were read while looking whether there are any.
+  /// Events that `hasWaitingInput` read ahead.
   private var waiting: [KeyEvent] = []
   private var hasAsked = false
   private let signalPipe: Int32
@@ -24,9 +23,9 @@ public final class TerminalSession {
 
   /// Opens the screen.
   /// - Parameters:
-  ///   - environment: Looks up a variable of the environment; `TERM`, `COLORTERM` and `NO_COLOR` are asked for.
-  ///   - wantsASCII: Draws in ASCII whatever the locale can show.
-  /// - Throws: ``TerminalError`` when there is no terminal or one that cannot be drawn on; nothing has been drawn then.
+  ///   - environment: Looks up an environment variable. Used for `TERM`, `COLORTERM` and `NO_COLOR`.
+  ///   - wantsASCII: Forces ASCII output regardless of the locale.
+  /// - Throws: ``TerminalError`` if there is no usable terminal. Nothing has been drawn in that case.
   public init(
     theme: Theme, color: ColorChoice = .auto, wantsASCII: Bool = false, environment: (String) -> String?
   ) throws(TerminalError) {
@@ -45,7 +44,7 @@ public final class TerminalSession {
 
   deinit { close() }
 
-  /// The guard is armed first: should anything die while the screen is being opened, the terminal is given back all the same.
+  /// Arms the crash guard first, so that the terminal is restored even if opening the screen crashes.
   private static func open(_ kind: TerminalKind) throws(TerminalError) -> Int32 {
     guard crash_guard_remember(1) else { throw .outputIsNotATerminal }
     var bytes = [CChar](repeating: 0, count: 1024)
@@ -64,7 +63,6 @@ public final class TerminalSession {
     return signalPipe
   }
 
-  /// The terminal's size now.
   public var size: Size { Self.screenSize() }
 
   static func screenSize() -> Size {
@@ -74,43 +72,44 @@ public final class TerminalSession {
     return Size(width: Int(columns), height: Int(rows))
   }
 
-  /// Puts a buffer on the screen, sending only what differs from what is there.
+  /// Displays a buffer, sending only the changes since the last frame.
   public func paint(_ buffer: CellBuffer) {
     guard isOpen else { return }
     painter.paint(buffer, screen: size)
   }
 
-  /// Sends the whole screen again with the next painting, for when something else has written on it.
+  /// Forces a full repaint on the next frame, for when another process has written to the terminal.
   public func redraw() {
     painter.forget()
     terminal_redraw()
   }
 
-  /// Draws with another theme from the next painting on.
+  /// Changes the theme, starting with the next frame.
   public func setTheme(_ theme: Theme) { painter.theme = theme }
 
-  /// Asks for reports of the mouse, or for none.
+  /// Enables or disables mouse reporting.
   public func setMouse(_ isOn: Bool) {
     isMouseOn = isOn
     terminal_mouse(isOn)
   }
 
-  /// Asks the terminal to put a text into the clipboard. Many do; others ignore it, and none says which.
+  /// Copies text to the clipboard with OSC 52. Terminals that don't support it ignore it silently.
   ///
-  /// - Parameter base64: the text in UTF-8, encoded in Base64.
+  /// - Parameter base64: The Base64-encoded UTF-8 text.
   public func copy(base64: String) {
     guard isOpen else { return }
     terminal_ask("\u{1B}]52;c;\(base64)\u{1B}\\")
   }
 
-  /// Asks the terminal for the colour that it shows text on, and for what it is: a terminal that does not know the first question answers the second.
+  /// Queries the background colour, followed by the device attributes. Every terminal answers the second query, which reveals when the
+  /// first is unsupported.
   public func askForBackground() {
     hasAsked = true
     terminal_ask("\u{1B}]11;?\u{1B}\\\u{1B}[c")
   }
 
-  /// Waits for the answer, at most so many milliseconds, perhaps less. Keys that come meanwhile are kept.
-  /// - Returns: whether there is nothing more to wait for.
+  /// Waits up to `milliseconds` for the response, and may return early. Keys typed in the meantime are preserved.
+  /// - Returns: Whether the query has been answered or is known to be unsupported.
   public func waitForBackground(milliseconds: Int) -> Bool {
     if input.reports.isComplete { return true }
     guard terminal_wait(signalPipe, Int32(clamping: milliseconds)) == terminal_wait_input else { return false }
@@ -118,16 +117,16 @@ public final class TerminalSession {
     return input.reports.isComplete
   }
 
-  /// What the terminal has said about the colour that it shows text on.
+  /// The brightness of the background, if the terminal has reported its colour.
   public var background: Brightness? { input.reports.background.map(Brightness.init(of:)) }
 
-  /// Whether more was typed than was taken. Whoever draws only when nothing waits keeps up with any hand.
+  /// Whether input is pending. Drawing only when this is false lets the UI keep up with fast typing.
   public var hasWaitingInput: Bool {
     if let key = nextKey() { waiting.append(key) }
     return !waiting.isEmpty
   }
 
-  /// What was typed. A mouse that another program has left on is not heard.
+  /// Returns the next input event, ignoring mouse events if another program left mouse reporting enabled.
   private func nextKey() -> KeyEvent? {
     while let key = input.next() {
       if case .mouse = key, !isMouseOn { continue }
@@ -136,8 +135,8 @@ public final class TerminalSession {
     return nil
   }
 
-  /// Waits for the next event; without a limit for as long as it takes, using no processor time. With a limit it may end early with
-  /// ``TerminalEvent/timeout``, so whoever keeps time looks at a clock.
+  /// Blocks until the next event, without polling. With a timeout, ``TerminalEvent/timeout`` may be returned early, so callers must measure
+  /// elapsed time themselves.
   public func nextEvent(timeoutMilliseconds: Int? = nil) -> TerminalEvent {
     while true {
       if let signal = ExitSignal(rawValue: exit_signal_received()) { return .ended(signal) }
@@ -151,17 +150,17 @@ public final class TerminalSession {
       case terminal_wait_signal:
         exit_signals_drain()
         if exit_signals_was_continued() { takeBack() }
-        // The size may have changed while the program was stopped, and nobody told it.
+        // A stopped process gets no SIGWINCH, so the size may have changed unnoticed.
         _ = terminal_follow_size()
       default:
-        // Whoever keeps time may ask more often than a sequence is waited for.
+        // The caller's timeout may be shorter than the escape timeout, so idle time accumulates across calls.
         if input.hasWaited(milliseconds: limit ?? 0) { continue }
         return .timeout
       }
     }
   }
 
-  /// Somebody stopped the process without asking, and the terminal was another's meanwhile.
+  /// Reinitializes the terminal after an uncatchable stop (SIGSTOP), during which the shell may have changed its modes.
   private func takeBack() {
     if terminal_take_back() { painter.forget() }
     if isMouseOn { terminal_mouse(true) }
@@ -178,14 +177,14 @@ public final class TerminalSession {
     return key
   }
 
-  /// What a crash says besides its reason, on a line of its own; nothing for an empty text.
+  /// Sets an extra line to print if the program crashes. An empty string prints nothing.
   public func setFarewell(_ text: String) { crash_guard_say(text.isEmpty ? "" : text + "\n") }
 
-  /// Gives the terminal back and writes what standard error held back. Does nothing the second time.
+  /// Restores the terminal and writes the buffered standard error. Idempotent.
   public func close() {
     guard isOpen else { return }
     isOpen = false
-    // An answer that is still on its way would end up in the shell.
+    // Consume any outstanding query response, which would otherwise appear at the shell prompt.
     if hasAsked && !input.reports.hasAttributes && terminal_wait(signalPipe, 100) == terminal_wait_input { input.read() }
     terminal_close()
     crash_guard_disarm()

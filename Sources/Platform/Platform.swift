@@ -1,5 +1,5 @@
-// What the program takes from the system it runs on, in one place. Where Foundation comes in parts the small part is enough: the whole of it
-// brings tables of all the world's languages, which would be most of a program that carries its libraries in itself.
+// Re-exports the system modules that the program needs. FoundationEssentials is preferred because full Foundation includes ICU's locale
+// data, which would make up most of a statically linked binary.
 #if canImport(FoundationEssentials)
   @_exported import FoundationEssentials
 #else

@@ -1,13 +1,13 @@
-/// Files as the system has them, pipes and devices included.
+/// POSIX file I/O that also works on pipes and devices.
 public enum SystemFile {
-  /// Whether there is a directory of that name; nil where there is nothing.
+  /// Returns whether `path` is a directory, or nil if it doesn't exist.
   public static func isDirectory(_ path: String) -> Bool? {
     var entry = stat()
     guard stat(path, &entry) == 0 else { return nil }
     return entry.st_mode & S_IFMT == S_IFDIR
   }
 
-  /// What a file begins with, up to so many bytes; nil where it cannot be read.
+  /// Reads up to `countMax` bytes from the start of a file. Returns nil on error.
   public static func bytes(of path: String, countMax: Int) -> [UInt8]? {
     let descriptor = open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return nil }
@@ -15,7 +15,7 @@ public enum SystemFile {
     return bytes(from: descriptor, countMax: countMax)
   }
 
-  /// What still comes out of an open file, up to so many bytes; nil where it cannot be read.
+  /// Reads up to `countMax` bytes, stopping at end of file. Returns nil on error.
   public static func bytes(from descriptor: Int32, countMax: Int = .max) -> [UInt8]? {
     var bytes: [UInt8] = []
     var piece = [UInt8](repeating: 0, count: 1 << 16)
@@ -27,12 +27,12 @@ public enum SystemFile {
     return bytes
   }
 
-  /// Writes all of a text, however many pieces the system takes it in.
+  /// Writes all of `text`, retrying short writes.
   ///
-  /// - Returns: whether everything was taken.
+  /// - Returns: Whether everything was written.
   public static func write(_ text: String, to descriptor: Int32) -> Bool { write(Array(text.utf8), to: descriptor) }
 
-  /// The same for bytes.
+  /// Writes all of `bytes`, retrying short writes.
   public static func write(_ bytes: [UInt8], to descriptor: Int32) -> Bool {
     var bytes = bytes[...]
     while !bytes.isEmpty {
@@ -43,5 +43,5 @@ public enum SystemFile {
   }
 }
 
-/// The system's own `write`, which has no name inside of ``SystemFile``.
+/// Calls the C library's `write`, which is shadowed inside ``SystemFile``.
 private func taken(by descriptor: Int32, _ bytes: UnsafeRawBufferPointer) -> Int { write(descriptor, bytes.baseAddress, bytes.count) }

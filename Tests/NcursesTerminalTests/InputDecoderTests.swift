@@ -5,7 +5,7 @@ import Testing
 @Suite("Bytes become keys, and what is no key becomes nothing")
 struct InputDecoderTests {
   private static let known: [(String, KeyEvent)] = [
-    // Cursor keys: normal, application, with modifiers, of xterm, rxvt, the Linux console and PuTTY.
+    // Cursor keys in normal and application mode and with modifiers, as sent by xterm, rxvt, the Linux console and PuTTY.
     ("\u{1B}[A", .up), ("\u{1B}OA", .up), ("\u{1B}[1;5C", .modified(.control, .right)), ("\u{1B}[1;2C", .modified(.shift, .right)),
     ("\u{1B}[1;6D", .modified([.control, .shift], .left)), ("\u{1B}O5C", .modified(.control, .right)),
     ("\u{1B}Oc", .modified(.control, .right)),
@@ -15,14 +15,14 @@ struct InputDecoderTests {
     ("\u{1B}OP", .function(1)), ("\u{1B}[11~", .function(1)), ("\u{1B}[[A", .function(1)),
     ("\u{1B}[15;2~", .modified(.shift, .function(5))),
     ("\u{1B}[24~", .function(12)), ("\u{1B}OM", .enter), ("\u{1B}Ok", .character("+")),
-    // Characters by their number, as kitty, foot and xterm tell them when asked.
+    // Keys reported by code point, as kitty, foot and xterm do on request.
     ("\u{1B}[101;6u", .modified([.control, .shift], .character("e"))), ("\u{1B}[117;5u", .control("u")), ("\u{1B}[97;3u", .alt("a")),
     ("\u{1B}[97;2u", .character("A")), ("\u{1B}[27u", .escape), ("\u{1B}[13;2u", .enter), ("\u{1B}[9;2u", .backTab),
     ("\u{1B}[27;2;65~", .character("A")), ("\u{1B}[63;2u", .character("?")), ("\u{1B}[32;2u", .modified(.shift, .character(" "))),
     ("\u{1B}[97:65;2;65u", .character("A")), ("\u{1B}[27;5;9~", .modified(.control, .tab)), ("\u{1B}[57417u", .left),
     // Alt.
     ("\u{1B}x", .alt("x")), ("\u{1B}é", .alt("é")), ("\u{1B}\r", .modified(.alt, .enter)), ("\u{1B}\u{7F}", .modified(.alt, .backspace)),
-    // The mouse, in three dialects.
+    // Mouse reports in the SGR, X10 and urxvt formats.
     ("\u{1B}[<0;11;8M", .mouse(MouseEvent(.press(.left), at: Point(x: 10, y: 7)))),
     ("\u{1B}[<2;11;8m", .mouse(MouseEvent(.release(.right), at: Point(x: 10, y: 7)))),
     ("\u{1B}[<65;1;1M", .mouse(MouseEvent(.wheelDown, at: Point(x: 0, y: 0)))),
@@ -33,7 +33,7 @@ struct InputDecoderTests {
   ]
 
   private static let nothing = [
-    // Focus; reports of position, attributes, modes, sizes, colours; strings of every kind; releases of keys; what nobody knows.
+    // Focus events, terminal reports (position, attributes, modes, size, colour), control strings, key releases and unknown sequences.
     "\u{1B}[I", "\u{1B}[O", "\u{1B}[24;80R", "\u{1B}[?62;4c", "\u{1B}[>0;276;0c", "\u{1B}[?2026;2$y", "\u{1B}[4;1$y", "\u{1B}[8;24;80t",
     "\u{1B}[0n",
     "\u{1B}]11;rgb:ffff/ffff/ffff\u{7}", "\u{1B}]11;rgb:ffff/ffff/ffff\u{1B}\\", "\u{1B}]52;c;SGVsbG8gUXVpdA==\u{7}",
@@ -73,7 +73,7 @@ struct InputDecoderTests {
   @Test("with a long pause behind the Escape there is an Escape, and then the same key, or nothing")
   func pausing() {
     let sequences = Self.known.map { ($0.0, [$0.1]) } + Self.nothing.map { ($0, []) }
-    // Two letters may as well be typed, and so may Alt with a character.
+    // Skip the sequences that can't be distinguished from typed input.
     let ambiguous = ["\u{1B}Oz", "\u{1B}]lQuit\u{1B}\\", "\u{1B}Ok", "\u{1B}\u{1B}[A"]
     for (sequence, keys) in sequences where sequence.utf8.first == 0x1B && sequence.utf8.count > 2 && !ambiguous.contains(sequence) {
       if case .alt(let character)? = keys.first, !character.isASCII { continue }

@@ -2,7 +2,7 @@ import RaftCoding
 import Testing
 
 @Suite struct CheckSumTests {
-  /// The check value that the sum's definition gives for these nine digits.
+  /// 0xE3069283 is the standard CRC-32C check value for "123456789".
   @Test func isTheOneThatOthersCompute() {
     let digits = Array("123456789".utf8)
     #expect(digits.withUnsafeBytes { CheckSum.sum(of: $0) } == 0xe306_9283)

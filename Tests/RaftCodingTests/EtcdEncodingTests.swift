@@ -2,16 +2,16 @@ import Raft
 import RaftCoding
 import Testing
 
-/// Bytes as etcd/raft's published schema (`raftpb/raft.proto`) describes them, put together by hand.
+/// The expected bytes are written out directly from etcd/raft's published schema (`raftpb/raft.proto`).
 @Suite("etcd/raft's encoding") struct EtcdEncodingTests {
-  /// An append of term 5 with one entry, as a release writes it that leaves out what is not set.
+  /// A term 5 append with one entry, as encoded by etcd/raft releases that omit unset fields.
   private static let newest: [UInt8] = [
     0x08, 3, 0x10, 2, 0x18, 1, 0x20, 5, 0x28, 4, 0x30, 9,  // type, to, from, term, logTerm, index
     0x3a, 7, 0x10, 5, 0x18, 10, 0x22, 1, 0x61,  // entries: term, index, data
     0x40, 8,  // commit
   ]
 
-  /// The same as earlier releases write it, zeros included: a type of the entry, an empty snapshot, no rejection.
+  /// The same message as encoded by earlier releases, which write zero values: the entry type, an empty snapshot and the reject fields.
   private static let earlier: [UInt8] = [
     0x08, 3, 0x10, 2, 0x18, 1, 0x20, 5, 0x28, 4, 0x30, 9, 0x3a, 9, 0x08, 0, 0x10, 5, 0x18, 10, 0x22, 1, 0x61, 0x40, 8,
     0x4a, 8, 0x12, 6, 0x0a, 0, 0x10, 0, 0x18, 0, 0x50, 0, 0x58, 0,

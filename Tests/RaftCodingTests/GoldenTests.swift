@@ -3,12 +3,12 @@ import Raft
 import RaftCoding
 import Testing
 
-/// Bytes that were written once and must be read, and written alike, as long as there is version 1. `FASTRAFT_RECORD=1` adds to them; a line that
-/// is there already never changes.
+/// Encodings that must stay byte-identical for as long as format version 1 is supported. `FASTRAFT_RECORD=1` adds new values to the golden
+/// file but never changes existing lines.
 @Suite("Golden bytes of version 1") struct GoldenTests {
   private static let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("Golden/version-1.txt")
 
-  /// A value with its name, and how to tell that bytes are its encoding.
+  /// A named value's encoding, and a check that given bytes decode to that value.
   private struct Golden {
     var name: String
     var bytes: [UInt8]

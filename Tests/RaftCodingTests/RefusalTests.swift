@@ -85,7 +85,7 @@ import Testing
     for message in refused { #expect(throws: CodingError.self) { try read(message) } }
   }
 
-  /// `FASTRAFT_CODING=10000000` makes it that many.
+  /// Set `FASTRAFT_CODING`, for example to 10000000, to change the number of fuzz cases.
   private static let fuzzCount = ProcessInfo.processInfo.environment["FASTRAFT_CODING"].flatMap(Int.init) ?? 100_000
 
   @Test("Damaged encodings are refused, or are another value that comes back as it is") func fuzz() {
@@ -106,7 +106,7 @@ import Testing
     #expect(acceptedCount > Self.fuzzCount / 50 && acceptedCount < Self.fuzzCount - Self.fuzzCount / 50)
   }
 
-  /// Bytes that differ in one to four places.
+  /// Applies one to four random mutations to `bytes`.
   private static func damaged(_ bytes: [UInt8], seed: UInt64) -> [UInt8] {
     var bytes = bytes
     var damage = ValueMaker(seed: seed &+ 1 << 31)
@@ -123,7 +123,7 @@ import Testing
     return bytes
   }
 
-  /// Whether what is read from the bytes is read again from its own; nil where the bytes are refused.
+  /// Returns whether the decoded value survives a round trip, or nil if the bytes are rejected.
   private func comesBack<Value: WireValue & Equatable>(_ bytes: [UInt8], _ type: Value.Type) -> Bool? {
     guard let value = try? Value(decoding: bytes) else { return nil }
     return (try? Value(decoding: value.encoded())) == value

@@ -1,6 +1,6 @@
 import Raft
 
-/// Random values of every kind that is encoded. The same seed gives the same ones.
+/// Generates seeded random values of every encodable type.
 struct ValueMaker {
   private var state: UInt64
 
@@ -13,7 +13,7 @@ struct ValueMaker {
     return state.mixed
   }
 
-  /// A number of any length, zero often.
+  /// Returns a number of random bit width, biased toward zero.
   mutating func number() -> UInt64 {
     switch below(4) {
     case 0: 0

@@ -6,7 +6,7 @@ import RaftObservation
 import Testing
 
 @Suite("What a node says of itself") struct ObservationTests {
-  /// A node that has elected itself and committed three payloads.
+  /// Returns a node that has elected itself and committed three payloads.
   private func node(logger: (any RaftLogger)? = nil) throws -> RawNode<MemoryStorage> {
     var config = Config(id: 1)
     config.enableFastPath = true

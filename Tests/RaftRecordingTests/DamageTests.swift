@@ -7,7 +7,7 @@ import Synchronization
 import Testing
 
 @Suite("What happens to recordings is found") struct DamageTests {
-  /// The recording of the first node of a small cluster.
+  /// Returns the recording of the first node of a small cluster.
   private func recording() throws -> [UInt8] {
     let run = try RecordedRun(seed: 2, eventCount: 100)
     return try FileBytes.read(run.files[0])
@@ -52,7 +52,7 @@ import Testing
     var recording = try Recording(path: file)
     var items: [RecordedItem] = []
     while let item = try recording.next() { items.append(item) }
-    // The node goes another way than the recording says: a tick more.
+    // Inject an extra tick so that the replay diverges from the recording.
     var replay = NodeReplay(recording.heading)
     var difference: String?
     for (position, item) in items.enumerated() where difference == nil {
@@ -95,7 +95,7 @@ import Testing
     #expect(throws: RecordingError.otherBehaviour(9)) { try Recording(Self.file(record: [1, 9, 0, 0, 0, 0]), name: "other") }
   }
 
-  /// A recording with one record, correctly framed.
+  /// Builds a recording with a single, correctly framed record.
   private static func file(record: [UInt8]) -> [UInt8] {
     let sum = record.withUnsafeBytes { CheckSum.sum(of: $0) }
     return RecordingFormat.magic

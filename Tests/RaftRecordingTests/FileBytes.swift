@@ -1,6 +1,5 @@
 import Foundation
 
-/// Files as bytes.
 enum FileBytes {
   static func read(_ path: String) throws -> [UInt8] { Array(try Data(contentsOf: URL(filePath: path))) }
 

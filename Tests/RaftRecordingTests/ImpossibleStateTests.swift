@@ -6,9 +6,9 @@ import RaftSimulation
 import Synchronization
 import Testing
 
-/// Nodes tell observers their whole state. Whoever has changed it and made the check sum right again can make an observer refuse it, but not trap.
+/// Nodes send their complete state to observers. A tampered state with a valid checksum may be rejected, but must never crash the observer.
 @Suite("States that no node can have had") struct ImpossibleStateTests {
-  /// `FASTRAFT_FUZZ=1` tries every byte.
+  /// Set `FASTRAFT_FUZZ=1` to mutate every byte instead of a sample.
   private static let triesAll = ProcessInfo.processInfo.environment["FASTRAFT_FUZZ"] != nil
 
   @Test("They are refused, or followed as far as that goes, and never trap", arguments: UInt64(1)...6) func states(seed: UInt64) throws {
@@ -21,7 +21,7 @@ import Testing
           if !Self.triesAll && number * 7919 % 97 != 0 { continue }
           var changed = records
           changed[0][place] = value
-          // The largest number there is, where one byte stood.
+          // Replace the byte with the varint for `UInt64.max`.
           if value == 0xff { changed[0].replaceSubrange(place...place, with: [UInt8](repeating: 0xff, count: 9) + [1]) }
           if follow(StreamRecords(changed).bytes) { followedCount += 1 } else { refusedCount += 1 }
         }
@@ -30,7 +30,7 @@ import Testing
     #expect(refusedCount > 10 && followedCount > 10, "\(refusedCount) refused, \(followedCount) followed")
   }
 
-  /// What the nodes of a random cluster tell an observer who comes late.
+  /// Returns the streams that the nodes of a random cluster send to an observer that attaches mid-run.
   private func told(seed: UInt64, fastPath: Bool) -> [[UInt8]] {
     var schedule = RandomSchedule(seed: seed, fastPath: fastPath)
     schedule.run(eventCount: 150)
@@ -50,9 +50,9 @@ import Testing
     return streams.compactMap { $0.next() }.filter { StreamRecords($0).records.count > 1 }
   }
 
-  /// Shows what the bytes tell.
+  /// Replays a stream as an observer would.
   ///
-  /// - Returns: whether there was anything to show.
+  /// - Returns: Whether the stream was accepted and produced a run.
   private func follow(_ bytes: [UInt8]) -> Bool {
     var session = LiveSession(names: ["node 1"])
     guard (try? session.take(bytes, from: 0, at: 1)) == true else { return false }

@@ -4,7 +4,7 @@ import RaftSimulation
 import Testing
 
 @Suite("Recordings of several nodes, put together") struct MergeTests {
-  /// Merges to the end.
+  /// Runs a merge to completion and returns its report.
   private static func merge(_ recordings: [Recording]) throws -> MergeReport {
     var merge = try RecordingMerge(recordings)
     while merge.next() != nil {}
@@ -30,7 +30,7 @@ import Testing
     let run = try RecordedRun(settings: settings, inputs: inputs) { options in
       let clock = Clock()
       options.inputsPerMark = 1
-      // Every recorder asks it in turn, and no two answers fit each other.
+      // The recorders share a clock that jumps around, so their timestamps are inconsistent.
       options.clock = { clock.next() * 7919 % 1_000_000 + 1_000_000 }
     }
     let report = try Self.merge(Self.recordings(run))

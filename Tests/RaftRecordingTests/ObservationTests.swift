@@ -6,7 +6,7 @@ import RaftSimulation
 import Testing
 
 @Suite("Nodes that are observed while they run") struct ObservationTests {
-  /// A cluster with a leader, observed from some moment on.
+  /// Returns a cluster with a leader and an observer that attached after the first commit.
   private func observed(piece: Int = .max) throws -> ObservedRun {
     let observed = ObservedRun(settings: ClusterSettings(nodeCount: 3))
     observed.apply(.campaign(1))
@@ -22,7 +22,7 @@ import Testing
     while let next = observed.cluster.network.nextDeliverable { observed.apply(.deliver(next.number)) }
   }
 
-  /// Lets time pass until everything was told that has happened.
+  /// Advances time until the observer has caught up.
   private func rest(_ observed: ObservedRun, ticks: Int = 60, piece: Int = .max, staying: Bool = false) throws {
     for _ in 0..<ticks {
       observed.apply(.tick(nil))
@@ -50,7 +50,7 @@ import Testing
     let run = try #require(observed.run)
     #expect(run.cluster.commits.records.contains { $0.tag == "after" })
     #expect(observed.session.missingInputCount == 0 && observed.session.lag(at: observed.now) < 100_000)
-    // What came before the first state is not told again.
+    // Events from before the observer attached aren't replayed.
     #expect(!run.milestones.contains { $0.event < 4 && $0.kind == .election })
   }
 
@@ -69,7 +69,7 @@ import Testing
     #expect(observed.run?.cursor == moment / 2 && observed.run?.isAtLiveHead == false)
     observed.change { $0.seek(to: $0.eventCount) }
     try expectSameLogs(observed, "after looking back")
-    // Whoever acts at the end does so in the simulation.
+    // A command at the head of a live run creates a simulated branch.
     try observed.change { run in
       let end = run.eventCount
       _ = try run.perform(line: "propose leader beside")
@@ -145,16 +145,16 @@ import Testing
       do {
         let isFollowed = try session.take(damaged, from: 0, at: 1)
         for count in UInt64(1)...3 { _ = session.events(at: count * 3_000_000) }
-        // Who has told nonsense is not listened to any more.
+        // After corrupt input, the session must stop following the stream.
         if try !isFollowed || !session.take([0], from: 0, at: 9_000_001) { foundCount += 1 }
       } catch {
         foundCount += 1
         #expect(!"\(error)".contains("\n"))
       }
     }
-    // A length that has become larger lets one wait for more.
+    // Not every corruption is detected: an increased length just makes the reader wait for more data.
     #expect(foundCount > Array(positions).count * 3 / 4)
-    // A length that nobody has, before anything of that size is made.
+    // An absurd length must be rejected before anything is allocated.
     var session = LiveSession(names: ["node 1"])
     #expect(throws: (any Error).self) { try session.take(RecordingFormat.magic + [UInt8](repeating: 0xff, count: 8), from: 0, at: 1) }
   }
@@ -177,7 +177,7 @@ import Testing
     #expect(followedCount > 100)
   }
 
-  /// What one node tells an observer.
+  /// Returns the stream that a single node sends to an observer.
   private func told(isLeader: Bool = false) throws -> [UInt8] {
     let recorder = FlightRecorder()
     let stream = RecordingStream(byteCountMax: 1 << 20) {}

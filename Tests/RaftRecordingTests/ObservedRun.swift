@@ -4,23 +4,23 @@ import RaftSession
 import RaftSimulation
 import Synchronization
 
-/// A simulated cluster that is observed while it runs, as `fastraft attach` does it, but without a network.
+/// A simulated cluster observed live, as by `fastraft attach` but without a network.
 final class ObservedRun {
   private(set) var cluster: Cluster
   var session: LiveSession
-  /// The run as an observer has it; nil until enough is known.
+  /// The observer's view of the run. Nil until enough data has arrived.
   private(set) var run: Run?
   private let time: SharedTime
   private let desk: Desk
   private var waiting: [RecordedStep] = []
   private var streams: [NodeID: RecordingStream] = [:]
 
-  /// The time in microseconds, which the nodes and the observer share.
+  /// A clock, in microseconds, shared by the nodes and the observer.
   private final class SharedTime: Sendable {
     let now = Mutex(UInt64(1_000_000))
   }
 
-  /// The recorder that each node has now.
+  /// Holds each node's current recorder.
   private final class Desk: Sendable {
     let recorders = Mutex<[NodeID: FlightRecorder]>([:])
   }
@@ -41,23 +41,21 @@ final class ObservedRun {
 
   var now: UInt64 { time.now.withLock { $0 } }
 
-  /// Begins to observe a node, or begins again.
+  /// Connects or reconnects the observer to a node.
   func connect(_ id: NodeID, byteCountMax: Int = 1 << 20) {
     let stream = RecordingStream(byteCountMax: byteCountMax) {}
     streams[id] = stream
     desk.recorders.withLock { $0[id]?.add(stream) }
   }
 
-  /// Hangs up.
   func hangUp(_ id: NodeID) {
     streams.removeValue(forKey: id)?.end()
     session.lose(Int(id) - 1, because: "the test has hung up")
   }
 
-  /// Lets something happen, and a while pass.
   func apply(_ input: Input) { cluster.apply(input) }
 
-  /// Takes what the nodes have told, in pieces of this size.
+  /// Advances the clock and feeds the nodes' streams to the observer in chunks of `piece` bytes.
   func observe(piece: Int = .max, staying: Bool = false) throws {
     time.now.withLock { $0 += 20_000 }
     for (id, stream) in streams.sorted(by: { $0.key < $1.key }) {
@@ -79,7 +77,7 @@ final class ObservedRun {
     waiting = []
   }
 
-  /// Changes the run as a person at the screen does.
+  /// Modifies the run as a user would from the UI.
   func change(_ change: (inout Run) throws -> Void) rethrows {
     guard var run = self.run else { return }
     self.run = nil
@@ -87,6 +85,6 @@ final class ObservedRun {
     try change(&run)
   }
 
-  /// What a node has told makes no sense.
+  /// The observer rejected a node's stream.
   struct Lost: Error { var node: NodeID }
 }

@@ -4,16 +4,15 @@ import RaftRecording
 import RaftSimulation
 import Synchronization
 
-/// A random run of a simulated cluster whose nodes were recorded.
+/// A simulated run with a flight recorder on every node.
 struct RecordedRun {
-  /// The cluster as it was in the end.
+  /// The final state of the cluster.
   let cluster: Cluster
-  /// Where the recordings are.
   let directory: TemporaryDirectory
 
-  /// Runs what a seed draws.
+  /// Runs the random schedule for `seed`.
   ///
-  /// - Parameter change: changes how it is recorded.
+  /// - Parameter change: Customizes the recorder options.
   init(
     seed: UInt64, fastPath: Bool = true, eventCount: Int = 300, _ change: (inout RecorderOptions) -> Void = { $0.inputsPerMark = 1 }
   ) throws {
@@ -22,7 +21,6 @@ struct RecordedRun {
     try self.init(settings: schedule.cluster.settings, inputs: schedule.inputs, change)
   }
 
-  /// Runs these inputs.
   init(settings: ClusterSettings, inputs: [Input], _ change: (inout RecorderOptions) -> Void = { $0.inputsPerMark = 1 }) throws {
     let directory = try TemporaryDirectory()
     let clock = Clock()
@@ -41,11 +39,11 @@ struct RecordedRun {
     self.directory = directory
   }
 
-  /// The files, in the order of their names.
+  /// The recording files, sorted by name.
   var files: [String] { get throws { try directory.files } }
 }
 
-/// A clock that goes on by a microsecond each time somebody looks at it.
+/// A fake clock that advances by one microsecond on every read.
 final class Clock: Sendable {
   private let time = Mutex(UInt64(1_000_000))
 
@@ -57,7 +55,7 @@ final class Clock: Sendable {
   }
 }
 
-/// A directory that is removed with everything in it when nobody needs it any more.
+/// A directory that is deleted, with its contents, on deinitialization.
 final class TemporaryDirectory: Sendable {
   let path: String
 
@@ -68,7 +66,7 @@ final class TemporaryDirectory: Sendable {
 
   deinit { try? FileManager.default.removeItem(atPath: path) }
 
-  /// The paths of the files in it, sorted.
+  /// The sorted paths of the directory's files.
   var files: [String] {
     get throws { try FileManager.default.contentsOfDirectory(atPath: path).sorted().map { "\(path)/\($0)" } }
   }

@@ -70,7 +70,7 @@ import Testing
     await node.record(to: recorder)
     for _ in 0..<60 {
       await node.tick()
-      // Without a leader it would wait for one.
+      // `propose` would suspend until there is a leader.
       if await node.basicStatus.softState.role == .leader { _ = try await node.propose([7]) }
       while await node.hasReady, let ready = try await node.nextReady() {
         try await node.persist(ready)

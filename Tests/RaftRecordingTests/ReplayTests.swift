@@ -18,7 +18,7 @@ import Testing
         comparedCount += replayed.comparedCount
         last[replayed.replay.node.replica.id] = replayed
       }
-      // Not only what is noted: everything, down to the last message that waits, and what is on disk.
+      // Compare the complete state, including pending messages and the stored log, not just the recorded summaries.
       for node in run.cluster.nodes where node.isAlive {
         if let raft = node.raft?.raw { #expect(last[node.id]?.replay.isSame(as: raft) == true, "seed \(seed), node \(node.id)") }
       }
@@ -73,7 +73,7 @@ import Testing
 }
 
 extension Recording {
-  /// The bytes of a file, each as a character, to look for words in them.
+  /// Reads a file as Latin-1, so that its bytes can be searched for text.
   static func bytes(of path: String) throws -> String {
     String(String.UnicodeScalarView(try FileBytes.read(path).map { Unicode.Scalar($0) }))
   }

@@ -1,18 +1,18 @@
 import Raft
 import RaftRecording
 
-/// What came of a replay.
+/// The result of a replay.
 struct Replayed {
-  /// The node in the end.
+  /// The final state of the replay.
   var replay: NodeReplay
-  /// How many noted states were compared.
+  /// The number of recorded states compared.
   var comparedCount = 0
-  /// The first difference; nil when there is none.
+  /// The first mismatch, if any.
   var difference: String?
   /// How the last recording ends.
   var ending: Recording.Ending?
 
-  /// Replays recordings of one life of a node, one behind the other.
+  /// Replays consecutive recordings from a single run of a node's process.
   init(_ recordings: [Recording]) throws {
     replay = NodeReplay(recordings[0].heading)
     for (position, recording) in recordings.enumerated() where difference == nil {

@@ -1,7 +1,7 @@
 import RaftCoding
 import RaftRecording
 
-/// The records of a stream without their frames, so that one can be changed and the check sums be right again.
+/// The unframed records of a stream. Tests can modify a record and re-encode the stream with valid checksums.
 struct StreamRecords {
   var records: [[UInt8]] = []
 
@@ -16,7 +16,7 @@ struct StreamRecords {
     }
   }
 
-  /// The stream of these records.
+  /// The records, framed as a stream.
   var bytes: [UInt8] {
     var (bytes, sum) = (RecordingFormat.magic, UInt32(0))
     for record in records {

@@ -9,16 +9,16 @@ import RaftTranscripts
 import RaftVerification
 import UserFiles
 
-/// Something that comes from outside and is read: whatever its bytes are, reading it ends in a value or in an error.
+/// A parser of untrusted input. For any bytes, it must either return a value or throw an error.
 enum FuzzTarget: String, CaseIterable {
   case scenario, lesson, transcript, token, theme, configuration, trace, message, order
 
-  /// Reads the bytes, and does with the value what the program does.
+  /// Parses the bytes and uses the result as the program would.
   func take(_ bytes: [UInt8]) {
     if self == .message { return Self.takeMessage(bytes) }
-    // What is damaged ends at its check sum; so each input gets a right one, and is read to its end.
+    // Add a valid checksum. Otherwise almost every input would be rejected before reaching the parser.
     if self == .token { return Self.open(ShareToken.text(of: bytes)) }
-    // Files that are no text are refused before anybody reads them.
+    // The program rejects files that aren't valid UTF-8 before parsing them.
     guard let text = String(validating: bytes, as: UTF8.self) else { return }
     switch self {
     case .scenario:
@@ -35,21 +35,21 @@ enum FuzzTarget: String, CaseIterable {
     }
   }
 
-  /// A scenario whose trace is written, or a trace that is read for the model checker.
+  /// Tries the input both as a scenario to generate a trace from and as a trace for the model checker.
   private static func takeTrace(_ text: String) {
     if let scenario = try? Scenario.parse(text, file: "input") { _ = try? StateTrace.text(ofCommandsIn: scenario) }
     let lines = text.split(separator: "\n").compactMap { try? JSONDecoder().decode(TraceValue.self, from: Data($0.utf8)) }
     _ = TraceModule.text(of: [FullTrace(lines: lines)])
   }
 
-  /// A few lines are enough to meet what a line can do; that many events take long is known.
+  /// Runs only a few lines. That is enough to exercise each command, and long runs would just time out.
   private static func advance(_ runner: inout ScenarioRunner) {
     for _ in 0..<40 where runner.run.eventCount < 400 {
       if runner.advance() != nil { return }
     }
   }
 
-  /// What was opened can be shared again, and is the same run.
+  /// Checks that a token that opens can be shared again and reproduces the same run.
   private static func open(_ text: String) {
     guard let opened = try? ShareToken.open(text), opened.run.eventCount < 400, let token = try? ShareToken(opened.run) else { return }
     precondition((try? ShareToken.open(token.text))?.difference == nil, "shared again, it is another run")
@@ -65,7 +65,7 @@ enum FuzzTarget: String, CaseIterable {
     check(Entry.self, bytes)
   }
 
-  /// What could be read is written and read back the same.
+  /// Checks that any value that decodes also survives a round trip.
   private static func check<Value: WireValue & Equatable>(_ type: Value.Type, _ bytes: [UInt8]) {
     for value in [try? Value(decoding: bytes), try? Value(decodingProtobuf: bytes)] {
       guard let value else { continue }

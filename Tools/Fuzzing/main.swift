@@ -1,7 +1,7 @@
-// Takes what comes from outside apart. In an ordinary build it reads files, and names each before it does, so that whoever started it knows which one
-// ended it. Built by `Tools/Fuzzing/fuzz`, it makes up inputs of its own with libFuzzer.
+// Fuzzes the parsers of untrusted input. A normal build replays input files, printing each name first so that a crash can be traced to its
+// file. When built by `Tools/Fuzzing/fuzz`, it generates inputs with libFuzzer.
 //
-// Usage: fuzz-inputs DIRECTORY       a folder for each target, with the inputs in it
+// Usage: fuzz-inputs DIRECTORY       (one subdirectory of inputs per target)
 //        fuzz-inputs TARGET FILE …
 
 import Platform
@@ -16,19 +16,18 @@ import Platform
     -> CInt
 
   let target = FuzzTarget(rawValue: CommandLine.arguments.dropFirst().first ?? "") ?? .scenario
-  /// Under this name libFuzzer looks for it too, though it is handed over.
+  /// libFuzzer requires this symbol even though the callback is passed explicitly.
   @_cdecl("LLVMFuzzerTestOneInput")
   public func takeInput(_ bytes: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
     target.take(Array(UnsafeBufferPointer(start: bytes, count: count)))
     return 0
   }
 
-  // The first word is ours; libFuzzer gets the others.
+  // Skip our own argument and pass the rest to libFuzzer.
   var count = CommandLine.argc - 1
   var words = CommandLine.unsafeArgv + 1
   exit(runFuzzer(&count, &words, takeInput))
 #else
-  /// Reads a file as a target does.
   func take(_ path: String, _ target: FuzzTarget) {
     print("\(target) \(path)")
     fflush(nil)

@@ -1,14 +1,14 @@
 import TerminalUI
 
-/// One thing that the monkey does.
+/// A single random UI action.
 enum Act {
   case press([KeyEvent])
-  /// Bytes as a terminal might send them, in the pieces in which they arrive.
+  /// Raw terminal input, split into the chunks in which it arrives.
   case send([[UInt8]])
   case command(String)
   case paste(String)
   case resize(Size)
   case wait(milliseconds: Int)
-  /// Draws, so that clicks have something to hit.
+  /// Renders a frame, so that clicks have targets.
   case draw
 }

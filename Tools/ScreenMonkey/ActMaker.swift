@@ -2,10 +2,10 @@ import NcursesTerminal
 import RaftSession
 import TerminalUI
 
-/// Makes up what to do. It does not look at the screen, so that acts mean the same when others are left out.
+/// Generates random actions. It never inspects the screen, so the sequence stays the same when actions are skipped to shrink a failure.
 struct ActMaker {
   var dice: Dice
-  /// What lies on top belongs together: a thing is opened, and then gets keys.
+  /// Keys that open a dialog or prompt. Each is followed by a few random keys to exercise it.
   private static let openers = [
     "?", "c", "w", "W", "R", "B", "T", "M", "O", "I", "i", ":", "p", "P", "o", "/", "F", "y", "e", "v", "A", "m", "'", "q",
   ]
@@ -52,7 +52,7 @@ struct ActMaker {
     return MouseEvent(action, at: Point(x: dice.number(0...223), y: dice.number(0...80)))
   }
 
-  /// Lines as they are in a clipboard: commands, prose, and what nobody means to have there.
+  /// Generates clipboard contents: commands, prose and junk.
   private mutating func text() -> String {
     let parts = [
       "The Quick brown fox", "crash 2\n", "settle\n", "\n", "\u{1B}[2J", "界é\u{301}", "\t", "q", String(repeating: "x", count: 3000),
@@ -60,7 +60,7 @@ struct ActMaker {
     return (0...dice.number(0...4)).map { _ in dice.one(of: parts) }.joined()
   }
 
-  /// Sequences of terminals, some whole, some broken off, some nobody's.
+  /// Generates escape sequences that may be valid, truncated or unknown.
   private mutating func bytes() -> [[UInt8]] {
     let starts = [
       "\u{1B}[", "\u{1B}O", "\u{1B}]", "\u{1B}P", "\u{1B}_", "\u{1B}", "\u{1B}\u{1B}[", "\u{1B}[<", "\u{1B}[M", "\u{1B}[200~", "\u{1B}[[",

@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// A screen without a terminal, with a world outside that answers as the real one might.
+/// Drives a screen model without a terminal, answering its effects with plausible successes and failures.
 struct Cage<Model: ScreenModel> {
   var model: Model
   private var size = Size(width: 120, height: 36)
@@ -24,7 +24,7 @@ struct Cage<Model: ScreenModel> {
         if decoder.patienceMilliseconds != nil { decoder.giveUp() }
         takeKeys()
       }
-      // Whatever was broken off: a person presses Ctrl-C, or Escape and waits.
+      // Recover from any unterminated sequence as a user would, by pressing Escape and waiting.
       for _ in 0..<3 {
         decoder.feed([0x1B])
         decoder.giveUp()
@@ -40,7 +40,7 @@ struct Cage<Model: ScreenModel> {
       handle(.resize(size))
       draw()
     case .wait(let milliseconds):
-      // As the program does it: never longer than the screen wants to sleep.
+      // Like the real event loop, never sleep past the model's next wake-up.
       let step = min(model.wakeAfterMilliseconds ?? milliseconds, milliseconds)
       _ = model.elapse(milliseconds: step)
     case .draw: draw()

@@ -1,7 +1,7 @@
 import RaftLessons
 import RaftSession
 
-/// Makes up lines for the palette: mostly some that mean something, with nodes and numbers that may be wrong, and some that mean nothing.
+/// Generates command palette input: mostly well-formed commands whose nodes and numbers may be invalid, plus some nonsense.
 enum CommandMaker {
   private static let templates = [
     "propose N V", "put N V V", "read N V", "contend N V N V", "deliver I", "deliver all", "deliver all to N", "drop I", "drop all from N",
@@ -35,7 +35,7 @@ enum CommandMaker {
     }.joined(separator: " ")
   }
 
-  /// A verb of the simulation's with words behind it that may or may not fit.
+  /// Generates a simulator command with random, possibly invalid, arguments.
   private static func verb(_ dice: inout Dice) -> String {
     let words = [
       "1", "2", "3", "9", "all", "but", "from", "to", "at", "leader", "MsgApp", "1>2", "2-3", "|", "on", "off", "by", "nth", "0", "x",

@@ -1,6 +1,6 @@
 import Raft
 
-/// Random numbers that a seed repeats (SplitMix64).
+/// A seeded random number generator (SplitMix64).
 struct Dice: RandomNumberGenerator {
   private var state: UInt64
 
@@ -11,12 +11,10 @@ struct Dice: RandomNumberGenerator {
     return state.mixed
   }
 
-  /// A whole number of a range.
   mutating func number(_ range: ClosedRange<Int>) -> Int { range.lowerBound + Int(next() % UInt64(range.count)) }
 
-  /// True once in so many times.
+  /// Returns true with probability `1 / times`.
   mutating func once(in times: Int) -> Bool { number(1...times) == 1 }
 
-  /// One of several.
   mutating func one<Element>(of elements: [Element]) -> Element { elements[number(0...elements.count - 1)] }
 }

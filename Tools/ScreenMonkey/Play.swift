@@ -5,26 +5,26 @@ import RaftSimulation
 import RaftTranscripts
 import TerminalUI
 
-/// Writes a line at once: the next thing that happens may end the program.
+/// Prints a line without buffering, because the next action may crash the program.
 func say(_ line: String) { FileHandle.standardOutput.write(Data((line + "\n").utf8)) }
 
-/// One seed's screen and what the monkey does there.
+/// One monkey test run, determined by its seed.
 struct Play {
   let seed: UInt64
   let transcripts: [String]
-  /// The numbers of the acts that are done; all when nil.
+  /// The indexes of the actions to perform, or nil for all of them.
   var chosen: Set<Int>?
 
-  /// Does so many acts.
+  /// Performs `acts` random actions.
   ///
-  /// - Returns: how many events the screen took, and what was wrong in the end.
+  /// - Returns: The number of events that the screen handled, and the problem found, if any.
   func run(acts: Int, telling: Bool) -> (eventCount: Int, problem: String?) {
     var maker = ActMaker(dice: Dice(seed: seed))
     let start = start(&maker.dice)
     if telling { say("  \(start.name)") }
     if let transcript = start.transcript { return run(Cage(transcript), &maker, acts, telling) { _ in nil } }
     return run(Cage(start.cluster), &maker, acts, telling) { cage in
-      // Each Escape closes one thing at least; nothing piles up higher than a person would open.
+      // Each Escape must close at least one dialog, and dialogs should never nest this deeply.
       for _ in 0..<40 where cage.model.nameOnTop != nil { cage.handle(.escape) }
       return cage.model.nameOnTop.map { "Escape does not lead out of \($0)" }
     }
@@ -65,7 +65,7 @@ struct Play {
     return Start(name: "scenario: \(scenario.prefix(300))", cluster: screen)
   }
 
-  /// A cluster with one to nine nodes and any of its settings.
+  /// Generates a scenario with one to nine nodes and random settings.
   private func made(_ dice: inout Dice) -> String {
     var words = ["cluster nodes=\(dice.number(1...9)) seed=\(dice.number(0...999))"]
     for word in ["classic", "prevote", "checkquorum", "volatile", "slow-disks", "leads-when-removed", "jitter=5000"] where dice.once(in: 4)

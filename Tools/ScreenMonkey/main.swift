@@ -1,8 +1,8 @@
-// A monkey at the keyboard: random keys, pastes, clicks, sizes, broken sequences and commands, from seeds.
+// Monkey test for the UI: sends seeded random keys, pastes, clicks, resizes, malformed escape sequences and commands.
 //
 // Usage: screen-monkey FIRST-SEED SEEDS ACTS [TRANSCRIPTS-DIRECTORY [ACT,ACT,…]]
 //
-// Each seed is named before it is played, so that whoever started the program knows which one ended it. With chosen acts it tells what it does.
+// Each seed is printed before it runs, so that a crash can be traced to it. Given a list of actions, it performs and prints only those.
 
 import Foundation
 
@@ -15,7 +15,7 @@ let names = ((try? FileManager.default.subpathsOfDirectory(atPath: directory)) ?
 let transcripts = names.compactMap { try? String(contentsOfFile: "\(directory)/\($0)", encoding: .utf8) }
 let chosen = arguments.count > 4 ? Set(arguments[4].split(separator: ",").compactMap { Int($0) }) : nil
 
-/// A signal ends the program after so much time of the processor's, from now on.
+/// Arms a timer that kills the process after `seconds` more seconds of CPU time.
 func limitProcessorTime(seconds: Int) {
   var limit = itimerval(it_interval: timeval(), it_value: timeval(tv_sec: seconds, tv_usec: 0))
   #if os(Linux)
@@ -28,7 +28,7 @@ func limitProcessorTime(seconds: Int) {
 var eventCount = 0
 for seed in first..<first + seeds {
   say("seed \(seed)")
-  // What takes half a minute of a processor's time hangs, as far as a person can tell.
+  // Treat 30 seconds of CPU time as a hang.
   limitProcessorTime(seconds: 30)
   let result = Play(seed: seed, transcripts: transcripts, chosen: chosen).run(acts: acts, telling: chosen != nil)
   eventCount += result.eventCount

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// A screen with something of every look on it, and the keys that were pressed.
+/// A test screen that shows a sample of the styles and widgets, and the keys received.
 struct ProbeScreen {
   var theme: String
   var events: [String] = []

@@ -1,4 +1,4 @@
-// A small program for the tests of the terminal: it draws, shows what keys it gets, and dies in several ways when told to.
+// A helper for the terminal tests. It draws a screen, displays the keys that it receives, and crashes or exits in various ways on request.
 //
 // Usage: terminal-probe [THEME [COLOR]]
 
@@ -7,17 +7,17 @@ import NcursesTerminal
 import TerminalUI
 import UserFiles
 
-/// Ends the program with one line on standard error.
+/// Prints an error to standard error and exits.
 func fail(_ message: String, status: Int32) -> Never {
   FileHandle.standardError.write(Data("terminal-probe: \(message)\n".utf8))
   exit(status)
 }
 
-/// Calls itself until the stack is full; the sum keeps the compiler from turning it into a loop.
+/// Recurses until the stack overflows. The addition prevents tail-call optimization.
 @inline(never)
 func overflow(_ depth: Int) -> Int { depth == .max ? 0 : overflow(depth + 1) + [depth].count }
 
-/// Does what a key says beyond being shown.
+/// Performs the action bound to a key, if any.
 func act(on key: KeyEvent, _ screen: inout ProbeScreen, _ session: TerminalSession, _ library: ThemeLibrary) throws {
   switch key {
   case .character("C"): fatalError("the probe was told to crash")

@@ -4,7 +4,7 @@
 #include <stddef.h>
 #include <stdlib.h>
 
-// The executable's own malloc and its kin come before the C library's, count, and hand on. Linked into the benchmark only.
+// Interposes malloc and related functions to count calls, then forwards them to glibc. Linked only into the benchmarks.
 
 static _Atomic uint64_t count;
 

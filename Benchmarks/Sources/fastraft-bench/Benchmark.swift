@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// The benchmarks. Absolute numbers are a guide; ratios within one run are what to trust.
+/// The benchmark suite. Absolute numbers are only indicative, so compare ratios within a single run.
 @main
 struct Benchmark: ParsableCommand {
   static let configuration = CommandConfiguration(

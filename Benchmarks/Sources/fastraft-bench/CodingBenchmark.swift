@@ -2,7 +2,7 @@ import ArgumentParser
 import Raft
 import RaftCoding
 
-/// `fastraft-bench coding`: what it costs to write messages as bytes and to read them back.
+/// `fastraft-bench coding`: measures message encoding and decoding.
 struct CodingBenchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "coding",
@@ -55,7 +55,7 @@ struct CodingBenchmark: ParsableCommand {
     ]
   }
 
-  /// The processor time of one round.
+  /// Returns the average CPU time of one call to `work`.
   private func nanoseconds(_ work: () throws -> Int) rethrows -> Double {
     var sum = 0
     let meter = Meter()

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Raft
 
-/// `fastraft-bench core`: one process, one thread, the core over a perfect network in memory.
+/// `fastraft-bench core`: measures the Raft core on one thread, over a lossless in-memory network.
 struct CoreBenchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "core",

@@ -1,7 +1,7 @@
 import ArgumentParser
 import RaftSimulation
 
-/// `fastraft-bench journal`: what time travel costs in a long run.
+/// `fastraft-bench journal`: measures the cost of seeking within a long run.
 struct JournalBenchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "journal",
@@ -21,7 +21,7 @@ struct JournalBenchmark: ParsableCommand {
   @Option(name: .long, help: "How many random jumps are made in each run.")
   var jumps = 1000
 
-  /// How long a jump may take for each 100,000 events of the run: checkpoints lie further apart in longer ones.
+  /// The time limit for a seek, per 100,000 events. It scales because checkpoints are further apart in longer runs.
   private static let millisecondsMax = 50.0
   private static let bytesMax = 1000.0
 

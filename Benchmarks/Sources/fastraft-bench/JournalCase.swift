@@ -3,24 +3,23 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// A long run to travel in.
+/// A long simulated run in which to measure seeks.
 struct JournalCase {
-  /// What is special about it.
   let name: String
-  /// How many events it gets.
+  /// The target number of events.
   let eventCount: Int
-  /// How many entries its logs get at most.
+  /// The target log length.
   let entryCount: Int
   private(set) var run: Run
   private var proposalCount = 0
   private var thousand = 0
-  /// The fingerprints of the forward run where jumps are going to lead.
+  /// State digests from the original run, at the events that will be seek targets.
   private var digests: [(event: Int, digest: UInt64)] = []
-  /// The processor time of an event on the way there, in microseconds.
+  /// The average CPU time per event in the original run.
   private(set) var forwardMicroseconds = 0.0
-  /// The processor time of each jump, in milliseconds.
+  /// The CPU time of each seek, in milliseconds.
   private(set) var jumps = Samples()
-  /// How many jumps led to a state that the forward run did not have there.
+  /// The number of seeks that produced a different state from the original run.
   private(set) var wrongCount = 0
 
   init(name: String, eventCount: Int, entryCount: Int) {
@@ -30,14 +29,14 @@ struct JournalCase {
     run = Run(settings: ClusterSettings(nodeCount: 5, seed: 1, fastPath: true))
   }
 
-  /// How many entries are committed.
+  /// The number of committed entries.
   var logLength: Int { Int(run.cluster.commits.lastIndex) }
 
-  /// Makes the run: bursts of proposals whenever all is quiet, until the logs are long enough; now and then a crash and a restart; between
-  /// them whatever is due.
+  /// Generates the run. Proposes in bursts whenever the network is idle until the log is long enough, occasionally crashes and restarts a
+  /// node, and otherwise plays the next scheduled event.
   mutating func play(jumpCount: Int) throws {
     let randomness = Randomness(seed: 5)
-    // Where jumps lead: random events of a run that may get longer than it is asked to be.
+    // Sample the seek targets as the run proceeds, because it may end up longer than requested.
     let permille = UInt64(min(1000, max(1, jumpCount * 1000 / eventCount)))
     digests = [(0, run.stateDigest())]
     var clock = 0.0
@@ -57,7 +56,7 @@ struct JournalCase {
       if thousand % 20 == 9 { run.act(.crash(3, .now)) }
       if thousand % 20 == 10 { run.act(.restart(3)) }
     }
-    // With few entries to come they are spread over the whole run.
+    // Spread the proposals evenly over the run.
     let isDue = logLength < entryCount && logLength * eventCount <= run.cursor * entryCount
     guard isDue, run.cluster.network.messages.isEmpty, let leader = run.cluster.leader else {
       run.playForward()
@@ -65,13 +64,13 @@ struct JournalCase {
     }
     for _ in 0..<20 {
       proposalCount += 1
-      // Most at the leader, which can send several in a message; some on the fast track.
+      // Propose mostly at the leader, which batches entries, and occasionally at a follower to use the fast track.
       let node = proposalCount % 20 == 0 ? NodeID(leader.value % 2 + 1) : leader
       run.act(.put(node: node, key: "key\(proposalCount % 100)", value: "value\(proposalCount)"))
     }
   }
 
-  /// Makes random jumps and compares each with the forward run.
+  /// Seeks to random events and compares each state with the original run.
   mutating func jump(count: Int) {
     let randomness = Randomness(seed: 6)
     for ordinal in 0..<count {
@@ -84,9 +83,9 @@ struct JournalCase {
     run.seek(to: run.eventCount)
   }
 
-  /// Branches in the middle.
+  /// Creates a branch in the middle of the run and checks that the original is unaffected.
   ///
-  /// - Returns: in how much the old end is not as it was: its state, its events, its place.
+  /// - Returns: The number of failed checks (branch layout, original position and original state).
   mutating func branch() -> Int {
     run.seek(to: run.eventCount)
     let (end, digest) = (run.eventCount, run.stateDigest())
@@ -98,7 +97,7 @@ struct JournalCase {
     return (isBranch ? 0 : 1) + (run.cursor == end ? 0 : 1) + (run.stateDigest() == digest ? 0 : 1)
   }
 
-  /// Gives the run up, and measures the memory that its last state needs and what the journal with its checkpoints needed beyond it.
+  /// Releases the run to measure the memory used by its final state and, separately, by the journal and its checkpoints.
   mutating func measureMemory() -> (stateBytes: Int, journalBytes: Int) {
     let state = run.cluster
     let all = fastraft_bytes_in_use()
@@ -109,7 +108,7 @@ struct JournalCase {
   }
 
   private static func bytes(of state: consuming Cluster) -> Int {
-    // The last owner gives everything back.
+    // Dropping the last reference frees the state.
     let before = fastraft_bytes_in_use()
     state = Cluster(settings: ClusterSettings())
     return Int(before) - Int(fastraft_bytes_in_use())

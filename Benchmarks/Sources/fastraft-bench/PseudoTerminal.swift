@@ -1,11 +1,10 @@
 import CPseudoTerminal
 import Foundation
 
-/// Puts standard input and output on a terminal that exists in the kernel only, and counts what is written there.
+/// Redirects standard input and output to a pseudo-terminal and counts the bytes written to it.
 ///
-/// A thread of its own reads the other side, as a terminal would: a writer never waits for room. What it shares is guarded by `condition`.
+/// A background thread drains the other end, as a terminal emulator would, so that writes don't block. `condition` guards the shared state.
 final class PseudoTerminal: @unchecked Sendable {
-  /// Why there is none.
   struct Failure: Error, CustomStringConvertible {
     var description: String
   }
@@ -18,7 +17,7 @@ final class PseudoTerminal: @unchecked Sendable {
   private var markCount = 0
   private var marksWritten = 0
 
-  /// Opens a terminal of some size; standard input and output are on it until ``close()``.
+  /// Opens a pseudo-terminal of the given size. The redirection lasts until ``close()``.
   init(columns: Int, rows: Int) throws {
     var programEnd: Int32 = -1
     var emulatorEnd: Int32 = -1
@@ -26,7 +25,7 @@ final class PseudoTerminal: @unchecked Sendable {
       throw Failure(description: "there is no pseudo-terminal: \(String(cString: strerror(errno)))")
     }
     self.emulatorEnd = emulatorEnd
-    // What was printed so far belongs to the other output.
+    // Flush pending output to the original destination.
     fflush(nil)
     inputBefore = dup(0)
     outputBefore = dup(1)
@@ -36,7 +35,7 @@ final class PseudoTerminal: @unchecked Sendable {
     Thread.detachNewThread { self.readAll() }
   }
 
-  /// How many bytes were written since the last time: a mark is written after them and awaited on the other side.
+  /// Returns the number of bytes written since the last call. Writes a zero byte as a marker and waits for the reader thread to see it.
   func takeByteCount() -> Int {
     var mark: UInt8 = 0
     marksWritten += 1
@@ -48,7 +47,7 @@ final class PseudoTerminal: @unchecked Sendable {
     return byteCount
   }
 
-  /// Puts standard input and output back.
+  /// Restores standard input and output.
   func close() {
     dup2(inputBefore, 0)
     dup2(outputBefore, 1)
@@ -56,7 +55,7 @@ final class PseudoTerminal: @unchecked Sendable {
     Foundation.close(outputBefore)
   }
 
-  /// Reads until the last writer has gone. ncurses sends no zero byte on terminals that need no padding.
+  /// Reads until the last writer closes. Zero bytes are safe as markers because ncurses sends them only to terminals that need padding.
   private func readAll() {
     var chunk = [UInt8](repeating: 0, count: 65536)
     while true {

@@ -4,7 +4,7 @@ import RaftRecording
 import RaftSession
 import TerminalUI
 
-/// `fastraft-bench recordings`: how long a person waits for long recordings.
+/// `fastraft-bench recordings`: measures how long it takes to open and seek within long recordings.
 struct RecordingBenchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "recordings",
@@ -24,7 +24,7 @@ struct RecordingBenchmark: ParsableCommand {
     while !session.isAtEnd { screen.readOn(session.readOn(), isAtEnd: session.isAtEnd) }
     let whole = start.duration(to: .now) / .seconds(1)
     var run = screen.run
-    // 77 has no divisor in common with the count, so that each place comes once, far from the last.
+    // 77 is coprime to the count, so every position is visited once, each far from the previous one.
     let jumps = (0..<Self.jumpCount).map { number in
       ContinuousClock().measure { run.seek(to: number * 77 % Self.jumpCount * run.eventCount / Self.jumpCount) } / .milliseconds(1)
     }.sorted()

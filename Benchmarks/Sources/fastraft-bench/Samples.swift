@@ -1,4 +1,3 @@
-/// Measured values.
 struct Samples {
   private(set) var values: [Double] = []
 
@@ -6,15 +5,13 @@ struct Samples {
 
   mutating func add(_ others: Samples) { values += others.values }
 
-  /// The smallest value that is at least as large as a share of all; 0 without any.
+  /// Returns the nearest-rank percentile, or 0 if there are no samples.
   func percentile(_ percent: Int) -> Double {
     let sorted = values.sorted()
     return sorted.isEmpty ? 0 : sorted[max((sorted.count * percent + 99) / 100 - 1, 0)]
   }
 
-  /// Half of the values are no larger.
   var median: Double { percentile(50) }
 
-  /// The largest value.
   var maximum: Double { values.max() ?? 0 }
 }

@@ -1,7 +1,7 @@
-/// The core's benchmark with a storage of another package than the library's, beside `MemoryStorage`.
+/// Runs the core benchmark from a separate package, comparing a user-defined storage with `MemoryStorage`.
 ///
-/// Arguments choose cells by a part of their names, such as `"n=5 window=64 batch=1 bytes=16"`; without any it measures all. A number among them is
-/// how many percent of the usual entries are committed. A few are enough to count instructions with `valgrind --tool=callgrind`.
+/// Arguments select cells by a substring of their names, such as `"n=5 window=64 batch=1 bytes=16"`. The default is all cells. A numeric
+/// argument scales the number of entries, as a percentage. A few percent is enough to count instructions with `valgrind --tool=callgrind`.
 let arguments = CommandLine.arguments.dropFirst()
 let scale = arguments.compactMap { Int($0) }.last ?? 100
 let wanted = arguments.filter { Int($0) == nil }

@@ -1,11 +1,11 @@
 import Foundation
 import Raft
 
-/// The clients of one node. Each proposes a value, waits until it is committed, and proposes the next.
+/// One node's closed-loop clients. Each proposes a value and waits for it to commit before proposing the next.
 struct Clients {
-  /// How long the values took that were committed since the warm-up, in microseconds.
+  /// The latency of each value committed after the warm-up, in microseconds.
   private(set) var waits: [UInt32] = []
-  /// How many values were committed, the warm-up included.
+  /// The number of committed values, including those during the warm-up.
   private(set) var committedCount = 0
 
   private struct Request {
@@ -18,9 +18,9 @@ struct Clients {
   private let warmUpEnd: ContinuousClock.Instant
   private var follower = ProposalFollower()
   private var count: UInt64 = 0
-  /// Requests that were proposed, by the follower's numbers.
+  /// Requests in flight, keyed by the number that `ProposalFollower` assigned.
   private var open: [UInt64: Request] = [:]
-  /// Requests that have to be proposed, for the first time or again.
+  /// Requests waiting to be proposed or retried.
   private var due: [Request] = []
 
   init(count: Int, at node: NodeID, warmUpEnd: ContinuousClock.Instant) {
@@ -29,7 +29,7 @@ struct Clients {
     for _ in 0..<count { due.append(next(at: .now)) }
   }
 
-  /// A value of 64 bytes that nobody else proposes.
+  /// Creates a request with a unique 64-byte value.
   private mutating func next(at now: ContinuousClock.Instant) -> Request {
     count += 1
     var payload = [UInt8](repeating: 0, count: 64)
@@ -40,7 +40,7 @@ struct Clients {
     return Request(payload: payload, start: now, lastAttempt: now)
   }
 
-  /// Proposes what is due, as far as there is a leader.
+  /// Proposes the waiting requests until the node rejects one, for example because there is no leader.
   mutating func propose(at node: inout RawNode<LogFile>, now: ContinuousClock.Instant) {
     while var request = due.popLast() {
       guard let receipt = try? node.propose(request.payload) else {
@@ -52,7 +52,7 @@ struct Clients {
     }
   }
 
-  /// Answers those whose values are committed.
+  /// Completes the committed requests and queues the failed ones for a retry.
   mutating func take(_ ready: Ready) {
     let outcomes = follower.outcomes(in: ready)
     if outcomes.isEmpty { return }
@@ -69,7 +69,7 @@ struct Clients {
     }
   }
 
-  /// Asks again for what nobody has answered for a second.
+  /// Retries requests that have had no outcome for a second.
   mutating func retry(now: ContinuousClock.Instant) {
     for (number, request) in open.sorted(by: { $0.key < $1.key }) where now - request.lastAttempt > .seconds(1) {
       follower.forget(number)

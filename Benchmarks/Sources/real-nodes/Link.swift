@@ -2,7 +2,7 @@ import Foundation
 import Raft
 import RaftCoding
 
-/// A connection to another node: messages behind their length. Nobody waits for the other side; what has no room yet stays here.
+/// A non-blocking connection to another node that carries length-prefixed messages. Unsent bytes are buffered.
 struct Link {
   let socket: Int32
   private var incoming: [UInt8] = []
@@ -13,7 +13,7 @@ struct Link {
     _ = fcntl(socket, F_SETFL, O_NONBLOCK)
   }
 
-  /// Whether something waits for room.
+  /// Whether there are bytes waiting for the socket to become writable.
   var isBlocked: Bool { !outgoing.isEmpty }
 
   mutating func send(_ message: Message) {
@@ -23,7 +23,7 @@ struct Link {
     outgoing += bytes
   }
 
-  /// Hands over to the system what it takes.
+  /// Writes as much as the socket accepts.
   mutating func flush() {
     while !outgoing.isEmpty {
       let count = write(socket, outgoing, outgoing.count)
@@ -32,7 +32,7 @@ struct Link {
     }
   }
 
-  /// The messages that have arrived whole.
+  /// Returns the complete messages received so far.
   mutating func receive() throws -> [Message] {
     var buffer = [UInt8](repeating: 0, count: 1 << 16)
     while true {

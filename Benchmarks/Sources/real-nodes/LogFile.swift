@@ -2,12 +2,12 @@ import Foundation
 import Raft
 import RaftCoding
 
-/// A storage that writes each write to a file, and syncs it where it has to be synced. What a node reads comes from memory.
+/// A storage that appends every write to a file and syncs it when required. Reads are served from memory.
 struct LogFile: DurableStorage {
   private var memory: MemoryStorage
   private let file: Int32
 
-  /// An empty file for a node of a new cluster.
+  /// Creates an empty log file for a node in a new cluster.
   init(at path: String, snapshot: Snapshot) throws {
     memory = MemoryStorage(snapshot: snapshot, hardState: HardState(term: snapshot.term, commit: snapshot.index))
     file = open(path, O_WRONLY | O_CREAT | O_TRUNC, 0o600)

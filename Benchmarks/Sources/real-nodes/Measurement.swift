@@ -1,6 +1,6 @@
 import Foundation
 
-/// What several trials of one kind came to.
+/// The combined results of several trials with the same settings.
 struct Measurement {
   private var rates: [Double] = []
   private var waits: [UInt32] = []
@@ -10,10 +10,10 @@ struct Measurement {
     waits += trial
   }
 
-  /// Committed values in a second: the median of the trials.
+  /// The median throughput of the trials, in committed values per second.
   var rate: Double { rates.sorted()[rates.count / 2] }
 
-  /// So many percent of all values were committed within this time, in milliseconds.
+  /// Returns the given percentile of commit latency, in milliseconds.
   func wait(percent: Int) -> Double {
     let sorted = waits.sorted()
     return sorted.isEmpty ? .infinity : Double(sorted[max((sorted.count * percent + 99) / 100 - 1, 0)]) / 1000

@@ -2,7 +2,7 @@ import Foundation
 import Raft
 import RaftRecording
 
-/// One node in a process of its own, with its clients: a loop that waits for messages and for the clock.
+/// The event loop of a process that runs one node and its clients.
 struct NodeProcess {
   private static let tick = Duration.milliseconds(10)
   private static let warmUp = Duration.seconds(1)
@@ -24,16 +24,16 @@ struct NodeProcess {
     clients = Clients(count: task.clientCount, at: task.id, warmUpEnd: start + Self.warmUp)
   }
 
-  /// How many values of its clients were committed.
+  /// The number of values committed by this node's clients.
   var committedCount: Int { clients.committedCount }
 
-  /// Runs for a while after the warm-up.
+  /// Runs the warm-up, and then measures for `duration`.
   ///
-  /// - Returns: how long each value took that was committed then, in microseconds.
+  /// - Returns: The latency of each value committed after the warm-up, in microseconds.
   mutating func run(for duration: Duration) throws -> [UInt32] {
     let end = start + Self.warmUp + duration
     var nextTick = start + Self.tick
-    // The first node leads, so that one knows who is a follower.
+    // Make node 1 the leader, so that each trial knows which nodes are followers.
     if node.basicStatus.id == 1 { try node.campaign() }
     while ContinuousClock.now < end {
       try carryOut()
@@ -52,7 +52,7 @@ struct NodeProcess {
     return clients.waits
   }
 
-  /// Sleeps until a message arrives, a connection has room again, or it is time.
+  /// Blocks until a message arrives, a blocked socket becomes writable, or the deadline passes.
   private func wait(until next: ContinuousClock.Instant) {
     var descriptors = links.values.map { link in
       pollfd(fd: link.socket, events: Int16(POLLIN) | (link.isBlocked ? Int16(POLLOUT) : 0), revents: 0)

@@ -1,36 +1,36 @@
 import Foundation
 import Raft
 
-/// What a process is to do, as its arguments say it.
+/// The parameters of a node process, passed as command-line arguments.
 struct NodeTask {
-  /// How long is measured, after the warm-up.
+  /// The length of the measurement, excluding the warm-up.
   static let duration = Duration.seconds(3)
 
   var id: NodeID
   var isFast: Bool
-  /// Whether a flight recorder notes what reaches the node.
+  /// Whether to attach a flight recorder to the node.
   var isRecorded: Bool
   var clientCount: Int
-  /// Where it keeps its log and leaves its results.
+  /// The directory for the node's log and results.
   var directory: String
-  /// The connections to the others, which the process has inherited.
+  /// The inherited sockets that connect to the other nodes.
   var sockets: [NodeID: Int32]
 
-  /// The arguments, the first of which says that it is a node.
+  /// The command-line form. The first argument makes the process run as a node.
   var arguments: [String] {
     ["node", "\(id)", "\(isFast)", "\(isRecorded)", "\(clientCount)", directory]
       + sockets.sorted { $0.key < $1.key }.flatMap { ["\($0.key)", "\($0.value)"] }
   }
 
-  /// Where a node leaves how long its clients waited.
+  /// The file to which a node writes its clients' latencies.
   static func results(of id: NodeID, in directory: String) -> URL { URL(filePath: "\(directory)/\(id).waits") }
 
-  /// Where a node leaves how many values were committed, the warm-up included.
+  /// The file to which a node writes its number of committed values, including the warm-up.
   static func count(of id: NodeID, in directory: String) -> URL { URL(filePath: "\(directory)/\(id).count") }
 
-  /// Runs the node, and leaves its results.
+  /// Runs the node and writes its results.
   func run() throws {
-    // Whoever ends first closes its connections.
+    // Peers that finish first close their sockets, so suppress SIGPIPE.
     signal(SIGPIPE, SIG_IGN)
     var process = try NodeProcess(self)
     let waits = try process.run(for: Self.duration)
@@ -47,7 +47,7 @@ struct NodeTask {
     self.sockets = sockets
   }
 
-  /// Reads the ``arguments``; nil for others.
+  /// Parses ``arguments``. Returns nil if they don't describe a node.
   init?(arguments: [String]) {
     guard arguments.count >= 6, arguments[0] == "node", let id = NodeID(arguments[1]), let isFast = Bool(arguments[2]),
       let isRecorded = Bool(arguments[3]), let clientCount = Int(arguments[4])

@@ -2,12 +2,12 @@ import Foundation
 import Raft
 import RaftRecording
 
-/// The same cluster with and without flight recorders, in turns.
+/// Measures the overhead of recording by alternating trials with and without flight recorders.
 struct RecordingCost {
   private var valueCount = 0
   private var byteCount = 0
   private var inputCount: UInt64 = 0
-  /// Seconds of the processor: what else the machine does leaves them alone.
+  /// Measured in CPU seconds, so that background load doesn't affect it.
   private var checkingTime = 0.0
 
   static func measure(roundCount: Int) throws {
@@ -26,7 +26,7 @@ struct RecordingCost {
     }
   }
 
-  /// Checks what the nodes of a trial have recorded.
+  /// Verifies a trial's recordings and adds them to the totals.
   private mutating func add(_ directory: String) throws {
     let start = clock()
     let report = try MergeReport(checking: [directory])
@@ -47,6 +47,6 @@ struct RecordingCost {
       Double(byteCount) / 3 / Double(valueCount), Double(inputCount) / checkingTime, Int(inputCount))
   }
 
-  /// The recordings do not agree with the protocol.
+  /// The recordings failed verification.
   private struct Difference: Error, CustomStringConvertible { var description: String }
 }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A call of the system that failed, with its reason.
+/// A failed system call.
 struct SystemError: Error, CustomStringConvertible {
   var description: String
 

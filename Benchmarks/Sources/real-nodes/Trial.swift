@@ -1,18 +1,18 @@
 import Foundation
 import Raft
 
-/// A cluster of processes on this machine, with clients at its nodes.
+/// One benchmark run of a local cluster, with a process per node.
 struct Trial {
   var isFast: Bool
-  /// How many clients each node has.
+  /// The number of clients at each node.
   var clientCounts: [Int]
-  /// Whether the nodes are recorded.
+  /// Whether to attach flight recorders to the nodes.
   var isRecorded = false
 
-  /// Starts the processes and waits until all of them are done.
+  /// Starts the processes and waits for all of them to exit.
   ///
-  /// - Parameter look: looks at the directory where the nodes have written, before it goes.
-  /// - Returns: how long each value took, in microseconds.
+  /// - Parameter look: Called with the nodes' data directory before it is deleted.
+  /// - Returns: The latency of each value, in microseconds.
   func run(_ look: (String) throws -> Void = { _ in }) throws -> [UInt32] {
     let directory = FileManager.default.temporaryDirectory.appending(path: "real-nodes-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
@@ -36,7 +36,7 @@ struct Trial {
     }
   }
 
-  /// Connects each node with each other one. The processes inherit the connections.
+  /// Creates a socket pair for every pair of nodes. The child processes inherit the sockets.
   private func connect() throws -> [[NodeID: Int32]] {
     var sockets = [[NodeID: Int32]](repeating: [:], count: clientCounts.count)
     for one in sockets.indices {

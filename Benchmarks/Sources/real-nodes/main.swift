@@ -1,8 +1,9 @@
-/// The fast track against the classic track between real processes: each node a process with a log that it syncs, messages as bytes between them.
+/// Compares the fast track with the classic track. Each node is a separate process that syncs its log and exchanges encoded messages over
+/// sockets.
 ///
-/// With the argument `recording`: what a flight recorder at each node costs, and how fast its recordings are checked.
+/// With the argument `recording`, it instead measures the overhead of flight recorders and the speed of verifying their recordings.
 ///
-/// Both tracks take turns, so that whatever disturbs the machine disturbs both. Compare the ratios only.
+/// Trials alternate between the tracks so that background load affects both equally. Only the ratios are meaningful.
 import Foundation
 
 if let task = NodeTask(arguments: Array(CommandLine.arguments.dropFirst())) {

@@ -1,8 +1,8 @@
-// What this program was built from, as far as whoever built it has said so.
+// The source revision of this build, if it was supplied through FASTRAFT_COMMIT.
 #ifndef FASTRAFT_BUILD_ORIGIN_H
 #define FASTRAFT_BUILD_ORIGIN_H
 
-/// The short name of the commit; empty where it is not known.
+/// Returns the abbreviated commit hash, or an empty string if it is unknown.
 const char *build_origin_commit(void);
 
 #endif

@@ -1,48 +1,48 @@
-// Gives the terminal back when the program dies, and turns polite signals into bytes on a pipe. Knows bytes and file descriptors only: what the
-// bytes do is the caller's knowledge.
+// Restores the terminal when the program crashes, and delivers termination signals through a self-pipe. This target deals only in bytes
+// and file descriptors. The caller supplies the escape sequences.
 #ifndef CCRASHGUARD_H
 #define CCRASHGUARD_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-/// Remembers the modes that the terminal has now, before anyone changes them. Returns false when `tty` is not a terminal.
+/// Saves the terminal's modes. Call this before changing them. Returns false if `tty` is not a terminal.
 bool crash_guard_remember(int tty);
 
-/// From now on a fatal signal, or an exit that forgot to close the screen, writes `length` bytes to the terminal, sets the remembered modes, gives
-/// standard error back and then lets the handler run that was there before, so that its report is seen. The bytes are copied.
+/// Arms the guard. On a fatal signal, or an exit with the screen still open, it writes `bytes` to the terminal and restores the saved
+/// modes and standard error. It then calls the previous signal handler so that the crash report is visible. The bytes are copied.
 void crash_guard_arm(const void *bytes, size_t length);
 
-/// What a fatal signal says on standard error besides, in one line; nothing for an empty text. The bytes are copied.
+/// Sets an extra line to print to standard error on a fatal signal. An empty string prints nothing. The text is copied.
 void crash_guard_say(const char *text);
 
-/// The screen was given back properly: nothing is left to do.
+/// Disarms the guard after the terminal has been restored normally.
 void crash_guard_disarm(void);
 
-/// Sends standard error into a file without a name while the screen is in use, if it would go to the terminal.
+/// If standard error is a terminal, redirects it to an anonymous temporary file while the screen is open.
 void standard_error_divert(void);
 
-/// Ends the diversion and writes what was held back to where it belongs. Safe in a signal handler.
+/// Restores standard error and writes the buffered output to it. Async-signal-safe.
 void standard_error_give_back(void);
 
-/// Catches SIGINT, SIGTERM, SIGHUP and SIGQUIT (unless ignored already) and returns the end of a pipe that becomes readable when one came; -1 on failure.
-/// A second signal, sent because the first had no effect, gives the terminal back and ends the program at once.
+/// Installs handlers for SIGINT, SIGTERM, SIGHUP and SIGQUIT, unless they are ignored. Returns a pipe that becomes readable when one
+/// arrives, or -1 on failure. A second signal restores the terminal and terminates the program immediately.
 int exit_signals_catch(void);
 
-/// The first of those signals that came, or 0.
+/// Returns the first termination signal received, or 0.
 int exit_signal_received(void);
 
-/// Empties the pipe.
+/// Drains the signal pipe.
 void exit_signals_drain(void);
 
-/// Lets a change of the terminal's size, and going on after a stop, make the pipe readable too, after the handler that is installed now has run.
-/// Before Ctrl-Z stops the process the terminal is told one thing, and afterwards another; both are short.
+/// Makes SIGWINCH and SIGCONT also wake the pipe, chaining to the current resize handler. The two strings, which must be short, are
+/// written to the terminal before Ctrl-Z suspends the process and after it resumes.
 void exit_signals_watch_terminal(const char *told_before_stop, const char *told_after_stop);
 
-/// Whether the process went on after a stop since this was asked last.
+/// Returns whether the process has resumed from a stop since the last call.
 bool exit_signals_was_continued(void);
 
-/// Puts back the handlers that were there before.
+/// Restores the previous signal handlers.
 void exit_signals_release(void);
 
 #endif

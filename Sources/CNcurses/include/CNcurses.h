@@ -1,5 +1,5 @@
-// The only place that knows ncurses. Its macros, variadic functions and global variables do not import into Swift, so what is needed of them is
-// wrapped in plain functions over plain values.
+// The only target that uses ncurses directly. Swift can't import its macros, variadic functions and global variables, so they are wrapped
+// in plain functions.
 #ifndef CNCURSES_H
 #define CNCURSES_H
 
@@ -8,48 +8,49 @@
 #include <stdint.h>
 #include <string.h>
 
-/// What is known of a kind of terminal before a screen is opened on it.
+/// The capabilities of a terminal type, available before the screen is opened.
 struct terminal_description {
-  /// Whether the terminal database has it.
+  /// Whether there is a terminfo entry.
   bool is_known;
-  /// Whether it can be drawn on: the cursor can be moved to a place.
+  /// Whether it supports cursor addressing and clearing the screen.
   bool can_be_drawn_on;
-  /// Whether colours are 24-bit values there.
+  /// Whether colour numbers are 24-bit RGB values.
   bool is_direct_color;
-  /// How many colours; 0 or less for none.
+  /// The number of colours. Zero or less means no colour support.
   int color_count;
 };
 
-/// Looks a terminal up in the database by its name.
+/// Looks up a terminal type in terminfo.
 struct terminal_description terminal_describe(const char *name);
 
 /// Whether the file descriptor is a terminal.
 bool terminal_is_at(int descriptor);
 
-/// Whether characters are more than one byte in the locale of the environment. Sets the locale.
+/// Sets the locale from the environment and returns whether its encoding is multibyte.
 bool terminal_locale_is_multibyte(void);
 
-/// Opens the screen on standard input and output with the description of that name: alternate screen, no echo, no line buffering, no cursor.
-/// Returns false when the terminal cannot be set up.
+/// Opens the screen on standard input and output with the given terminfo entry. Switches to the alternate screen and disables echo, line
+/// buffering and the cursor. Returns false on failure.
 bool terminal_open(const char *name);
 
-/// Gives the terminal back.
+/// Closes the screen and restores the terminal.
 void terminal_close(void);
 
-/// The bytes that give a terminal of that name back without ncurses, from its description. Returns their number, at most `capacity`. To be called
-/// before the screen is opened.
+/// Builds the escape sequence that restores the named terminal without calling ncurses. Returns its length, at most `capacity`. Must be
+/// called before the screen is opened.
 size_t terminal_restore_bytes(const char *name, char *bytes, size_t capacity);
 
-/// Rows and columns now.
+/// Gets the current screen size.
 void terminal_size(int *rows, int *columns);
 
-/// Starts colours with the terminal's own as default. False when there are none; then no pair may be asked for.
+/// Enables colour, keeping the terminal's default colours. Returns false if colour is unsupported, in which case no colour pairs may be
+/// requested.
 bool terminal_start_color(void);
 
-/// The number of a pair of colours, -1 for the terminal's own; 0 when there is no pair left.
+/// Returns the pair number for two colours, where -1 is the terminal's default colour. Returns 0 if no pairs are left.
 int terminal_color_pair(int foreground, int background);
 
-/// What can be done to a cell.
+/// Text attribute flags.
 enum terminal_attributes {
   terminal_bold = 1,
   terminal_underline = 2,
@@ -57,44 +58,44 @@ enum terminal_attributes {
   terminal_dim = 8,
 };
 
-/// Puts a spacing character with its marks in a cell. `width` is the columns it is meant to take: where the C library thinks otherwise something
-/// is put that keeps the columns true.
+/// Draws a spacing character and its combining marks in a cell. `width` is the expected number of columns. If wcwidth disagrees, the
+/// character is padded or replaced to keep the columns aligned.
 void terminal_put(int row, int column, const uint32_t *scalars, int count, int width, int attributes, int pair);
 
-/// Sends what changed. The cursor goes to a place, where it can be seen or not: displays for the blind follow it all the same. It stays where it is
-/// when `row` is negative.
+/// Sends pending changes to the terminal and moves the cursor, unless `row` is negative. Screen readers and braille displays follow the
+/// cursor even when it is hidden.
 void terminal_refresh(int row, int column, bool is_visible);
 
-/// Takes over the terminal's size if it is another than ncurses thinks. Returns whether it was.
+/// Resizes the ncurses screen to match the terminal. Returns whether the size changed.
 bool terminal_follow_size(void);
 
-/// Forgets what the terminal shows, so that the next refresh sends everything.
+/// Makes the next refresh repaint the whole screen.
 void terminal_redraw(void);
 
-/// Takes the terminal back after the process was stopped by somebody who did not ask, and something else has set its modes meanwhile. Returns
-/// whether that was so.
+/// Reinitializes the terminal if another process changed its modes while this one was stopped, for example by SIGSTOP. Returns whether the
+/// modes had changed.
 bool terminal_take_back(void);
 
-/// Turns reports of the mouse on or off.
+/// Enables or disables mouse reporting.
 void terminal_mouse(bool is_on);
 
-/// Asks for the movements of the mouse too, while a button is down.
+/// Enables or disables reporting of mouse motion while a button is held.
 void terminal_report_movements(bool is_on);
 
-/// Sends a question to the terminal, if it can be asked in the way of ANSI.
+/// Sends a query to the terminal if it supports ANSI escape sequences.
 void terminal_ask(const char *question);
 
-/// Reads what was typed, without waiting. Returns the number of bytes.
+/// Reads available input without blocking. Returns the number of bytes read.
 size_t terminal_read(uint8_t *bytes, size_t capacity);
 
-/// What a key sends, by the name that terminal descriptions have for it, such as `kcuu1`. Returns the number of bytes, 0 when it is not known.
+/// Gets the sequence for a terminfo key capability such as `kcuu1`. Returns its length, or 0 if it is undefined.
 size_t terminal_key_sequence(const char *capability, uint8_t *bytes, size_t capacity);
 
-/// What ended a wait.
+/// The reason that terminal_wait returned.
 enum terminal_wait_result { terminal_wait_timeout, terminal_wait_input, terminal_wait_signal, terminal_wait_closed };
 
-/// Waits until there is input, the pipe becomes readable, a signal was handled, or so many milliseconds have passed; negative waits for ever. The
-/// signals that ncurses handles by drawing are let in here and nowhere else.
+/// Blocks until input arrives, the pipe becomes readable, a signal is handled or the timeout expires. A negative timeout waits
+/// indefinitely. This is the only place where the signals whose ncurses handlers draw (SIGTSTP, SIGWINCH) are unblocked.
 enum terminal_wait_result terminal_wait(int signal_pipe, int milliseconds);
 
 #endif

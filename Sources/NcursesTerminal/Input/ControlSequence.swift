@@ -1,16 +1,16 @@
 import TerminalUI
 
-/// A sequence behind `ESC [`: parameters and a last byte that says what they are of.
+/// A CSI (`ESC [`) sequence: parameters followed by a final byte that identifies the function.
 struct ControlSequence {
-  /// What a private sequence begins with, such as `?` or `<`.
+  /// The prefix of a private sequence, such as `?` or `<`.
   private var mark: UInt8?
-  /// The parameters; each may have parts behind colons.
+  /// Each parameter may have colon-separated subparameters.
   private var parameters: [[Int?]]
-  /// Whether something stands between the parameters and the end.
+  /// Whether there are intermediate bytes between the parameters and the final byte.
   private var hasIntermediate: Bool
   private var last: UInt8
 
-  /// Reads the bytes behind the introducer; nothing without a last byte.
+  /// Parses the bytes after `ESC [`. Returns nil if there is no final byte.
   init?(_ bytes: ArraySlice<UInt8>) {
     guard let last = bytes.last else { return nil }
     self.last = last
@@ -26,14 +26,14 @@ struct ControlSequence {
     parameters.indices.contains(position) && parameters[position].indices.contains(part) ? parameters[position][part] : nil
   }
 
-  /// The key, or what the mouse did; nothing for reports and for what is not known.
+  /// The key or mouse event, or nil for terminal reports and unknown sequences.
   var key: KeyEvent? {
     if hasIntermediate { return nil }
-    // Of urxvt, which counts the button as old reports do.
+    // urxvt's mouse format adds 32 to the button code, as the legacy X10 format does.
     if mark == nil && last == 0x4D && parameters.count == 3 { return mouse(codeOffset: 32) }
     if mark == 0x3C && (last == 0x4D || last == 0x6D) { return mouse(codeOffset: 0) }
     guard mark == nil else { return nil }
-    // Terminals that tell when a key is let go say 3 in the second part.
+    // Ignore key releases, which are reported with a subparameter of 3.
     if number(1, part: 1) == 3 { return nil }
     switch last {
     case 0x7E, 0x5E, 0x24, 0x40: return numbered
@@ -48,7 +48,7 @@ struct ControlSequence {
     "a": .modified(.shift, .up), "b": .modified(.shift, .down), "c": .modified(.shift, .right), "d": .modified(.shift, .left),
   ]
 
-  /// `ESC [ 1 ; 5 C`: the number is always 1, or there is none.
+  /// Decodes sequences such as `ESC [ 1 ; 5 C`, whose first parameter is 1 or absent.
   private var lettered: KeyEvent? {
     guard number(0) ?? 1 == 1, parameters.count <= 2 else { return nil }
     return Self.letters[Character(Unicode.Scalar(last))]?.with(KeyModifiers(parameter: number(1)))
@@ -61,7 +61,7 @@ struct ControlSequence {
     28: .function(15), 29: .function(16), 31: .function(17), 32: .function(18), 33: .function(19), 34: .function(20),
   ]
 
-  /// `ESC [ 3 ; 5 ~`. rxvt says the modifiers with another last byte.
+  /// Decodes sequences such as `ESC [ 3 ; 5 ~`. rxvt encodes the modifiers in the final byte instead.
   private var numbered: KeyEvent? {
     guard let number = number(0) else { return nil }
     if number == 27, last == 0x7E { return code(self.number(2), KeyModifiers(parameter: self.number(1))) }
@@ -75,12 +75,12 @@ struct ControlSequence {
     return Self.numbers[number]?.with(own)
   }
 
-  /// A key by the scalar that it types, as newer terminals tell it.
+  /// Decodes a key reported by code point (`CSI u` or xterm's modifyOtherKeys).
   private func code(_ code: Int?, _ modifiers: KeyModifiers) -> KeyEvent? {
     guard let code, let value = UInt32(exactly: code) else { return nil }
-    // Tab, Enter and Escape have numbers; the other controls are letters with Control, and no terminal tells them so.
+    // Only Backspace, Tab, Enter and Escape are reported as control codes. Other control keys arrive as a letter plus a modifier.
     guard value >= 0x20 || [8, 9, 13, 27].contains(value) else { return nil }
-    // Numbers of private use are keys without a character.
+    // Private-use code points represent keys that have no character.
     if (0xE000...0xF8FF).contains(value) { return PrivateKeys.key(value)?.with(modifiers) }
     return KeyEvent(scalar: value)?.with(modifiers)
   }

@@ -1,8 +1,8 @@
 import TerminalUI
 
-// Characters, and what an Escape before them means.
+// Decoding of characters and Escape prefixes.
 extension InputDecoder {
-  /// Collects the bytes of a character in UTF-8. What is not UTF-8 is taken byte by byte for Latin 1, which terminals without UTF-8 mostly send.
+  /// Accumulates a UTF-8 character. Invalid UTF-8 is decoded as Latin-1, which is what most non-UTF-8 terminals send.
   mutating func takeCharacter(_ byte: UInt8) {
     if !bytes.isEmpty {
       guard byte & 0xC0 == 0x80 else {
@@ -40,7 +40,7 @@ extension InputDecoder {
     for letter in letters where letter >= 0xA0 { takeScalar(UInt32(letter)) }
   }
 
-  /// A scalar is a key, or introduces a sequence: an Escape, or one of the controls that stand for an Escape and a letter.
+  /// Handles a scalar that is either a key or the start of a sequence: Escape, or a C1 control (short for Escape plus a character).
   private mutating func takeScalar(_ value: UInt32) {
     switch value {
     case 0x1B: begin(.escape(before: 0))
@@ -53,13 +53,13 @@ extension InputDecoder {
     }
   }
 
-  /// Tells the sequences from Alt with a character.
+  /// Handles the byte after an Escape, distinguishing escape sequences from Alt plus a character.
   mutating func takeBehindEscape(_ byte: UInt8, before: Int) {
     if byte == 0x1B {
       state = .escape(before: before + 1)
       return
     }
-    // The last of several Escapes before a key's sequence is Alt; the others are keys.
+    // An extra Escape directly before a key sequence means Alt. Any earlier ones are presses of the Escape key.
     let isKeySequence = byte == 0x5B || byte == 0x4F
     for _ in 0..<max(before - (isKeySequence ? 1 : 0), 0) { add(.escape) }
     hasAlt = isKeySequence && before > 0

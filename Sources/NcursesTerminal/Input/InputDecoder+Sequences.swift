@@ -1,15 +1,15 @@
 import TerminalUI
 
-// What is between the introducer of a sequence and its end.
+// Decoding of the body of an escape sequence.
 extension InputDecoder {
-  /// More parameters than any key has: the bytes after these are read and forgotten.
+  /// Longer than any key sequence. Bytes beyond this limit are consumed but not stored.
   private static let bytesKept = 64
 
   mutating func takeControlSequence(_ byte: UInt8) {
     guard isInside(byte) else { return }
     if bytes.count < Self.bytesKept { bytes.append(byte) }
     let isFirst = bytes.count == 3
-    // The Linux console sends `ESC [ [ A` for its first function keys.
+    // The Linux console sends `ESC [ [ A` to `ESC [ [ E` for F1 to F5.
     if bytes[2] == 0x5B && isFirst { return }
     let isEnd = (0x40...0x7E).contains(byte) || endsWithDollar
     guard isEnd else { return }
@@ -27,7 +27,8 @@ extension InputDecoder {
     finish(ownSequences[bytes] ?? ControlSequence(bytes.dropFirst(2))?.key)
   }
 
-  /// rxvt ends its keys with Shift in a dollar: `ESC [ 3 $`. Reports that have a dollar inside have a `?` or a second number too.
+  /// rxvt terminates shifted keys with `$`, as in `ESC [ 3 $`. Reports that use `$` as an intermediate byte also have a `?` or a second
+  /// parameter.
   private var endsWithDollar: Bool {
     bytes.last == 0x24 && bytes.count > 3 && bytes[2..<bytes.count - 1].allSatisfy { (0x30...0x39).contains($0) }
   }
@@ -35,7 +36,7 @@ extension InputDecoder {
   mutating func takeSingleShift(_ byte: UInt8) {
     guard isInside(byte) else { return }
     if bytes.count < Self.bytesKept { bytes.append(byte) }
-    // Old terminals put the modifiers before the letter: `ESC O 5 C`.
+    // Older terminals put the modifiers before the letter, as in `ESC O 5 C`.
     if (0x30...0x3B).contains(byte) { return }
     finish(ownSequences[bytes] ?? SingleShift.key(bytes.dropFirst(2)))
   }
@@ -45,14 +46,14 @@ extension InputDecoder {
     rest()
   }
 
-  /// A control character ends a sequence that has lost its end; it is a key, or the start of the next.
+  /// Returns whether `byte` continues the sequence. A control character aborts the sequence and is then handled as new input.
   private mutating func isInside(_ byte: UInt8) -> Bool {
     if (0x20...0x7E).contains(byte) { return true }
     restart(with: byte)
     return false
   }
 
-  /// A string ends with BEL or `ESC \`. Another control character is not part of any: a person wants to get out.
+  /// A control string ends with BEL or `ESC \`. Ctrl-C, Enter, CAN and SUB abort it, so that the user can escape an unterminated string.
   mutating func takeString(_ byte: UInt8) {
     if isStringEnding {
       if byte == 0x5C { return endString() }
@@ -63,7 +64,7 @@ extension InputDecoder {
     switch byte {
     case 0x1B: bytes.append(byte)
     case 0x07: endString()
-    // The end in one byte, unless it is the rest of a character.
+    // 0x9C is the single-byte string terminator, unless it is a UTF-8 continuation byte.
     case 0x9C where payload.last ?? 0 < 0x80: endString()
     case 0x03, 0x0A, 0x0D, 0x18, 0x1A: restart(with: byte)
     default:
@@ -77,10 +78,10 @@ extension InputDecoder {
     rest()
   }
 
-  /// Whether an Escape stood in the string: its end, if a backslash follows.
+  /// Whether the last byte of the string was an Escape, which terminates it if a backslash follows.
   var isStringEnding: Bool { state == .string && bytes.count == 3 }
 
-  /// Button, column and row, each 32 more than it is.
+  /// Decodes a legacy X10 mouse report: button, column and row, each offset by 32.
   mutating func takeMouse(_ byte: UInt8) {
     bytes.append(byte)
     guard bytes.count == 6 else { return }
@@ -96,7 +97,7 @@ extension InputDecoder {
     endPaste()
   }
 
-  /// Hands over what was pasted.
+  /// Emits the pasted text with normalized line endings.
   mutating func endPaste() {
     let text = String(decoding: bytes, as: UTF8.self).replacing("\r\n", with: "\n").replacing("\r", with: "\n")
     rest()

@@ -1,52 +1,52 @@
 import TerminalUI
 
-/// Makes keys of the bytes that a terminal sends. It knows no clock and no terminal: bytes go in as they arrive, keys come out.
+/// Decodes terminal input bytes into key events. This is a pure state machine with no clock and no I/O.
 ///
 /// ```
-/// ground ──ESC──► escape ──[──► control sequence ──final byte──► a key, the mouse, a paste, or nothing
-///                   │ ├───O──► single shift ─────final byte──► a key
-///                   │ └─]P_^X─► string ───────────BEL, ESC \──► nothing
-///                   └──any other──► Alt with it
+/// ground ──ESC──► escape ──[──► control sequence ──final byte──► key, mouse event, paste, or ignored
+///                   │ ├───O──► single shift ─────final byte──► key
+///                   │ └─]P_^X─► string ───────────BEL, ESC \──► ignored
+///                   └──any other──► Alt + character
 /// ```
 ///
-/// A sequence (ECMA-48, chapter 5.4) is read to its end, however long that takes and in however many pieces it comes: whatever is not known is
-/// nothing, and never falls apart into keys. An Escape alone is told from the start of a sequence by silence; see ``giveUp()``.
+/// An escape sequence (ECMA-48, section 5.4) is always consumed in full, however slowly it arrives and however it is split. Unknown
+/// sequences are dropped rather than misread as keystrokes. A lone Escape is distinguished from the start of a sequence by a timeout; see
+/// ``giveUp()``.
 package struct InputDecoder: Sendable {
-  /// What the bytes so far belong to.
+  /// The kind of input being parsed.
   enum State: Hashable, Sendable {
     case ground
-    /// Behind an Escape; how many others stood before it.
+    /// After an Escape. `before` counts the Escapes that preceded it.
     case escape(before: Int)
     case controlSequence
     case singleShift
     case string
-    /// Three bytes with button, column and row follow.
+    /// Expecting the three bytes of an X10 mouse report: button, column and row.
     case mouse
     case paste
   }
 
-  /// Keys that this terminal sends in another way than most, by their bytes.
+  /// Key sequences specific to this terminal, from terminfo.
   let ownSequences: [[UInt8]: KeyEvent]
   var state = State.ground
-  /// The bytes of the sequence, the Escape first, or of the character, or of the paste.
+  /// The bytes of the current character, paste or sequence (including its leading Escape).
   var bytes: [UInt8] = []
-  /// What a string holds, as far as it is worth looking at.
+  /// The contents of the current control string, truncated to a fixed limit.
   var payload: [UInt8] = []
-  /// What the terminal has told of itself.
+  /// The terminal's responses to queries.
   package internal(set) var reports = TerminalReports()
-  /// Whether a second Escape stood before the sequence: Alt on terminals that have no better way to say so.
+  /// Whether an extra Escape preceded the sequence, which is how some terminals report Alt.
   var hasAlt = false
   private var events: [KeyEvent] = []
   private var taken = 0
-  /// Whether an Escape was given out that may have been the start of a sequence.
+  /// Whether the decoder just emitted an Escape key that may really have been the start of a delayed sequence.
   private var hasGivenUpEscape = false
-  /// Whether the last piece was one byte with which a person wants to get out of something.
+  /// Whether the last chunk was a lone Escape or Ctrl-C, which suggests that the user is trying to cancel.
   private var endsWithWayOut = false
 
-  /// A decoder at rest.
   package init(ownSequences: [[UInt8]: KeyEvent] = [:]) { self.ownSequences = ownSequences }
 
-  /// The next key, if one is complete.
+  /// Returns the next decoded event, if any.
   package mutating func next() -> KeyEvent? {
     guard taken < events.count else { return nil }
     defer {
@@ -59,21 +59,21 @@ package struct InputDecoder: Sendable {
     return events[taken]
   }
 
-  /// How long to wait for more before ``giveUp()`` is to be called, in milliseconds; nil for as long as it takes.
+  /// How long the caller should wait for more input before calling ``giveUp()``, or nil to wait indefinitely.
   package var patienceMilliseconds: Int? {
     switch state {
     case .escape: 25
-    // A paste or a string whose end got lost would take all keys for ever.
+    // Without a timeout, an unterminated paste or string would swallow all further input.
     case .paste: endsWithWayOut ? 1000 : nil
     case .string: endsWithWayOut && isStringEnding ? 1000 : nil
     default: nil
     }
   }
 
-  /// Takes what arrived in one piece.
+  /// Decodes a chunk of input from a single read.
   package mutating func feed(_ piece: some Collection<UInt8>) {
     if hasGivenUpEscape && state == .ground && SequenceStart.isLikely(piece.prefix(256)) {
-      // The rest of a sequence whose Escape came so much earlier that it was taken for the key.
+      // This is the rest of a sequence whose Escape timed out and was already emitted as a key.
       begin(.escape(before: 0))
     }
     hasGivenUpEscape = false
@@ -81,7 +81,7 @@ package struct InputDecoder: Sendable {
     for byte in piece { take(byte) }
   }
 
-  /// Nothing more came within the time: what waits is complete.
+  /// Signals that the wait for more input timed out, so the pending input is treated as complete.
   package mutating func giveUp() {
     switch state {
     case .escape(let before):
@@ -125,7 +125,7 @@ package struct InputDecoder: Sendable {
     hasAlt = false
   }
 
-  /// Ends what was begun and takes the byte as if nothing had been.
+  /// Abandons the current sequence and handles `byte` from the ground state.
   mutating func restart(with byte: UInt8) {
     rest()
     take(byte)

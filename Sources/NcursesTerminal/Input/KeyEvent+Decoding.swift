@@ -1,7 +1,7 @@
 import TerminalUI
 
 extension KeyEvent {
-  /// The key that sends a character; nothing for a control character that no key sends.
+  /// Creates the key that sends the given scalar. Returns nil for control characters that no key sends.
   package init?(scalar value: UInt32) {
     switch value {
     case 0x09: self = .tab

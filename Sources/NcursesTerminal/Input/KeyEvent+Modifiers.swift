@@ -1,7 +1,7 @@
 import TerminalUI
 
 extension KeyModifiers {
-  /// The modifiers of a sequence's parameter: one more than the sum of their bits. Locks are no modifiers here.
+  /// Decodes a modifier parameter, which is the bit mask plus one. Caps Lock and Num Lock are ignored.
   init(parameter: Int?) {
     let bits = max((parameter ?? 1) - 1, 0) & 0x3F
     self = KeyModifiers(rawValue: UInt8(bits & 7))
@@ -10,7 +10,7 @@ extension KeyModifiers {
 }
 
 extension KeyEvent {
-  /// The key while modifiers are held: by the case that it has of its own, if it has one.
+  /// Applies modifiers to this key, preferring a dedicated case such as `.backTab` where one exists.
   func with(_ modifiers: KeyModifiers) -> KeyEvent {
     if modifiers.isEmpty { return self }
     switch self {
@@ -39,6 +39,6 @@ extension KeyEvent {
     }
   }
 
-  /// Whether a character says by itself that Shift is held: some terminals send `a` with Shift, others `A`.
+  /// Returns whether the character already implies Shift. Some terminals report Shift-A as `a` and others as `A`.
   private static func isShifted(_ character: Character) -> Bool { character.isUppercase || "~!@#$%^&*()_+{}|:\"<>?".contains(character) }
 }

@@ -1,8 +1,8 @@
 import TerminalUI
 
 extension MouseEvent {
-  /// What the mouse did, as terminals tell it: the lowest two bits of the code are the button, 32 is a movement, 64 the wheel, 4, 8 and 16 are
-  /// modifiers. Column and row count from 1. Nothing for buttons and wheels that mean nothing here.
+  /// Decodes a mouse report. The low two bits of `code` are the button, 4, 8 and 16 are modifiers, 32 means motion and 64 means the wheel.
+  /// Coordinates are one-based. Returns nil for unsupported buttons and wheel directions.
   init?(buttonCode code: Int, column: Int, row: Int, isRelease: Bool) {
     guard code >= 0, code < 128 else { return nil }
     let button: Button = code & 3 == 1 ? .middle : code & 3 == 2 ? .right : .left
@@ -12,7 +12,7 @@ extension MouseEvent {
       guard !isRelease, code & 3 < 2 else { return nil }
       action = code & 3 == 0 ? .wheelUp : .wheelDown
     case (false, true):
-      // Without a button down a movement is nothing.
+      // Ignore motion while no button is held.
       guard code & 3 != 3 else { return nil }
       action = .drag
     default: action = isRelease ? .release(button) : .press(button)

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// Keys that newer terminals tell by numbers of Unicode's private use area: the keypad, and function keys beyond the twelfth.
+/// Keys that the kitty keyboard protocol reports as private-use code points: the keypad, and F13 and above.
 enum PrivateKeys {
   private static let keypad: [KeyEvent] =
     "0123456789./*-+".map { KeyEvent.character($0) } + [.enter, .character("="), .character(",")] + [

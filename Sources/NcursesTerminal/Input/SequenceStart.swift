@@ -1,5 +1,5 @@
-/// Tells whether a piece that arrived some time after an Escape is the rest of a sequence, or keys that a person pressed. A person's hands send one
-/// key at a time; only what no hands send in one piece is a sequence.
+/// Guesses whether a chunk that arrives after an Escape has timed out is the rest of an escape sequence or typed input. Typed keys arrive
+/// one at a time, so only a multi-byte chunk shaped like a sequence counts as one.
 enum SequenceStart {
   static func isLikely(_ piece: some Collection<UInt8>) -> Bool {
     let bytes = Array(piece)

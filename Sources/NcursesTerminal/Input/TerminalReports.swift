@@ -1,16 +1,16 @@
 import TerminalUI
 
-/// What a terminal has told of itself, because it was asked.
+/// The terminal's responses to queries.
 package struct TerminalReports: Hashable, Sendable {
-  /// The colour behind the text.
   package internal(set) var background: RGB?
-  /// Whether it has said what it is. Every terminal can, and answers in order: what was asked before has no answer any more.
+  /// Whether the device attributes response has arrived. Every terminal answers that query and responses arrive in order, so an earlier
+  /// query that is still unanswered is unsupported.
   package internal(set) var hasAttributes = false
 
-  /// Whether there is nothing more to wait for.
+  /// Whether the background query has been answered or is known to be unsupported.
   var isComplete: Bool { background != nil || hasAttributes }
 
-  /// Takes the answer to `OSC 11`: `11;rgb:ffff/ffff/ffff`, with one to four digits for each part.
+  /// Parses an `OSC 11` response such as `11;rgb:ffff/ffff/ffff`. Each component has one to four hex digits.
   mutating func take(operatingSystemCommand bytes: [UInt8]) {
     let text = String(decoding: bytes, as: UTF8.self)
     guard text.hasPrefix("11;rgb"), let colon = text.firstIndex(of: ":") else { return }
@@ -19,7 +19,7 @@ package struct TerminalReports: Hashable, Sendable {
     background = RGB(red: red, green: green, blue: blue)
   }
 
-  /// The brightness of one part, whatever the number of its digits.
+  /// Scales a component of one to four hex digits to 8 bits.
   private static func byte(_ digits: Substring) -> UInt8? {
     guard (1...4).contains(digits.count), let value = Int(digits, radix: 16) else { return nil }
     return UInt8(value * 255 / ((1 << (4 * digits.count)) - 1))

@@ -3,10 +3,10 @@
 
 #include <stdint.h>
 
-// How many blocks of memory this process has asked for since it started.
+// Returns the number of heap allocations since the process started.
 uint64_t fastraft_allocation_count(void);
 
-// How many bytes of memory are in use, with what the allocator adds to each block; 0 where the C library cannot tell.
+// Returns the heap bytes in use, including allocator overhead, or 0 if the C library can't report it.
 uint64_t fastraft_bytes_in_use(void);
 
 #endif

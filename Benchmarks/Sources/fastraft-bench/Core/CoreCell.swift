@@ -1,4 +1,4 @@
-/// One cell of the core's benchmark.
+/// One parameter combination in the core benchmark's matrix.
 struct CoreCell {
   var nodes: Int
   var window: Int
@@ -7,16 +7,15 @@ struct CoreCell {
   var proposesAtLeader: Bool
   var isFast: Bool
 
-  /// The cell in words.
   var name: String {
     "n=\(nodes) window=\(window) batch=\(batch) bytes=\(payloadBytes) at=\(proposesAtLeader ? "leader" : "follower") "
       + "track=\(isFast ? "fast" : "classic")"
   }
 
-  /// How many entries to commit, so that every cell takes a comparable time.
+  /// Returns the number of entries to commit, chosen so that all cells take about the same time.
   func entries(scale: Int) -> Int { max(window * 4, (batch > 1 ? 60_000 : 20_000) * scale / 100 / nodes * 3) / batch * batch }
 
-  /// All cells: batches only where they fit the window.
+  /// Every cell in the matrix. A batch is never larger than the window.
   static let all: [CoreCell] = {
     var cells: [CoreCell] = []
     for isFast in [false, true] {

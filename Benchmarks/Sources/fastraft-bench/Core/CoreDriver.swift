@@ -1,16 +1,16 @@
 import Raft
 
-/// Drives a cluster of cores in rounds: every node steps its whole inbox, carries out its readies, and what it sends arrives in the next round.
+/// Drives a cluster of `RawNode`s in rounds. In each round, every node steps its whole inbox and handles each `Ready`. The messages that it
+/// sends arrive in the next round.
 struct CoreDriver<Store: MeasuredStorage> {
   private(set) var nodes: [RawNode<Store>] = []
   private var inboxes: [[Message]]
   private var results: RoundResults
 
-  /// How many entries with a payload each node has applied.
+  /// The number of non-empty entries that each node has applied.
   var applied: [Int] { results.applied }
-  /// How many messages were sent.
   var messageCount: Int { results.messageCount }
-  /// Who was sent how much, where that is recorded.
+  /// The recorded message pattern, if recording is enabled.
   var traffic: Traffic? { results.traffic }
 
   init(nodes count: Int, isFast: Bool) throws {
@@ -28,7 +28,7 @@ struct CoreDriver<Store: MeasuredStorage> {
     results = RoundResults(nodes: count)
   }
 
-  /// Elects the first node and waits until nothing moves. What is counted and recorded starts afterwards.
+  /// Elects the first node, runs until the cluster is idle, and then resets the counters.
   mutating func elect(recordsTraffic: Bool = false) throws {
     try nodes[0].campaign()
     try quiesce()
@@ -36,21 +36,21 @@ struct CoreDriver<Store: MeasuredStorage> {
     if recordsTraffic { results.traffic = Traffic() }
   }
 
-  /// Goes on until nothing is in flight.
+  /// Runs rounds until no messages are in flight.
   mutating func quiesce() throws {
     repeat { try round { _, _ in } } while !isQuiet
   }
 
-  /// Whether nothing is in flight.
+  /// Whether no messages are in flight.
   var isQuiet: Bool { inboxes.allSatisfy { $0.isEmpty } }
 
-  /// Ticks every node once, then waits until nothing moves.
+  /// Ticks every node once, then runs until the cluster is idle.
   mutating func tick() throws {
     for position in nodes.indices { nodes[position].tick() }
     try quiesce()
   }
 
-  /// One round. `refill` may propose at a node once its inbox is empty.
+  /// Runs one round. `refill` is called for each node after its inbox is drained, and may propose entries.
   mutating func round(_ refill: (inout RawNode<Store>, Int) throws -> Void) throws {
     var inbox: [Message] = []
     for position in nodes.indices {
@@ -65,7 +65,7 @@ struct CoreDriver<Store: MeasuredStorage> {
     swap(&inboxes, &results.outboxes)
   }
 
-  /// Proposes and commits `entries` at all nodes.
+  /// Proposes `entries` entries and runs until every node has applied them.
   mutating func commit(entries: Int, cell: CoreCell, payloads: [[UInt8]]) throws {
     let proposer = cell.proposesAtLeader ? 0 : 1
     var proposed = 0

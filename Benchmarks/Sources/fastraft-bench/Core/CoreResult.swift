@@ -1,26 +1,25 @@
 import Raft
 
-/// What a cell of the core's benchmark cost.
+/// The measurements for one cell of the core benchmark.
 struct CoreResult {
   var cell: CoreCell
-  /// How many entries were committed and applied by all nodes.
+  /// The number of entries that every node committed and applied.
   var entries: Int
-  /// The processor time of all nodes together, in nanoseconds.
+  /// The total CPU time of all nodes.
   var nanoseconds: UInt64
-  /// The blocks of memory asked for.
+  /// The number of heap allocations.
   var allocations: UInt64
-  /// The messages sent.
   var messages: Int
-  /// The processor time with a storage of another module, in nanoseconds.
+  /// The CPU time when the storage is defined outside the library's module.
   var ownStorageNanoseconds: UInt64
-  /// The processor time of the floor for the same messages, in nanoseconds.
+  /// The CPU time that `MessageFloor` needs for the same messages.
   var floorNanoseconds: UInt64
 
-  /// The heading over the ``line``s.
+  /// The column headings for ``line``.
   static let heading =
     "cell".padding(60) + "ns/entry  allocations/entry  messages/entry  floor ns/entry  x floor  own storage ns/entry  x memory"
 
-  /// The costs for each committed entry.
+  /// A table row with the costs per committed entry.
   var line: String {
     let count = Double(entries)
     return cell.name.padding(60) + format(Double(nanoseconds) / count, 8) + format(Double(allocations) / count, 19)
@@ -31,10 +30,10 @@ struct CoreResult {
 }
 
 extension CoreCell {
-  /// How often the core and the floor are measured; the least of each counts, since whatever disturbs a measurement makes it longer.
+  /// The number of runs per measurement. The minimum is reported, because noise can only make a run slower.
   private static let repetitions = 3
 
-  /// Measures the cell, after a run that warms up and records the traffic for the floor.
+  /// Measures the cell after a warm-up run, which also records the traffic for `MessageFloor`.
   func measure(scale: Int) throws -> CoreResult {
     let payloads = Array(repeating: [UInt8](repeating: 7, count: payloadBytes), count: batch)
     let entries = entries(scale: scale)
@@ -48,7 +47,7 @@ extension CoreCell {
       let memory = try cost(of: MemoryStorage.self, entries: entries, payloads: payloads)
       result.nanoseconds = min(result.nanoseconds, memory.nanoseconds)
       result.allocations = min(result.allocations, memory.allocations)
-      // By turns, so that whatever disturbs the machine for a while disturbs both.
+      // Interleave the variants so that background load affects them equally.
       let own = try cost(of: OwnStorage.self, entries: entries, payloads: payloads)
       result.ownStorageNanoseconds = min(result.ownStorageNanoseconds, own.nanoseconds)
       let floor = MessageFloor.nanoseconds(nodes: nodes, traffic: rehearsal.traffic ?? Traffic())

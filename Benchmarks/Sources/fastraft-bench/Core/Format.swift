@@ -1,4 +1,4 @@
-/// A number with so many digits behind the point, right-aligned.
+/// Formats a number with `digits` decimal places, right-aligned to `width`.
 func format(_ value: Double, _ width: Int, digits: Int = 1) -> String {
   let scale = (0..<digits).reduce(1) { scale, _ in scale * 10 }
   let scaled = Int((value * Double(scale)).rounded())
@@ -8,11 +8,11 @@ func format(_ value: Double, _ width: Int, digits: Int = 1) -> String {
 }
 
 extension String {
-  /// The text with spaces behind it, at least one.
+  /// Pads the string to `width`, adding at least one space.
   func padding(_ width: Int) -> String { self + String(repeating: " ", count: max(width - count, 1)) }
 }
 
-/// Prints whether a figure keeps its limit, and returns that.
+/// Prints and returns whether a measurement is within its limit.
 func verdict(_ what: String, _ value: Double, _ limit: Double, _ unit: String) -> Bool {
   let holds = value <= limit
   print("\(holds ? "holds " : "FAILS ") \(what): \(format(value, 0)) \(unit), limit \(format(limit, 0, digits: 0)) \(unit)")

@@ -1,11 +1,10 @@
 import Raft
 
-/// A storage that the core's benchmark can write to.
+/// A storage that the core benchmark can write to.
 protocol MeasuredStorage: Storage {
-  /// A disk that begins behind a snapshot.
+  /// Creates a storage whose log starts after `snapshot`.
   init(snapshot: Snapshot, hardState: HardState)
 
-  /// Makes a write durable.
   mutating func write(_ write: StorageWrite) throws(StorageError)
 }
 

@@ -1,17 +1,18 @@
-/// What it costs to carry the same messages in the same rounds without any protocol: the least that any implementation pays in this driver.
+/// The cost of moving the same messages in the same rounds with no protocol logic. This is a lower bound for any implementation in this
+/// driver.
 ///
-/// The loop is the driver's. Every node steps its whole inbox in order, one message after the other, and reads all of each message; at each
-/// turn it queues as many messages to the same receivers as the real node sent there; they leave the queue as those of a ready do, and are
-/// copied into inboxes that grow as the driver's do.
+/// The loop mirrors the driver's. Each node steps through its inbox in order and reads every field of each message. On each turn it queues
+/// as many messages, to the same receivers, as the real node did. They are drained like the messages of a `Ready` and copied into inboxes
+/// that grow as the driver's do.
 enum MessageFloor {
-  /// A message of 80 bytes: what most messages of Raft need without entries.
+  /// An 80-byte message, about the size of a typical Raft message without entries.
   private struct Parcel {
     var to: UInt64
     var from: UInt64
     var numbers: (UInt64, UInt64, UInt64, UInt64, UInt64, UInt64, UInt64, UInt64)
   }
 
-  /// A node that sums up what it reads, so that nobody can leave out the reading.
+  /// A node that sums the fields that it reads, so that the optimizer can't eliminate the reads.
   private struct Node {
     var id: UInt64
     var sum: UInt64 = 0
@@ -40,7 +41,7 @@ enum MessageFloor {
     }
   }
 
-  /// The processor time in nanoseconds for the traffic of a run.
+  /// Returns the CPU time needed to replay `traffic`.
   static func nanoseconds(nodes count: Int, traffic: Traffic) -> UInt64 {
     var nodes = (0..<count).map { Node(id: UInt64($0)) }
     var inboxes: [[Parcel]] = Array(repeating: [], count: count)

@@ -1,20 +1,20 @@
 import CAllocationCounter
 import Foundation
 
-/// What a piece of work cost this process.
+/// Measures the process's CPU time and heap allocations.
 struct Meter {
   private let nanosecondsBefore = Meter.cpuNanoseconds
   private let allocationsBefore = fastraft_allocation_count()
 
-  /// The processor time since the meter was started, in nanoseconds.
+  /// The CPU time since the meter was created.
   var nanoseconds: UInt64 { Meter.cpuNanoseconds - nanosecondsBefore }
 
-  /// The blocks of memory asked for since then.
+  /// The number of heap allocations since the meter was created.
   var allocations: UInt64 { fastraft_allocation_count() - allocationsBefore }
 
   private static var cpuNanoseconds: UInt64 { time(of: CLOCK_PROCESS_CPUTIME_ID) }
 
-  /// The processor time of this thread so far, in nanoseconds: other threads and other processes leave it alone.
+  /// The CPU time of the current thread only.
   static var threadNanoseconds: UInt64 { time(of: CLOCK_THREAD_CPUTIME_ID) }
 
   private static func time(of clock: clockid_t) -> UInt64 {

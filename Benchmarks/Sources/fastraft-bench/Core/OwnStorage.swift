@@ -1,7 +1,7 @@
 import Raft
 
-/// A storage as a user of the library writes it, out of what the library offers everybody: the entries behind the latest snapshot in an array, and
-/// the slots by their index.
+/// A storage written as a library user would write it, using only the public API. The entries after the latest snapshot are in an array,
+/// and the slots are in a dictionary keyed by index.
 struct OwnStorage: MeasuredStorage {
   private var state: HardState
   private var latest: Snapshot
@@ -20,7 +20,7 @@ struct OwnStorage: MeasuredStorage {
     }
     if let hardState = write.hardState { state = hardState }
     if let first = write.entries.first {
-      // From the first new one on, existing entries give way.
+      // New entries overwrite the log from their first index onward.
       log.removeSubrange(Int(first.index - firstIndex())...)
       log += write.entries
     }

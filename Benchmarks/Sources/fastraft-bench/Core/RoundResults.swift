@@ -1,12 +1,12 @@
 import Raft
 
-/// What the nodes hand out in a round: messages for the next one, and what their applications have seen.
+/// The nodes' output: messages for the next round, and application state.
 struct RoundResults {
   var outboxes: [[Message]]
   private(set) var applied: [Int]
   private(set) var messageCount = 0
   private(set) var hash: UInt64 = 0
-  /// Who was sent how much, where that is recorded.
+  /// The recorded message pattern, if recording is enabled.
   var traffic: Traffic?
 
   init(nodes count: Int) {
@@ -14,7 +14,7 @@ struct RoundResults {
     applied = Array(repeating: 0, count: count)
   }
 
-  /// A turn of a node: carries out its readies until there is none.
+  /// Runs one turn of a node, handling each `Ready` until there are none left.
   mutating func carryOut<Store: MeasuredStorage>(_ node: inout RawNode<Store>, _ position: Int) throws {
     traffic?.beginTurn()
     while node.hasReady() {
@@ -28,7 +28,7 @@ struct RoundResults {
     }
   }
 
-  /// The application: a counter and a hash. Entries without a payload are the leader's own.
+  /// A minimal state machine: a counter and a hash. The leader's no-op entries are skipped.
   private mutating func apply(_ payload: [UInt8], _ position: Int) {
     guard let first = payload.first else { return }
     applied[position] += 1

@@ -1,14 +1,12 @@
-/// Who was sent how much in a run of the driver, so that the floor can send the same again.
+/// The message pattern of a driver run, recorded so that `MessageFloor` can replay it.
 struct Traffic {
-  /// The receivers of all messages, as positions, in the order of sending.
+  /// The index of each message's receiver, in send order.
   private(set) var receivers: [UInt8] = []
-  /// How many of them were sent at each turn of a node. In a round every node has two turns, in the order of the nodes.
+  /// The number of messages sent in each turn. Every node has two turns per round, in node order.
   private(set) var turns: [Int] = []
 
-  /// Starts the next turn.
   mutating func beginTurn() { turns.append(0) }
 
-  /// Notes a message.
   mutating func send(to receiver: Int) {
     receivers.append(UInt8(receiver))
     turns[turns.count - 1] += 1
