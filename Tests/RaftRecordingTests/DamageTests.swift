@@ -93,6 +93,9 @@ import Testing
     #expect(throws: RecordingError.foreign) { try Recording([], name: "empty") }
     #expect(throws: RecordingError.otherFormat(7)) { try Recording(Self.file(record: [7, 1, 2, 3]), name: "future") }
     #expect(throws: RecordingError.otherBehaviour(9)) { try Recording(Self.file(record: [1, 9, 0, 0, 0, 0]), name: "other") }
+    // An earlier behaviour version is not a reason to refuse: this header fails only because it holds no node.
+    let earlier = #expect(throws: RecordingError.self) { try Recording(Self.file(record: [1, 0, 0, 0, 0, 0]), name: "earlier") }
+    #expect(earlier?.description.hasPrefix("is damaged") == true)
   }
 
   /// Builds a recording with a single, correctly framed record.

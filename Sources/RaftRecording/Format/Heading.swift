@@ -37,7 +37,7 @@ package struct Heading: Sendable {
     node = Self.nobody
     passNumbers(through: &reader)
     if let problem = reader.problem { throw .damaged("its heading is not readable: \(problem)") }
-    if behaviourVersion != RecordingFormat.behaviourVersion { throw .otherBehaviour(behaviourVersion) }
+    if behaviourVersion > RecordingFormat.behaviourVersion { throw .otherBehaviour(behaviourVersion) }
     var rest = reader.rest(hashesPayloads: hashesPayloads)
     rest.pass(&config)
     if rest.problem == nil {

@@ -6,7 +6,7 @@ public enum RecordingError: Error, Hashable, Sendable {
   case unreadable(String)
   /// The recording uses a format version that this library doesn't support.
   case otherFormat(UInt64)
-  /// The recording was made with a different version of the protocol's behaviour.
+  /// The recording was made with a newer version of the protocol's behaviour.
   case otherBehaviour(UInt64)
   /// The file is corrupt. The associated value describes the problem.
   case damaged(String)
@@ -21,7 +21,7 @@ extension RecordingError: CustomStringConvertible {
     case .otherFormat(let version):
       "is a recording in format \(version); this version reads format \(RecordingFormat.version)"
     case .otherBehaviour(let version):
-      "was recorded by behaviour version \(version) of the protocol; this is version \(RecordingFormat.behaviourVersion), which may act otherwise"
+      "was recorded by a newer build (behaviour version \(version)); this build replays up to version \(RecordingFormat.behaviourVersion)"
     case .damaged(let what): "is damaged: \(what)"
     }
   }

@@ -10,8 +10,10 @@
 public enum RecordingFormat {
   /// The format version that this library writes. It is also the only version that it reads.
   public static let version: UInt64 = 1
-  /// The version of the protocol's behaviour, incremented whenever a change makes the same inputs produce a different state. A recording
-  /// from another version still holds the node's inputs, but replaying them may not reproduce its state.
+  /// The newest protocol behaviour that this library can replay. Recordings of every earlier version open too.
+  ///
+  /// A protocol change goes behind a setting in `Config`. The header stores the node's configuration, and a header without the setting
+  /// selects the old behaviour. Increment this version only to make older builds refuse recordings that they would misread.
   public static let behaviourVersion: UInt64 = 1
 
   /// The magic bytes at the start of every recording. The CRLF detects line-ending conversion during a transfer.
