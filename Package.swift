@@ -65,7 +65,6 @@ func product(_ name: String, of package: String, traits: Set<String>) -> Target.
 }
 
 let argumentParser: Target.Dependency = product("ArgumentParser", of: "swift-argument-parser", traits: ["Program"])
-let tomlKit: Target.Dependency = product("TOMLKit", of: "TOMLKit", traits: ["Program"])
 let logging: Target.Dependency = product("Logging", of: "swift-log", traits: ["Program", "Observation", "RealNodes"])
 let metrics: Target.Dependency = product("Metrics", of: "swift-metrics", traits: ["Program", "Observation", "RealNodes"])
 
@@ -132,7 +131,7 @@ let program: [Target] = [
   module(
     "RaftExport", session + ["RaftExplanation", "RaftLessons", "TextFormats"],
     resources: ["page-look.css", "race-page.html", "run-page.html"].map { .embedInCode("WebPage/\($0)") }),
-  module("RaftLessons", session + ["RaftExplanation"], resources: lessons),
+  module("RaftLessons", session + ["RaftExplanation", "TextFormats"], resources: lessons),
   module("RaftSession", ["Raft", "RaftRecording", "RaftSimulation", "TextFormats"], resources: scenarios + brokenRules),
   module("RaftSimulation", ["Raft"], settings: strict + optimized),
   module("RaftTranscripts", ["Raft"]),
@@ -142,7 +141,7 @@ let program: [Target] = [
   module("TerminalUI", [], settings: strict + optimized),
   module("TextFormats", []),
   module(
-    "UserFiles", ["Platform", "TerminalUI", "TextFormats", tomlKit],
+    "UserFiles", ["Platform", "TerminalUI", "TextFormats"],
     resources: ["colorblind", "dark", "high-contrast", "light", "mono"].map { .embedInCode("../../themes/\($0).toml") },
     settings: explicitImports),
   .executableTarget(
@@ -193,6 +192,7 @@ let testTargets: [Target] = [
   tests("RaftVerificationTests", ["RaftVerification", "TestSupport"]),
   tests("RepositoryTests", ["Raft", "TestSupport"]),
   tests("TerminalUITests", ["TerminalUI"]),
+  tests("TextFormatsTests", ["TextFormats"]),
   tests("UserFilesTests", ["UserFiles"]),
 ]
 
@@ -221,7 +221,7 @@ let package: Package = Package(
   platforms: [.macOS(.v15), .iOS(.v18), .tvOS(.v18), .watchOS(.v11), .visionOS(.v2)],
   products: products.filter { product in targets.contains { $0.name == product.name } },
   traits: [
-    .trait(name: "Program", description: "The fastraft program, with its argument parser, its TOML reader and the core's mutant hooks."),
+    .trait(name: "Program", description: "The fastraft program, with its argument parser and the core's mutant hooks."),
     .trait(name: "Observation", description: "The library RaftObservation, with swift-log and swift-metrics."),
     .trait(name: "RealNodes", description: "The libraries RaftServer and RaftTLS, with swift-nio."),
     // Keep this to one trait. SwiftPM passes traits to the compiler in random order, so two would force a full rebuild every time.
@@ -234,7 +234,6 @@ let package: Package = Package(
     .package(url: "https://github.com/apple/swift-nio", from: "2.86.0"),
     .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.34.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.8.0"),
-    .package(url: "https://github.com/LebJe/TOMLKit", from: "0.6.0"),
   ],
   targets: targets,
   swiftLanguageModes: [.v6]

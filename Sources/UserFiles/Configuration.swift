@@ -1,12 +1,10 @@
 import Platform
+import TextFormats
 
-/// A person's own defaults and keys: `$XDG_CONFIG_HOME/fastraft/config.toml`. What is left out is as the program has it.
+/// The user's defaults and keys, from `$XDG_CONFIG_HOME/fastraft/config.toml`. A nil property means that the file does not set it.
 public struct Configuration: Hashable, Sendable {
-  /// Other keys for an action.
   public struct Binding: Hashable, Sendable {
-    /// The action's name.
     public var action: String
-    /// The names of its keys.
     public var keys: [String]
 
     public init(action: String, keys: [String]) {
@@ -15,52 +13,58 @@ public struct Configuration: Hashable, Sendable {
     }
   }
 
-  /// The file, as it is named in errors.
-  public var file = ""
-  /// What the file holds.
-  var text = ""
-  /// The theme.
+  public var file: String = ""
   public var theme: String?
-  /// When to use colours.
+  /// When to use colour.
   public var color: String?
-  /// Whether to draw in ASCII.
   public var ascii: Bool?
-  /// Whether to take the mouse.
   public var mouse: Bool?
-  /// What messages are called.
+  /// The naming scheme for messages.
   public var names: String?
-  /// How many nodes a new cluster has.
   public var nodes: Int?
-  /// The seed of a new cluster.
   public var seed: Int?
-  /// The changed keys, in alphabetical order of the actions.
+  /// The rebound actions, in file order.
   public var bindings: [Binding] = []
+  /// The line of each dotted key.
+  private var lines: [String: Int] = [:]
 
-  /// No changes.
   public init() {}
 
-  /// Where the file is looked for, nil when the environment has no home.
+  /// Nil if the environment names no home directory.
   public static func path(environment: (String) -> String?) -> String? {
-    let configured = environment("XDG_CONFIG_HOME").flatMap { $0.hasPrefix("/") ? $0 : nil }
-    let home = environment("HOME").flatMap { $0.isEmpty ? nil : $0 + "/.config" }
-    return (configured ?? home).map { $0 + "/fastraft/config.toml" }
+    UserPath.configurationDirectory(environment: environment).map { $0 + "/config.toml" }
   }
 
-  /// The configuration of an environment; without a file, no changes.
-  ///
-  /// - Throws: ``UserFileError``, one line that names file and line and what is accepted.
+  /// Returns an empty configuration if there is no file.
   public static func load(environment: (String) -> String?) throws(UserFileError) -> Configuration {
-    guard let path = path(environment: environment), FileManager.default.fileExists(atPath: path) else { return Configuration() }
+    guard let path: String = path(environment: environment), FileManager.default.fileExists(atPath: path) else { return Configuration() }
     return try read(UserFile.text(of: path, expected: "a configuration in TOML"), file: path)
   }
 
-  /// Reads the text of a configuration, as if it stood in a file of that name.
+  /// - Parameter file: The name to use in errors.
   package static func read(_ text: String, file: String) throws(UserFileError) -> Configuration {
-    try ConfigurationReader(source: UserText(file: file, text: text)).configuration()
+    let fields: [String: TOMLField] = try TOMLField.root(of: text, file: file).members(among: [
+      "theme", "color", "ascii", "mouse", "names", "nodes", "seed", "keys",
+    ])
+    var configuration: Configuration = Configuration()
+    configuration.file = file
+    configuration.lines = fields.mapValues(\.value.line)
+    configuration.theme = try fields["theme"]?.string()
+    configuration.color = try fields["color"]?.string()
+    configuration.ascii = try fields["ascii"]?.boolean()
+    configuration.mouse = try fields["mouse"]?.boolean()
+    configuration.names = try fields["names"]?.string()
+    configuration.nodes = try fields["nodes"]?.integer(in: 1...9)
+    configuration.seed = try fields["seed"]?.integer(in: 0...Int.max)
+    for (action, field) in try fields["keys"]?.members() ?? [] {
+      var keys: [String] = []
+      for element in try field.elements(expected: "a list of keys") { keys.append(try element.string()) }
+      configuration.bindings.append(Binding(action: action, keys: keys))
+      configuration.lines["keys.\(action)"] = field.value.line
+    }
+    return configuration
   }
 
-  /// The error of a value that the program refused, with the line that its dotted key stands on.
-  public func error(of key: String, _ problem: String) -> UserFileError {
-    UserText(file: file, text: text).error(at: key.split(separator: ".").map(String.init), problem)
-  }
+  /// An error about the value of a dotted key, for checks that only the caller can make.
+  public func error(of key: String, _ problem: String) -> UserFileError { UserFileError(file: file, line: lines[key], problem: problem) }
 }

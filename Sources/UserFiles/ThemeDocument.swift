@@ -1,50 +1,66 @@
 import TerminalUI
+import TextFormats
 
-/// What a theme file says, before its colours are looked up: so that one theme can be laid over another.
+/// A parsed theme file whose roles still refer to colours by name, so that it can be merged with the theme it inherits from.
 struct ThemeDocument {
-  /// A role's look with colours by name.
   struct Entry {
-    var color: String?
-    var background: String?
+    var color: TOMLField?
+    var background: TOMLField?
     var attributes: Attributes = []
     var monochromeAttributes: Attributes?
   }
 
+  var file: String
   var name: String
-  var summary = ""
+  var summary: String = ""
   var inherits: String?
-  var colors: [String: ThemeColor] = [:]
+  var colors: [String: (color: ThemeColor, line: Int)] = [:]
   var roles: [StyleRole: Entry] = [:]
 
-  /// This document over another: what it says itself wins, colour by colour and role by role.
-  func laid(over base: ThemeDocument) -> ThemeDocument {
-    var result = self
-    result.colors = base.colors.merging(colors) { _, own in own }
-    result.roles = base.roles.merging(roles) { _, own in own }
-    return result
-  }
-
-  /// The theme with its colours looked up.
-  func theme(source: UserText) throws(UserFileError) -> Theme {
-    var theme = Theme(name: name, summary: summary)
+  /// The finished theme. This document's colours and roles override those of `base` one by one.
+  func resolved(over base: ThemeDocument) throws(UserFileError) -> LoadedTheme {
+    let palette: [String: ThemeColor] = base.colors.merging(colors) { $1 }.mapValues(\.color)
+    var used: Set<String> = []
+    func color(_ field: TOMLField?) throws(UserFileError) -> ThemeColor {
+      guard let field else { return .terminalDefault }
+      let typed: String = try field.string()
+      let names: [String] = palette[typed] == nil ? palette.keys.sorted() + ["default"] : [typed]
+      guard let name: String = Keyword.match(typed, in: names) else {
+        throw field.error("\(field.name) is \(SourceText.excerpt(typed)), which is not in [colors]; \(Keyword.hint(for: typed, in: names))")
+      }
+      used.insert(name)
+      return name == "default" ? .terminalDefault : palette[name] ?? .terminalDefault
+    }
+    var theme: Theme = Theme(name: name, summary: summary)
     for role in StyleRole.allCases {
-      guard let entry = roles[role] else { continue }
+      guard let entry: Entry = roles[role] ?? base.roles[role] else { continue }
       theme[role] = RoleStyle(
-        foreground: try color(entry.color, key: "color", of: role, source),
-        background: try color(entry.background, key: "background", of: role, source),
-        attributes: entry.attributes, monochromeAttributes: entry.monochromeAttributes)
+        foreground: try color(entry.color), background: try color(entry.background), attributes: entry.attributes,
+        monochromeAttributes: entry.monochromeAttributes)
     }
-    return theme
+    return LoadedTheme(theme: theme, warnings: warnings(usedColors: used, base: base))
   }
 
-  private func color(_ name: String?, key: String, of role: StyleRole, _ source: UserText) throws(UserFileError) -> ThemeColor {
-    guard let name, name != "default" else { return .terminalDefault }
-    guard let color = colors[name] else {
-      let names = colors.keys.sorted() + ["default"]
-      throw source.error(
-        at: ["roles", role.rawValue, key],
-        "\(key) \"\(name)\" of the role \(role.rawValue) is not in [colors]; there are \(names.joined(separator: ", "))")
+  private func warnings(usedColors: Set<String>, base: ThemeDocument) -> [UserFileError] {
+    var warnings: [UserFileError] = []
+    if inherits == nil && roles.count < StyleRole.allCases.count / 2 {
+      let problem: String = "without inherits, every role that this theme leaves out is monochrome; add inherits = \"dark\" or \"mono\""
+      warnings.append(UserFileError(file: file, problem: problem))
+      if usedColors.isEmpty { return warnings }
     }
-    return color
+    let unused: [(key: String, value: (color: ThemeColor, line: Int))] = colors.filter {
+      !usedColors.contains($0.key) && base.colors[$0.key] == nil
+    }.sorted { ($0.value.line, $0.key) < ($1.value.line, $1.key) }
+    return warnings
+      + unused.map {
+        let hint: String = Keyword.hint(for: $0.key, in: usedColors.sorted(), otherwise: "name it in [roles], or remove it")
+        return UserFileError(file: file, line: $0.value.line, problem: "no role uses the colour \(SourceText.excerpt($0.key)); \(hint)")
+      }
   }
+}
+
+/// A theme, and the likely mistakes in its file.
+public struct LoadedTheme: Sendable {
+  public let theme: Theme
+  public let warnings: [UserFileError]
 }

@@ -1,5 +1,6 @@
 import Platform
 import TerminalUI
+import TextFormats
 
 /// Where themes are found: those built in, a person's own, and any file.
 public struct ThemeLibrary: Sendable {
@@ -20,9 +21,7 @@ public struct ThemeLibrary: Sendable {
   /// A library for an environment: `XDG_CONFIG_HOME`, by default `~/.config`.
   public init(environment: (String) -> String?) {
     home = environment("HOME")
-    let configured = environment("XDG_CONFIG_HOME").flatMap { $0.hasPrefix("/") ? $0 : nil }
-    let home = environment("HOME").flatMap { $0.isEmpty ? nil : $0 + "/.config" }
-    userDirectory = (configured ?? home).map { $0 + "/fastraft/themes" }
+    userDirectory = UserPath.configurationDirectory(environment: environment).map { $0 + "/themes" }
   }
 
   /// All names that ``theme(named:)`` knows, in alphabetical order.
@@ -36,40 +35,30 @@ public struct ThemeLibrary: Sendable {
 
   /// The theme of a name, or in a file when the name has a slash in it or ends in `.toml`. A person's own theme goes before a built-in one.
   /// - Throws: ``UserFileError``, one line that names file and line and what is accepted.
-  public func theme(named name: String) throws(UserFileError) -> Theme {
-    if name.contains("/") || name.hasSuffix(".toml") { return try load(file: name) }
+  public func load(named typed: String) throws(UserFileError) -> LoadedTheme {
+    if typed.utf8.contains(UInt8(ascii: "/")) || typed.lowercased().hasSuffix(".toml") { return try load(file: typed) }
+    let name: String = Keyword.match(typed, in: names) ?? typed
     if let userDirectory, userNames.contains(name) { return try load(file: "\(userDirectory)/\(name).toml") }
-    if let text = Self.builtInText(name) { return try Self.read(UserText(file: "\(name).toml", text: text), name: name) }
-    let own = userDirectory.map { directory in
-      "; your own are in \(directory)" + (userNames.isEmpty ? ", where there is none" : ": \(userNames.joined(separator: ", "))")
-    }
-    throw UserFileError(
-      problem: "the theme '\(name)' is unknown; built in are \(Self.builtInNames.joined(separator: ", "))\(own ?? "")")
+    if let text: String = Self.builtInText(name) { return try Self.load(text, file: "\(name).toml") }
+    let fallback: String = "expected one of \(names.joined(separator: ", "))" + (userDirectory.map { ", or a file in \($0)" } ?? "")
+    throw UserFileError(problem: "unknown theme \(SourceText.excerpt(name)); \(Keyword.hint(for: name, in: names, otherwise: fallback))")
   }
 
-  /// Reads the text of a theme, as if it stood in a file of that name.
-  package static func read(_ text: String, file: String) throws(UserFileError) -> Theme {
-    try read(UserText(file: file, text: text), name: baseName(of: file))
+  /// Like ``load(named:)``, without the warnings.
+  public func theme(named name: String) throws(UserFileError) -> Theme { try load(named: name).theme }
+
+  package static func read(_ text: String, file: String) throws(UserFileError) -> Theme { try load(text, file: file).theme }
+
+  /// - Parameter file: The name to use in errors, and for a theme without a name.
+  package static func load(_ text: String, file: String) throws(UserFileError) -> LoadedTheme {
+    let own: ThemeDocument = try ThemeDocument(parsing: text, file: file, name: baseName(of: file))
+    let base: String = own.inherits ?? "mono"
+    return try own.resolved(over: try ThemeDocument(parsing: builtInText(base) ?? "", file: "\(base).toml", name: base))
   }
 
-  private func load(file: String) throws(UserFileError) -> Theme {
-    try Self.read(
-      UserText(
-        file: file,
-        text: try UserFile.text(
-          of: UserPath.expanded(file) { $0 == "HOME" ? home : nil }, expected: "a theme in TOML",
-          orIfMissing: ", or the name of one without slash and .toml")),
-      name: Self.baseName(of: file))
-  }
-
-  private static func read(_ source: UserText, name: String) throws(UserFileError) -> Theme {
-    let own = try ThemeReader(source: source).document(name: name)
-    let base = own.inherits ?? "mono"
-    guard let text = builtInText(base) else {
-      throw source.error(at: ["inherits"], "inherits is \"\(base)\", expected is one of \(builtInNames.joined(separator: ", "))")
-    }
-    let baseDocument = try ThemeReader(source: UserText(file: "\(base).toml", text: text)).document(name: base)
-    return try own.laid(over: baseDocument).theme(source: source)
+  private func load(file: String) throws(UserFileError) -> LoadedTheme {
+    let path: String = UserPath.expanded(file) { $0 == "HOME" ? home : nil }
+    return try Self.load(try UserFile.text(of: path, expected: "a theme in TOML", orIfMissing: ", or a theme's name"), file: file)
   }
 
   private static func baseName(of file: String) -> String {

@@ -1,51 +1,60 @@
-import TOMLKit
 import TerminalUI
+import TextFormats
 
-/// Reads the text of a theme file. Every value is checked here and not by the TOML library's decoder, whose errors name neither key nor line.
-struct ThemeReader: TOMLFileReader {
-  let source: UserText
-
-  /// Reads the document; `name` is what it is called when it does not say.
-  func document(name: String) throws(UserFileError) -> ThemeDocument {
-    let root = try parse()
-    try allow(["name", "summary", "inherits", "colors", "roles"], in: root, at: [], what: "key")
-    var document = ThemeDocument(name: try string(root["name"], at: ["name"]) ?? name)
-    document.summary = try string(root["summary"], at: ["summary"]) ?? ""
-    document.inherits = try string(root["inherits"], at: ["inherits"])
-    if let colors = try table(root["colors"], at: ["colors"]) {
-      for key in colors.keys.sorted() { document.colors[key] = try color(colors[key]!, at: ["colors", key]) }
-    }
-    if let roles = try table(root["roles"], at: ["roles"]) {
-      try allow(StyleRole.allCases.map(\.rawValue), in: roles, at: ["roles"], what: "role")
-      for role in StyleRole.allCases {
-        guard let value = roles[role.rawValue] else { continue }
-        document.roles[role] = try entry(value, at: ["roles", role.rawValue])
-      }
-    }
-    return document
+extension ThemeDocument {
+  /// Parses a theme file.
+  ///
+  /// - Parameter name: The name to use if the file has none.
+  init(parsing text: String, file: String, name: String) throws(UserFileError) {
+    let fields: [String: TOMLField] = try TOMLField.root(of: text, file: file).members(among: [
+      "name", "summary", "inherits", "colors", "roles",
+    ])
+    self.init(file: file, name: try fields["name"]?.string() ?? name)
+    summary = try fields["summary"]?.string() ?? ""
+    inherits = try fields["inherits"]?.word(among: ThemeLibrary.builtInNames)
+    for (key, field) in try fields["colors"]?.members() ?? [] { colors[key] = (try field.color(), field.value.line) }
+    let entries: [String: TOMLField] = try fields["roles"]?.members(among: StyleRole.allCases.map(\.rawValue), noun: "role") ?? [:]
+    for role in StyleRole.allCases { roles[role] = try entries[role.rawValue]?.roleEntry() }
   }
+}
 
-  private func entry(_ value: any TOMLValueConvertible, at path: [String]) throws(UserFileError) -> ThemeDocument.Entry {
-    guard let table = try table(value, at: path) else { return ThemeDocument.Entry() }
-    try allow(["color", "background", "attributes", "monochrome"], in: table, at: path, what: "key")
+extension TOMLField {
+  fileprivate func roleEntry() throws(UserFileError) -> ThemeDocument.Entry {
+    let fields: [String: TOMLField] = try members(among: ["color", "background", "attributes", "monochrome"])
     return ThemeDocument.Entry(
-      color: try string(table["color"], at: path + ["color"]), background: try string(table["background"], at: path + ["background"]),
-      attributes: try attributes(table["attributes"], at: path + ["attributes"]) ?? [],
-      monochromeAttributes: try attributes(table["monochrome"], at: path + ["monochrome"]))
+      color: fields["color"], background: fields["background"], attributes: try fields["attributes"]?.attributes() ?? [],
+      monochromeAttributes: try fields["monochrome"]?.attributes())
   }
 
-  private func attributes(_ value: (any TOMLValueConvertible)?, at path: [String]) throws(UserFileError) -> Attributes? {
-    guard let value else { return nil }
-    let accepted = Attributes.named.map(\.name).joined(separator: ", ")
-    guard let array = value.array else { throw wrongType(value, at: path, expected: "a list of \(accepted)") }
+  private func attributes() throws(UserFileError) -> Attributes {
+    let names: [String] = Attributes.named.map(\.name)
     var result: Attributes = []
-    for element in array {
-      guard let name = element.string else { throw wrongType(element, at: path, expected: "a list of \(accepted)") }
-      guard let attribute = Attributes.named.first(where: { $0.name == name }) else {
-        throw source.error(at: path, "the attribute \"\(name)\" in \(shown(path)) is unknown; accepted are \(accepted)")
-      }
-      result.insert(attribute.attribute)
+    for element in try elements(expected: "a list of \(names.joined(separator: ", "))") {
+      let word: String = try element.word(among: names)
+      for named in Attributes.named where named.name == word { result.insert(named.attribute) }
     }
     return result
+  }
+
+  /// `"#RRGGBB"`, `"default"`, or a table with `true`, `indexed` and `ansi`.
+  fileprivate func color() throws(UserFileError) -> ThemeColor {
+    if case .string = value.content { return try trueColor() }
+    guard case .table = value.content else { throw wrongType(expected: "\"#RRGGBB\", \"default\" or a table with true, indexed and ansi") }
+    let fields: [String: TOMLField] = try members(among: ["true", "indexed", "ansi"])
+    guard var color: ThemeColor = try fields["true"]?.trueColor() else { throw error("\(name) needs true = \"#RRGGBB\"") }
+    if let index: Int = try fields["indexed"]?.integer(in: 0...255) { color.indexed = UInt8(index) }
+    if let word: String = try fields["ansi"]?.word(among: ANSIColor.allCases.map(\.name) + ["default"]) {
+      color.ansi = ANSIColor(name: word)
+    }
+    return color
+  }
+
+  private func trueColor() throws(UserFileError) -> ThemeColor {
+    let text: String = SourceText.trimmed(try string())
+    if Keyword.key(text) == "default" { return .terminalDefault }
+    guard let color: RGB = RGB(hex: text) ?? RGB(hex: "#" + text) else {
+      throw error("\(name) is \(SourceText.excerpt(text)); expected \"#RRGGBB\" or \"default\"")
+    }
+    return ThemeColor(color)
   }
 }

@@ -1,25 +1,38 @@
 import Platform
+import TextFormats
 
-/// Reads a person's file.
+/// An error or a warning about a theme or the configuration.
+public struct UserFileError: Error, Hashable, Sendable, CustomStringConvertible {
+  /// Nil if no file was read.
+  public var file: String?
+  /// Starts at 1. Nil if the problem is not on a particular line.
+  public var line: Int?
+  public var problem: String
+
+  public var description: String {
+    [file, line.map(String.init)].compactMap(\.self).map { $0 + ":" }.joined() + (file == nil ? "" : " ") + problem
+  }
+}
+
 enum UserFile {
-  /// No file of these kinds is larger; what is larger is something else, and not read into memory to find out.
-  static let bytesMax = 1 << 20
-
-  /// The text of a file.
+  /// Reads and decodes a file.
+  ///
+  /// - Parameters:
+  ///   - expected: What the file should be, for errors.
+  ///   - alternative: What else would have been accepted if the file is missing.
   static func text(of path: String, expected: String, orIfMissing alternative: String = "") throws(UserFileError) -> String {
-    guard let isDirectory = SystemFile.isDirectory(path) else {
-      throw UserFileError(file: path, problem: "there is no such file; expected is \(expected + alternative)")
+    guard let isDirectory: Bool = SystemFile.isDirectory(path) else {
+      throw UserFileError(file: path, problem: "no such file; expected \(expected + alternative)")
     }
-    if isDirectory { throw UserFileError(file: path, problem: "this is a directory; expected is \(expected)") }
-    guard let bytes = SystemFile.bytes(of: path, countMax: bytesMax + 1) else {
-      throw UserFileError(file: path, problem: "the file cannot be read; expected is \(expected) that you may read")
+    if isDirectory { throw UserFileError(file: path, problem: "is a directory; expected \(expected)") }
+    guard let bytes: [UInt8] = SystemFile.bytes(of: path, countMax: InputLimits.tomlBytes + 1) else {
+      throw UserFileError(file: path, problem: "cannot be read; check its permissions")
     }
-    guard bytes.count <= bytesMax else {
-      throw UserFileError(file: path, problem: "the file is larger than 1 MiB; expected is \(expected)")
+    guard bytes.count <= InputLimits.tomlBytes else {
+      throw UserFileError(file: path, problem: "is larger than \(InputLimits.tomlBytes >> 20) MiB; expected \(expected)")
     }
-    guard let text = String(validating: bytes, as: UTF8.self), !bytes.contains(0) else {
-      throw UserFileError(file: path, problem: "the file is not text in UTF-8; expected is \(expected)")
+    do throws(SourceText.DecodingError) { return try SourceText.decode(bytes) } catch {
+      throw UserFileError(file: path, line: error.line, problem: error.problem + (error.line == nil ? "; expected \(expected)" : ""))
     }
-    return text
   }
 }

@@ -12,6 +12,12 @@ public enum UserPath {
     return (home.hasSuffix("/") ? String(home.dropLast()) : home) + (rest.isEmpty && home == "/" ? "/" : rest)
   }
 
+  /// `$XDG_CONFIG_HOME/fastraft`, or `~/.config/fastraft`. Nil if the environment names neither.
+  static func configurationDirectory(environment: (String) -> String?) -> String? {
+    let configured: String? = environment("XDG_CONFIG_HOME").flatMap { $0.hasPrefix("/") ? $0 : nil }
+    return (configured ?? environment("HOME").flatMap { $0.isEmpty ? nil : $0 + "/.config" }).map { $0 + "/fastraft" }
+  }
+
   private static func home(of name: String, environment: (String) -> String?) -> String? {
     if name.isEmpty, let own = environment("HOME"), own.hasPrefix("/") { return own }
     let entry = name.isEmpty ? getpwuid(getuid()) : getpwnam(name)

@@ -11,7 +11,7 @@ struct ArgumentProblem {
     let sentences = lines.joined(separator: " ").split(separator: ". ").map { $0.prefix(1).lowercased() + $0.dropFirst() }
     var text = sentences.joined(separator: "; ")
     if text.hasSuffix(".") { text.removeLast() }
-    if ![" expected ", " accepted ", " one of"].contains(where: text.contains) {
+    if ![" expected ", " accepted ", " one of", ": did you mean"].contains(where: text.contains) {
       text += (text.hasSuffix("?") ? " usage: " : "; usage: ") + Self.usage(for: error)
     }
     line = text

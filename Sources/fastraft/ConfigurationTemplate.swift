@@ -20,7 +20,7 @@ struct ConfigurationTemplate: ParsableCommand {
       "# seed = 1", "", "# [keys]",
     ]
     for action in KeyMap.catalogue {
-      let keys = action.keys.map { "\"\($0.replacing("\"", with: "\\\""))\"" }.joined(separator: ", ")
+      let keys = action.keys.map { "\"\($0.replacing("\\", with: "\\\\").replacing("\"", with: "\\\""))\"" }.joined(separator: ", ")
       lines.append("# \(action.name) = [\(keys)]   # \(action.help)")
     }
     try Output.document(lines.joined(separator: "\n") + "\n")

@@ -58,6 +58,10 @@ struct ManualCommand: ParsableCommand {
     page.paragraph("The palette (:) and scenario files take the same commands. The palette also takes commands for the screen.")
     page.subsection("The cluster")
     for verb in Verbs.all { page.item(verb.usage, verb.help) }
+    page.subsection("Only in files")
+    page.item("repeat COUNT ... end", "repeats the commands between the two lines")
+    page.item("cluster SETTING ...", "sets up the cluster; it must come before the first command")
+    for option in ScenarioSettings.all { page.item("cluster \(option.usage)", option.help.replacing("`", with: "")) }
     page.subsection("The screen")
     for verb in ScreenVerb.all { page.item(verb.usage, verb.help) }
   }

@@ -45,10 +45,11 @@ struct RunScenario: ParsableCommand {
     var hasFailed = false
     for name in files {
       let source = try ScenarioSource.load(name)
-      var runner = ScenarioRunner(explaining: source.scenario, file: source.file)
-      let outcome = runner.runToEnd()
-      if !quiet && !isOutputTaken { for line in runner.output { try Output.line(line) } }
-      switch outcome {
+      let isExplaining: Bool = !quiet && !isOutputTaken
+      var runner: ScenarioRunner =
+        isExplaining
+        ? ScenarioRunner(explaining: source.scenario, file: source.file) : ScenarioRunner(scenario: source.scenario, file: source.file)
+      switch try finish(&runner, printing: isExplaining) {
       case .passed(let events, let expectations):
         let counts = "\(counted(events, "event")), \(counted(expectations, "expectation"))"
         if !isOutputTaken { try Output.line("\(source.file): holds; \(counts)") }
@@ -59,6 +60,15 @@ struct RunScenario: ParsableCommand {
       if let trace { try writeTrace(of: runner.run, source.scenario, file: source.file, to: trace) }
     }
     if hasFailed { throw ExitCode(1) }
+  }
+
+  /// Prints while the scenario runs, so that memory does not grow with the output.
+  private func finish(_ runner: inout ScenarioRunner, printing: Bool) throws -> ScenarioOutcome {
+    while true {
+      let outcome: ScenarioOutcome? = runner.advance()
+      for line in runner.takeOutput() where printing { try Output.line(line) }
+      if let outcome { return outcome }
+    }
   }
 
   /// Whether standard output is for the trace.

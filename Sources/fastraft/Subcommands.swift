@@ -1,4 +1,7 @@
 import ArgumentParser
+import RaftLessons
+import RaftSession
+import TextFormats
 
 /// The program for arguments that name a subcommand.
 ///
@@ -22,7 +25,8 @@ struct Subcommands: ParsableCommand {
   static func isName(_ text: String) -> Bool { all.contains { $0.configuration.commandName == text } }
 
   /// The command that the arguments ask for.
-  static func parse(arguments: [String]) throws -> any ParsableCommand {
+  static func parse(arguments typed: [String]) throws -> any ParsableCommand {
+    let arguments: [String] = try interpreting(typed)
     if let first = arguments.first, isName(first) { return try parseAsRoot(arguments) }
     let command = try Fastraft.parseAsRoot(arguments)
     guard let name = type(of: command).configuration.commandName, isName(name) else { return command }
@@ -33,8 +37,48 @@ struct Subcommands: ParsableCommand {
 
   /// Where a subcommand is named, and not the value of an option.
   private static func position(of name: String, in arguments: [String]) -> Int? {
-    arguments.indices.first { position in
-      arguments[position] == name && (position == 0 || !["--nodes", "--seed", "--theme", "--color"].contains(arguments[position - 1]))
+    arguments.indices.first { arguments[$0] == name && !isOptionValue(at: $0, in: arguments) }
+  }
+
+  private static func isOptionValue(at position: Int, in arguments: [String]) -> Bool {
+    position > 0 && ["--nodes", "--seed", "--theme", "--color", "--names"].contains(arguments[position - 1])
+  }
+
+  /// Rewrites what the user meant into what the parser accepts: a pasted share token, a lesson without `lesson`, a capitalized subcommand.
+  ///
+  /// - Throws: ``Failure`` with a suggestion, if the first word is probably a typo.
+  private static func interpreting(_ typed: [String]) throws -> [String] {
+    // Shell completion passes half-typed command lines.
+    if typed.first?.hasPrefix("---") == true || typed.first?.hasPrefix("--generate-completion-script") == true { return typed }
+    var arguments: [String] = []
+    for argument in typed {
+      let token: String? = argument.hasPrefix("--") || TextFile.exists(argument) ? nil : ShareToken.find(in: argument)
+      // The screen offers the whole command `fastraft TOKEN` for copying.
+      if token != nil && arguments.last == "fastraft" { arguments.removeLast() }
+      arguments.append(token ?? argument)
     }
+    guard let position: Int = arguments.indices.first(where: { !arguments[$0].hasPrefix("-") && !isOptionValue(at: $0, in: arguments) })
+    else { return arguments }
+    let word: String = arguments[position]
+    let subcommands: [String] = all.compactMap { $0.configuration.commandName } + ["show", "help"]
+    let (scenarios, lessons): ([String], [String]) = (BuiltInScenario.all.map(\.name), BuiltInLesson.all.map(\.name))
+    if subcommands.contains(word) || scenarios.contains(word) { return arguments }
+    let isFile: Bool = TextFile.exists(word)
+    if isFile ? isLesson(file: word) : word.lowercased().hasSuffix(".lesson") || Keyword.match(word, in: lessons) != nil {
+      return ["lesson"] + arguments.map { $0 == "--plain" ? "--text" : $0 }
+    }
+    if isFile { return arguments }
+    if let match: String = Keyword.match(word, in: subcommands + scenarios) {
+      arguments[position] = match
+    } else if let suggestion: String = Keyword.suggestion(for: word, in: subcommands + scenarios + lessons) {
+      throw Failure.unusable("\(word): no such file, scenario, lesson or subcommand; did you mean \"\(suggestion)\"?")
+    }
+    return arguments
+  }
+
+  /// Notepad adds `.txt` to the name. A scenario that merely has such a name still opens as a scenario.
+  private static func isLesson(file name: String) -> Bool {
+    guard name.lowercased().hasSuffix(".lesson") || name.lowercased().hasSuffix(".lesson.txt") else { return false }
+    return (try? Scenario.parse(TextFile.read(name, expected: ""), file: name)) == nil
   }
 }

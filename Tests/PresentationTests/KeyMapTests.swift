@@ -17,13 +17,27 @@ import Testing
   @Test("a key that was given up may do something else")
   func rebinding() { #expect(problem([("search-next", []), ("forward", ["n", "Ctrl-f", "F5", "Right"])]) == "none") }
 
-  @Test("a key that does two things is refused, naming both")
-  func conflict() { #expect(problem([("forward", ["n"])]) == "the key n does two things: forward and search-next") }
+  @Test("a key that the user binds twice is refused, naming both actions")
+  func conflict() { #expect(problem([("forward", ["n"]), ("back", ["n"])]) == "the key n does two things: forward and back") }
 
-  @Test("unknown actions and keys are refused, naming what is accepted")
+  @Test("a user's binding wins over every default key") func userWins() throws {
+    for key in Set(KeyMap.catalogue.flatMap(\.keys)).sorted() where key.count == 1 && key.first?.isNumber == false {
+      for action in ["undo", "deliver", "close"] { #expect(problem([(action, [key])]) == "none", "\(action) = \(key)") }
+    }
+    var map = KeyMap.standard
+    try map.rebind("undo", to: ["J"])
+    #expect(try map.checked().bindings.filter { $0.keyText.split(separator: " ").contains("J") }.count == 1)
+    let stage = try Stage(keys: [("undo", ["J"])])
+    let before = stage.screen.run.cursor
+    stage.command("crash 3")
+    stage.type("J")
+    #expect(stage.screen.run.cursor == before)
+  }
+
+  @Test("unknown actions and keys are refused with a hint")
   func unknown() {
-    #expect(problem([("fly", ["n"])]).hasPrefix("the action \"fly\" is unknown; accepted are forward, back,"))
-    #expect(problem([("forward", ["Hyper-x"])]).hasPrefix("the key \"Hyper-x\" of forward is unknown; accepted is a character, Ctrl-x"))
+    #expect(problem([("foward", ["n"])]) == "unknown action \"foward\"; did you mean \"forward\"?")
+    #expect(problem([("forward", ["Hyper-x"])]).hasPrefix("unknown key \"Hyper-x\" for forward; expected a character, Ctrl-x"))
     #expect(problem([("quit", [])]) == "quit needs a key")
   }
 }

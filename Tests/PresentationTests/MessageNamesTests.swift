@@ -33,6 +33,13 @@ import Testing
     #expect(picture().contains("MsgApp") && !picture().contains("AppendEntries"))
   }
 
+  @Test("A value that looks like a message kind stays as it was typed") func values() throws {
+    let stage = try Stage(isFast: false)
+    stage.command("names paper")
+    stage.command("propose 1 MsgApp")
+    #expect(stage.shows("MsgApp") && stage.shows("AppendEntries"))
+  }
+
   @Test("Commands take every name of every kind that travels", arguments: MessageNames.allCases) func commands(names: MessageNames) throws {
     for kind in MessageKind.travelling {
       let command = try #require(try Command.parse("drop all \(names.name(of: kind))"))

@@ -2,7 +2,7 @@ import RaftLessons
 import RaftSession
 import Testing
 
-@Suite("What a lesson says without a claim is held against its run too") struct LessonNumberTests {
+@Suite("The prose of a lesson is compared with its run") struct LessonNumberTests {
   private func lesson(_ sentence: String) -> String {
     """
     # A lesson
@@ -19,7 +19,7 @@ import Testing
   }
 
   @Test(
-    "False sentences are refused, with file and line",
+    "A false sentence gets a warning from the check, and the lesson still opens",
     arguments: [
       ("‘x’ is committed at index 7.", "index 7"),
       ("‘y’ stands at index 2, and nowhere else.", "‘y’ at index 2"),
@@ -29,17 +29,18 @@ import Testing
       ("Two of six nodes have voted.", "two of six"),
       ("Six of five nodes have voted.", "six of five"),
       ("The leader has sent 31 messages.", "31"),
-      ("The sum is 4 + 5 − 6 = 2 nodes.", "nothing beside the text says 4"),
+      ("The sum is 4 + 5 − 6 = 2 nodes.", "the number 4 is not checked"),
+      ("Raft was published in 2014.", "2014"),
     ])
-  func refused(sentence: String, problem: String) {
-    let error = #expect(throws: ScenarioFailure.self) {
-      try LessonPlayback(Lesson.parse(lesson(sentence), file: "l.lesson"), file: "l.lesson")
-    }
-    #expect(error?.line == 10 && error?.message.contains(problem) == true, "\(error?.message ?? "")")
+  func doubtful(sentence: String, problem: String) throws {
+    let lesson = try Lesson.parse(lesson(sentence), file: "l.lesson")
+    #expect(try LessonPlayback(lesson, file: "l.lesson").proseWarnings.isEmpty)
+    let warnings = try LessonPlayback(lesson, file: "l.lesson", checksProse: true).proseWarnings
+    #expect(warnings.map(\.line) == [10] && warnings.first?.message.contains(problem) == true, "\(warnings)")
   }
 
   @Test(
-    "True ones are not",
+    "A true sentence gets no warning",
     arguments: [
       "‘x’ is committed at index 2, and ‘y’ at index 3.", "S1 has ‘x’ and ‘y’ at indexes 2 and 3.", "The next free index is 4.",
       "Three of five nodes are a majority.", "S2's vote was for S1, in term 1.", "Figure 8 of the paper is another story.",
@@ -47,6 +48,6 @@ import Testing
       "With {5|voters} nodes 5 copies are the most.",
     ])
   func accepted(sentence: String) throws {
-    _ = try LessonPlayback(Lesson.parse(lesson(sentence), file: "l.lesson"), file: "l.lesson")
+    #expect(try LessonPlayback(Lesson.parse(lesson(sentence), file: "l.lesson"), file: "l.lesson", checksProse: true).proseWarnings == [])
   }
 }

@@ -33,7 +33,8 @@ import Testing
 
   @Test("Every claim of every built-in lesson holds", arguments: names) func holds(name: String) throws {
     let lesson = try #require(BuiltInLesson.named(name)).lesson()
-    let playback = try LessonPlayback(lesson, file: name)
+    let playback = try LessonPlayback(lesson, file: name, checksProse: true)
+    #expect(playback.proseWarnings + lesson.warnings == [])
     #expect(playback.claimCount == lesson.claimCount)
     #expect(playback.stops.map(\.event) == playback.stops.map(\.event).sorted())
     #expect(playback.run.cursor == playback.stops[0].event)
@@ -184,13 +185,13 @@ import Testing
     "A file that is no lesson gets one line that names file, line and what was expected",
     arguments: [
       ("# T\nteaches x\n| text", 3, "page TITLE first"),
-      ("# T\nteaches x\npage P\n| {two|delay}", 4, "a question about the cluster"),
-      ("# T\nteaches x\npage P\n| {two delays}", 4, "{TEXT|QUESTION}"),
-      ("# T\nteaches x\npage P\nfly 3\n| t", 4, "propose, put, read"),
+      ("# T\nteaches x\npage P\n| {two|delay}", 4, "did you mean \"delays\"?"),
+      ("# T\nteaches x\npage P\n| {two delays}", 4, "{TEXT|QUERY}"),
+      ("# T\nteaches x\npage P\nfly 3\n| t", 4, "a command, or | before text"),
       ("# T\nteaches x\npage P\n| t\nsettle", 3, "after the last command"),
       ("# T\nteaches x\npage P\nsettle\n| t", 3, "or expect"),
       ("# T\nteaches x\npage P\n? leader: Who?\n+ S1\n| t", 4, "one + RIGHT line"),
-      ("# T\nteaches x\npage P\n? Who?\n| t", 4, "QUESTION ABOUT THE CLUSTER"),
+      ("# T\nteaches x\npage P\n? Who?\n| t", 4, "? QUERY: TEXT"),
       ("# T\nteaches x\npage P\n- S1\n| t", 4, "? … before it"),
       ("# T\npage P\n| t", 3, "teaches TEXT"),
       ("# T\nteaches x\npage P\n| t\ncluster nodes=3\n| t", 5, "before the first page"),

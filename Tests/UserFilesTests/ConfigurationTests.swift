@@ -1,7 +1,7 @@
 import Testing
 import UserFiles
 
-@Suite("A person's configuration") struct ConfigurationTests {
+@Suite("The configuration file") struct ConfigurationTests {
   private func problem(_ text: String) -> String {
     do {
       _ = try Configuration.read(text, file: "config.toml")
@@ -9,7 +9,7 @@ import UserFiles
     } catch { return error.description }
   }
 
-  @Test("what is said is taken, what is left out is as the program has it")
+  @Test("settings are read, and missing ones stay nil")
   func values() throws {
     let configuration = try Configuration.read(
       """
@@ -29,15 +29,20 @@ import UserFiles
 
   @Test("each mistake is one line that names the file, the line and what is accepted")
   func mistakes() {
-    #expect(problem("nodes = 12") == "config.toml:1: nodes is 12, expected is 1 to 9")
-    #expect(problem("nodes = -1") == "config.toml:1: nodes is -1, expected is 1 to 9")
-    #expect(problem("theme = 4") == "config.toml:1: theme is an integer, expected is a string")
-    #expect(problem("\nmouse = \"yes\"") == "config.toml:2: mouse is a string, expected is true or false")
-    #expect(problem("[keys]\nforward = \"l\"") == "config.toml:2: keys.forward is a string, expected is a list of keys")
+    #expect(problem("nodes = 12") == "config.toml:1: nodes is 12; expected an integer from 1 to 9")
+    #expect(problem("nodes = -1") == "config.toml:1: nodes is -1; expected an integer from 1 to 9")
+    #expect(problem("theme = 4") == "config.toml:1: theme is an integer; expected a string")
+    #expect(problem("\nmouse = \"yes\"") == "config.toml:2: mouse is a string; expected true or false")
+    #expect(problem("[keys]\nforward = 1") == "config.toml:2: keys.forward is an integer; expected a list of keys")
     #expect(
       problem("speed = 3")
-        == "config.toml:1: the key \"speed\" is unknown; accepted are theme, color, ascii, mouse, names, nodes, seed, keys")
-    #expect(problem("theme = ").hasPrefix("config.toml:1: this is not TOML"))
+        == "config.toml:1: unknown key \"speed\"; did you mean \"seed\"?")
+    #expect(problem("theme = ").hasPrefix("config.toml:1: invalid TOML"))
+  }
+
+  @Test("a file from a word processor gives the same settings") func pasted() throws {
+    let pasted = try Configuration.read("\u{FEFF}Theme\u{A0}= “light”\rMouse = True\r[Keys]\rundo = ‘J’\r", file: "c")
+    #expect(pasted.theme == "light" && pasted.mouse == true && pasted.bindings == [Configuration.Binding(action: "undo", keys: ["J"])])
   }
 
   @Test("the file is looked for at the XDG place")

@@ -1,3 +1,4 @@
+import RaftSession
 import TerminalUI
 
 /// What the panes looked like when they were drawn last. A pane that would be drawn from the same things again is put there as it was.
@@ -28,6 +29,8 @@ struct KeptPictures: Sendable {
   }
 
   private var pictures: [Pane: Picture] = [:]
+  /// The message names that the pictures were drawn with.
+  var names: MessageNames?
   /// How many times a pane had to be drawn.
   var drawingCount = 0
 

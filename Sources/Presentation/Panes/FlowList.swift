@@ -1,5 +1,6 @@
 import Raft
 import RaftExplanation
+import RaftSession
 import RaftSimulation
 import TerminalUI
 
@@ -87,7 +88,7 @@ struct FlowList {
     let number = "\(item.number)".padded(toColumns: 4, .right)
     let link = "\(nodeName(item.from)) \(glyphs.arrowRight) \(nodeName(item.to))"
     // The paper's names are the longer ones.
-    let kindColumns = width < 60 ? 13 : glyphs.spellings == .none ? 16 : 20
+    let kindColumns = width < 60 ? 13 : MessageNames.current == .etcd ? 16 : 20
     let kind = glyphs.show("\(item.kind)").padded(toColumns: kindColumns)
     let trailing = item.statusText ?? item.delayText
     let head = "\(number)  \(link)  \(kind) "

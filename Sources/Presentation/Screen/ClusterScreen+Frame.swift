@@ -6,8 +6,12 @@ import TerminalUI
 extension ClusterScreen {
   /// Draws the screen. What clicks mean is remembered for the mouse.
   public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
-    var glyphs = glyphs
-    glyphs.spellings = Spellings(names.replacements)
+    if keptPictures.names != names { forgetPictures() }
+    keptPictures.names = names
+    return names.render { currentFrame(size: size, glyphs: glyphs) }
+  }
+
+  private mutating func currentFrame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     guard let motion, stack.isEmpty else { return picture(size: size, glyphs: glyphs) }
     // While a message travels, all else is as it was.
     let now = run

@@ -5,7 +5,9 @@ import TerminalUI
 
 extension ClusterScreen {
   /// Takes a key.
-  public mutating func handle(_ key: KeyEvent) {
+  public mutating func handle(_ key: KeyEvent) { names.render { dispatch(key) } }
+
+  private mutating func dispatch(_ key: KeyEvent) {
     // Nobody waits for a picture.
     motion = nil
     switch key {

@@ -12,9 +12,7 @@ extension ClusterScreen {
   public func picture(
     _ format: PictureFormat, of part: ScreenPart, from first: Int? = nil, size: Size, glyphs: GlyphSet, theme: Theme
   ) -> String? {
-    var glyphs = glyphs
-    glyphs.spellings = Spellings(names.replacements)
-    let buffer = buffer(of: part, from: first, size: size, glyphs: glyphs)
+    let buffer = names.render { self.buffer(of: part, from: first, size: size, glyphs: glyphs) }
     switch format {
     case .asciicast: return nil
     case .svg:

@@ -45,7 +45,7 @@ extension ClusterScreen {
 
   private func page(of race: Race) -> String {
     let title = "Fast track or classic Raft?" + (scenarioTitle.map { " \($0)" } ?? "")
-    return PlainText.harmless(Spellings(names.replacements).spell(RacePageExport.text(of: race, title: title)), isDocument: true)
+    return PlainText.harmless(names.render { RacePageExport.text(of: race, title: title) }, isDocument: true)
   }
 
   /// `logs FILE` names a part of the screen; a file of that name alone is a file.
@@ -71,7 +71,7 @@ extension ClusterScreen {
       problem("\(words[0]) is no format for \(part.rawValue) alone; svg and text are")
     } else if let format = ExportFormat(rawValue: words[0]) {
       effects.append(
-        .save(path: path, text: PlainText.harmless(Spellings(names.replacements).spell(format.text(of: run)), isDocument: true)))
+        .save(path: path, text: PlainText.harmless(names.render { format.text(of: run) }, isDocument: true)))
     } else if let format = PictureFormat(rawValue: words[0]) {
       effects.append(.picture(path: path, format, of: part))
     } else {

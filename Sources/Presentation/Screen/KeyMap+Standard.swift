@@ -9,9 +9,9 @@ extension KeyMap {
     KeyBinding.table.map { ($0.action.name, $0.keys.map(KeyName.text), $0.help) }
   }
 
-  /// Checks that no key does two things in one pane.
+  /// The map without conflicts: a key that the user bound is taken away from the action that has it by default.
   ///
-  /// - Throws: ``KeyMapError`` naming both.
+  /// - Throws: ``KeyMapError`` if the user bound one key to two actions in the same place.
   public func checked() throws(KeyMapError) -> KeyMap {
     for pane in Pane.allCases {
       var owners: [(key: KeyEvent, action: Action)] = []
@@ -20,26 +20,32 @@ extension KeyMap {
           if let owner = owners.first(where: { $0.key == key }), owner.action != binding.action,
             !isBuiltIn(key, owner.action, binding.action)
           {
-            throw KeyMapError("the key \(KeyName.text(key)) does two things: \(owner.action.name) and \(binding.action.name)")
+            return try resolving(key, owner.action, binding.action, place: "")
           }
           owners.append((key, binding.action))
         }
       }
     }
-    for component in Components.all { try check(component.allOffers, of: component) }
+    for component in Components.all {
+      var owners: [KeyEvent: Action] = [:]
+      for action in component.allOffers.flatMap(\.actions) {
+        for key in keys(of: action) {
+          if let owner = owners[key], owner != action, !isBuiltIn(key, owner, action) {
+            return try resolving(key, owner, action, place: " in \(component.place)")
+          }
+          owners[key] = action
+        }
+      }
+    }
     return self
   }
 
-  private func check(_ offers: [KeyOffer], of component: any Component.Type) throws(KeyMapError) {
-    var owners: [KeyEvent: Action] = [:]
-    for action in offers.flatMap(\.actions) {
-      for key in keys(of: action) {
-        if let owner = owners[key], owner != action, !isBuiltIn(key, owner, action) {
-          throw KeyMapError("the key \(KeyName.text(key)) does two things in \(component.place): \(owner.name) and \(action.name)")
-        }
-        owners[key] = action
-      }
+  private func resolving(_ key: KeyEvent, _ first: Action, _ second: Action, place: String) throws(KeyMapError) -> KeyMap {
+    var map: KeyMap = self
+    guard map.dropDefault(key, sharedBy: first, and: second) else {
+      throw KeyMapError("the key \(KeyName.text(key)) does two things\(place): \(first.name) and \(second.name)")
     }
+    return try map.checked()
   }
 
   /// The built-in table lets a pane's own binding go before a general one with the same key.

@@ -57,6 +57,8 @@ public struct Lesson: Hashable, Sendable {
   public var settings: ClusterSettings
   /// The pages.
   public var pages: [Page]
+  /// Likely mistakes that the parser found.
+  public var warnings: [FileWarning] = []
 
   /// How many claims it makes: those within sentences, expectations, and the answers of its questions.
   public var claimCount: Int {
@@ -64,7 +66,7 @@ public struct Lesson: Hashable, Sendable {
       switch item {
       case .paragraph(let paragraph): count + paragraph.spans.count { $0.claim != nil }
       case .step(let step): if step.command.claim != nil { count + 1 } else { count }
-      case .question: count + 1
+      case .question(let question): count + 1 + question.claims.count
       }
     }
   }
@@ -90,4 +92,6 @@ public struct LessonQuestion: Hashable, Sendable {
   public var options: [Option]
   /// Whether the reader answers by pointing at a node. The options are the nodes then, in their order; the run says which one is right.
   public var isPointedAt = false
+  /// The claims inside ``text``. They are checked where the question is asked.
+  public var claims: [Lesson.Span] = []
 }

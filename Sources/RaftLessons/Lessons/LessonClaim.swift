@@ -1,20 +1,41 @@
-/// Compares what a lesson says with what its run answers.
+import Raft
+import RaftSession
+import TextFormats
+
+/// Compares what a lesson claims with the answer from its run.
 ///
-/// Small numbers may be words, a sentence may begin with a capital letter, a value may stand in quotation marks, and the dot that the log matrix
-/// draws may be read as a no-op.
+/// Letter case and quotes do not matter. Small numbers may be words, nodes may be listed in any style, and logs and no-ops may be written
+/// as the screen shows them.
 enum LessonClaim {
-  private static let numbers = [
+  private static let numbers: [String] = [
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve",
   ]
 
-  static func agrees(_ said: String, with answer: String) -> Bool { normal(said) == normal(answer) }
+  static func agrees(_ claimed: String, with answer: String) -> Bool {
+    if let listed: Set<NodeID> = nodes(in: answer), listed == nodes(in: claimed) { return true }
+    if ["[", "("].contains(answer.unicodeScalars.first) && PrintedForms.plainLog(claimed) == PrintedForms.plainLog(answer) { return true }
+    let scalars: String.UnicodeScalarView = claimed.unicodeScalars
+    let isQuoted: Bool = [scalars.first, scalars.last].allSatisfy { $0.map("\"'`“”„".unicodeScalars.contains) == true }
+    return normal(claimed) == normal(answer) || isQuoted && normal(String(scalars.dropFirst().dropLast())) == normal(answer)
+  }
+
+  /// The nodes of a list such as `S1, S2, and S4`. Nil if the text is anything else.
+  static func nodes(in text: String, acceptingNumbers: Bool = false) -> Set<NodeID>? {
+    let words: [String] = Keyword.folded(text).unicodeScalars.split { $0 == "," || SourceText.isSpace($0) }.map { String($0) }
+    let nodes: [NodeID?] = words.filter { $0 != "and" && $0 != "&" }.map {
+      $0.hasPrefix("s") ? NodeID($0.dropFirst()) : acceptingNumbers ? NodeID($0) : nil
+    }
+    return nodes.isEmpty || nodes.contains(nil) ? nil : Set(nodes.compactMap(\.self))
+  }
 
   private static func normal(_ text: String) -> String {
-    let lowercased = text.lowercased().filter { $0 != "‘" && $0 != "’" }
-    switch lowercased {
+    let unquoted: String.UnicodeScalarView = text.lowercased().unicodeScalars.filter { $0 != "‘" && $0 != "’" }
+    let words: String = unquoted.split(whereSeparator: SourceText.isSpace).map { String($0) }.joined(separator: " ")
+    switch words {
     case "no": return "0"
-    case "a no-op": return "·"
-    default: return numbers.firstIndex(of: lowercased).map(String.init) ?? lowercased
+    case "no one", "no node": return "nobody"
+    case "a no-op", "the no-op", "no-op": return "·"
+    default: return numbers.firstIndex(of: words).map(String.init) ?? words
     }
   }
 }

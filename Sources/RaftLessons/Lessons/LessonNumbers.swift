@@ -13,6 +13,9 @@ struct LessonNumbers {
   private var nodeNames: Set<String> = []
   /// Sizes of groups of nodes that may be spoken of.
   private var groupSizes: Set<Int> = []
+  private var lastIndex: LogIndex = 0
+  /// For each node, the committed prefix that was already read. Skipping it keeps a long lesson linear.
+  private var scanned: [NodeID: LogIndex] = [:]
 
   /// - Parameter commands: those of the whole lesson. Sentences may speak of nodes that join later.
   init(commands: [String]) {
@@ -29,10 +32,12 @@ struct LessonNumbers {
     for node in cluster.nodes {
       nodeNames.insert("S\(node.id)")
       highestTerm = max(highestTerm, node.disk.hardState.term)
-      let (first, last) = (node.disk.firstIndex(), node.disk.lastIndex())
+      let (first, last) = (max(node.disk.firstIndex(), scanned[node.id, default: 0] + 1), node.disk.lastIndex())
+      scanned[node.id] = min(node.disk.hardState.commit, last)
       let entries = first <= last ? (try? node.disk.entries(from: first, to: last + 1, sizeInBytesMax: .max)) ?? [] : []
       for entry in entries + (node.raft?.replica.slots.entries ?? node.disk.slots) {
         valuesSeen[entry.index, default: []].insert(EntryValue(entry).tag)
+        lastIndex = max(lastIndex, entry.index)
       }
     }
   }
@@ -46,7 +51,7 @@ struct LessonNumbers {
     var subject: LessonWord.Subject?
     var values: [String] = []
     for (position, word) in words.enumerated() {
-      if let name = word.nodeName, !nodeNames.contains(name) { return "the text speaks of \(name), but there is no such node" }
+      if let name = word.nodeName, !nodeNames.contains(name) { return "the text mentions \(name), but there is no such node" }
       if let value = word.value { values.append(value) }
       if let found = word.subject { subject = found } else if word.number == nil && !word.joins { subject = nil }
       if word.isInDigits, let number = word.number, !LessonSum.holds(at: position, in: words) {
@@ -54,9 +59,9 @@ struct LessonNumbers {
           switch subject {
           case .index: problem(index: LogIndex(number), values.suffix(1))
           case .indexes: problem(index: LogIndex(number), values[...])
-          case .term: Term(number) > highestTerm ? "the text speaks of term \(number), but the highest is \(highestTerm)" : nil
+          case .term: Term(number) > highestTerm ? "the text mentions term \(number), but the highest is \(highestTerm)" : nil
           case .figure: nil as String?
-          case nil: known.contains(number) ? nil : "nothing beside the text says \(number); expected {\(number)|QUESTION}"
+          case nil: known.contains(number) ? nil : "the number \(number) is not checked; if it describes the run, write {\(number)|QUERY}"
           }
         if let problem { return problem }
       }
@@ -68,12 +73,11 @@ struct LessonNumbers {
 
   /// - Parameter values: the values that the sentence may mean there.
   private func problem(index: LogIndex, _ values: ArraySlice<String>) -> String? {
-    let last = valuesSeen.keys.max() ?? 0
-    if index > last + 1 { return "the text speaks of index \(index), but the logs end at \(last)" }
+    if index > lastIndex + 1 { return "the text mentions index \(index), but the logs end at \(lastIndex)" }
     guard let value = values.last, let seen = valuesSeen[index] else { return nil }
     // A stored pair is key=value, and a sentence names one of them.
     for value in values where seen.contains(where: { $0 == value || $0.hasPrefix(value + "=") || $0.hasSuffix("=" + value) }) { return nil }
-    return "the text has ‘\(value)’ at index \(index), but only \(seen.sorted().joined(separator: ", ")) stood there"
+    return "the text has ‘\(value)’ at index \(index), but that index only held \(seen.sorted().joined(separator: ", "))"
   }
 
   /// `two of six`: where nothing has six members, that is wrong.
@@ -83,6 +87,37 @@ struct LessonNumbers {
       let whole = words[position + 1].number
     else { return nil }
     if part <= whole && (groupSizes.contains(whole) || known.contains(whole)) { return nil }
-    return "the text speaks of \(words[position - 1].text) of \(words[position + 1].text), but no group here has that size"
+    return "the text mentions \(words[position - 1].text) of \(words[position + 1].text), but no group here has that size"
+  }
+}
+
+/// Sums in a lesson's sentences: `4 + 5 − 6 = 3`.
+enum LessonSum {
+  /// Whether the word at a position belongs to a sum that is right.
+  static func holds(at position: Int, in words: [LessonWord]) -> Bool {
+    var (first, last) = (position, position)
+    while first > 0, isPart(words[first - 1]) { first -= 1 }
+    while last + 1 < words.count, isPart(words[last + 1]) { last += 1 }
+    let sides = words[first...last].split { $0.text == "=" }
+    guard sides.count == 2, let left = total(sides[0]), let right = total(sides[1]) else { return false }
+    return left == right
+  }
+
+  private static func isPart(_ word: LessonWord) -> Bool { word.isInDigits || ["+", "−", "="].contains(word.text) }
+
+  private static func total(_ words: ArraySlice<LessonWord>) -> Int? {
+    var sum = 0
+    var sign = 1
+    for word in words {
+      switch word.text {
+      case "+": sign = 1
+      case "−": sign = -1
+      default:
+        guard let number = word.number else { return nil }
+        // Wrapping, because the numbers come from a file.
+        sum &+= sign &* number
+      }
+    }
+    return sum
   }
 }

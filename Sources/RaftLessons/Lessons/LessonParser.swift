@@ -1,155 +1,233 @@
 import RaftSession
 import RaftSimulation
+import TextFormats
 
-/// Reads a lesson line by line.
-struct LessonParser {
-  private var lesson = Lesson(title: "", teaches: "", settings: ClusterSettings(), pages: [])
-  private var hasSettings = false
-  /// Whether the line before was narration, so that the next one continues its paragraph.
-  private var isInParagraph = false
-  /// The line that a problem found at the end belongs to.
-  private(set) var lineOfProblem: Int?
-
-  mutating func read(_ rawLine: String, number: Int) throws(CommandSyntaxError) {
-    let line = Scenario.trimmed(rawLine)
-    defer { isInParagraph = line.hasPrefix("|") && line != "|" }
-    guard let first = line.first else { return }
-    switch first {
-    case "#": if lesson.title.isEmpty { lesson.title = Scenario.trimmed(String(line.drop { $0 == "#" })) }
-    case "|": try readNarration(Scenario.trimmed(String(line.dropFirst())), number: number)
-    case "?": try readQuestion(Scenario.trimmed(String(line.dropFirst())), number: number)
-    case "-", "+": try readOption(Scenario.trimmed(String(line.dropFirst())), isRight: first == "+")
-    default: try readWords(line, number: number)
+extension Lesson {
+  /// - Parameter file: The name to use in errors.
+  public static func parse(_ text: String, file: String) throws(ScenarioError) -> Lesson {
+    var parser: LessonParser = LessonParser()
+    do throws(CommandSyntaxError) {
+      for line in SourceText.lines(of: text) { try parser.read(line) }
+      return try parser.finish()
+    } catch {
+      throw ScenarioError(file: file, line: parser.lineNumber, problem: error)
     }
-  }
-
-  private mutating func readWords(_ line: String, number: Int) throws(CommandSyntaxError) {
-    if let title = Self.rest(of: line, behind: "page") {
-      if title.isEmpty { throw CommandSyntaxError("the page has no title", expected: "page TITLE") }
-      lesson.pages.append(Lesson.Page(line: number, title: title, items: []))
-    } else if let teaches = Self.rest(of: line, behind: "teaches") {
-      lesson.teaches = teaches
-    } else if let groups = Self.rest(of: line, behind: "sets") {
-      try add(.paragraph(Lesson.Paragraph(spans: [], sets: try LessonSets.parse(groups))))
-    } else if ScenarioSettings.isSettings(line) {
-      if hasSettings { throw CommandSyntaxError("the cluster is set up a second time", expected: "one line of settings") }
-      if !lesson.pages.isEmpty { throw CommandSyntaxError("the cluster is set up too late", expected: "this line before the first page") }
-      lesson.settings = try ScenarioSettings.parse(line)
-      hasSettings = true
-    } else if let command = try Command.parse(line) {
-      try add(.step(Scenario.Step(line: number, text: line, command: command)))
-    }
-  }
-
-  private mutating func add(_ item: Lesson.Item) throws(CommandSyntaxError) {
-    guard !lesson.pages.isEmpty else { throw CommandSyntaxError("this is on no page", expected: "page TITLE first") }
-    lesson.pages[lesson.pages.count - 1].items.append(item)
-  }
-
-  static func rest(of line: String, behind word: String) -> String? {
-    guard line == word || line.hasPrefix(word + " ") else { return nil }
-    return Scenario.trimmed(String(line.dropFirst(word.count)))
   }
 }
 
-extension LessonParser {
-  private mutating func readNarration(_ text: String, number: Int) throws(CommandSyntaxError) {
-    if text.isEmpty { return }
-    let spans = try Self.spans(of: text, number: number)
-    if isInParagraph, case .paragraph(var paragraph)? = lesson.pages.last?.items.last {
-      paragraph.spans.append(Lesson.Span(line: number, text: " ", claim: nil))
-      paragraph.spans += spans
-      lesson.pages[lesson.pages.count - 1].items.removeLast()
-      try add(.paragraph(paragraph))
-    } else {
-      try add(.paragraph(Lesson.Paragraph(spans: spans)))
+/// Parses a lesson line by line.
+struct LessonParser {
+  private typealias Scalars = ArraySlice<Unicode.Scalar>
+  private typealias Directive = @Sendable (inout LessonParser, _ rest: String) throws(CommandSyntaxError) -> Void
+
+  /// The lines that start with a keyword. Any other keyword starts a command. To add a directive, add it here.
+  private static let directives: [String: Directive] = [
+    "page": { parser, title throws(CommandSyntaxError) in
+      if title.isEmpty { throw CommandSyntaxError("the page has no title", expected: "page TITLE") }
+      parser.lesson.pages.append(Lesson.Page(line: parser.lineNumber, title: parser.plainText(title), items: []))
+    },
+    "teaches": { parser, text throws(CommandSyntaxError) in parser.lesson.teaches = parser.plainText(text) },
+    "sets": { parser, groups throws(CommandSyntaxError) in
+      try parser.add(.paragraph(Lesson.Paragraph(spans: [], sets: try LessonSets.parse(parser.plainText(groups)))))
+    },
+  ]
+
+  private var lesson: Lesson = Lesson(title: "", teaches: "", settings: ClusterSettings(), pages: [])
+  private var commands: CommandReader = CommandReader()
+  /// Whether the previous line was text, which the next line of text continues.
+  private var isInParagraph: Bool = false
+  /// The line being read or checked.
+  private(set) var lineNumber: Int = 0
+
+  mutating func read(_ rawLine: String) throws(CommandSyntaxError) {
+    lineNumber += 1
+    let line: Scalars = Scalars(SourceText.trimmed(rawLine).unicodeScalars)
+    defer { isInParagraph = line.first == "|" && line.count > 1 }
+    let word: Scalars = line.prefix { !SourceText.isSpace($0) && $0 != ":" }
+    let keyword: String = Keyword.folded(String(String.UnicodeScalarView(word)))
+    // Word processors turn the hyphen of an option into a dash.
+    let marker: Unicode.Scalar? = keyword.unicodeScalars.first
+    let directive: Directive? = Self.directives[keyword]
+    guard directive != nil || ["|", "?", "-", "+"].contains(marker) else { return try readCommand(rawLine, keyword: keyword) }
+    if commands.openBlockLine != nil { throw CommandSyntaxError("only commands can be repeated", expected: "end before this line") }
+    if let directive { return try directive(&self, Self.text(line.dropFirst(word.count + 1))) }
+    switch marker {
+    case "|": try readNarration(Self.text(line.dropFirst()))
+    case "?": try readQuestion(line.dropFirst())
+    default: try readOption(plainText(Self.text(line.dropFirst())), isRight: marker == "+")
     }
   }
 
-  /// Splits `after {two|delays} message delays` into what is read and what is claimed.
-  private static func spans(of text: String, number: Int) throws(CommandSyntaxError) -> [Lesson.Span] {
-    var spans: [Lesson.Span] = []
-    var rest = Substring(text)
-    while let open = rest.firstIndex(of: "{") {
-      if open > rest.startIndex { spans.append(Lesson.Span(line: number, text: String(rest[..<open]), claim: nil)) }
-      let inner = rest[rest.index(after: open)...]
-      guard let close = inner.firstIndex(of: "}"), let bar = inner[..<close].firstIndex(of: "|") else {
-        throw CommandSyntaxError("a claim is not closed, or asks nothing", expected: "{TEXT|QUESTION}, such as {two|delays}")
-      }
-      let claim = try LessonQuery.parse(String(inner[inner.index(after: bar)..<close]))
-      spans.append(Lesson.Span(line: number, text: String(inner[..<bar]), claim: claim))
-      rest = inner[inner.index(after: close)...]
-    }
-    if rest.contains("}") { throw CommandSyntaxError("a brace closes what nothing opened", expected: "{TEXT|QUESTION}") }
-    if !rest.isEmpty { spans.append(Lesson.Span(line: number, text: String(rest), claim: nil)) }
-    return spans
-  }
-
-  private mutating func readQuestion(_ text: String, number: Int) throws(CommandSyntaxError) {
-    guard let colon = text.firstIndex(of: ":") else {
+  private mutating func readCommand(_ line: String, keyword: String) throws(CommandSyntaxError) {
+    if lesson.title.isEmpty, let title: String = Scenario.comment(in: line) { lesson.title = plainText(title) }
+    let steps: [Scenario.Step]
+    do throws(CommandSyntaxError) { steps = try commands.read(line, number: lineNumber) } catch {
+      guard error.problem.hasPrefix("unknown command") else { throw error }
       throw CommandSyntaxError(
-        "the question does not say what answers it", expected: "? QUESTION ABOUT THE CLUSTER: TEXT, such as ? delays: …")
+        error.problem, expected: "a command, or | before text",
+        suggestion: Keyword.suggestion(for: keyword, in: Self.directives.keys.sorted() + [error.suggestion].compactMap(\.self)))
     }
-    let query = try LessonQuery.parse(String(text[..<colon]))
-    let words = Scenario.trimmed(String(text[text.index(after: colon)...]))
-    if words.isEmpty { throw CommandSyntaxError("the question asks nothing", expected: "a text behind the colon") }
-    try add(.question(LessonQuestion(line: number, text: words, query: query, options: [], isPointedAt: query.namesNodes)))
+    if commands.settingsLine == lineNumber && !lesson.pages.isEmpty {
+      throw CommandSyntaxError("the cluster line comes too late", expected: "it before the first page")
+    }
+    for step in steps { try add(.step(step)) }
+  }
+
+  private mutating func add(_ item: Lesson.Item) throws(CommandSyntaxError) {
+    guard !lesson.pages.isEmpty else { throw CommandSyntaxError("this line is outside any page", expected: "page TITLE first") }
+    lesson.pages[lesson.pages.count - 1].items.append(item)
+  }
+
+  private mutating func warn(_ message: String) { lesson.warnings.append(FileWarning(line: lineNumber, message: message)) }
+
+  /// Trims text, and replaces tabs and soft line breaks by spaces.
+  private static func text(_ scalars: Scalars) -> String {
+    SourceText.trimmed(scalars.map { $0 == "\t" || SourceText.isRareLineBreak($0) ? " " : $0 })
+  }
+}
+
+// Text, claims and questions.
+extension LessonParser {
+  private mutating func readNarration(_ text: String) throws(CommandSyntaxError) {
+    if text.isEmpty { return }
+    let spans: [Lesson.Span] = try spans(of: text, allowsBareBraces: false)
+    guard isInParagraph, case .paragraph(var paragraph)? = lesson.pages.last?.items.last else {
+      return try add(.paragraph(Lesson.Paragraph(spans: spans)))
+    }
+    // Removed first, so that appending does not copy the paragraph.
+    lesson.pages[lesson.pages.count - 1].items.removeLast()
+    paragraph.spans += [Lesson.Span(line: lineNumber, text: " ", claim: nil)] + spans
+    try add(.paragraph(paragraph))
+  }
+
+  /// Splits `after {two|delays} message delays` into plain text and claims. `{{` and `}}`, or `\{` and `\}`, are literal braces.
+  ///
+  /// - Parameter allowsBareBraces: Whether a brace that is not part of a claim is literal, as it has always been in questions.
+  private mutating func spans(of text: String, allowsBareBraces: Bool) throws(CommandSyntaxError) -> [Lesson.Span] {
+    var spans: [Lesson.Span] = []
+    var plain: String = ""
+    var rest: Scalars = Scalars(text.unicodeScalars)
+    while let scalar: Unicode.Scalar = rest.popFirst() {
+      let isBrace: Bool = scalar == "{" || scalar == "}"
+      if isBrace && rest.first == scalar
+        || scalar == "\\" && (rest.first == "}" || rest.first == "{" && Self.claim(rest.dropFirst()) == nil)
+      {
+        plain.unicodeScalars.append(rest.removeFirst())
+      } else if scalar == "{", let (bar, close) = Self.claim(rest) {
+        if !plain.isEmpty { spans.append(Lesson.Span(line: lineNumber, text: plain, claim: nil)) }
+        spans.append(Lesson.Span(line: lineNumber, text: Self.text(rest[..<bar]), claim: try query(rest[bar + 1..<close])))
+        (plain, rest) = ("", rest[(close + 1)...])
+      } else if isBrace && !allowsBareBraces {
+        throw CommandSyntaxError("stray \(scalar)", expected: "a claim {TEXT|QUERY} on one line, or \(scalar)\(scalar) for a literal brace")
+      } else {
+        plain.unicodeScalars.append(scalar)
+      }
+    }
+    return plain.isEmpty ? spans : spans + [Lesson.Span(line: lineNumber, text: plain, claim: nil)]
+  }
+
+  /// The positions of the bar and the closing brace, if the text after an opening brace is a claim.
+  private static func claim(_ text: Scalars) -> (bar: Int, close: Int)? {
+    guard let bar: Int = text.firstIndex(where: { $0 == "|" || $0 == "{" || $0 == "}" }), text[bar] == "|",
+      let close: Int = firstUnquoted("}", in: text[bar...]), text[close - 1] != "\\"
+    else { return nil }
+    return (bar, close)
+  }
+
+  /// Finds a delimiter after a query, whose values may contain it in quotes.
+  private static func firstUnquoted(_ delimiter: Unicode.Scalar, in text: Scalars) -> Int? {
+    let closers: [Unicode.Scalar: Unicode.Scalar] = ["\"": "\"", "“": "”", "‘": "’"]
+    var (index, closer): (Int, Unicode.Scalar?) = (text.startIndex, nil)
+    while index < text.endIndex {
+      if closer == nil && text[index] == delimiter { return index }
+      closer = closer == nil ? closers[text[index]] : text[index] == closer ? nil : closer
+      index += closer == "\"" && text[index] == "\\" ? 2 : 1
+    }
+    return text.firstIndex(of: delimiter)
+  }
+
+  private mutating func query(_ text: Scalars) throws(CommandSyntaxError) -> LessonQuery {
+    var warnings: [String] = []
+    defer { for warning in warnings { warn(warning) } }
+    return try LessonQuery.parse(String(String.UnicodeScalarView(text)), warnings: &warnings)
+  }
+
+  /// Text in which claims are not supported. Warns if it seems to contain one, since it would silently go unchecked.
+  private mutating func plainText(_ text: String) -> String {
+    if (try? spans(of: text, allowsBareBraces: true))?.contains(where: { $0.claim != nil }) == true {
+      warn("this claim is not checked; claims work only in text and in questions")
+    }
+    return text
+  }
+
+  private mutating func readQuestion(_ line: Scalars) throws(CommandSyntaxError) {
+    guard let colon: Int = Self.firstUnquoted(":", in: line) else {
+      throw CommandSyntaxError("the question has no query", expected: "? QUERY: TEXT, such as ? leader: Who wins?")
+    }
+    let query: LessonQuery = try query(line[..<colon])
+    let spans: [Lesson.Span] = try spans(of: Self.text(line[(colon + 1)...]), allowsBareBraces: true)
+    if spans.isEmpty { throw CommandSyntaxError("the question is empty", expected: "text after the colon") }
+    try add(
+      .question(
+        LessonQuestion(
+          line: lineNumber, text: spans.map(\.text).joined(), query: query, options: [], isPointedAt: query.namesNodes,
+          claims: spans.filter { $0.claim != nil })))
   }
 
   private mutating func readOption(_ text: String, isRight: Bool) throws(CommandSyntaxError) {
     guard case .question(var question)? = lesson.pages.last?.items.last else {
-      throw CommandSyntaxError("an option stands behind no question", expected: "? … before it")
+      throw CommandSyntaxError("an option without a question", expected: "? … before it")
     }
+    lesson.pages[lesson.pages.count - 1].items.removeLast()
     question.options.append(LessonQuestion.Option(text: text, isRight: isRight))
     question.isPointedAt = false
-    lesson.pages[lesson.pages.count - 1].items.removeLast()
     try add(.question(question))
   }
 }
 
+// Checks that need the whole file.
 extension LessonParser {
-  /// Checks what can be told of the whole only.
   mutating func finish() throws(CommandSyntaxError) -> Lesson {
+    if let line: Int = commands.openBlockLine {
+      lineNumber = line
+      throw CommandReader.unclosedBlock
+    }
     if lesson.title.isEmpty { throw CommandSyntaxError("the lesson has no title", expected: "# TITLE in the first line") }
-    if lesson.teaches.isEmpty { throw CommandSyntaxError("the lesson does not say what it is good for", expected: "teaches TEXT") }
+    if lesson.teaches.isEmpty { throw CommandSyntaxError("the lesson has no summary", expected: "teaches TEXT") }
     if lesson.pages.isEmpty { throw CommandSyntaxError("the lesson has no page", expected: "page TITLE") }
     for page in lesson.pages { try check(page) }
+    lesson.settings = commands.settings
+    lesson.warnings = (lesson.warnings + commands.warnings).sorted { $0.line < $1.line }
     return lesson
   }
 
   private mutating func check(_ page: Lesson.Page) throws(CommandSyntaxError) {
-    lineOfProblem = page.line
-    let last = page.items.last
-    guard case .paragraph? = last else {
-      throw CommandSyntaxError(
-        "the page \"\(page.title)\" does not end with narration", expected: "| TEXT after the last command or question")
+    lineNumber = page.line
+    guard case .paragraph? = page.items.last else {
+      throw CommandSyntaxError("the page \"\(page.title)\" does not end with text", expected: "| TEXT after the last command or question")
     }
-    var makesClaim = false
-    var doesSomething = false
+    var hasClaim: Bool = false
+    var hasCommand: Bool = false
     for item in page.items {
       switch item {
-      case .paragraph(let paragraph): makesClaim = makesClaim || paragraph.spans.contains { $0.claim != nil }
-      case .step(let step):
-        if step.command.claim != nil { makesClaim = true } else { doesSomething = true }
+      case .paragraph(let paragraph): hasClaim = hasClaim || paragraph.spans.contains { $0.claim != nil }
+      case .step(let step): if step.command.claim != nil { hasClaim = true } else { hasCommand = true }
       case .question(let question):
-        makesClaim = true
+        hasClaim = true
         try check(question)
       }
     }
-    lineOfProblem = page.line
-    if doesSomething && !makesClaim {
+    if hasCommand && !hasClaim {
       throw CommandSyntaxError(
-        "the page \"\(page.title)\" does something and claims nothing", expected: "{TEXT|QUESTION} in a sentence, or expect …")
+        "the page \"\(page.title)\" runs commands but checks nothing", expected: "{TEXT|QUERY} in a sentence, or expect …")
     }
   }
 
   private mutating func check(_ question: LessonQuestion) throws(CommandSyntaxError) {
-    lineOfProblem = question.line
-    if question.isPointedAt { return }
-    guard question.options.count >= 2, question.options.count(where: \.isRight) == 1 else {
-      throw CommandSyntaxError(
-        "a question needs two options or more, one of them right",
-        expected: "- WRONG lines and one + RIGHT line, or none where the answer is a node")
-    }
+    if question.isPointedAt || question.options.count >= 2 && question.options.count(where: \.isRight) == 1 { return }
+    lineNumber = question.line
+    throw CommandSyntaxError(
+      "a question needs at least two options, exactly one of them right",
+      expected: "- WRONG lines and one + RIGHT line, or no options if the answer is a node")
   }
 }

@@ -19,18 +19,22 @@ public struct LessonPlayback: Sendable {
 
   private let file: String
   private var pending: LessonQuestion?
-  private var numbers: LessonNumbers
+  /// Statements outside any claim that do not fit the run. Empty unless `checksProse` was set.
+  public private(set) var proseWarnings: [FileWarning] = []
+  private var numbers: LessonNumbers?
+  private let expectedViolations: Set<String>
 
   /// Runs a lesson and checks every claim that it makes.
   ///
   /// - Parameter file: the name that errors give for it.
   /// - Throws: ``ScenarioFailure``, naming file and line of the first sentence, expectation or answer that is wrong, command that is
   ///   impossible, or safety property that breaks without being announced by `break=` and `expect violation`.
-  public init(_ lesson: Lesson, file: String) throws(ScenarioFailure) {
+  public init(_ lesson: Lesson, file: String, checksProse: Bool = false) throws(ScenarioFailure) {
     self.lesson = lesson
     self.file = file
     run = Run(settings: lesson.settings)
-    numbers = LessonNumbers(commands: lesson.commands)
+    numbers = checksProse ? LessonNumbers(commands: lesson.steps.map(\.text)) : nil
+    expectedViolations = lesson.steps.expectedViolations
     for (number, page) in lesson.pages.enumerated() { try play(page, number: number + 1) }
     run.seek(to: stops.first?.event ?? 0)
   }
@@ -50,7 +54,8 @@ public struct LessonStop: Hashable, Sendable {
   /// How many pages there are.
   public var pageCount: Int
   /// The commands that lead here from the stop before.
-  public var commands: [String]
+  public var commands: [String] { commandLines.map(MessageNames.current.translating) }
+  var commandLines: [String]
   /// The narration.
   public var paragraphs: [Lesson.Paragraph]
   /// Whether it answers the question of the stop before.
@@ -66,10 +71,10 @@ extension LessonPlayback {
       switch item {
       case .paragraph(var paragraph):
         try judgePending()
-        try check(paragraph)
+        try check(paragraph.spans)
         try drawSets(of: &paragraph, line: page.line)
         stop.paragraphs.append(run.typeset(paragraph))
-        try checkNumbers(in: paragraph.text, line: paragraph.spans.first?.line ?? page.line, of: stop)
+        checkNumbers(in: paragraph.text, line: paragraph.spans.first?.line ?? page.line, of: stop)
       case .step(let step):
         if step.command.claim != nil {
         } else if !stop.paragraphs.isEmpty {
@@ -77,10 +82,11 @@ extension LessonPlayback {
           stop = emptyStop(page, number)
         }
         try perform(step)
-        if step.command.claim == nil { stop.commands.append(step.text) }
+        if step.command.claim == nil { stop.commandLines.append(step.text) }
       case .question(var question):
         try judgePending()
-        try checkNumbers(in: question.text, line: question.line, of: stop)
+        try check(question.claims)
+        checkNumbers(in: question.text, line: question.line, of: stop, claims: question.claims)
         if question.isPointedAt { question.options = run.nodeIDs.map { LessonQuestion.Option(text: nodeName($0), isRight: false) } }
         stop.question = question
         close(stop)
@@ -93,7 +99,7 @@ extension LessonPlayback {
 
   private func emptyStop(_ page: Lesson.Page, _ number: Int) -> LessonStop {
     LessonStop(
-      event: run.cursor, title: page.title, pageNumber: number, pageCount: lesson.pages.count, commands: [], paragraphs: [],
+      event: run.cursor, title: page.title, pageNumber: number, pageCount: lesson.pages.count, commandLines: [], paragraphs: [],
       isReveal: false, question: nil)
   }
 
@@ -107,14 +113,11 @@ extension LessonPlayback {
   private mutating func perform(_ step: Scenario.Step) throws(ScenarioFailure) {
     do throws(CommandFailure) { try run.perform(step.command) } catch { throw failure(step.line, error.message) }
     if step.command.claim != nil { claimCount += 1 }
-    let announced = lesson.announcedViolations
-    if let violation = run.cluster.violations.first(where: { !announced.contains($0.checker) }) {
-      throw failure(step.line, "safety property broken in event \(violation.event): \(violation)")
-    }
+    if let reason: String = run.reasonToStop(expectedViolations: expectedViolations) { throw failure(step.line, reason) }
   }
 
-  private mutating func check(_ paragraph: Lesson.Paragraph) throws(ScenarioFailure) {
-    for span in paragraph.spans {
+  private mutating func check(_ spans: [Lesson.Span]) throws(ScenarioFailure) {
+    for span in spans {
       guard let query = span.claim else { continue }
       let answer = try answer(query, line: span.line)
       guard LessonClaim.agrees(span.text, with: answer) else {
@@ -125,10 +128,12 @@ extension LessonPlayback {
   }
 
   /// Holds what no claim covers against the run: nodes, indexes, terms, values at indexes, sizes of groups.
-  private mutating func checkNumbers(in text: String, line: Int, of stop: LessonStop) throws(ScenarioFailure) {
-    numbers.look(at: run.cluster, groupSizes: run.groupSizes)
-    let claims = stop.paragraphs.flatMap(\.spans).filter { $0.claim != nil }.map(\.text)
-    if let problem = numbers.problem(in: text, beside: stop.commands + claims) { throw failure(line, problem) }
+  private mutating func checkNumbers(in text: String, line: Int, of stop: LessonStop, claims: [Lesson.Span] = []) {
+    guard numbers != nil else { return }
+    numbers?.look(at: run.cluster, groupSizes: run.groupSizes)
+    let claimed: [String] = (stop.paragraphs.flatMap(\.spans) + claims).filter { $0.claim != nil }.map(\.text)
+    guard let problem: String = numbers?.problem(in: text, beside: stop.commandLines + claimed) else { return }
+    proseWarnings.append(FileWarning(line: line, message: problem))
   }
 
   /// Judges the options of the question that was asked last, once what answers it has been done: where the narration goes on.
@@ -184,14 +189,7 @@ extension LessonPlayback {
 }
 
 extension Lesson {
-  fileprivate var commands: [String] {
-    pages.flatMap(\.items).compactMap { if case .step(let step) = $0 { step.text } else { nil } }
-  }
-
-  /// The safety properties that it says will be broken.
-  fileprivate var announcedViolations: [String] {
-    pages.flatMap(\.items).compactMap { item in
-      if case .step(let step) = item, case .violation(let name)? = step.command.claim { name } else { nil }
-    }
+  fileprivate var steps: [Scenario.Step] {
+    pages.flatMap(\.items).compactMap { if case .step(let step) = $0 { step } else { nil } }
   }
 }

@@ -79,19 +79,19 @@ extension LessonQuery {
     }
   }
 
-  static let usage =
-    "leader | term NODE | role NODE | state NODE | log NODE | slot NODE INDEX | held NODE INDEX | holders INDEX VALUE | committed INDEX | "
-    + "track INDEX | aware INDEX | index VALUE | commit NODE | applied NODE | frontiers NODE | compacted NODE | timer NODE | delays [everywhere] | "
-    + "messages [KIND] [INDEX] [from NODE] [to NODE] | quorum classic|fast [of COUNT] | voters | members voters|learners|outgoing | votes INDEX [VALUE] | grants | "
-    + "reports INDEX VALUE | majority | recovered INDEX | fast-track | broken | value NODE KEY | read NODE KEY"
-
   /// Reads a question.
   ///
   /// - Throws: ``CommandSyntaxError``.
   public static func parse(_ text: String) throws(CommandSyntaxError) -> LessonQuery {
-    var reader = TokenReader(try Token.words(of: text), usage: usage)
+    var warnings: [String] = []
+    return try parse(text, warnings: &warnings)
+  }
+
+  static func parse(_ text: String, warnings: inout [String]) throws(CommandSyntaxError) -> LessonQuery {
+    var reader = TokenReader(try Token.words(of: text))
     let query = try read(from: &reader)
     try reader.end()
+    warnings += reader.warnings
     return query
   }
 
@@ -153,6 +153,16 @@ extension LessonQuery {
       let index = try reader.index()
       return .votes(index, reader.isAtEnd ? nil : try reader.text("a value"))
     }
-    throw reader.unexpected("a question about the cluster")
+    throw reader.unexpected("a query such as leader, term NODE or committed INDEX")
   }
+}
+
+/// A part of the membership that a lesson can ask for.
+public enum MemberKind: String, Hashable, Sendable, CaseIterable {
+  /// Those who vote; in a joint configuration those of the new half.
+  case voters
+  /// Those who hold the log and do not vote.
+  case learners
+  /// In a joint configuration, the voters of the old half.
+  case outgoing
 }

@@ -1,6 +1,7 @@
 import Raft
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// Groups of nodes that a lesson draws above each other, so that one sees whom they share.
 public struct LessonSets: Hashable, Sendable {
@@ -51,23 +52,20 @@ extension LessonSets {
   /// Reads what stands behind `sets`.
   static func parse(_ text: String) throws(CommandSyntaxError) -> LessonSets {
     var groups: [Group] = []
-    for part in text.split(separator: ";") {
+    for part in text.unicodeScalars.split(separator: ";") {
       guard let colon = part.firstIndex(of: ":") else { throw CommandSyntaxError("a group has no name", expected: usage) }
-      let name = Scenario.trimmed(String(part[..<colon]))
-      let members = Scenario.trimmed(String(part[part.index(after: colon)...]))
-      let nodes = members.split(separator: " ").map { NodeID($0.hasPrefix("S") ? $0.dropFirst() : $0) }
-      if !nodes.isEmpty && !nodes.contains(nil) {
-        groups.append(Group(name: name, query: nil, nodes: Set(nodes.compactMap(\.self))))
+      let name = SourceText.trimmed(part[..<colon])
+      let members = SourceText.trimmed(part[part.index(after: colon)...])
+      if let nodes: Set<NodeID> = LessonClaim.nodes(in: members, acceptingNumbers: true) {
+        groups.append(Group(name: name, query: nil, nodes: nodes))
       } else {
         groups.append(Group(name: name, query: try LessonQuery.parse(members), nodes: []))
       }
     }
-    if groups.count < 2 { throw CommandSyntaxError("one group overlaps with nothing", expected: usage) }
+    if groups.count < 2 { throw CommandSyntaxError("sets needs at least two groups", expected: usage) }
     return LessonSets(groups: groups)
   }
 
   /// The nodes that an answer names, such as `S1, S2 and S4`.
-  static func nodes(in answer: String) -> Set<NodeID> {
-    Set(answer.split { !$0.isLetter && !$0.isNumber }.filter { $0.hasPrefix("S") }.compactMap { NodeID($0.dropFirst()) })
-  }
+  static func nodes(in answer: String) -> Set<NodeID> { LessonClaim.nodes(in: answer) ?? [] }
 }

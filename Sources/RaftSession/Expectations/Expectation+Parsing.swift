@@ -1,17 +1,42 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 extension Expectation {
-  /// The words with which a claim begins.
-  static let firstWords = [
-    "committed", "not", "leader", "role", "term", "up", "down", "slot", "log", "applied", "value", "read", "delays", "messages",
-    "fast-track", "violation", "members", "commit", "progress", "unanswered",
+  /// The syntax and meaning of each claim, for completion and the manual.
+  package static let forms: [(usage: String, help: String)] = [
+    (
+      "committed INDEX|any VALUE [at NODE|all] [fast|classic]",
+      "the value is committed at the index. With at, those nodes know it. fast or classic names the track that committed it first"
+    ),
+    ("not CLAIM", "the claim does not hold"),
+    ("leader NODE|none", "the node is the leader of the highest term"),
+    ("role NODE ROLE", "the node is a leader, follower, candidate or pre-candidate"),
+    ("term NODE TERM", "the node is in that term"),
+    ("up NODE", "the node is running"),
+    ("down NODE", "the node has crashed"),
+    ("slot NODE INDEX VALUE|none", "the node has self-approved the value at the index"),
+    ("log NODE TEXT", "the node's log looks like that: [x1] is leader-approved, (x1) self-approved, = and ! committed classic and fast"),
+    ("applied NODE INDEX", "that is the node's applied index"),
+    ("value NODE KEY VALUE|none", "the node's key-value store holds the value"),
+    ("read NODE KEY VALUE|none", "the node's last read of the key returned the value"),
+    ("delays [everywhere] COUNT", "the newest proposal committed after that many message delays, at the leader or at every running node"),
+    ("messages COUNT [KIND] [from NODE] [to NODE]", "that many matching messages are in flight"),
+    ("fast-track open|closed", "the leader's fast track is in that state"),
+    ("violation NAME", "the safety property has been broken"),
+    ("members NODE NODE …", "the other nodes listed are the voters in the first node's configuration (its incoming half, if joint)"),
+    ("commit NODE INDEX", "that is the node's commit index on the classic track"),
+    ("progress NODE INDEX", "that is the leader's match index for the node"),
+    ("unanswered NODE KEY", "a read of the key is pending at the node"),
   ]
 
+  static let firstWords: [String] = forms.map { String($0.usage.prefix { $0 != " " }) }
+
   /// Reads the words behind `expect`.
-  static func read(from reader: inout TokenReader) throws(CommandSyntaxError) -> Expectation {
+  static func read(from reader: inout TokenReader, depth: Int = 0) throws(CommandSyntaxError) -> Expectation {
     if reader.take("not") {
-      guard reader.take("committed") else { return .not(try read(from: &reader)) }
+      if depth == InputLimits.nesting { throw CommandSyntaxError("too many negations", expected: "at most \(InputLimits.nesting)") }
+      guard reader.take("committed") else { return .not(try read(from: &reader, depth: depth + 1)) }
       return .committed(try CommitExpectation.read(isNegated: true, from: &reader))
     }
     if reader.take("committed") { return .committed(try CommitExpectation.read(isNegated: false, from: &reader)) }
@@ -31,6 +56,7 @@ extension Expectation {
     if reader.take("term") { return .term(try reader.node(), Term(try reader.number("a term"))) }
     if reader.take("members") {
       let node = try reader.node()
+      reader.split()
       var voters: [NodeID] = []
       repeat { voters.append(try reader.nodeID()) } while !reader.isAtEnd
       return .members(node, voters.sorted())
@@ -41,7 +67,7 @@ extension Expectation {
     if reader.take("up") { return .alive(try reader.node(), true) }
     if reader.take("down") { return .alive(try reader.node(), false) }
     if reader.take("slot") { return .slot(try reader.node(), try reader.index(), try reader.textOrNone("a value or none")) }
-    if reader.take("log") { return .log(try reader.node(), try reader.text("a log in quotes, such as \"[·1]= (a1)\"")) }
+    if reader.take("log") { return .log(try reader.node(), try log(from: &reader)) }
     if reader.take("applied") { return .applied(try reader.node(), LogIndex(try reader.number("an index"))) }
     if reader.take("value") {
       return .value(try reader.node(), key: try reader.text("a key"), value: try reader.textOrNone("a value or none"))
@@ -49,7 +75,19 @@ extension Expectation {
     if reader.take("read") {
       return .read(try reader.node(), key: try reader.text("a key"), value: try reader.textOrNone("a value or none"))
     }
-    throw reader.unexpected("\(firstWords.dropLast().joined(separator: ", ")) or \(firstWords.last ?? "")")
+    throw reader.unexpected("a claim such as committed, leader, role or log (see fastraft manual)")
+  }
+
+  /// A log in quotes, or pasted from the screen as the rest of the line.
+  private static func log(from reader: inout TokenReader) throws(CommandSyntaxError) -> String {
+    guard let first: String = reader.keyword else {
+      guard let token: Token = reader.next() else { throw reader.unexpected("a log, such as [·1]= (a1)") }
+      return token.text
+    }
+    guard first.isEmpty || first.hasPrefix("[") || first.hasPrefix("(") else { return try reader.text("a log") }
+    var cells: [String] = []
+    while let token: Token = reader.next() { cells.append(token.text) }
+    return cells.joined(separator: " ")
   }
 
   private static func messages(from reader: inout TokenReader) throws(CommandSyntaxError) -> Expectation {

@@ -28,7 +28,9 @@ extension Expectation: CustomStringConvertible {
   }
 
   /// A value that may be called `none` without meaning that there is none.
-  private func claimed(_ value: String) -> String { value == "none" ? "\"none\"" : quoted(value) }
+  private func claimed(_ value: String) -> String {
+    ["none", "nothing"].contains(Token(value).keyword) && quoted(value) == value ? "\"\(value)\"" : quoted(value)
+  }
 }
 
 extension CommitExpectation: CustomStringConvertible {

@@ -1,6 +1,6 @@
 /// Bytes in letters that survive chat windows, addresses and shells: base64 with `-` and `_`, without padding (RFC 4648, section 5).
 enum Base64URL {
-  private static let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
+  static let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
 
   package static func text(of bytes: [UInt8]) -> String {
     var text: [UInt8] = []

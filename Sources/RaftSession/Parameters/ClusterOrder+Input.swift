@@ -19,7 +19,7 @@ extension ClusterOrder {
     case .campaign(let node): self = .node(node, .campaign)
     case .transfer(let node): self = .node(node, .transfer)
     case .propose(let node, let value): self = .node(node, .propose(value))
-    case .put(let node, let key, let value) where !key.contains(" "): self = .node(node, .put(key: key, value: value))
+    case .put(let node, let key, let value) where !key.unicodeScalars.contains(" "): self = .node(node, .put(key: key, value: value))
     // Whatever else is refused by its name, so a new verb never reaches a real node by accident.
     default: return nil
     }

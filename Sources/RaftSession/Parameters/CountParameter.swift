@@ -1,16 +1,17 @@
 import RaftSimulation
+import TextFormats
 
 /// `[COUNT]`: how often; once where nothing is said. An input holds nothing of it, there are as many.
 package struct CountParameter: InputParameter {
   /// No more than this at once, so that a slip of the finger does not run for hours.
-  static let countMax = 100_000
+  static let countMax: Int = InputLimits.count
 
   package var usage: String { "[COUNT]" }
   package var words: [WordKind] { [.count] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Int {
-    if reader.isAtEnd || reader.keyword == OptionalNodeParameter.word || reader.keyword == UntilParameter.word { return 1 }
-    return try reader.number("a count (1 to \(Self.countMax))", in: 1...Self.countMax)
+    if reader.isAtEnd || ["", "on", OptionalNodeParameter.word, UntilParameter.word].contains(reader.keyword) { return 1 }
+    return try reader.number("a count (1 to \(Self.countMax))", in: 1...Self.countMax, units: ["times", "ticks", "steps", "events", "x"])
   }
 
   package func text(_ written: Int) -> String { written == 1 ? "" : "\(written)" }

@@ -6,17 +6,11 @@ package struct CrashPointParameter: InputParameter {
   package var words: [WordKind] { [.words(["before", "after"]), .words(["write"])] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> CrashPoint {
-    if reader.isAtEnd { return .now }
-    let point: CrashPoint
-    if reader.take("before") {
-      point = .beforeWrite
-    } else if reader.take("after") {
-      point = .afterWrite
-    } else {
-      throw reader.unexpected("before write, after write, or the end of the line")
-    }
-    guard reader.take("write") else { throw reader.unexpected("write") }
-    return point
+    if reader.isAtEnd || reader.keyword == "" { return .now }
+    if reader.take("before-write") { return .beforeWrite }
+    if reader.take("after-write") { return .afterWrite }
+    let hasTime: Bool = reader.take("before") || reader.take("after")
+    throw reader.unexpected(hasTime ? "write" : "before write, after write, or the end of the line")
   }
 
   package func text(_ written: CrashPoint) -> String {

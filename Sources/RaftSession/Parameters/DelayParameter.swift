@@ -11,7 +11,7 @@ package struct DelayParameter: InputParameter {
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> UInt64 {
     guard reader.take("by") else { throw reader.unexpected("by and a number of milliseconds") }
     let countMax = CountParameter.countMax
-    return UInt64(try reader.number("milliseconds (1 to \(countMax))", in: 1...countMax)) * 1000
+    return try reader.duration("milliseconds (1 to \(countMax))", unit: 1000, in: 1...UInt64(countMax)) * 1000
   }
 
   package func text(_ written: UInt64) -> String { "by \(written / 1000)" }

@@ -8,10 +8,10 @@ package struct JointChangeParameter: InputParameter {
   package var words: [WordKind] { [.words(MemberChange.Kind.allCases.map(\.rawValue)), .node] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> JointChange {
+    reader.split()
     var changes: [MemberChange] = []
     while changes.count < ClusterSettings.nodeCountMax, let keyword = reader.keyword {
-      let kind = MemberChange.Kind(rawValue: keyword)
-      if let kind { _ = reader.take(kind.rawValue) }
+      let kind = MemberChange.Kind.allCases.first { reader.take($0.rawValue) }
       guard let kind = kind ?? changes.last.flatMap({ keyword.last?.isNumber == true ? $0.kind : nil }) else { break }
       changes.append(MemberChange(kind: kind, node: try reader.nodeID()))
     }

@@ -8,7 +8,7 @@ package struct MillisecondsParameter: InputParameter {
   package var words: [WordKind] { [.count] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> UInt64 {
-    UInt64(try reader.number("milliseconds (0 to \(Self.millisecondsMax))", in: 0...Self.millisecondsMax)) * 1000
+    try reader.duration("milliseconds (0 to \(Self.millisecondsMax))", unit: 1000, in: 0...UInt64(Self.millisecondsMax)) * 1000
   }
 
   package func text(_ written: UInt64) -> String { "\(written / 1000)" }

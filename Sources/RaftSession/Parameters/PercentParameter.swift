@@ -8,11 +8,7 @@ package struct PercentParameter: InputParameter {
   package var words: [WordKind] { [.count] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Int {
-    guard let word = reader.keyword, let percent = Int(word.hasSuffix("%") ? String(word.dropLast()) : word),
-      (0...percentMax).contains(percent)
-    else { throw reader.unexpected("a percentage (0 to \(percentMax))") }
-    _ = reader.next()
-    return percent
+    try reader.number("a percentage (0 to \(percentMax))", in: 0...percentMax, units: ["%", "percent"])
   }
 
   package func text(_ written: Int) -> String { "\(written)" }

@@ -8,12 +8,13 @@ package struct RecordedStepParameter: InputParameter {
   package var words: [WordKind] { [.value] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> RecordedStep {
-    let text = try reader.text("a recorded step")
+    // A step can hold a whole node, so the limit on values does not apply.
+    guard let text: String = reader.next()?.text else { throw reader.unexpected("a recorded step") }
     if let bytes = Base64URL.bytes(of: text) {
       var reader = ByteReader(bytes)
       if let step = RecordedStep(reading: &reader), reader.isAtEnd { return step }
     }
-    throw CommandSyntaxError("this is no recorded step", expected: "one that the program has written")
+    throw CommandSyntaxError("invalid recorded step", expected: "one that fastraft wrote")
   }
 
   package func text(_ written: RecordedStep) -> String {

@@ -8,18 +8,14 @@ package struct SettingParameter: InputParameter {
   }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> NodeSetting {
-    guard let word = reader.keyword, let setting = Self.setting(word) else { throw reader.unexpected("a setting, such as prevote=on") }
-    _ = reader.next()
-    return setting
-  }
-
-  private static func setting(_ word: String) -> NodeSetting? {
-    let parts = word.split(separator: "=", omittingEmptySubsequences: false).map(String.init)
-    guard parts.count == 2, let position = NodeSetting.words.firstIndex(of: parts[0]) else { return nil }
-    let name = NodeSetting.Name.allCases[position]
-    let isSwitch = NodeSetting(name, 0).isSwitch
-    guard let value = isSwitch ? ["off": 0, "on": 1][parts[1]] : Int(parts[1]) else { return nil }
-    return NodeSetting.range(of: name).contains(value) ? NodeSetting(name, value) : nil
+    reader.split(at: "=:")
+    guard let position: Int = NodeSetting.words.firstIndex(where: { reader.take($0) }) else {
+      throw reader.unexpected("a setting, such as prevote=on")
+    }
+    let name: NodeSetting.Name = NodeSetting.Name.allCases[position]
+    if NodeSetting(name, 0).isSwitch { return NodeSetting(name, try ChoiceParameter<Bool>.onOff.parse(&reader) ? 1 : 0) }
+    let range: ClosedRange<Int> = NodeSetting.range(of: name)
+    return NodeSetting(name, try reader.number("a number from \(range.lowerBound) to \(range.upperBound)", in: range))
   }
 
   package func text(_ written: NodeSetting) -> String { written.text }

@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 extension Run {
   /// Carries out a line of the command language; an empty one does nothing.
@@ -14,7 +15,11 @@ extension Run {
       throw CommandFailure(.syntax, error.description)
     }
     guard let command else { return PerformResult() }
-    return try perform(command)
+    var result: PerformResult = try perform(command)
+    if let warning: String = command.warnings.first {
+      result.note = ["warning: \(warning)", result.note].compactMap(\.self).joined(separator: ". ")
+    }
+    return result
   }
 
   /// Carries out a command: none, one or many events.
@@ -29,7 +34,7 @@ extension Run {
       return PerformResult(eventCount: cursor - before, note: note)
     case .inputs(let meant):
       let inputs = try meant(self)
-      let waitingCountMax = max(Self.waitingCountMax, cluster.waitingCount)
+      let waitingCountMax = max(InputLimits.waitingMessages, cluster.waitingCount)
       for (count, input) in inputs.enumerated() {
         if cluster.waitingCount > waitingCountMax {
           let reason = "\(cluster.waitingCount) messages and writes wait. play lets them arrive while the clocks tick"
@@ -40,7 +45,4 @@ extension Run {
       return PerformResult(eventCount: inputs.count, note: inputs.count == 1 ? nil : counted(inputs.count, "event"))
     }
   }
-
-  /// No command piles up more than this. Each tick looks at all of it, so `tick 100000` would take hours.
-  private static let waitingCountMax = 10_000
 }

@@ -18,7 +18,9 @@ extension Run {
     let isNewWord = line.last == " " || line.isEmpty
     guard let name = words.first, words.count > 1 || isNewWord else {
       let start = words.first ?? ""
-      return Verbs.all.filter { $0.name.hasPrefix(start) }.map { Suggestion(text: $0.name + " ", help: "\($0.usage) – \($0.help)") }
+      return Verbs.all.filter { $0.name.hasPrefix(start.lowercased()) }.map {
+        Suggestion(text: $0.name + " ", help: "\($0.usage) – \($0.help)")
+      }
     }
     guard let verb = Verbs.named(name) else { return [] }
     let done = isNewWord ? words : Array(words.dropLast())

@@ -8,7 +8,12 @@ extension Run {
   /// - Throws: ``CommandFailure`` for a line that is no command, or that real nodes cannot obey.
   package func orders(for line: String) throws(CommandFailure) -> [ClusterOrder]? {
     // The nodes know better than this run whether they are down or cut off, so they are asked in any case.
-    if !line.contains(where: "\"#".contains), let order = ClusterOrder(namingLeader(in: line)) {
+    let canonical: String? = (try? Command.parse(line))?.description
+    // The nodes' own grammar knows neither quotes nor comments.
+    let candidates: [String] = [line, canonical].compactMap(\.self).filter {
+      !$0.unicodeScalars.contains(where: "\"#“”„‘‚".unicodeScalars.contains)
+    }
+    if let order: ClusterOrder = candidates.lazy.compactMap({ ClusterOrder(namingLeader(in: $0)) }).first {
       if let stranger = order.namedNodes.first(where: { cluster.node($0) == nil }) {
         throw CommandFailure(.impossible, "there is no \(nodeName(stranger))")
       }

@@ -34,8 +34,8 @@ extension Run {
     case .unanswered(let selector, let key): return try checkUnanswered(selector, key)
     case .slot(let selector, let index, let tag): return checkSlot(try node(selector), index, tag)
     case .log(let selector, let text):
-      let found = cluster.logText(of: try node(selector))
-      return .when(found == text, "its log is \(quoted(found))")
+      let node: SimulatedNode = try node(selector)
+      return .when(PrintedForms.log(text, is: node, in: cluster), "its log is \(quoted(cluster.logText(of: node)))")
     case .applied(let selector, let index):
       let found = try node(selector).application.appliedIndex
       return .when(found == index, "it has applied \(found)")
@@ -98,6 +98,7 @@ extension Run {
   private func checkSlot(_ node: SimulatedNode, _ index: LogIndex, _ tag: String?) -> ExpectationOutcome {
     let slots = node.raft?.replica.slots.entries ?? node.disk.slots
     let found = slots.first { $0.index == index }.map { EntryValue($0).tag }
+    if let found, let tag, PrintedForms.value(tag, is: found) { return .holds("slot \(index) holds \(quoted(found))") }
     return checkFound(found, tag, "slot \(index) holds")
   }
 
@@ -142,13 +143,19 @@ extension Run {
 
 extension Run {
   private func checkCommitted(_ claim: CommitExpectation) throws(CommandFailure) -> ExpectationOutcome {
-    let records = cluster.commits.records.filter { record in
-      claim.index.map { $0 == record.index } ?? (record.tag == claim.tag)
+    let nodes: [SimulatedNode] = try nodesThatMustKnow(claim)
+    func satisfies(_ record: CommitRecord) -> Bool {
+      PrintedForms.value(claim.tag, is: record.tag) && (claim.track == nil || record.track == claim.track)
+        && nodes.allSatisfy { knows($0, record.index) }
     }
-    var fitting = records.filter { $0.tag == claim.tag && (claim.track == nil || $0.track == claim.track) }
-    let nodes = try nodesThatMustKnow(claim)
-    fitting = fitting.filter { record in nodes.allSatisfy { knows($0, record.index) } }
-    return .when(fitting.isEmpty == claim.isNegated, seen(claim, records, nodes))
+    // A saved session has one expectation per commit, so avoid scanning the history: look up the index, or search from the newest.
+    let record: CommitRecord? =
+      if let index: LogIndex = claim.index {
+        cluster.commits[index]
+      } else {
+        cluster.commits.records.last(where: satisfies) ?? cluster.commits.records.first { PrintedForms.value(claim.tag, is: $0.tag) }
+      }
+    return .when((record.map(satisfies) ?? false) != claim.isNegated, seen(claim, record, nodes))
   }
 
   private func nodesThatMustKnow(_ claim: CommitExpectation) throws(CommandFailure) -> [SimulatedNode] {
@@ -164,8 +171,8 @@ extension Run {
     return max(frontier, node.application.appliedIndex) >= index
   }
 
-  private func seen(_ claim: CommitExpectation, _ records: [CommitRecord], _ nodes: [SimulatedNode]) -> String {
-    guard let record = records.first else {
+  private func seen(_ claim: CommitExpectation, _ record: CommitRecord?, _ nodes: [SimulatedNode]) -> String {
+    guard let record else {
       return claim.index.map { "nothing is committed at \($0)" } ?? "\(claim.tag) is not committed"
     }
     let unaware = nodes.filter { !knows($0, record.index) }.map(\.id)

@@ -1,3 +1,5 @@
+import TextFormats
+
 /// A scenario that comes with the program.
 public struct BuiltInScenario: Hashable, Sendable {
   /// The name by which it is opened, such as `fast-commit`.
@@ -22,7 +24,7 @@ public struct BuiltInScenario: Hashable, Sendable {
   }
 
   /// What it shows, in one line.
-  public var title: String { Scenario.title(of: text) }
+  public var title: String { Scenario.title(of: SourceText.lines(of: text)) }
 
   /// The scenario. Those that come with the program are all well formed; a test sees to it.
   ///

@@ -1,11 +1,10 @@
 import RaftSimulation
 
 extension Run {
-  /// The current branch, up to its end, as a scenario file that does the same again.
+  /// The whole current branch as a scenario file.
   ///
   /// - Parameters:
-  ///   - opening: commands that have done the same as the first events, and stand for them.
-  ///   - eventCount: how many events those are.
+  ///   - opening: Commands that replace the first `eventCount` events.
   public func journalText(title: String = "", opening: [Command] = [], eventCount: Int = 0) -> String {
     var replay = self
     replay.seek(to: eventCount)
@@ -17,5 +16,30 @@ extension Run {
       steps.append(Scenario.Step(line: steps.count + 1, text: "\(command)", command: command))
     }
     return Scenario(title: title, settings: settings, steps: steps).text
+  }
+
+  /// Like ``journalText(title:opening:eventCount:)``, followed by expectations for the final leader, commits and violations. Running the
+  /// file later then fails if it no longer shows what it was saved for.
+  public func sessionText(title: String = "") -> String {
+    var end = self
+    end.seek(to: eventCount)
+    return journalText(title: title) + end.reached.map { "\(Command.expect($0))\n" }.joined()
+  }
+
+  private var reached: [Expectation] {
+    if cursor == 0 { return [] }
+    let commits = cluster.commits.records.filter { $0.request != nil }.sorted { $0.index < $1.index }
+    return [.leader(cluster.leader.map(NodeSelector.id))]
+      + commits.map { .committed(CommitExpectation(index: $0.index, tag: $0.tag, track: $0.track)) }
+      + cluster.violations.map { .violation($0.checker) }
+  }
+}
+
+extension RandomSchedule {
+  /// The schedule as a scenario file.
+  public func scenarioText(title: String) -> String {
+    var run = Run(settings: cluster.settings)
+    for input in inputs { run.act(input) }
+    return run.journalText(title: title)
   }
 }

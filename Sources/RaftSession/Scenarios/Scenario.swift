@@ -1,14 +1,12 @@
 import RaftSimulation
+import TextFormats
 
-/// A scenario: how the cluster is set up, and what is done to it and claimed about it, line by line.
+/// Cluster settings, followed by commands and expectations.
 public struct Scenario: Hashable, Sendable {
-  /// A line of the scenario.
   public struct Step: Hashable, Sendable {
-    /// Its position in the file, counted from 1.
     public var line: Int
-    /// The line as it is written.
+    /// The line as written.
     public var text: String
-    /// What it says.
     public var command: Command
 
     package init(line: Int, text: String, command: Command) {
@@ -18,77 +16,66 @@ public struct Scenario: Hashable, Sendable {
     }
   }
 
-  /// What it shows, in one line: its first comment.
+  /// The first comment.
   public var title: String
-  /// How the cluster is set up.
   public var settings: ClusterSettings
-  /// What is done, in order.
+  /// The steps in order, with `repeat` blocks expanded.
   public var steps: [Step]
+  /// The number of the `cluster` line, if there is one.
+  public var settingsLine: Int?
+  public var warnings: [FileWarning] = []
 }
 
 extension Scenario {
-  /// Reads a scenario.
-  ///
-  /// - Parameter file: the name that errors give for it.
-  /// - Throws: ``ScenarioError``, naming file, line and what was expected.
+  /// - Parameter file: The name to use in errors.
   public static func parse(_ text: String, file: String) throws(ScenarioError) -> Scenario {
-    var scenario = Scenario(title: title(of: text), settings: ClusterSettings(), steps: [])
-    var hasSettings = false
-    var blocks: [RepeatedBlock] = []
-    // A carriage return with its line feed is a single character.
-    let lines = text.split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }
-    for (position, line) in lines.map(String.init).enumerated() {
-      do throws(CommandSyntaxError) {
-        if ScenarioSettings.isSettings(line) {
-          if hasSettings { throw CommandSyntaxError("the cluster is set up a second time", expected: "one line of settings") }
-          if !scenario.steps.isEmpty { throw CommandSyntaxError("the cluster is set up too late", expected: "this line before all others") }
-          scenario.settings = try ScenarioSettings.parse(line)
-          hasSettings = true
-        } else if try RepeatedBlock.read(line, number: position + 1, &blocks, &scenario.steps) {
-          continue
-        } else if let command = try Command.parse(line) {
-          scenario.steps.append(Step(line: position + 1, text: trimmed(line), command: command))
-        }
-      } catch {
-        throw ScenarioError(file: file, line: position + 1, problem: error)
+    let lines: [String] = SourceText.lines(of: text)
+    var reader: CommandReader = CommandReader()
+    var steps: [Step] = []
+    for (number, line) in zip(1..., lines) {
+      do throws(CommandSyntaxError) { steps += try reader.read(line, number: number) } catch {
+        throw ScenarioError(file: file, line: number, problem: error)
       }
     }
-    if let open = blocks.last {
-      throw ScenarioError(
-        file: file, line: open.line, problem: CommandSyntaxError("the repeated block has no end", expected: "a line that says end"))
-    }
-    return scenario
+    if let line: Int = reader.openBlockLine { throw ScenarioError(file: file, line: line, problem: CommandReader.unclosedBlock) }
+    let warnings: [FileWarning] =
+      reader.warnings + (steps.isEmpty && reader.settingsLine == nil ? [FileWarning(line: 1, message: "the file has no commands")] : [])
+    return Scenario(title: title(of: lines), settings: reader.settings, steps: steps, settingsLine: reader.settingsLine, warnings: warnings)
   }
 
-  /// The first comment of a scenario's text.
-  static func title(of text: String) -> String {
-    text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).lazy.compactMap { comment(in: String($0)) }.first ?? ""
-  }
+  static func title(of lines: [String]) -> String { lines.lazy.compactMap(comment).first ?? "" }
 
-  private static func comment(in line: String) -> String? {
-    let text = trimmed(line)
-    guard text.hasPrefix("#") else { return nil }
-    let comment = trimmed(String(text.drop { $0 == "#" }))
+  /// The text of a non-empty comment line.
+  package static func comment(in line: String) -> String? {
+    let scalars: String.UnicodeScalarView = SourceText.trimmed(line).unicodeScalars
+    guard scalars.first == "#" else { return nil }
+    let comment: String = SourceText.trimmed(scalars.drop { $0 == "#" }.prefix { !SourceText.isRareLineBreak($0) })
     return comment.isEmpty ? nil : comment
   }
 
-  /// A line of a scenario or a lesson without the white space around it.
-  package static func trimmed(_ line: String) -> String {
-    let start = line.drop(while: \.isWhitespace)
-    guard let end = start.lastIndex(where: { !$0.isWhitespace }) else { return "" }
-    return String(start[...end])
-  }
+  package static func trimmed(_ line: String) -> String { SourceText.trimmed(line) }
 
-  /// The scenario as a file. Reading it gives the same scenario, comments aside.
+  /// The scenario as a file. Parsing it gives the same settings and commands.
   public var text: String {
-    let head = (title.isEmpty ? [] : ["# \(title)"]) + [ScenarioSettings.text(of: settings)]
-    return (head + steps.map { "\($0.command)" }).joined(separator: "\n") + "\n"
+    // A title can come from a file name, and a line break in it would start a command.
+    let comment: [String] = title.isEmpty ? [] : ["# " + SourceText.lines(of: title).joined(separator: " ")]
+    return (comment + [ScenarioSettings.text(of: settings)] + steps.map { "\($0.command)" }).joined(separator: "\n") + "\n"
   }
+}
 
-  /// The safety properties that it says will be broken.
-  var expectedViolations: [String] {
-    steps.compactMap { step in
-      if case .violation(let name)? = step.command.claim { name } else { nil }
+extension Run {
+  /// Why a scenario or lesson must stop after a step: it broke a safety property that it does not expect, or it ran for too long.
+  package func reasonToStop(expectedViolations: Set<String>) -> String? {
+    if let violation: Violation = cluster.violations.first(where: { !expectedViolations.contains($0.checker) }) {
+      return "safety property broken in event \(violation.event): \(violation)"
     }
+    return cursor > InputLimits.events ? "the run has \(cursor) events; the limit is \(InputLimits.events)" : nil
+  }
+}
+
+extension Sequence<Scenario.Step> {
+  /// The safety properties that these steps expect to be broken.
+  package var expectedViolations: Set<String> {
+    Set(compactMap { (step: Scenario.Step) -> String? in if case .violation(let name)? = step.command.claim { name } else { nil } })
   }
 }

@@ -1,10 +1,8 @@
-/// A file that is no scenario.
+/// A syntax error in a scenario or lesson.
 public struct ScenarioError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The file, as it was named.
   public var file: String
-  /// The line, counted from 1.
+  /// Starts at 1, as do all line numbers here.
   public var line: Int
-  /// What was wrong there, and what was expected.
   public var problem: CommandSyntaxError
 
   package init(file: String, line: Int, problem: CommandSyntaxError) {
@@ -13,6 +11,34 @@ public struct ScenarioError: Error, Hashable, Sendable, CustomStringConvertible 
     self.problem = problem
   }
 
-  /// `FILE:7: …; expected …`, in one line.
   public var description: String { "\(file):\(line): \(problem)" }
+}
+
+/// Where and why a scenario or lesson failed while it ran.
+public struct ScenarioFailure: Error, Hashable, Sendable, CustomStringConvertible {
+  public var file: String
+  public var line: Int
+  public var message: String
+  /// The last event before it stopped.
+  public var event: Int
+
+  package init(file: String, line: Int, message: String, event: Int) {
+    self.file = file
+    self.line = line
+    self.message = message
+    self.event = event
+  }
+
+  public var description: String { "\(file):\(line): \(message)" }
+}
+
+/// A likely mistake that does not stop a file from running.
+public struct FileWarning: Hashable, Sendable {
+  public var line: Int
+  public var message: String
+
+  package init(line: Int, message: String) {
+    self.line = line
+    self.message = message
+  }
 }

@@ -12,6 +12,7 @@ public struct ScenarioRunner: Sendable {
   /// How it ended, once it has.
   public private(set) var outcome: ScenarioOutcome?
 
+  private let expectedViolations: Set<String>
   private var next = 0
   private var expectationCount = 0
   private let tell: @Sendable (_ events: ClosedRange<Int>, Run) -> [String]
@@ -25,6 +26,7 @@ public struct ScenarioRunner: Sendable {
     self.scenario = scenario
     self.file = file
     self.tell = tell
+    expectedViolations = scenario.steps.expectedViolations
     run = Run(settings: scenario.settings)
   }
 
@@ -49,12 +51,13 @@ public struct ScenarioRunner: Sendable {
     let before = run.cursor
     let failure = perform(step)
     write(from: before + 1)
-    if let failure { return fail(step, failure) }
-    let announced = scenario.expectedViolations
-    if let violation = run.cluster.violations.first(where: { !announced.contains($0.checker) }) {
-      return fail(step, "safety property broken in event \(violation.event): \(violation)")
-    }
-    return nil
+    return (failure ?? run.reasonToStop(expectedViolations: expectedViolations)).map { fail(step, $0) }
+  }
+
+  /// Returns the output so far and clears it, so that a caller can stream a long run.
+  public mutating func takeOutput() -> [String] {
+    defer { output = [] }
+    return output
   }
 
   private mutating func perform(_ step: Scenario.Step) -> String? {
@@ -83,4 +86,10 @@ public struct ScenarioRunner: Sendable {
     outcome = failed
     return failed
   }
+}
+
+public enum ScenarioOutcome: Hashable, Sendable {
+  /// Every expectation held, and only expected safety properties were broken.
+  case passed(eventCount: Int, expectationCount: Int)
+  case failed(ScenarioFailure)
 }

@@ -1,142 +1,171 @@
 import RaftSimulation
+import TextFormats
 
-/// The settings line at the top of a scenario: `cluster nodes=5 seed=7 fast prevote`.
+/// The settings line at the top of a scenario or lesson: `cluster nodes=5 seed=7 fast prevote`.
 package enum ScenarioSettings {
-  static let usage =
-    "cluster [nodes=1…\(ClusterSettings.nodeCountMax)] [seed=N] [fast|classic] [prevote] [checkquorum] [volatile] [bootstrap] [slow-disks] "
-    + "[lease-reads] [leads-when-removed] [yields] [recorded] [election=TICKS] [heartbeat=TICKS] [tick=MICROSECONDS] [latency=MICROSECONDS] [jitter=MICROSECONDS] [learners=N] "
-    + "[message=BYTES] \(LimitSetting.usage) [break=RULE,…]"
+  /// Every setting, in the order in which it is written. The parser, the writer and the manual all use this table.
+  package static let all: [ClusterOption] = [
+    .number("nodes", 1...ClusterSettings.nodeCountMax, \.nodeCount, isAlwaysWritten: true, "The number of voters."),
+    .seed,
+    .flag("fast", \.fastPath, "Fast Raft. This is the default."),
+    .flag("classic", \.fastPath, sets: false, "Classic Raft, without the fast track."),
+    .flag("prevote", \.preVote, "A node holds a pre-vote before it increases its term."),
+    .flag("checkquorum", \.checkQuorum, "A leader steps down when it loses contact with a quorum."),
+    .flag("volatile", \.isApplicationDurable, sets: false, "After a crash the application restarts from the latest snapshot."),
+    .flag("bootstrap", \.bootstrap, "The initial members are added by log entries."),
+    .flag("slow-disks", \.hasSlowDisks, "Writes are asynchronous: each completes in an event of its own."),
+    .flag("lease-reads", \.readsByLease, "Leaders serve reads under a lease. Needs `checkquorum`."),
+    .flag("leads-when-removed", \.leadsWhenRemoved, "A removed leader does not step down."),
+    .flag("yields", \.yieldsUnderContention, "Proposers back off to the classic track under contention."),
+    .flag("recorded", \.isRecorded, "The run comes from recordings of real nodes."),
+    .number("election", 2...1000, \.electionTicks, units: ticks, "The election timeout, in ticks."),
+    .number("heartbeat", 1...999, \.heartbeatTicks, units: ticks, "The heartbeat interval, in ticks."),
+    .duration("tick", 1...60_000_000, \.tickMicroseconds, "The length of a tick."),
+    .duration("latency", 0...60_000_000, \.latencyMicroseconds, "The minimum time that a message takes."),
+    .duration("jitter", 0...60_000_000, \.jitterMicroseconds, "The maximum random delay added to the latency."),
+    .number("learners", 0...ClusterSettings.nodeCountMax - 1, \.learnerCount, "The number of initial learners."),
+    .number("message", 0...1 << 30, \.messageBytesMax, units: bytes, "The maximum bytes of entries in an append."),
+    .number("window", 1...1 << 16, \.limits.fastWindow, "How far beyond its log a node accepts fast proposals."),
+    .number("proposals", 1...1 << 16, \.limits.fastProposalsMax, "The maximum pending fast proposals of a node."),
+    .number("repeats", 1...1 << 16, \.limits.fastVoteRepeatsMax, "How many earlier votes a fast vote repeats."),
+    .number("decide", 1...1000, \.limits.fastDecisionTicks, units: ticks, "How many ticks a leader waits for a fast quorum."),
+    .number("resend", 1...1000, \.limits.fastRetransmitTicks, units: ticks, "The ticks before a fast proposal is resent."),
+    .number("backoff", 1...1000, \.limits.fastBackOffTicksMax, units: ticks, "The maximum backoff after contention, in ticks."),
+    .number("inflight", 1...1 << 16, \.limits.inflightMessagesMax, "The maximum unacknowledged appends per follower."),
+    .number("inflight-bytes", 0...1 << 30, \.limits.inflightBytesMax, units: bytes, "The same in bytes; 0 is unlimited."),
+    .number("uncommitted", 0...1 << 30, \.limits.uncommittedBytesMax, units: bytes, "The maximum uncommitted bytes; 0 is unlimited."),
+    .mutants,
+  ]
 
-  /// Whether a line is the settings line.
-  package static func isSettings(_ line: String) -> Bool {
-    line.split(whereSeparator: \.isWhitespace).first == "cluster"
+  private static let ticks: [String] = ["ticks"]
+  private static let bytes: [String] = ["bytes"]
+
+  package static func parse(_ line: String) throws(CommandSyntaxError) -> ClusterSettings { try parse(try Token.words(of: line)) }
+
+  /// - Parameter words: The whole line, including `cluster`.
+  static func parse(_ words: [Token]) throws(CommandSyntaxError) -> ClusterSettings {
+    var reader: TokenReader = TokenReader(words.dropFirst().map { Token($0.text) })
+    reader.split(at: "=,;:")
+    var settings: ClusterSettings = ClusterSettings()
+    var seen: Set<String> = []
+    while let word: String = reader.remainingWords.first {
+      guard let option: ClusterOption = all.first(where: { reader.take($0.name) }) else {
+        throw CommandSyntaxError(
+          "unknown setting \(SourceText.excerpt(word))", expected: "a setting such as nodes=5, seed=1 or classic (see fastraft manual)",
+          suggestion: Keyword.suggestion(for: word, in: all.map(\.name)))
+      }
+      guard seen.insert(option.name).inserted else {
+        let hint: String = option.name == "break" ? "; break=M4,M8 names several rules" : ""
+        throw CommandSyntaxError("\(option.name) is given twice on one line", expected: "each setting once\(hint)")
+      }
+      try option.read(&reader, &settings)
+    }
+    if seen.isSuperset(of: ["fast", "classic"]) { throw CommandSyntaxError("fast and classic on one line", expected: "one of them") }
+    try validate(settings)
+    return settings
   }
 
-  /// Reads the line.
-  package static func parse(_ line: String) throws(CommandSyntaxError) -> ClusterSettings {
-    var settings = ClusterSettings()
-    let words = try Token.words(of: line).dropFirst().map(\.text)
-    if words.contains("fast") && words.contains("classic") {
-      throw CommandSyntaxError(
-        "fast and classic on one line", expected: "one of them: the fast track is on or off for a cluster's whole life")
-    }
-    try requireOnce(words.map { $0.split(separator: "=", omittingEmptySubsequences: false).first.map(String.init) ?? $0 })
-    for word in words { try apply(word, to: &settings) }
+  private static func validate(_ settings: ClusterSettings) throws(CommandSyntaxError) {
     if settings.electionTicks <= settings.heartbeatTicks {
       throw CommandSyntaxError(
         "election=\(settings.electionTicks) is not longer than heartbeat=\(settings.heartbeatTicks)", expected: "a longer election timeout")
     }
     if settings.nodeCount + settings.learnerCount > ClusterSettings.nodeCountMax {
       throw CommandSyntaxError(
-        "learners=\(settings.learnerCount) behind nodes=\(settings.nodeCount)", expected: "at most \(ClusterSettings.nodeCountMax) together"
-      )
+        "nodes=\(settings.nodeCount) plus learners=\(settings.learnerCount) is too many",
+        expected: "at most \(ClusterSettings.nodeCountMax) together")
     }
     if settings.bootstrap && settings.learnerCount > 0 {
-      throw CommandSyntaxError(
-        "learners=\(settings.learnerCount) cannot be founding members", expected: "bootstrap without learners; they are added by: learner N"
-      )
+      throw CommandSyntaxError("bootstrap cannot create learners", expected: "no learners setting; add them later with: learner NODE")
     }
     if settings.readsByLease && !settings.checkQuorum {
-      throw CommandSyntaxError(
-        "lease-reads without checkquorum", expected: "checkquorum too: a leader has a lease only if it checks its quorum")
+      throw CommandSyntaxError("lease-reads without checkquorum", expected: "checkquorum too, because the lease depends on it")
     }
-    let (inflight, message) = (settings.limits.inflightBytesMax, settings.messageBytesMax)
+    let (inflight, message): (Int, UInt64) = (settings.limits.inflightBytesMax, settings.messageBytesMax)
     if inflight != 0 && UInt64(inflight) < message {
       throw CommandSyntaxError(
-        "inflight-bytes=\(inflight) is less than message=\(message)",
-        expected: "inflight-bytes=0, or room for a message: at least \(message)"
-      )
-    }
-    return settings
-  }
-
-  /// Which of two would count is for nobody to guess.
-  private static func requireOnce(_ names: [String]) throws(CommandSyntaxError) {
-    guard let name = names.indices.first(where: { names[..<$0].contains(names[$0]) }).map({ names[$0] }) else { return }
-    let several = name == "break" ? "; break=M4,M8 names several rules" : ""
-    throw CommandSyntaxError("\(name) is given twice on one line", expected: "each setting once\(several)")
-  }
-
-  private static func apply(_ word: String, to settings: inout ClusterSettings) throws(CommandSyntaxError) {
-    switch word {
-    case "fast": settings.fastPath = true
-    case "classic": settings.fastPath = false
-    case "prevote": settings.preVote = true
-    case "checkquorum": settings.checkQuorum = true
-    case "volatile": settings.isApplicationDurable = false
-    case "bootstrap": settings.bootstrap = true
-    case "slow-disks": settings.hasSlowDisks = true
-    case "lease-reads": settings.readsByLease = true
-    case "leads-when-removed": settings.leadsWhenRemoved = true
-    case "yields": settings.yieldsUnderContention = true
-    case "recorded": settings.isRecorded = true
-    default:
-      let parts = word.split(separator: "=", omittingEmptySubsequences: false).map(String.init)
-      guard parts.count == 2 else { throw CommandSyntaxError("unknown setting \"\(word)\"", expected: usage) }
-      try apply(parts[0], parts[1], to: &settings)
+        "inflight-bytes=\(inflight) is less than message=\(message)", expected: "inflight-bytes=0, or at least \(message)")
     }
   }
 
-  private static func apply(_ name: String, _ value: String, to settings: inout ClusterSettings) throws(CommandSyntaxError) {
-    switch name {
-    case "nodes": settings.nodeCount = try number(name, value, 1...ClusterSettings.nodeCountMax)
-    case "seed":
-      guard let seed = UInt64(value) else { throw CommandSyntaxError("seed=\(value)", expected: "seed=0 to seed=\(UInt64.max)") }
-      settings.seed = seed
-    case "learners": settings.learnerCount = try number(name, value, 0...ClusterSettings.nodeCountMax - 1)
-    case "message": settings.messageBytesMax = UInt64(try number(name, value, 0...1 << 30))
-    case "break": settings.mutants = try mutants(value)
-    case "election": settings.electionTicks = try number(name, value, 2...1000)
-    case "heartbeat": settings.heartbeatTicks = try number(name, value, 1...999)
-    case "tick": settings.tickMicroseconds = UInt64(try number(name, value, 1...60_000_000))
-    case "latency": settings.latencyMicroseconds = UInt64(try number(name, value, 0...60_000_000))
-    case "jitter": settings.jitterMicroseconds = UInt64(try number(name, value, 0...60_000_000))
-    default:
-      guard let limit = LimitSetting.named(name) else { throw CommandSyntaxError("unknown setting \"\(name)\"", expected: usage) }
-      settings.limits[keyPath: limit.field] = try number(name, value, limit.range)
-    }
-  }
-
-  private static func mutants(_ value: String) throws(CommandSyntaxError) -> [Mutant] {
-    var mutants: [Mutant] = []
-    for name in value.split(separator: ",", omittingEmptySubsequences: false) {
-      guard let mutant = Mutant.named(String(name)) else {
-        throw CommandSyntaxError("break=\(value)", expected: "one of \(Mutant.all.map(\.name).joined(separator: " "))")
-      }
-      mutants.append(mutant)
-    }
-    return mutants
-  }
-
-  private static func number(_ name: String, _ value: String, _ range: ClosedRange<Int>) throws(CommandSyntaxError) -> Int {
-    guard let number = Int(value), range.contains(number) else {
-      throw CommandSyntaxError("\(name)=\(value)", expected: "\(name)=\(range.lowerBound) to \(name)=\(range.upperBound)")
-    }
-    return number
-  }
-
-  /// The line that says the same as the settings.
+  /// The line for these settings. Most defaults are left out.
   package static func text(of settings: ClusterSettings) -> String {
-    let usual = ClusterSettings()
-    var words = ["cluster", "nodes=\(settings.nodeCount)", "seed=\(settings.seed)", settings.fastPath ? "fast" : "classic"]
-    if settings.preVote { words.append("prevote") }
-    if settings.checkQuorum { words.append("checkquorum") }
-    if !settings.isApplicationDurable { words.append("volatile") }
-    if settings.bootstrap { words.append("bootstrap") }
-    if settings.hasSlowDisks { words.append("slow-disks") }
-    if settings.readsByLease { words.append("lease-reads") }
-    if settings.leadsWhenRemoved { words.append("leads-when-removed") }
-    if settings.yieldsUnderContention { words.append("yields") }
-    if settings.isRecorded { words.append("recorded") }
-    if settings.electionTicks != usual.electionTicks { words.append("election=\(settings.electionTicks)") }
-    if settings.heartbeatTicks != usual.heartbeatTicks { words.append("heartbeat=\(settings.heartbeatTicks)") }
-    if settings.tickMicroseconds != usual.tickMicroseconds { words.append("tick=\(settings.tickMicroseconds)") }
-    if settings.latencyMicroseconds != usual.latencyMicroseconds { words.append("latency=\(settings.latencyMicroseconds)") }
-    if settings.jitterMicroseconds != usual.jitterMicroseconds { words.append("jitter=\(settings.jitterMicroseconds)") }
-    if settings.learnerCount != usual.learnerCount { words.append("learners=\(settings.learnerCount)") }
-    if settings.messageBytesMax != usual.messageBytesMax { words.append("message=\(settings.messageBytesMax)") }
-    words += LimitSetting.words(for: settings.limits)
-    if !settings.mutants.isEmpty { words.append("break=\(settings.mutants.names)") }
-    return words.joined(separator: " ")
+    (["cluster"] + all.compactMap { $0.text(settings) }).joined(separator: " ")
   }
+}
+
+/// One setting of the `cluster` line.
+package struct ClusterOption: Sendable {
+  package let name: String
+  /// The syntax, such as `nodes=1…9`.
+  package let usage: String
+  package let help: String
+  /// Reads what follows the name.
+  fileprivate let read: @Sendable (inout TokenReader, inout ClusterSettings) throws(CommandSyntaxError) -> Void
+  /// The word to write, or nil to leave the setting out.
+  fileprivate let text: @Sendable (ClusterSettings) -> String?
+}
+
+extension ClusterOption {
+  /// A word that sets a field to `value`. It may be followed by `on` or `off`.
+  fileprivate static func flag(
+    _ name: String, _ field: WritableKeyPath<ClusterSettings, Bool> & Sendable, sets value: Bool = true, _ help: String
+  ) -> ClusterOption {
+    ClusterOption(
+      name: name, usage: name, help: help,
+      read: { reader, settings throws(CommandSyntaxError) in
+        settings[keyPath: field] = reader.take("on") || !reader.take("off") ? value : !value
+      },
+      text: { $0[keyPath: field] == value ? name : nil })
+  }
+
+  fileprivate static func number<Number: FixedWidthInteger & Sendable>(
+    _ name: String, _ range: ClosedRange<Int>, _ field: WritableKeyPath<ClusterSettings, Number> & Sendable, units: [String] = [],
+    isAlwaysWritten: Bool = false, _ help: String
+  ) -> ClusterOption {
+    let usual: Number = ClusterSettings()[keyPath: field]
+    return ClusterOption(
+      name: name, usage: "\(name)=\(range.lowerBound)…\(range.upperBound)", help: "\(help) Default: \(usual).",
+      read: { reader, settings throws(CommandSyntaxError) in
+        let expected: String = "\(name)=\(range.lowerBound) to \(name)=\(range.upperBound)"
+        settings[keyPath: field] = Number(try reader.number(expected, in: range, units: units))
+      },
+      text: { isAlwaysWritten || $0[keyPath: field] != usual ? "\(name)=\($0[keyPath: field])" : nil })
+  }
+
+  fileprivate static func duration(
+    _ name: String, _ range: ClosedRange<UInt64>, _ field: WritableKeyPath<ClusterSettings, UInt64> & Sendable, _ help: String
+  ) -> ClusterOption {
+    let usual: UInt64 = ClusterSettings()[keyPath: field]
+    return ClusterOption(
+      name: name, usage: "\(name)=MICROSECONDS", help: "\(help) Default: \(usual).",
+      read: { reader, settings throws(CommandSyntaxError) in
+        let expected: String = "\(range.lowerBound) to \(range.upperBound) microseconds, or a unit as in \(name)=80ms"
+        settings[keyPath: field] = try reader.duration(expected, unit: 1, in: range)
+      },
+      text: { $0[keyPath: field] != usual ? "\(name)=\($0[keyPath: field])" : nil })
+  }
+
+  fileprivate static let seed: ClusterOption = ClusterOption(
+    name: "seed", usage: "seed=NUMBER", help: "Determines every random choice. Default: \(ClusterSettings().seed).",
+    read: { reader, settings throws(CommandSyntaxError) in
+      guard let seed: UInt64 = reader.keyword.flatMap({ UInt64($0) }) else { throw reader.unexpected("seed=0 to seed=\(UInt64.max)") }
+      _ = reader.next()
+      settings.seed = seed
+    },
+    text: { "seed=\($0.seed)" })
+
+  fileprivate static let mutants: ClusterOption = ClusterOption(
+    name: "break", usage: "break=RULE,…", help: "Switches safety rules off, such as `M8`.",
+    read: { reader, settings throws(CommandSyntaxError) in
+      while let mutant: Mutant = reader.keyword.flatMap(Mutant.named) {
+        settings.mutants.append(mutant)
+        _ = reader.next()
+      }
+      guard settings.mutants.isEmpty else { return }
+      throw CommandSyntaxError(
+        "unknown rule \(SourceText.excerpt(reader.keyword ?? ""))", expected: "a rule such as M8 (fastraft mutants --list)",
+        suggestion: Keyword.suggestion(for: reader.keyword ?? "", in: Mutant.all.flatMap { [$0.name, $0.fault] }))
+    },
+    text: { $0.mutants.isEmpty ? nil : "break=\($0.mutants.names)" })
 }

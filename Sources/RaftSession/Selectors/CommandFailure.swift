@@ -1,20 +1,16 @@
-/// Why a command did not do what it says.
+/// Why a command failed.
 public struct CommandFailure: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The sort of failure.
   public enum Kind: Hashable, Sendable {
-    /// The line is no command.
     case syntax
-    /// The command cannot be carried out in this state; nothing happened.
+    /// The command does not apply in the current state. Nothing changed.
     case impossible
-    /// What was claimed is not so.
     case expectation
-    /// The cluster did not come to rest; what it did stands.
+    /// The cluster did not become idle. The events so far remain in the run.
     case unsettled
   }
 
-  /// The sort of failure.
   public var kind: Kind
-  /// What was wrong, in one line.
+  /// One line.
   public var message: String
 
   public init(_ kind: Kind, _ message: String) {
@@ -22,6 +18,21 @@ public struct CommandFailure: Error, Hashable, Sendable, CustomStringConvertible
     self.message = message
   }
 
-  /// The message.
   public var description: String { message }
+}
+
+/// A line that could not be parsed.
+public struct CommandSyntaxError: Error, Hashable, Sendable, CustomStringConvertible {
+  public var problem: String
+  public var expected: String
+  /// The word that was probably meant. The message shows it instead of ``expected``.
+  public var suggestion: String?
+
+  public init(_ problem: String, expected: String, suggestion: String? = nil) {
+    self.problem = problem
+    self.expected = expected
+    self.suggestion = suggestion
+  }
+
+  public var description: String { suggestion.map { "\(problem); did you mean \"\($0)\"?" } ?? "\(problem); expected \(expected)" }
 }

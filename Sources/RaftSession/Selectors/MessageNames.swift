@@ -1,16 +1,22 @@
 import Raft
+import TextFormats
 
-/// What messages are called: as etcd/raft's code does, or as the Raft paper does. Commands take both.
+/// The naming scheme for message kinds. Commands accept both.
 public enum MessageNames: String, CaseIterable, Sendable {
   /// `MsgApp`, `MsgVote`, `MsgSnap`
   case etcd
   /// `AppendEntries`, `RequestVote`, `InstallSnapshot`
   case paper
 
-  /// The name of a kind of message.
+  /// The scheme for text that is being rendered. Set it with ``render(_:)``.
+  @TaskLocal public static var current: MessageNames = .etcd
+
+  /// Runs `body` with this scheme. Kinds are translated where they are put into text, so a user's own words never change.
+  public func render<Result>(_ body: () throws -> Result) rethrows -> Result { try Self.$current.withValue(self, operation: body) }
+
   public func name(of kind: MessageKind) -> String {
     guard self == .paper else { return "\(kind)" }
-    // The paper's messages are remote calls: what answers one has no name of its own there.
+    // The paper describes RPCs, so it has no names for responses.
     return switch kind {
     case .append: "AppendEntries"
     case .appendResponse: "AppendEntriesReply"
@@ -25,13 +31,23 @@ public enum MessageNames: String, CaseIterable, Sendable {
     }
   }
 
-  /// What is shown in place of each of etcd/raft's names.
+  /// Maps etcd/raft's names to this scheme's, for the program's own fixed text.
   public var replacements: [String: String] { self == .etcd ? [:] : Self.paperReplacements }
 
   private static let paperReplacements = Dictionary(uniqueKeysWithValues: MessageKind.allCases.map { ("\($0)", paper.name(of: $0)) })
 
-  /// The kind that is called so in any of them; capital letters do not matter.
-  package static func kind(_ word: String) -> MessageKind? {
-    MessageKind.travelling.first { kind in allCases.contains { $0.name(of: kind).lowercased() == word.lowercased() } }
-  }
+  /// Both names of every kind that crosses the network.
+  static let travellingNames: [String] = allCases.flatMap { MessageKind.travelling.map($0.name) }
+
+  private static let kindsByKey: [String: MessageKind] = Dictionary(
+    MessageKind.travelling.flatMap { (kind: MessageKind) -> [(String, MessageKind)] in
+      let (code, rpc): (String, String) = (etcd.name(of: kind), paper.name(of: kind))
+      return [code, String(code.dropFirst(3)), rpc, rpc.replacing("Reply", with: "Response"), rpc.replacing("Reply", with: "Resp")].map {
+        (Keyword.key($0), kind)
+      }
+    }
+  ) { first, _ in first }
+
+  /// The kind with this name in either scheme, in any letter case, with or without `Msg`.
+  package static func kind(_ word: String) -> MessageKind? { kindsByKey[Keyword.key(word)] }
 }

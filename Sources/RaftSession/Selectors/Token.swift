@@ -1,44 +1,153 @@
-/// A word of a line.
+import TextFormats
+
+/// A word of a command line.
 package struct Token: Hashable, Sendable {
-  package var text: String
-  /// Whether it stood in double quotes, so that it is never taken for a keyword.
-  var isQuoted: Bool
+  /// The word as written, without its quotes.
+  package let text: String
+  /// The folded word without trailing punctuation. Nil if the word was quoted, since quoted text is never a keyword.
+  let keyword: String?
+
+  init(_ text: String, isQuoted: Bool = false) {
+    self.text = text
+    guard !isQuoted else {
+      keyword = nil
+      return
+    }
+    // No keyword or list is this long, so a large value is not folded in full.
+    var scalars: String.UnicodeScalarView = Keyword.folded(String(text.unicodeScalars.prefix(1000))).unicodeScalars
+    while let last: Unicode.Scalar = scalars.last, ",;.:".unicodeScalars.contains(last) { scalars.removeLast() }
+    keyword = String(scalars)
+  }
+
+  var isQuoted: Bool { keyword == nil }
 }
 
 extension Token {
-  /// Splits a line into words. `#` at the start of a word begins a comment; double quotes keep spaces, with `\"`, `\\`, `\n`, `\r`, `\t`.
+  private typealias Scalars = ArraySlice<Unicode.Scalar>
+
+  private static let escapes: [Unicode.Scalar: Unicode.Scalar] = [
+    "\"": "\"", "“": "\"", "”": "\"", "\\": "\\", "n": "\n", "r": "\r", "t": "\t",
+  ]
+
+  /// Splits a line into words. `#` at the start of a word begins a comment.
+  ///
+  /// Text in "straight" or “curly” double quotes may contain escapes. Text in ‘curly’ single quotes is literal, because that is how the
+  /// program prints values.
   package static func words(of line: String) throws(CommandSyntaxError) -> [Token] {
     var tokens: [Token] = []
-    var rest = Substring(line)
-    while true {
-      rest = rest.drop(while: \.isWhitespace)
-      guard let first = rest.first, first != "#" else { return tokens }
-      if first == "\"" {
-        tokens.append(Token(text: try quotedText(&rest), isQuoted: true))
+    var rest: Scalars = Scalars(line.unicodeScalars).drop { SourceText.isSpace($0) || SourceText.isInvisible($0) }
+    // Remembering these keeps a line full of unclosed quotes linear.
+    var unclosed: Set<Unicode.Scalar> = []
+    while let first: Unicode.Scalar = rest.first, first != "#" {
+      if tokens.count == InputLimits.wordsPerLine {
+        throw CommandSyntaxError("the line is too long", expected: "at most \(InputLimits.wordsPerLine) words")
+      }
+      if !unclosed.contains(first), let end: Int = closingQuote(in: rest) {
+        let inner: Scalars = rest[rest.startIndex + 1..<end]
+        tokens.append(Token("‘‚".unicodeScalars.contains(first) ? string(inner) : try unescaped(inner), isQuoted: true))
+        rest = rest[(end + 1)...]
+        if first != "\"" && rest.first.map(isPunctuation) == true { rest.removeFirst() }
+      } else if first == "\"" {
+        throw CommandSyntaxError("unclosed quote", expected: "a second \"")
       } else {
-        let word = rest.prefix { !$0.isWhitespace && $0 != "\"" }
-        tokens.append(Token(text: String(word), isQuoted: false))
+        if !first.isASCII && "“”„‘‚".unicodeScalars.contains(first) { unclosed.insert(first) }
+        let word: Scalars = rest.prefix { !SourceText.isSpace($0) && $0 != "\"" }
+        tokens.append(Token(string(word)))
         rest = rest.dropFirst(word.count)
       }
+      rest = rest.drop(while: SourceText.isSpace)
+    }
+    return tokens
+  }
+
+  /// The words of a command, without a prompt or bullet that was copied along with it.
+  package static func commandWords(of line: String) throws(CommandSyntaxError) -> [Token] {
+    // A comment in another language's style, or the fence of a Markdown code block.
+    if ["//", "```"].contains(where: { line.unicodeScalars.drop(while: SourceText.isSpace).starts(with: $0.unicodeScalars) }) { return [] }
+    var words: [Token] = Array(try words(of: line).drop { !$0.isQuoted && [">", ":", "$", "•", "-", "*"].contains($0.text) })
+    if let first: Token = words.first, !first.isQuoted, first.text.unicodeScalars.first == ":" {
+      words[0] = Token(String(first.text.unicodeScalars.dropFirst()))
+    }
+    return words
+  }
+
+  /// The index of the quote that closes the one at the start. A curly quote must end a word, which tells it from an apostrophe.
+  private static func closingQuote(in text: Scalars) -> Int? {
+    func first(of quotes: String, endingWord: Bool, skippingEscapes: Bool = true) -> Int? {
+      var index: Int = text.startIndex + 1
+      while index < text.endIndex {
+        if quotes.unicodeScalars.contains(text[index]) {
+          let after: Scalars = text[(index + 1)...]
+          let next: Unicode.Scalar? = after.first.map(isPunctuation) == true ? after.dropFirst().first : after.first
+          if !endingWord || next.map(SourceText.isSpace) != false { return index }
+        }
+        index += skippingEscapes && text[index] == "\\" ? 2 : 1
+      }
+      return nil
+    }
+    switch text.first {
+    case "\"": return first(of: "\"", endingWord: false) ?? first(of: "”", endingWord: true)
+    case "“", "”", "„": return first(of: "”“\"", endingWord: true)
+    case "‘", "‚": return first(of: "’‘'", endingWord: true, skippingEscapes: false)
+    default: return nil
     }
   }
 
-  private static func quotedText(_ rest: inout Substring) throws(CommandSyntaxError) -> String {
-    rest = rest.dropFirst()
-    var text = ""
-    while let character = rest.popFirst() {
-      switch character {
-      case "\"": return text
-      case "\\":
-        guard let escaped = rest.popFirst(), let meant = escapes[escaped] else {
-          throw CommandSyntaxError("unknown escape in quotes", expected: "\\\", \\\\, \\n, \\r or \\t")
-        }
-        text.append(meant)
-      default: text.append(character)
+  private static func unescaped(_ text: Scalars) throws(CommandSyntaxError) -> String {
+    var rest: Scalars = text
+    var result: String.UnicodeScalarView = String.UnicodeScalarView()
+    while let scalar: Unicode.Scalar = rest.popFirst() {
+      if scalar != "\\" {
+        result.append(scalar)
+      } else if let escaped: Unicode.Scalar = rest.first.flatMap({ escapes[$0] }) {
+        result.append(escaped)
+        rest.removeFirst()
+      } else if rest.starts(with: "u{".unicodeScalars), let end: Int = rest.prefix(9).firstIndex(of: "}"),
+        let code: UInt32 = UInt32(string(rest[rest.startIndex + 2..<end]), radix: 16), let escaped: Unicode.Scalar = Unicode.Scalar(code)
+      {
+        result.append(escaped)
+        rest = rest[(end + 1)...]
+      } else {
+        throw CommandSyntaxError("unknown escape in quotes", expected: #"\", \\, \n, \r, \t or \u{HEX}"#)
       }
     }
-    throw CommandSyntaxError("the quotes are never closed", expected: "a second \"")
+    return String(result)
   }
 
-  private static let escapes: [Character: Character] = ["\"": "\"", "\\": "\\", "n": "\n", "r": "\r", "t": "\t"]
+  private static func isPunctuation(_ scalar: Unicode.Scalar) -> Bool { scalar == "," || scalar == ";" || scalar == "." }
+
+  private static func string(_ scalars: Scalars) -> String { String(String.UnicodeScalarView(scalars)) }
+
+  /// Why an unquoted value may not be what its author meant. It is still read as written.
+  static func caution(forBare value: String) -> String? {
+    guard let first: Unicode.Scalar = value.unicodeScalars.first, let last: Unicode.Scalar = value.unicodeScalars.last else { return nil }
+    if "'`´«»‹“”„‘’‚".unicodeScalars.contains(first) { return "its quote is part of the value" }
+    if last == "," || last == ";" { return "the \(last) is part of the value" }
+    if ("₀"..."₉").contains(last) { return "the subscript is part of the value, not a term" }
+    return value.unicodeScalars.contains(where: SourceText.isInvisible) ? "it contains an invisible character" : nil
+  }
+}
+
+/// A value written so that the tokenizer reads back the same scalars, without a warning.
+func quoted(_ value: String) -> String {
+  func needsCode(_ scalar: Unicode.Scalar) -> Bool {
+    scalar.value < 0x20 || (0x7F...0x9F).contains(scalar.value) || SourceText.isRareLineBreak(scalar) || SourceText.isInvisible(scalar)
+  }
+  let needsQuotes: Bool =
+    value.isEmpty || Token.caution(forBare: value) != nil
+    || value.unicodeScalars.contains { SourceText.isSpace($0) || needsCode($0) || "\"\\#|".unicodeScalars.contains($0) }
+  guard needsQuotes else { return value }
+  var result: String = "\""
+  for scalar in value.unicodeScalars {
+    switch scalar {
+    case "\"": result += "\\\""
+    case "\\": result += "\\\\"
+    case "\n": result += "\\n"
+    case "\t": result += "\\t"
+    case "\r": result += "\\r"
+    case _ where needsCode(scalar): result += "\\u{\(String(scalar.value, radix: 16))}"
+    default: result.unicodeScalars.append(scalar)
+    }
+  }
+  return result + "\""
 }

@@ -1,13 +1,25 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
-/// Reads the words of a line one after the other, and says what it had expected where they do not fit.
+/// Consumes the words of a line. Keywords, numbers, nodes and links are read in any common spelling; values are read exactly.
 package struct TokenReader {
-  private let tokens: [Token]
-  private var position = 0
-  /// How the command is written, for the errors.
-  let usage: String
+  private static let synonyms: [String: [String]] = [
+    "on": ["true", "yes", "enabled"], "off": ["false", "no", "disabled"], "none": ["nobody"], "up": ["alive"],
+    "down": ["dead", "crashed"], "nodes": ["servers"], "at": ["on"],
+  ]
 
+  private var tokens: [Token]
+  private var position: Int = 0 { didSet { attempted = [] } }
+  /// The keywords that did not match the current word. Suggestions come from them.
+  private var attempted: [String] = []
+  private let usage: String
+  /// Values that were read as written, but may be mistakes.
+  package private(set) var warnings: [String] = []
+  /// The total size of the keys and values read so far.
+  private(set) var valueByteCount: Int = 0
+
+  /// - Parameter usage: The syntax of the command. Errors include it if it is short.
   package init(_ tokens: [Token], usage: String = "") {
     self.tokens = tokens
     self.usage = usage
@@ -15,8 +27,10 @@ package struct TokenReader {
 
   package var isAtEnd: Bool { position == tokens.count }
 
-  /// The next word, if there is one and it is not quoted.
-  var keyword: String? { isAtEnd || tokens[position].isQuoted ? nil : tokens[position].text }
+  /// The next word in folded form, unless it is quoted.
+  var keyword: String? { keyword(at: 0) }
+
+  private func keyword(at offset: Int) -> String? { position + offset < tokens.count ? tokens[position + offset].keyword : nil }
 
   mutating func next() -> Token? {
     guard !isAtEnd else { return nil }
@@ -24,33 +38,100 @@ package struct TokenReader {
     return tokens[position - 1]
   }
 
-  /// Takes the next word if it is this one.
+  /// Consumes a keyword if it comes next. The hyphens of a keyword may be left out, or written as spaces or underscores.
   package mutating func take(_ word: String) -> Bool {
-    guard keyword == word else { return false }
-    position += 1
-    return true
+    let wanted: String = Keyword.key(word)
+    var typed: String = ""
+    for offset in 0...word.utf8.count(where: { $0 == UInt8(ascii: "-") }) {
+      guard let part: String = keyword(at: offset) else { break }
+      typed += Keyword.key(part)
+      if typed == wanted || Self.synonyms[wanted]?.contains(typed) == true {
+        position += offset + 1
+        return true
+      }
+    }
+    attempted.append(word)
+    return false
   }
 
-  /// The error that the word at hand does not fit.
+  /// An error about the next word.
   package func unexpected(_ expected: String) -> CommandSyntaxError {
-    guard position < tokens.count else { return CommandSyntaxError("the line ends too early", expected: "\(expected): \(usage)") }
-    return CommandSyntaxError("\"\(tokens[position].text)\" does not fit here", expected: "\(expected): \(usage)")
+    let expected: String = usage.isEmpty || usage.count > 90 ? expected : "\(expected): \(usage)"
+    guard !isAtEnd else { return CommandSyntaxError("incomplete line", expected: expected) }
+    return CommandSyntaxError(
+      "unexpected \(SourceText.excerpt(tokens[position].text))", expected: expected,
+      suggestion: keyword.flatMap { Keyword.suggestion(for: $0, in: attempted) })
   }
 
+  package mutating func end() throws(CommandSyntaxError) {
+    while keyword == "" { position += 1 }
+    if !isAtEnd {
+      throw unexpected(valueByteCount == 0 ? "the end of the line" : "the end of the line (put \"…\" around text with spaces)")
+    }
+  }
+
+  /// Splits the remaining words at `separators`. Call it only where no value can follow.
+  ///
+  /// - Parameter groupEnds: Separators that leave a `|` in their place.
+  package mutating func split(at separators: String = ",(){}[]", groupEnds: String = "") {
+    let rest: [Token] = tokens[position...].flatMap { (token: Token) -> [Token] in
+      guard !token.isQuoted else { return [token] }
+      let spaced: String = Keyword.folded(token.text).unicodeScalars.map {
+        groupEnds.unicodeScalars.contains($0) ? " | " : separators.unicodeScalars.contains($0) ? " " : String($0)
+      }.joined()
+      return spaced.unicodeScalars.split(separator: " ").map { Token(String($0)) }.filter { !["", "and", "&"].contains($0.keyword) }
+    }
+    tokens = tokens[..<position] + rest
+  }
+
+  /// The remaining words as written.
+  var remainingWords: [String] { tokens[position...].map(\.text) }
+}
+
+// Values and numbers.
+extension TokenReader {
+  private static let microsecondsPerUnit: [String: UInt64] = [
+    "us": 1, "µs": 1, "μs": 1, "microsecond": 1, "microseconds": 1, "ms": 1000, "msec": 1000, "millisecond": 1000, "milliseconds": 1000,
+    "s": 1_000_000, "sec": 1_000_000, "second": 1_000_000, "seconds": 1_000_000,
+  ]
+
+  /// A key or a value.
   package mutating func text(_ expected: String) throws(CommandSyntaxError) -> String {
-    guard let token = next() else { throw unexpected(expected) }
+    guard let token: Token = next() else { throw unexpected(expected) }
+    let size: Int = token.text.utf8.count
+    guard size <= InputLimits.valueBytes else {
+      throw CommandSyntaxError("\(expected) of \(size) bytes is too long", expected: "at most \(InputLimits.valueBytes) bytes")
+    }
+    valueByteCount += size
+    if !token.isQuoted, let caution: String = Token.caution(forBare: token.text) { warn(about: token, caution) }
     return token.text
   }
 
-  /// A text, or nil for the word `none`; in quotes `none` is a text.
+  /// A value, or nil for an unquoted `none`. Letter case matters here, because `None` is a valid value.
   mutating func textOrNone(_ expected: String) throws(CommandSyntaxError) -> String? {
-    if take("none") { return nil }
+    if keyword != nil && tokens[position].text == "none" {
+      position += 1
+      return nil
+    }
+    if keyword == "none" || keyword == "nothing" { warn(about: tokens[position], "only none means that there is no value") }
     return try text(expected)
   }
 
-  package mutating func number(_ expected: String, in range: ClosedRange<Int> = 0...Int.max) throws(CommandSyntaxError) -> Int {
-    guard let keyword, let number = Int(keyword), range.contains(number) else { throw unexpected(expected) }
-    position += 1
+  private mutating func warn(about token: Token, _ reason: String) {
+    warnings.append("\(SourceText.excerpt(token.text)) is read as written: \(reason). Use double quotes to be explicit")
+  }
+
+  /// A whole number, which may have its thousands grouped and may be followed by `unit`.
+  package mutating func number(
+    _ expected: String, in range: ClosedRange<Int> = 0...Int.max, units: [String] = []
+  ) throws(CommandSyntaxError) -> Int {
+    guard let word: String = keyword else { throw unexpected(expected) }
+    let unit: String = units.first(where: word.hasSuffix) ?? ""
+    let groups: [Substring] = word.dropLast(unit.count).split(omittingEmptySubsequences: false) { $0 == "," || $0 == "_" }
+    guard !groups[0].isEmpty, groups.dropFirst().allSatisfy({ $0.count == 3 }), let number: Int = Int(groups.joined()),
+      range.contains(number)
+    else { throw unexpected(expected) }
+    position += unit.isEmpty && units.contains(keyword(at: 1) ?? "") ? 2 : 1
     return number
   }
 
@@ -58,88 +139,104 @@ package struct TokenReader {
     LogIndex(try number(expected, in: 1...Int.max))
   }
 
-  package mutating func end() throws(CommandSyntaxError) {
-    if !isAtEnd { throw unexpected("the end of the line") }
+  /// A duration such as `80`, `80ms` or `0.5 s`, as a whole number of `unit`.
+  ///
+  /// - Parameter unit: The unit of a bare number and of the result, in microseconds.
+  mutating func duration(_ expected: String, unit: UInt64, in range: ClosedRange<UInt64>) throws(CommandSyntaxError) -> UInt64 {
+    let word: String = keyword ?? ""
+    let digits: Substring = word.prefix { $0.isASCII && $0.isNumber || $0 == "." || $0 == "+" }
+    let separateUnit: UInt64? = digits.count == word.count ? Self.microsecondsPerUnit[keyword(at: 1) ?? ""] : nil
+    let scale: UInt64? = digits.count == word.count ? separateUnit ?? unit : Self.microsecondsPerUnit[String(word.dropFirst(digits.count))]
+    let parts: [Substring] = digits.split(separator: ".", omittingEmptySubsequences: false)
+    // A fraction needs a unit: a bare 1.000 could mean one or one thousand.
+    let partCountMax: Int = separateUnit == nil && digits.count == word.count ? 1 : 2
+    guard let scale, parts.count <= partCountMax, digits.count <= 12, let mantissa: UInt64 = UInt64(parts.joined()) else {
+      throw unexpected(expected)
+    }
+    let divisor: UInt64 = parts.dropFirst().joined().reduce(unit) { (product: UInt64, _: Character) in product * 10 }
+    guard mantissa * scale % divisor == 0, range.contains(mantissa * scale / divisor) else { throw unexpected(expected) }
+    position += separateUnit == nil ? 1 : 2
+    return mantissa * scale / divisor
   }
 }
 
+// Nodes, links and message kinds.
 extension TokenReader {
-  private static let nodeWords = "a node (1 to \(ClusterSettings.nodeCountMax), S1, leader or follower)"
-
-  /// One node.
   package mutating func node() throws(CommandSyntaxError) -> NodeSelector {
-    guard let keyword, let selector = Self.selector(keyword) else { throw unexpected(Self.nodeWords) }
+    if keyword == "node" || keyword == "server" { position += 1 }
+    guard let selector: NodeSelector = keyword.flatMap({ NodeSelector(keyword: $0[...]) }) else {
+      attempted += ["leader", "follower"]
+      throw unexpected("a node (1 to \(ClusterSettings.nodeCountMax), S1, leader or follower)")
+    }
     position += 1
     return selector
   }
 
-  /// One node or `all`.
-  mutating func nodeOrAll() throws(CommandSyntaxError) -> NodeSelector {
-    if take("all") { return .all }
-    return try node()
-  }
+  mutating func nodeOrAll() throws(CommandSyntaxError) -> NodeSelector { take("all") ? .all : try node() }
 
-  /// One node by its identifier.
-  mutating func nodeID() throws(CommandSyntaxError) -> NodeID {
-    guard let keyword, case .id(let id)? = Self.selector(keyword) else {
+  package mutating func nodeID() throws(CommandSyntaxError) -> NodeID {
+    if keyword == "node" || keyword == "server" { position += 1 }
+    guard case .id(let id)? = keyword.flatMap({ NodeSelector(keyword: $0[...]) }) else {
       throw unexpected("a node by number (1 to \(ClusterSettings.nodeCountMax))")
     }
     position += 1
     return id
   }
 
-  /// `1>2` in one word, if the next word is that.
+  /// Consumes `1>2` if it comes next.
   mutating func oneWayLink() -> LinkSelector? {
-    guard let link = wordLink(), link.isOneWay else { return nil }
-    position += 1
-    return link
+    guard let found = nextLink, found.link.isOneWay else { return nil }
+    position += found.wordCount
+    return found.link
   }
 
   /// `1 2` for both directions between two nodes, or any number of `1-2` and `1>2`.
   mutating func links() throws(CommandSyntaxError) -> [LinkSelector] {
-    guard wordLink() != nil else {
-      guard let keyword, Self.selector(keyword) != nil else { throw unexpected("a link (1 2 or 1-2 for both directions, 1>2 for one)") }
-      let from = try node()
-      return [LinkSelector(from: from, to: try node(), isOneWay: false)]
-    }
+    _ = take("link") || take("between")
+    // Splitting goes no further than the links, so that a number such as 1,5 after them stays whole and is refused.
+    let tail: [Token] =
+      tokens.count - position > 1 && tokens.last?.keyword?.first?.isNumber == true && !endsInLink ? [tokens.removeLast()] : []
+    split()
+    tokens += tail
     var links: [LinkSelector] = []
-    while let link = wordLink() {
-      links.append(link)
-      position += 1
+    while let found = nextLink {
+      links.append(found.link)
+      position += found.wordCount
     }
-    return links
+    guard links.isEmpty else { return links }
+    guard let word: String = keyword, NodeSelector(keyword: word[...]) != nil || word == "node" else {
+      throw unexpected("a link (1 2 or 1-2 for both directions, 1>2 for one)")
+    }
+    return [LinkSelector(from: try node(), to: try node(), isOneWay: false)]
   }
 
-  /// The next word as a link, if it is one.
-  private func wordLink() -> LinkSelector? {
-    guard let keyword, let separator = keyword.first(where: { $0 == ">" || $0 == "-" }) else { return nil }
-    let ends = keyword.split(separator: separator, omittingEmptySubsequences: false)
-    guard ends.count == 2, let from = Self.selector(String(ends[0])), let to = Self.selector(String(ends[1])) else { return nil }
-    return LinkSelector(from: from, to: to, isOneWay: separator == ">")
+  private var endsInLink: Bool { tokens.last?.keyword?.contains(where: "<->".contains) == true }
+
+  /// The link that comes next, which may have spaces around its arrow.
+  var nextLink: (link: LinkSelector, wordCount: Int)? {
+    var text: String = ""
+    for offset in 0..<3 {
+      guard let word: String = keyword(at: offset) else { return nil }
+      text += word + " "
+      if let link: LinkSelector = LinkSelector(keyword: text) { return (link, offset + 1) }
+    }
+    return nil
   }
 
-  /// A kind of message, such as `MsgApp` or `AppendEntries`, if the next word is one.
+  /// Consumes a message kind such as `MsgApp` or `AppendEntries` if one comes next.
   ///
-  /// - Throws: for a word that looks like a kind and is none that travels.
+  /// - Throws: If the next word looks like a misspelt kind.
   mutating func messageKind() throws(CommandSyntaxError) -> MessageKind? {
-    guard let keyword else { return nil }
-    guard let kind = MessageNames.kind(keyword) else {
-      guard keyword.lowercased().hasPrefix("msg") else { return nil }
-      throw CommandSyntaxError(
-        "\"\(keyword)\" is no kind of message", expected: "one of \(MessageKind.travelling.map { "\($0)" }.joined(separator: ", "))")
+    guard let word: String = keyword else { return nil }
+    if let kind: MessageKind = MessageNames.kind(word) {
+      position += 1
+      return kind
     }
-    position += 1
-    return kind
-  }
-
-  private static func selector(_ word: String) -> NodeSelector? {
-    switch word {
-    case "leader": return .leader
-    case "follower": return .follower
-    default:
-      let digits = word.first == "S" || word.first == "s" ? word.dropFirst() : Substring(word)
-      guard let id = NodeID(digits), (1...NodeID(ClusterSettings.nodeCountMax)).contains(id) else { return nil }
-      return .id(id)
-    }
+    attempted += MessageNames.travellingNames
+    guard word.hasPrefix("msg") else { return nil }
+    throw CommandSyntaxError(
+      "unknown message kind \(SourceText.excerpt(tokens[position].text))",
+      expected: "one of \(MessageKind.travelling.map { "\($0)" }.joined(separator: ", "))",
+      suggestion: Keyword.suggestion(for: word, in: MessageNames.travellingNames))
   }
 }

@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 /// A run as a text of at most 4 KB: the journal of its current branch, the cursor, and a fingerprint of the state there. Pasted elsewhere it
 /// gives the same run at the same place.
@@ -20,8 +21,9 @@ public struct ShareToken: Hashable, Sendable {
   /// Raised whenever the same inputs come to give another state, or the same state another fingerprint.
   package static let behaviourVersion: UInt64 = 3
   private static let prefix = "fastraft1."
+  private static let autocorrectedHyphens: [Unicode.Scalar: String] = ["–": "--", "—": "--", "‐": "-", "‑": "-"]
   /// The most events of a run that is made from a token.
-  static let eventCountMax = 1_000_000
+  static let eventCountMax: Int = InputLimits.events
 
   /// The token.
   public let text: String
@@ -64,13 +66,49 @@ public struct ShareToken: Hashable, Sendable {
   ///
   /// - Throws: ``ShareTokenError``.
   public static func open(_ text: String) throws(ShareTokenError) -> Opened {
-    let text = String(text.filter { !$0.isWhitespace })
-    guard text.hasPrefix("fastraft") else { throw .notAToken }
-    guard text.hasPrefix(prefix) else { throw .otherFormat }
-    guard let bytes = Base64URL.bytes(of: String(text.dropFirst(prefix.count))), bytes.count > 4,
-      checkSum(of: Array(bytes.dropLast(4))) == Array(bytes.suffix(4))
-    else { throw .damaged }
-    return try open(bytes: Array(bytes.dropLast(4)))
+    try open(bytes: try payload(in: text))
+  }
+
+  /// The bare token, if the text contains an intact one.
+  public static func find(in text: String) -> String? { (try? payload(in: text)).map(Self.text(of:)) }
+
+  /// Finds a token in surrounding text, and returns its bytes without the checksum.
+  ///
+  /// Mail and terminals wrap a token and put quote marks or borders between its pieces, and prose may follow it. So every character that
+  /// cannot be part of a token is dropped, and the checksum decides at which of these gaps the token ends.
+  private static func payload(in text: String) throws(ShareTokenError) -> [UInt8] {
+    var letters: [UInt8] = []
+    var gaps: [Int] = []
+    for scalar in text.unicodeScalars {
+      if scalar.isASCII && Base64URL.letters.contains(UInt8(scalar.value)) {
+        // Markdown's emphasis looks like part of the token.
+        if scalar == "_" { gaps.append(letters.count) }
+        letters.append(UInt8(scalar.value))
+      } else if let hyphens: String = autocorrectedHyphens[scalar] {
+        letters += hyphens.utf8
+      } else {
+        if gaps.last != letters.count { gaps.append(letters.count) }
+        if scalar == "." { letters.append(UInt8(ascii: ".")) }
+      }
+    }
+    let lowercased: [UInt8] = Array(Keyword.folded(String(decoding: letters, as: UTF8.self)).utf8)
+    var error: ShareTokenError = .notAToken
+    var attemptsLeft: Int = 16
+    for name in lowercased.ranges(of: Array("fastraft".utf8)) where attemptsLeft > 0 {
+      let version: ArraySlice<UInt8> = letters[name.upperBound...].prefix { (0x30...0x39).contains($0) }
+      guard !version.isEmpty, letters[version.endIndex...].first == UInt8(ascii: ".") else { continue }
+      guard version.elementsEqual("\(formatVersion)".utf8) else {
+        if error == .notAToken { error = .otherFormat }
+        continue
+      }
+      (error, attemptsLeft) = (.damaged, attemptsLeft - 1)
+      let body: ArraySlice<UInt8> = letters[(version.endIndex + 1)...].prefix { $0 != UInt8(ascii: ".") }
+      for end in [body.endIndex] + gaps.filter({ body.prefix(characterCountMax).indices.contains($0) }) {
+        guard let bytes: [UInt8] = Base64URL.bytes(of: String(decoding: body[..<end], as: UTF8.self)), bytes.count > 4 else { continue }
+        if checkSum(of: Array(bytes.dropLast(4))) == Array(bytes.suffix(4)) { return Array(bytes.dropLast(4)) }
+      }
+    }
+    throw error
   }
 
   private static func open(bytes: [UInt8]) throws(ShareTokenError) -> Opened {

@@ -1,4 +1,5 @@
 import RaftSimulation
+import TextFormats
 
 /// The table of verbs.
 package enum Verbs {
@@ -7,12 +8,22 @@ package enum Verbs {
     Command.clients + Command.messages + Command.faults + Command.links + Command.orders + Command.members + Command.recordings
     + Command.claims
 
-  private static let byName = Dictionary(uniqueKeysWithValues: all.map { ($0.name, $0) })
+  /// Other words that are accepted for a verb.
+  package static let synonyms: [String: [String]] = [
+    "propose": ["submit"], "put": ["set"], "read": ["get"], "drop": ["lose", "discard"], "duplicate": ["dup"], "crash": ["kill", "stop"],
+    "restart": ["start", "revive", "recover"], "cut": ["disconnect"], "mend": ["connect", "reconnect", "uncut", "repair"],
+    "partition": ["split"], "campaign": ["elect", "timeout"], "expect": ["assert", "check"],
+  ]
+
+  private static let byName: [String: any Verb] = Dictionary(
+    uniqueKeysWithValues: all.flatMap { (verb: any Verb) -> [(String, any Verb)] in
+      ([verb.name] + synonyms[verb.name, default: []]).map { (Keyword.key($0), verb) }
+    })
   private static let recorded = all.compactMap { $0 as? any RecordedVerb }
   private static let byCode = Dictionary(uniqueKeysWithValues: recorded.flatMap { verb in verb.codes.map { ($0, verb) } })
 
   /// The verb with this name.
-  package static func named(_ name: String) -> (any Verb)? { byName[name] }
+  package static func named(_ name: String) -> (any Verb)? { byName[Keyword.key(name)] }
 
   /// The verb whose inputs begin with this byte in a journal.
   static func coded(_ code: UInt8) -> (any RecordedVerb)? { byCode[code] }

@@ -5,9 +5,6 @@ public struct GlyphSet: Hashable, Sendable {
   /// Whether output goes to a Linux console, whose fonts have at most 512 glyphs.
   public let isConsole: Bool
 
-  /// Word substitutions applied to displayed text.
-  public var spellings = Spellings.none
-
   private init(isASCII: Bool, isConsole: Bool = false) {
     self.isASCII = isASCII
     self.isConsole = isConsole
@@ -101,7 +98,7 @@ public struct GlyphSet: Hashable, Sendable {
   /// Converts text to characters in this set. Unicode keeps every character. ASCII uses replacements (`⌈3·5/4⌉` becomes `ceil(3*5/4)`), or
   /// `?` if there is none. All externally supplied text must go through this method.
   public func show(_ text: String) -> String {
-    var text = spellings.spell(text)
+    var text = text
     guard isASCII || isConsole, !text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) else { return text }
     text = Self.withoutLowDigits(text)
     if isConsole { return text.map { Self.missingOnConsoles.contains($0) ? Self.standIns[$0] ?? "?" : String($0) }.joined() }
@@ -113,7 +110,7 @@ public struct GlyphSet: Hashable, Sendable {
   /// distinguishable from apostrophes.
   public func show(_ text: StyledText) -> StyledText {
     let text = text.markingValues
-    guard isASCII || isConsole || spellings != .none else { return text }
+    guard isASCII || isConsole else { return text }
     var result = StyledText()
     for span in text.spans { result.append(show(span.text), span.style) }
     return result

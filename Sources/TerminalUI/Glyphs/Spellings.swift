@@ -1,4 +1,5 @@
-/// A table of word substitutions for display, such as `MsgVote` to `RequestVote`.
+/// A table of word substitutions, such as `MsgVote` to `RequestVote`. Use it only on the program's own fixed text, never on text that may
+/// contain a user's words.
 public struct Spellings: Hashable, Sendable {
   /// Maps each word to its replacement.
   public let words: [String: String]

@@ -36,19 +36,6 @@ enum NeighbourProgram {
   /// - Returns: its process.
   /// - Throws: ``Failure`` where the system does not allow it.
   static func start(_ path: String, _ options: [String], files: [Int32]) throws -> pid_t {
-    #if canImport(Darwin)
-      var actions: posix_spawn_file_actions_t?
-    #else
-      var actions = posix_spawn_file_actions_t()
-    #endif
-    posix_spawn_file_actions_init(&actions)
-    defer { posix_spawn_file_actions_destroy(&actions) }
-    for (number, file) in files.enumerated() { posix_spawn_file_actions_adddup2(&actions, file, Int32(number)) }
-    var arguments = (["fastraft-node"] + options).map { strdup($0) } + [nil]
-    defer { for argument in arguments { free(argument) } }
-    var process = pid_t()
-    let error = posix_spawn(&process, path, &actions, nil, &arguments, environ)
-    if error != 0 { throw Failure.unusable("\(path): \(String(cString: strerror(error)))") }
-    return process
+    try Subprogram.start(path, arguments: ["fastraft-node"] + options, files: files)
   }
 }

@@ -21,8 +21,8 @@ struct PlainObserver {
   }
 
   private func printLines(of events: ClosedRange<Int>, in run: Run) throws {
-    for line in run.newsLines(of: events) {
-      try Output.line("\(line.label)  \(line.node.map { nodeName($0) + " " } ?? "")\(names.spell(line.text))")
+    for line in names.render({ run.newsLines(of: events) }) {
+      try Output.line("\(line.label)  \(line.node.map { nodeName($0) + " " } ?? "")\(line.text)")
     }
   }
 }

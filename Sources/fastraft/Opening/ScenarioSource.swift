@@ -1,31 +1,57 @@
+import RaftLessons
 import RaftSession
-import RaftSimulation
+import TextFormats
 
-/// Finds scenarios: a file, or a built-in one by its name.
+/// Loads a scenario from a file, or a built-in one by name. Warnings go to standard error.
 enum ScenarioSource {
-  /// The scenario and the name to use in messages about it.
-  ///
-  /// - Throws: ``Failure`` with status 2, naming file, line and what was expected.
+  /// - Returns: The scenario, and the name to use for it in messages.
   static func load(_ name: String) throws -> (scenario: Scenario, file: String) {
-    let (scenario, _) = try loadWithSettingsLine(name)
+    let text: String = try BuiltInText(kind: "scenario", listedBy: "run", texts: BuiltInScenario.all.map { ($0.name, $0.text) }).load(name)
+    let scenario: Scenario
+    do throws(ScenarioError) { scenario = try Scenario.parse(text, file: name) } catch {
+      let isLesson: Bool = (try? Lesson.parse(text, file: name)) != nil
+      throw Failure.unusable(isLesson ? "\(name): this is a lesson, not a scenario; use fastraft lesson" : error.description)
+    }
+    Output.warn(scenario.warnings, in: name)
     return (scenario, name)
   }
 
-  /// The scenario, and the line that sets the cluster up, counted from 1; 1 when none does.
-  ///
-  /// - Throws: as ``load(_:)``.
+  /// - Returns: The scenario, and the number of its `cluster` line, or 1 if it has none.
   static func loadWithSettingsLine(_ name: String) throws -> (scenario: Scenario, settingsLine: Int) {
-    let text = try text(name)
-    do { return (try Scenario.parse(text, file: name), settingsLine(of: text)) } catch { throw Failure.unusable("\(error)") }
+    let scenario: Scenario = try load(name).scenario
+    return (scenario, scenario.settingsLine ?? 1)
   }
+}
 
-  private static func text(_ name: String) throws -> String {
-    let expected = "a scenario file or the name of a built-in scenario (fastraft run --list)"
-    return try BuiltInScenario.named(name)?.text ?? TextFile.read(name, expected: expected)
+/// Loads a lesson from a file, or a built-in one by name. Warnings go to standard error.
+enum LessonSource {
+  /// - Returns: The lesson, and the name to use for it in messages.
+  static func load(_ name: String) throws -> (lesson: Lesson, file: String) {
+    let text: String = try BuiltInText(kind: "lesson", listedBy: "lesson", texts: BuiltInLesson.all.map { ($0.name, $0.text) }).load(name)
+    let lesson: Lesson
+    do throws(ScenarioError) { lesson = try Lesson.parse(text, file: name) } catch { throw Failure.unusable(error.description) }
+    Output.warn(lesson.warnings, in: name)
+    return (lesson, name)
   }
+}
 
-  private static func settingsLine(of text: String) -> Int {
-    let lines = text.split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }
-    return (lines.firstIndex { $0.drop(while: \.isWhitespace).hasPrefix("cluster") } ?? 0) + 1
+/// The built-in scenarios or lessons.
+private struct BuiltInText {
+  let kind: String
+  /// The subcommand whose `--list` shows them.
+  let listedBy: String
+  let texts: [(name: String, text: String)]
+
+  /// Tries an exact built-in name, then a file, then another spelling of a built-in name.
+  func load(_ name: String) throws -> String {
+    let names: [String] = texts.map(\.name)
+    let isFile: Bool = !names.contains(name) && TextFile.exists(name)
+    if !isFile, let match: String = Keyword.match(name, in: names), let found = texts.first(where: { $0.name == match }) {
+      return found.text
+    }
+    if !isFile, let suggestion: String = Keyword.suggestion(for: name, in: names) {
+      throw Failure.unusable("\(name): no such file or built-in \(kind); did you mean \"\(suggestion)\"?")
+    }
+    return try TextFile.read(name, expected: "a \(kind) file or the name of a built-in \(kind) (fastraft \(listedBy) --list)")
   }
 }

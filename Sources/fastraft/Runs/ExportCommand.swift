@@ -26,7 +26,7 @@ struct ExportCommand: ParsableCommand {
     static let allCases = ExportFormat.allCases.map(Format.run) + PictureFormat.allCases.map(Format.screen) + [.token]
 
     init?(argument: String) {
-      guard let format = Self.allCases.first(where: { $0.description == argument }) else { return nil }
+      guard let format = Self.allCases.first(where: { $0.description == argument.lowercased() }) else { return nil }
       self = format
     }
 
@@ -136,8 +136,8 @@ struct ExportCommand: ParsableCommand {
     switch format {
     case .run(.html) where part == .race: return ClusterScreen(run: run, scenarioTitle: title).racePage()
     case .run(.mermaid) where from != nil || at != nil:
-      return (naming.names ?? .etcd).spell(MermaidExport.text(of: run, events: (from ?? 1)...max(run.cursor, 1)))
-    case .run(let format): return (naming.names ?? .etcd).spell(format.text(of: run, title: title))
+      return (naming.names ?? .etcd).render { MermaidExport.text(of: run, events: (from ?? 1)...max(run.cursor, 1)) }
+    case .run(let format): return (naming.names ?? .etcd).render { format.text(of: run, title: title) }
     case .token: return try ShareCommand.token(of: run) + "\n"
     case .screen(let format): return try screen(of: run, as: format, title: title)
     }

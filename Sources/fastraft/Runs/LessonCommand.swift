@@ -58,14 +58,15 @@ struct LessonCommand: ParsableCommand {
     for name in names {
       let source = try LessonSource.load(name)
       let playback: LessonPlayback
-      do throws(ScenarioFailure) { playback = try LessonPlayback(source.lesson, file: source.file) } catch {
+      do throws(ScenarioFailure) { playback = try LessonPlayback(source.lesson, file: source.file, checksProse: check) } catch {
         Output.error("fastraft: \(error.description)")
         hasFailed = true
         continue
       }
+      Output.warn(playback.proseWarnings, in: source.file)
       if html {
         let names = try audience.naming.with(ScreenSetting(look).configuration) ?? .paper
-        try Output.document(PlainText.harmless(names.spell(WebPageExport.text(of: playback)), isDocument: true))
+        try Output.document(PlainText.harmless(names.render { WebPageExport.text(of: playback) }, isDocument: true))
         return
       }
       if !check && !text {
@@ -75,7 +76,7 @@ struct LessonCommand: ParsableCommand {
       if check {
         try Output.line("\(source.file): holds; \(playback.claimCount) claims, \(playback.stops.count) stops")
       } else {
-        try printText(of: playback)
+        try (audience.naming.names ?? .etcd).render { try printText(of: playback) }
       }
     }
     if hasFailed { throw ExitCode(1) }
@@ -112,17 +113,5 @@ struct LessonCommand: ParsableCommand {
       try Output.line("? \(question.text)")
       for (letter, option) in zip("abcdefghi", question.options) { try Output.line("  \(letter)  \(option.text)") }
     }
-  }
-}
-
-/// Finds lessons: a file, or a built-in one by its name.
-enum LessonSource {
-  /// The lesson and the name to use in messages about it.
-  ///
-  /// - Throws: ``Failure`` with status 2, naming file, line and what was expected.
-  static func load(_ name: String) throws -> (lesson: Lesson, file: String) {
-    let expected = "a lesson file or the name of a built-in lesson (fastraft lesson --list)"
-    let text = try BuiltInLesson.named(name)?.text ?? TextFile.read(name, expected: expected)
-    do { return (try Lesson.parse(text, file: name), name) } catch { throw Failure.unusable("\(error)") }
   }
 }

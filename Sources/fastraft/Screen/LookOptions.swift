@@ -1,5 +1,6 @@
 import ArgumentParser
 import TerminalUI
+import TextFormats
 import UserFiles
 
 /// How the screen looks, and whether it takes the mouse: the options of everything that opens one.
@@ -33,14 +34,17 @@ struct LookOptions: ParsableArguments {
     options.mouse = mouse || configuration.mouse == true
     if color == nil, let word = configuration.color {
       do { options.color = try Self.color(word) } catch {
-        throw Failure.unusable(configuration.error(of: "color", "color is \"\(word)\", expected is one of \(Self.colorNames)").description)
+        throw Failure.unusable(configuration.error(of: "color", "color is \"\(word)\"; expected one of \(Self.colorNames)").description)
       }
     }
     return options
   }
 
   private static func color(_ text: String) throws -> ColorChoice {
-    guard let choice = ColorChoice(rawValue: text) else { throw ValidationError("expected one of \(colorNames)") }
+    let names: [String] = ColorChoice.allCases.map(\.rawValue)
+    guard let choice: ColorChoice = Keyword.match(text, in: names).flatMap(ColorChoice.init) else {
+      throw ValidationError(Keyword.hint(for: text, in: names))
+    }
     return choice
   }
 

@@ -1,6 +1,5 @@
 import ArgumentParser
 import RaftSession
-import TerminalUI
 import UserFiles
 
 /// What messages are called wherever a person reads of them.
@@ -14,21 +13,16 @@ struct NamesOption: ParsableArguments {
   var names: MessageNames?
 
   private static func names(_ text: String) throws -> MessageNames {
-    guard let names = MessageNames(rawValue: text) else { throw ValidationError("expected paper or etcd") }
+    guard let names = MessageNames(rawValue: text.lowercased()) else { throw ValidationError("expected paper or etcd") }
     return names
   }
 
   /// The option, or a person's own default where it was not given.
   func with(_ configuration: Configuration) throws -> MessageNames? {
     guard names == nil, let word = configuration.names else { return names }
-    guard let names = MessageNames(rawValue: word) else {
-      throw Failure.unusable(configuration.error(of: "names", "names is \"\(word)\", expected is paper or etcd").description)
+    guard let names = MessageNames(rawValue: word.lowercased()) else {
+      throw Failure.unusable(configuration.error(of: "names", "names is \"\(word)\"; expected paper or etcd").description)
     }
     return names
   }
-}
-
-extension MessageNames {
-  /// A text with these names in it.
-  func spell(_ text: String) -> String { Spellings(replacements).spell(text) }
 }

@@ -3,6 +3,7 @@ import RaftExplanation
 import RaftLessons
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// `fastraft --plain`: the same events and explanations as lines of text, for screen readers, pipes and CI.
 struct PlainSession {
@@ -18,16 +19,25 @@ struct PlainSession {
   }
 
   /// Prints what happened so far, then performs line after line.
-  mutating func play() throws {
+  mutating func play() throws { try names.render { try readCommands() } }
+
+  private mutating func readCommands() throws {
     if let title = start.title { try Output.line(title) }
     if run.eventCount > 0 { try printLines(of: 1...run.eventCount) }
     if let problem = start.problem { throw Failure.failed(problem) }
     var number = 0
     var hasFailed = false
-    while let line = readLine() {
-      number += 1
-      if line == "quit" || line == "q" { break }
-      hasFailed = try !perform(line, number: number) || hasFailed
+    while let input: String = readLine() {
+      // `readLine` does not split at a lone CR.
+      let lines: [String] = SourceText.lines(of: input)
+      for line in lines.dropLast(lines.count > 1 && lines.last == "" ? 1 : 0) {
+        number += 1
+        if ["quit", "q", "exit"].contains(Keyword.folded(SourceText.trimmed(line))) {
+          if hasFailed { throw ExitCode(1) }
+          return
+        }
+        hasFailed = try !perform(line, number: number) || hasFailed
+      }
     }
     if hasFailed { throw ExitCode(1) }
   }
@@ -39,12 +49,12 @@ struct PlainSession {
     let before = run.cursor
     var holds = true
     let words = line.split(whereSeparator: \.isWhitespace).map(String.init)
-    if words.first == "why" { return try explain(Array(words.dropFirst()), number: number) }
-    if line.allSatisfy(\.isWhitespace) {
+    if words.first?.lowercased() == "why" { return try explain(Array(words.dropFirst()), number: number) }
+    if SourceText.trimmed(line).isEmpty {
       run.stepForward()
     } else {
       do {
-        if let note = try run.perform(line: line).note { try Output.line(names.spell(note)) }
+        if let note = try run.perform(line: line).note { try Output.line(note) }
       } catch let error as CommandFailure {
         Output.error("fastraft: standard input:\(number): \(error)")
         holds = false
@@ -69,7 +79,7 @@ struct PlainSession {
   private func printLines(of events: ClosedRange<Int>) throws {
     for line in run.lines(of: events) {
       let node = line.node.map { nodeName($0) + " " } ?? ""
-      try Output.line("\(line.label)  \(node)\(names.spell(line.text))")
+      try Output.line("\(line.label)  \(node)\(line.text)")
     }
   }
 }

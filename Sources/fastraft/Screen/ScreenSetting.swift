@@ -24,9 +24,12 @@ struct ScreenSetting {
     options = try given.with(configuration)
     keyMap = try Self.keyMap(configuration)
     library = ThemeLibrary { environment[$0] }
-    letsTerminalDecide = options.theme == ThemeLibrary.automaticName
+    letsTerminalDecide = options.theme?.lowercased() == ThemeLibrary.automaticName
     if letsTerminalDecide { options.theme = ThemeLibrary.defaultName }
-    do { theme = try library.theme(named: options.theme ?? ThemeLibrary.defaultName) } catch { throw Failure.unusable("\(error)") }
+    let loaded: LoadedTheme
+    do { loaded = try library.load(named: options.theme ?? ThemeLibrary.defaultName) } catch { throw Failure.unusable("\(error)") }
+    theme = loaded.theme
+    Output.warn(loaded.warnings.map(\.description))
   }
 
   /// The built-in keys with a person's own changes.

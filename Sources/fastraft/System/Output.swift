@@ -1,4 +1,5 @@
 import Platform
+import RaftSession
 import TerminalUI
 
 /// The program's plain output. Whatever leaves the program without a screen does it here, so that nothing in it can command a terminal.
@@ -51,4 +52,16 @@ enum Output {
     guard let name else { return isatty(STDOUT_FILENO) == 0 }
     return name != "C" && name != "POSIX"
   }
+}
+
+extension Output {
+  private static let warningCountMax: Int = 20
+
+  /// Writes warnings to standard error. They do not affect the exit status.
+  static func warn(_ messages: [String]) {
+    for message in messages.prefix(warningCountMax) { error("fastraft: warning: \(message)") }
+    if messages.count > warningCountMax { error("fastraft: \(messages.count - warningCountMax) more warnings") }
+  }
+
+  static func warn(_ warnings: [FileWarning], in file: String) { warn(warnings.map { "\(file):\($0.line): \($0.message)" }) }
 }

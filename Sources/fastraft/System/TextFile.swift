@@ -1,17 +1,16 @@
 import Platform
+import TextFormats
 import UserFiles
 
 /// Reads and writes text files, with errors that a person can act upon.
 enum TextFile {
-  /// The most bytes that are read: far more than a person writes, and an end for files that have none.
-  private static let bytesMax = 16 << 20
-
   private static func environment(_ name: String) -> String? { ProcessInfo.processInfo.environment[name] }
 
   /// The text of a file, or of a pipe.
   ///
   /// - Throws: ``Failure`` with status 2 when there is none, when it is a directory, when it is not text, or when it has no end.
   static func read(_ name: String, expected: String) throws -> String {
+    let bytesMax: Int = InputLimits.fileBytes
     let path = UserPath.expanded(name, environment: environment)
     guard let isDirectory = SystemFile.isDirectory(path) else {
       throw Failure.unusable("\(name): no such file; expected \(expected)")
@@ -20,13 +19,16 @@ enum TextFile {
     guard let bytes = SystemFile.bytes(of: path, countMax: bytesMax + 1) else {
       throw Failure.unusable("\(name): cannot be read; expected \(expected)")
     }
-    let isBinary = bytes.contains(0)
-    if bytes.count > bytesMax && !isBinary { throw Failure.unusable("\(name): is larger than \(bytesMax >> 20) MB; expected \(expected)") }
-    guard !isBinary, let text = String(validating: bytes, as: UTF8.self) else {
-      throw Failure.unusable("\(name): is not text in UTF-8; expected \(expected)")
+    if bytes.count > bytesMax {
+      throw Failure.unusable("\(name): is larger than \(bytesMax >> 20) MiB; expected \(expected)")
     }
-    return text
+    do throws(SourceText.DecodingError) { return try SourceText.decode(bytes) } catch {
+      throw Failure.unusable(error.line.map { "\(name):\($0): \(error.problem)" } ?? "\(name): \(error.problem); expected \(expected)")
+    }
   }
+
+  /// Whether there is a file, a directory or a device with this name.
+  static func exists(_ name: String) -> Bool { SystemFile.isDirectory(UserPath.expanded(name, environment: environment)) != nil }
 
   /// The file that a person names to have something written there.
   ///

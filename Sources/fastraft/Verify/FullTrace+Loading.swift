@@ -2,6 +2,7 @@ import Platform
 import RaftSession
 import RaftSimulation
 import RaftVerification
+import TextFormats
 
 extension FullTrace {
   /// The trace in a file, or that of a scenario.
@@ -9,7 +10,7 @@ extension FullTrace {
   /// - Throws: ``Failure`` with status 2, naming file, line and what was expected.
   init(named name: String) throws {
     let text = try BuiltInScenario.named(name)?.text ?? TextFile.read(name, expected: "a trace or a scenario")
-    if text.first(where: { !$0.isWhitespace && $0 != "\u{FEFF}" }) == "{" {
+    if text.unicodeScalars.first(where: { !SourceText.isSpace($0) }) == "{" {
       try self.init(text: text, file: name)
     } else {
       var runner: ScenarioRunner
@@ -25,7 +26,7 @@ extension FullTrace {
   }
 
   private init(text: String, file: String) throws {
-    var lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+    var lines = SourceText.lines(of: text)
     while lines.last?.allSatisfy(\.isWhitespace) == true { lines.removeLast() }
     let decoder = JSONDecoder()
     let values = lines.map { try? decoder.decode(TraceValue.self, from: Data($0.utf8)) }

@@ -21,7 +21,7 @@ extension InFlightMessage {
     case .heartbeat: "Beat"
     case .heartbeatResponse: "ack beat"
     case .timeoutNow: "TimeoutNow"
-    default: String("\(message.kind)".dropFirst(3))
+    default: String(message.kind.description.dropFirst(3))
     }
   }
 

@@ -1,0 +1,44 @@
+import Raft
+import RaftSimulation
+import TextFormats
+
+/// Lets an expectation name a value or a log in any form that the program prints it in.
+package enum PrintedForms {
+  /// Whether `typed` is a way to write the value with this tag.
+  static func value(_ typed: String, is tag: String) -> Bool {
+    if typed == tag { return true }
+    if tag == EntryValue.noop.tag { return Keyword.key(typed) == "noop" }
+    if tag == EntryValue.text("").tag { return typed.isEmpty }
+    guard isMembershipChange(tag) else { return false }
+    let change: EntryValue = .membership(tag)
+    return typed == change.cellTag || typed == change.quoted.filter { $0 != "‘" && $0 != "’" }
+  }
+
+  /// Whether `typed` is the node's log, with terms as digits (`[x1]`), as subscripts (`[x₁]`) or as in ASCII mode (`[x:1]`).
+  static func log(_ typed: String, is node: SimulatedNode, in cluster: Cluster) -> Bool {
+    let namings: [(Entry) -> String] = [
+      { "\(EntryValue($0).tag)\($0.term)" }, { "\(EntryValue($0).cellTag)\($0.term)" },
+      { "\(EntryValue($0) == .noop ? "." : EntryValue($0).cellTag):\($0.term)" },
+    ]
+    let wanted: String = plainLog(typed)
+    return namings.contains { plainLog(cluster.logText(of: node, naming: $0)) == wanted }
+  }
+
+  /// Replaces subscripts by digits, and removes the padding between cells.
+  package static func plainLog(_ text: String) -> String {
+    var result: String.UnicodeScalarView = String.UnicodeScalarView()
+    var isInCell: Bool = false
+    for scalar in text.unicodeScalars where isInCell || !SourceText.isSpace(scalar) {
+      if "[(".unicodeScalars.contains(scalar) { isInCell = true } else if "])".unicodeScalars.contains(scalar) { isInCell = false }
+      result.append(("₀"..."₉").contains(scalar) ? Unicode.Scalar(UInt8(scalar.value - 0x2050)) : scalar)
+    }
+    return String(result)
+  }
+
+  /// `+S6,-S2`
+  private static func isMembershipChange(_ tag: String) -> Bool {
+    tag.utf8.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false).allSatisfy {
+      $0.count == 3 && "+-lu".utf8.contains($0[$0.startIndex]) && $0.dropFirst().first == UInt8(ascii: "S")
+    }
+  }
+}

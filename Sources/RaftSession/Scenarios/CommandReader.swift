@@ -1,0 +1,97 @@
+import RaftSimulation
+import TextFormats
+
+/// Reads the lines that scenarios and lessons have in common: the `cluster` line, commands and `repeat` blocks. It enforces the limits
+/// that apply to a whole file.
+package struct CommandReader {
+  /// What the commands read so far amount to, counting repetitions.
+  private struct Size {
+    var commands: Int = 0
+    var valueBytes: Int = 0
+    /// A lower bound. The rest is checked while the file runs.
+    var events: Int = 0
+  }
+
+  private struct Block {
+    let count: Int
+    let line: Int
+    let firstStep: Int
+    let sizeBefore: Size
+  }
+
+  package private(set) var settings: ClusterSettings = ClusterSettings()
+  package private(set) var settingsLine: Int?
+  package private(set) var warnings: [FileWarning] = []
+  private var blocks: [Block] = []
+  /// The steps of the open blocks.
+  private var pending: [Scenario.Step] = []
+  private var size: Size = Size()
+
+  package init() {}
+
+  /// The line of the innermost `repeat` that has no `end` yet.
+  package var openBlockLine: Int? { blocks.last?.line }
+
+  package static let unclosedBlock: CommandSyntaxError = CommandSyntaxError("repeat without end", expected: "end after the last command")
+
+  /// Returns the steps that this line completes. Steps inside a block are held back until its `end`.
+  package mutating func read(_ line: String, number: Int) throws(CommandSyntaxError) -> [Scenario.Step] {
+    let words: [Token] = try Token.commandWords(of: line)
+    var reader: TokenReader = TokenReader(words, usage: "repeat COUNT … end")
+    if reader.take("cluster") {
+      if settingsLine != nil { throw CommandSyntaxError("a second cluster line", expected: "only one") }
+      if size.commands > 0 { throw CommandSyntaxError("the cluster line comes too late", expected: "it before the first command") }
+      (settings, settingsLine) = (try ScenarioSettings.parse(words), number)
+    } else if reader.take("repeat") {
+      let count: Int = try reader.number(
+        "a count (1 to \(InputLimits.repeatCount))", in: 1...InputLimits.repeatCount, units: ["times", "x"])
+      try reader.end()
+      blocks.append(Block(count: count, line: number, firstStep: pending.count, sizeBefore: size))
+    } else if reader.take("end") {
+      _ = reader.take("repeat")
+      try reader.end()
+      try closeBlock()
+    } else if let command: Command = try Command.parse(words) {
+      try grow(by: Size(commands: 1, valueBytes: command.claim == nil ? command.valueByteCount : 0, events: command.eventCountMin))
+      warnings += command.warnings.map { FileWarning(line: number, message: $0) }
+      pending.append(Scenario.Step(line: number, text: SourceText.trimmed(line), command: command))
+    } else if SourceText.trimmed(line).unicodeScalars.contains(where: SourceText.isRareLineBreak) {
+      warnings.append(FileWarning(line: number, message: "this comment contains a soft line break; the text after it is ignored too"))
+    }
+    guard blocks.isEmpty else { return [] }
+    defer { pending = [] }
+    return pending
+  }
+
+  private mutating func closeBlock() throws(CommandSyntaxError) {
+    guard let block: Block = blocks.popLast() else { throw CommandSyntaxError("end without repeat", expected: "repeat COUNT before it") }
+    let (before, copies): (Size, Int) = (block.sizeBefore, block.count - 1)
+    try grow(
+      by: Size(
+        commands: (size.commands - before.commands) * copies, valueBytes: (size.valueBytes - before.valueBytes) * copies,
+        events: (size.events - before.events) * copies))
+    guard copies > 0 else { return }
+    let body: [Scenario.Step] = Array(pending[block.firstStep...])
+    for _ in 0..<copies { pending += body }
+  }
+
+  private mutating func grow(by added: Size) throws(CommandSyntaxError) {
+    size = Size(
+      commands: size.commands + added.commands, valueBytes: size.valueBytes + added.valueBytes, events: size.events + added.events)
+    for (total, limit, unit) in [
+      (size.commands, InputLimits.commands, "commands"), (size.valueBytes, InputLimits.totalValueBytes, "bytes of values"),
+      (size.events, InputLimits.events, "events"),
+    ] where total > limit {
+      throw CommandSyntaxError("the file reaches \(total) \(unit) here", expected: "at most \(limit)")
+    }
+  }
+}
+
+extension Command {
+  /// How many events the command asks for, as far as its text shows.
+  fileprivate var eventCountMin: Int {
+    if let ticks = arguments as? (Int, NodeSelector?), [Self.tick.name, Self.step.name].contains(verb.name) { return ticks.0 }
+    guard let played = Self.play.arguments(of: self) else { return 0 }
+    return played.1 == nil ? played.0 : 0
+  }
+}

@@ -1,0 +1,63 @@
+/// Matches keywords as people type them, and suggests corrections. Never apply it to a user's values.
+package enum Keyword {
+  /// Lowercases a word, replaces typographic dashes, arrows and full-width forms by ASCII, and drops invisible characters.
+  package static func folded(_ word: String) -> String {
+    var result: String.UnicodeScalarView = String.UnicodeScalarView()
+    for scalar in word.unicodeScalars where !SourceText.isInvisible(scalar) {
+      switch scalar {
+      case "A"..."Z": result.append(Unicode.Scalar(UInt8(scalar.value + 32)))
+      case "\u{2010}"..."\u{2015}", "−", "─", "↔", "⟷", "⇄", "⇆", "⇔": result.append("-")
+      case "→", "⟶", "⇒", "➔", "➜", "➝", "▸", "▶", "►": result.append(">")
+      case "←", "⟵", "⇐": result.append("<")
+      case "│", "¦": result.append("|")
+      case "\u{FF01}"..."\u{FF5E}": result.append(contentsOf: folded(String(Unicode.Scalar(UInt8(scalar.value - 0xFEE0)))).unicodeScalars)
+      default: result.append(scalar)
+      }
+    }
+    return String(result)
+  }
+
+  /// The folded word without hyphens and underscores, so that `Pre-Vote`, `pre_vote` and `prevote` are equal.
+  package static func key(_ word: String) -> String {
+    String(String.UnicodeScalarView(folded(word).unicodeScalars.filter { $0 != "-" && $0 != "_" }))
+  }
+
+  /// The candidate that is another spelling of `word`.
+  package static func match(_ word: String, in candidates: [String]) -> String? {
+    let wanted: String = key(word)
+    return candidates.contains(word) ? word : candidates.first { key($0) == wanted }
+  }
+
+  /// The candidate that `word` is most likely a typo or an abbreviation of. The first one wins a tie.
+  package static func suggestion(for word: String, in candidates: [String]) -> String? {
+    guard word.utf8.count <= 100 else { return nil }
+    let typed: [Unicode.Scalar] = Array(key(word).unicodeScalars)
+    var best: (candidate: String?, distance: Int) = (nil, typed.count < 2 ? 1 : typed.count < 6 ? 2 : 3)
+    for candidate in candidates {
+      let found: Int = distance(typed, Array(key(candidate).unicodeScalars))
+      if found < best.distance { best = (candidate, found) }
+    }
+    return best.candidate ?? (typed.count < 3 ? nil : candidates.first { key($0).unicodeScalars.starts(with: typed) })
+  }
+
+  /// The second half of an error message: a suggestion if there is one, otherwise `fallback`, otherwise the list of candidates.
+  package static func hint(for word: String, in candidates: [String], otherwise fallback: String? = nil) -> String {
+    suggestion(for: word, in: candidates).map { "did you mean \"\($0)\"?" }
+      ?? fallback ?? "expected one of \(candidates.joined(separator: ", "))"
+  }
+
+  /// The edit distance, where swapping two adjacent letters is one edit.
+  private static func distance(_ left: [Unicode.Scalar], _ right: [Unicode.Scalar]) -> Int {
+    var rows: [[Int]] = [Array(0...right.count)]
+    for i in left.indices {
+      var row: [Int] = [i + 1]
+      for j in right.indices {
+        var cost: Int = min(rows[i][j + 1] + 1, row[j] + 1, rows[i][j] + (left[i] == right[j] ? 0 : 1))
+        if i > 0 && j > 0 && left[i] == right[j - 1] && left[i - 1] == right[j] { cost = min(cost, rows[i - 1][j - 1] + 1) }
+        row.append(cost)
+      }
+      rows.append(row)
+    }
+    return rows[left.count][right.count]
+  }
+}

@@ -1,0 +1,94 @@
+/// The text reader that scenarios, lessons, themes and the configuration share.
+///
+/// It works on Unicode scalars, because a `Character` merges a delimiter with an adjacent combining mark.
+package enum SourceText {
+  /// Why bytes could not be decoded.
+  package struct DecodingError: Error, Hashable, Sendable {
+    /// The line of the first invalid byte, or nil for a binary file.
+    package let line: Int?
+    package let problem: String
+  }
+
+  /// Decodes UTF-8 or UTF-16, with or without a byte order mark.
+  package static func decode(_ bytes: [UInt8]) throws(DecodingError) -> String {
+    let binary: DecodingError = DecodingError(line: nil, problem: "not a text file")
+    if let isBigEndian: Bool = utf16ByteOrder(of: bytes) {
+      let units: [UInt16] = stride(from: 0, to: bytes.count - 1, by: 2).map { (offset: Int) -> UInt16 in
+        let unit: UInt16 = UInt16(bytes[offset]) | UInt16(bytes[offset + 1]) << 8
+        return isBigEndian ? unit.byteSwapped : unit
+      }
+      guard bytes.count % 2 == 0, !units.contains(0), let text: String = String(validating: units, as: UTF16.self) else { throw binary }
+      return withoutByteOrderMark(text)
+    }
+    if bytes.contains(0) { throw binary }
+    if let text: String = String(validating: bytes, as: UTF8.self) { return withoutByteOrderMark(text) }
+    // A legacy encoding cannot be identified reliably, so report the line instead of guessing.
+    let validCount: Int = zip(bytes, String(decoding: bytes, as: UTF8.self).utf8).prefix { $0 == $1 }.count
+    let line: Int = lines(of: String(decoding: bytes[..<validCount], as: UTF8.self)).count
+    throw DecodingError(line: line, problem: "not valid UTF-8; save the file as UTF-8")
+  }
+
+  /// Whether the bytes are big-endian UTF-16; nil if they are not UTF-16. Without a mark, the text must start with two ASCII characters.
+  private static func utf16ByteOrder(of bytes: [UInt8]) -> Bool? {
+    if bytes.starts(with: [0xFF, 0xFE]) { return false }
+    if bytes.starts(with: [0xFE, 0xFF]) { return true }
+    let isZero: [Bool] = bytes.prefix(4).map { $0 == 0 }
+    if isZero == [false, true, false, true] { return false }
+    return isZero == [true, false, true, false] ? true : nil
+  }
+
+  private static func withoutByteOrderMark(_ text: String) -> String {
+    text.unicodeScalars.first == "\u{FEFF}" ? String(text.unicodeScalars.dropFirst()) : text
+  }
+
+  /// Splits at LF, CRLF and CR, and drops a byte order mark. Text that ends in a line break ends in an empty line.
+  ///
+  /// Unicode's other separators, which slides and word processors produce, count only in text that has no ordinary line break between
+  /// its lines. Elsewhere they may be part of a quoted value.
+  package static func lines(of text: String) -> [String] {
+    let bytes: [UInt8] = Array(withoutByteOrderMark(text).utf8)
+    var lines: [String] = []
+    var start: Int = 0
+    while let end: Int = bytes[start...].firstIndex(where: { $0 == 0x0A || $0 == 0x0D }) {
+      lines.append(String(decoding: bytes[start..<end], as: UTF8.self))
+      // CR CR LF is the result of converting to CRLF twice.
+      start = end + (bytes[end...].starts(with: [0x0D, 0x0D, 0x0A]) ? 3 : bytes[end...].starts(with: [0x0D, 0x0A]) ? 2 : 1)
+    }
+    lines.append(String(decoding: bytes[start...], as: UTF8.self))
+    guard lines.dropFirst().allSatisfy(\.isEmpty) else { return lines }
+    return lines[0].unicodeScalars.split(omittingEmptySubsequences: false, whereSeparator: isRareLineBreak).map { String($0) }
+      + lines.dropFirst()
+  }
+
+  /// Vertical tab, form feed, next line, line separator and paragraph separator.
+  package static func isRareLineBreak(_ scalar: Unicode.Scalar) -> Bool {
+    [0x0B, 0x0C, 0x85, 0x2028, 0x2029].contains(scalar.value)
+  }
+
+  package static func isSpace(_ scalar: Unicode.Scalar) -> Bool {
+    scalar.isASCII ? scalar == " " || (0x09...0x0D).contains(scalar.value) : scalar.properties.isWhitespace
+  }
+
+  /// Zero-width characters that come along when text is copied from a web page or a chat.
+  package static func isInvisible(_ scalar: Unicode.Scalar) -> Bool {
+    switch scalar.value {
+    case 0xAD, 0x200B, 0x200E, 0x200F, 0x202A...0x202E, 0x2060, 0x2066...0x2069, 0xFEFF: true
+    default: false
+    }
+  }
+
+  /// Removes white space from both ends, and invisible characters from the start.
+  package static func trimmed(_ text: some Sequence<Unicode.Scalar>) -> String {
+    var scalars: [Unicode.Scalar] = Array(text.drop { isSpace($0) || isInvisible($0) })
+    while let last: Unicode.Scalar = scalars.last, isSpace(last) { scalars.removeLast() }
+    return String(String.UnicodeScalarView(scalars))
+  }
+
+  package static func trimmed(_ text: String) -> String { trimmed(text.unicodeScalars) }
+
+  /// The text in quotes for an error message: on one line, and cut if it is long.
+  package static func excerpt(_ text: String) -> String {
+    let scalars: [Unicode.Scalar] = text.unicodeScalars.prefix(61).map { isSpace($0) ? " " : $0 }
+    return "\"\(String(String.UnicodeScalarView(scalars.prefix(60))))\(scalars.count > 60 ? "…" : "")\""
+  }
+}

@@ -1,0 +1,62 @@
+import Foundation
+import Testing
+
+@Suite("Files and arguments as people save and type them") struct OrdinaryInputTests {
+  private let files: TemporaryFiles
+
+  init() throws { files = try TemporaryFiles() }
+
+  private func run(_ arguments: String..., input: String = "") throws -> Command.Result {
+    try Fastraft.run(arguments, input: input, in: files.directory)
+  }
+
+  @Test func aLessonFromNotepadOpensWithoutItsSubcommand() throws {
+    let text = "\u{FEFF}# T\r\nteaches x\r\npage P\r\n| Raft was published in 2014. etcd calls it MsgApp.\r\n"
+    try files.write(text.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }, to: "my.lesson")
+    let opened = try run("my.lesson", "--plain")
+    #expect(opened.status == 0 && opened.errors == "" && opened.output.contains("in 2014. etcd calls it MsgApp."))
+    #expect(try run("lesson", "my.lesson", "--html").output.contains("etcd calls it MsgApp."))
+    let checked = try run("lesson", "--check", "my.lesson")
+    #expect(checked.status == 0 && checked.errors.hasPrefix("fastraft: warning: my.lesson:4: the number 2014"))
+    #expect(try run("run", "my.lesson").errors.contains("this is a lesson"))
+  }
+
+  @Test func namesTranslateKindsButNotValues() throws {
+    let plain = try run("--plain", "--classic", "--names", "Paper", input: "propose 2 MsgApp\rsettle\r\n").output
+    #expect(plain.contains("‘MsgApp’") && plain.contains("AppendEntriesReply") && !plain.contains("MsgAppResp"))
+    try files.write("cluster classic\ncampaign 1\nsettle\npropose 2 MsgApp\nsettle", to: "s")
+    for format in ["html", "JSONL", "mermaid"] {
+      let exported = try run("export", "s", "--format", format, "--names", "paper").output
+      #expect(exported.contains("MsgApp") && exported.contains("AppendEntries") && !exported.contains("MsgAppResp"), "\(format)")
+    }
+  }
+
+  @Test func typosGetSuggestions() throws {
+    for (arguments, meant) in [
+      (["rnu", "x"], "run"), (["fast-comit"], "fast-commit"), (["run", "contension"], "contention"), (["lesson", "figure8x"], "figure-8"),
+      (["--plain", "--theme", "ligth"], "light"), (["--color", "nevr"], "never"),
+    ] {
+      let result = try Fastraft.run(arguments)
+      #expect(result.status != 0 && result.errors.hasSuffix("did you mean \"\(meant)\"?\n"), "\(result.errors)")
+    }
+  }
+
+  @Test func letterCaseDoesNotMatter() throws {
+    #expect(try run("Run", "-q", "Fast-Commit", "--trace", "-", "--trace-form", "FULL").status == 0)
+    #expect(try run("--plain", "--color", "NEVER", "--theme", "Dark").status == 0)
+  }
+
+  @Test func aPastedTokenOpens() throws {
+    let token = String(try run("share", "fast-commit").output.dropLast())
+    let clean = try run("share", "--open", token).output
+    #expect(try run("share", "--open", "fastraft \(token)").output == clean && run("share", "--open", "fastraft", token).output == clean)
+    #expect(try run("Look: `fastraft \(token)`.", "--plain").output == run(token, "--plain").output)
+  }
+
+  @Test func warningsGoToStandardError() throws {
+    try files.write("propose 2 'x'", to: "s")
+    try files.write("inherits = 'dark'\n[colors]\nslef = '#FF8800'", to: "t.toml")
+    let result = try run("s", "--plain", "--theme", "t.toml")
+    #expect(result.status == 0 && result.errors.contains("warning: s:1: ") && result.errors.contains("warning: t.toml:3: "))
+  }
+}

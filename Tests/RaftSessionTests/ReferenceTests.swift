@@ -1,0 +1,63 @@
+import Foundation
+import RaftSession
+import TestSupport
+import Testing
+import TextFormats
+
+/// To update the page: `FASTRAFT_RECORD=1 swift test --filter ReferenceTests`.
+@Suite("The scenario reference is generated from the tables that the parser uses") struct ReferenceTests {
+  private static let path = "Documentation/Scenarios.md"
+
+  private static func table(_ rows: [[String]]) -> String {
+    let all = [rows[0], rows[0].map { _ in "---" }] + rows.dropFirst()
+    return all.map { "| " + $0.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ") + " |\n" }.joined()
+  }
+
+  private static var sections: [(name: String, rows: [[String]])] {
+    let commands = Verbs.all.map { verb in
+      let usage = verb.name == "expect" ? "expect CLAIM" : verb.usage
+      return ["`\(usage)`", verb.help, Verbs.synonyms[verb.name, default: []].map { "`\($0)`" }.joined(separator: ", ")]
+    }
+    let limits = [
+      ["scenario, lesson or transcript file", "\(InputLimits.fileBytes >> 20) MiB"],
+      ["theme or configuration file", "\(InputLimits.tomlBytes >> 20) MiB"], ["one key or value", "\(InputLimits.valueBytes >> 10) KiB"],
+      ["all keys and values of a file's commands, counting repetitions", "\(InputLimits.totalValueBytes >> 20) MiB"],
+      ["words in a line", "\(InputLimits.wordsPerLine)"], ["commands in a file, counting repetitions", "\(InputLimits.commands)"],
+      ["events of a scenario, lesson or share token", "\(InputLimits.events)"],
+      ["count of `tick`, `step` and `play`", "\(InputLimits.count)"], ["count of `repeat`", "\(InputLimits.repeatCount)"],
+      ["messages and writes that one command may leave waiting", "\(InputLimits.waitingMessages)"],
+      ["depth of `not`, and of TOML tables and lists", "\(InputLimits.nesting)"],
+      ["characters of a share token", "\(ShareToken.characterCountMax)"],
+    ]
+    return [
+      ("settings", [["setting", "meaning"]] + ScenarioSettings.all.map { ["`\($0.usage)`", $0.help] }),
+      ("commands", [["command", "effect", "also"]] + commands),
+      ("claims", [["claim", "holds if"]] + Expectation.forms.map { ["`\($0.usage)`", $0.help] }),
+      ("limits", [["what", "limit"]] + limits),
+    ]
+  }
+
+  @Test func tablesAreCurrent() throws {
+    let page = try SourceTree.text(Self.path)
+    var generated = page
+    for (name, rows) in Self.sections {
+      let start = try #require(generated.firstRange(of: "<!-- \(name) -->\n")).upperBound
+      let end = try #require(generated.firstRange(of: "<!-- end of \(name) -->")).lowerBound
+      generated.replaceSubrange(start..<end, with: "\n" + Self.table(rows) + "\n")
+    }
+    if ProcessInfo.processInfo.environment["FASTRAFT_RECORD"] == nil {
+      #expect(generated == page, "the page is out of date")
+    } else {
+      try generated.write(to: SourceTree.root.appending(path: Self.path), atomically: true, encoding: .utf8)
+    }
+  }
+
+  @Test func examplesHold() throws {
+    let examples = try SourceTree.text(Self.path).components(separatedBy: "```").filter { $0.hasPrefix("text\n") }
+    #expect(examples.count == 2)
+    for example in examples {
+      var runner = ScenarioRunner(scenario: try Scenario.parse(String(example.dropFirst(5)), file: Self.path), file: Self.path)
+      if case .failed(let failure) = runner.runToEnd() { throw failure }
+    }
+  }
+}

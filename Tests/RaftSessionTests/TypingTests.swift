@@ -1,0 +1,120 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import Testing
+
+@Suite("Commands as people type them") struct TypingTests {
+  private static let spellings: [(clean: String, typed: [String])] = [
+    ("propose 2 x", ["Propose S2 x", "PROPOSE\tn2\u{A0}‘x’", ":propose node 2 “x”", "> submit ２ „x“", "\u{200B}propose 2, \"x”"]),
+    ("put 2 \"a b\" it’s", ["put 2 “a b” ‘it’s’", "set S2 ‘a b’, it’s"]),
+    (
+      "partition 1 2 | 3 4 5", ["partition 1,2 | 3,4,5", "partition 1,2|3,4,5", "split {S1, S2} {S3, S4, S5}", "partition 1 and 2 / 3 4 5"]
+    ),
+    ("cut 1 2", ["cut 1–2", "cut 1 - 2", "cut 1,2", "cut S1↔S2", "cut 1<->2", "disconnect 1 and 2", "cut link S1—S2."]),
+    ("cut 1>2", ["cut 1->2", "cut S1→S2", "cut S1 → S2", "cut 1 -> 2", "cut 2<-1", "cut 1–>2"]),
+    ("cut 1>2 3-4", ["cut 1>2, 3-4", "cut 1>2,3-4"]),
+    ("block 1>3 MsgApp", ["cut 1>3 AppendEntries", "Cut S1→S3 msgapp", "block 1>3 append-entries"]),
+    ("unblock 1>3 MsgAppResp", ["mend 1>3 AppendEntriesResponse"]), ("mend 1 2", ["heal 1-2", "reconnect 1 2"]),
+    ("heal", ["Heal all", "heal;", "heal \u{200B}"]), ("crash leader", ["kill Leader"]),
+    ("crash 2 before write", ["stop 2 Before-Write"]), ("forget-leader 2", ["forget leader 2", "Forget_Leader 2"]),
+    ("latency 1 3 80", ["latency 1-3 80ms", "latency 1 3 80 ms", "latency 1-3 0.08s", "latency 1-3 80000µs"]),
+    ("loss 1>3 20", ["loss 1>3 20%", "loss 1>3 20 %"]), ("delay 14 by 2000", ["delay 14 BY 2 s"]),
+    ("tick 1000", ["tick 1,000", "tick 1000 times"]), ("fast off", ["Fast OFF", "fast false"]),
+    ("deliver S5>S1 MsgFastVote", ["deliver S5 → S1 FastVote", "deliver 5 > 1 MSGFASTVOTE"]),
+    ("configure 3 prevote=on", ["configure 3 PreVote = ON", "configure 3 pre-vote true"]),
+    ("joint add 6 remove 2", ["joint Add S6, Remove S2"]), ("expect members 1 1 2 3", ["expect members S1: S1, S2, and S3"]),
+    ("expect leader none", ["assert leader Nobody"]), ("expect fast-track open", ["expect Fast Track open"]),
+  ]
+
+  @Test(arguments: spellings) func spelling(clean: String, typed: [String]) throws {
+    for line in typed {
+      let command = try Command.parse(line)
+      #expect(command?.description == clean && command?.warnings == [], "\(line)")
+    }
+  }
+
+  @Test func settings() throws {
+    let clean = try ScenarioSettings.parse("cluster nodes=3 seed=7 classic prevote slow-disks election=20 latency=80000 break=M4,M8")
+    for line in [
+      "Cluster: Nodes = 3, Seed = 7, Classic, Pre-Vote, Slow Disks, election = 20 ticks, latency = 80 ms, break = m4, m8",
+      "cluster nodes 3 seed:7 fast=off prevote=on checkquorum=no slow_disks break=M4,M8 election=20 latency=0.08s",
+    ] { #expect(try ScenarioSettings.parse(line) == clean, "\(line)") }
+  }
+
+  @Test(
+    "An ambiguous line is refused with its cause, and a typo gets a suggestion",
+    arguments: [
+      ("partition 1,2 3,4", "unclear where a group ends"), ("latency 1 2 1,5ms", "expected milliseconds"),
+      ("latency 1 2 1.000", "expected milliseconds"), ("latency 1 2 0.5ms", "expected milliseconds"),
+      ("propose 2 'a b'", "around text with spaces"), ("propsoe 3 x", "did you mean \"propose\"?"),
+      ("expect comitted 2 x", "did you mean \"committed\"?"), ("crash laeder", "did you mean \"leader\"?"),
+      ("cut 1>3 AppendEntires", "did you mean \"AppendEntries\"?"), ("cluster nodse=3", "did you mean \"nodes\"?"),
+      ("repaet 3", "did you mean \"repeat\"?"), ("frobnicate", "unknown command"), ("expect foo", "a claim such as"),
+    ])
+  func refusal(line: String, cause: String) {
+    let message = #expect(throws: ScenarioError.self) { try Scenario.parse(line, file: "f") }?.description ?? ""
+    #expect(message.contains(cause) && message.count < 140, "\(message)")
+  }
+
+  @Test("A doubtful value keeps its meaning and gets a warning", arguments: ["'x'", "`x`", "“x", "x,", "x\u{200B}", "x₁"])
+  func doubtful(value: String) throws {
+    let scenario = try Scenario.parse("settle\npropose 2 \(value)", file: "f")
+    #expect(scenario.steps.last?.command == .propose(.id(2), value) && scenario.warnings.map(\.line) == [2])
+    #expect(try Scenario.parse(scenario.text, file: "f").warnings == [])
+  }
+
+  private func holds(_ claim: String) throws -> Bool {
+    let text = "cluster nodes=3\ncampaign 1\nsettle\npropose 2 x\nsettle\nadd 4\nsettle\npropose 1 \"\"\nsettle\nexpect \(claim)"
+    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "f"), file: "f")
+    guard case .failed(let failure) = runner.runToEnd() else { return true }
+    try #require(failure.line == 10)
+    return false
+  }
+
+  @Test(arguments: ["committed 2 ‘x’", "committed 1 no-op", "committed 3 +4", "committed any \"\""])
+  func printedValues(claim: String) throws { #expect(try holds(claim) && !holds("not " + claim)) }
+
+  @Test func printedLogs() throws {
+    var run = Run(settings: ClusterSettings(nodeCount: 3))
+    for line in ["campaign 1", "settle", "propose 2 x"] { try run.perform(line: line) }
+    for log in ["\"[·1]= (x1)\"", "[·₁]=   (x₁)", "“[·₁]= (x₁)”", "[.:1]= (x:1)"] { try run.perform(line: "expect log 2 \(log)") }
+    #expect(throws: CommandFailure.self) { try run.perform(line: "expect log 2 [·₁]= (x₂)") }
+  }
+
+  @Test func carriageReturnsDoNotMakeOneLongComment() throws {
+    var runner = ScenarioRunner(
+      scenario: try Scenario.parse("\u{FEFF}# Title\rcampaign 1\rsettle\rexpect leader 2\r", file: "f"), file: "f")
+    #expect(runner.scenario.title == "Title")
+    guard case .failed(let failure) = runner.runToEnd() else { throw CommandFailure(.expectation, "the false expectation held") }
+    #expect(failure.line == 4)
+  }
+
+  @Test("Limits apply to the whole file, at the line that exceeds them") func limits() throws {
+    let block = "repeat 1000\nrepeat 100\nheal\nend\nend\n"
+    let value = String(repeating: "v", count: 65_536)
+    for (text, line, cause) in [
+      (String(repeating: block, count: 1000), 53, "commands"), ("repeat 11\nplay 100000\nend", 3, "events"),
+      ("repeat 11\ntick 100000\nend", 3, "events"), ("propose 1 \(value)v", 1, "at most 65536 bytes"),
+      ("repeat 65\npropose 1 \(value)\nend", 3, "bytes of values"),
+      ("expect " + String(repeating: "not ", count: 50_000) + "up 1", 1, "negations"),
+    ] {
+      let error = #expect(throws: ScenarioError.self) { try Scenario.parse(text, file: "f") }
+      #expect(error?.line == line && error?.description.contains(cause) == true, "\(String(describing: error))")
+    }
+    #expect(try Scenario.parse("Repeat 3 times\npropose 1 \(value)\nEnd", file: "f").steps.count == 3)
+  }
+
+  @Test("A token is found in the text around it") func tokens() throws {
+    var run = Run(settings: ClusterSettings())
+    for line in ["campaign 1", "settle", "propose 2 ÿÿÿ~~~???", "settle"] { try run.perform(line: line) }
+    let token = try ShareToken(run).text
+    let (head, tail) = (token.prefix(30), token.dropFirst(30))
+    for text in [
+      "fastraft \(token)", "`\(token)`", "“\(token)”", "_\(token)_", "Try \(token). It is fun.", "Try \(token) and tell me", "<\(token)>",
+      "> > fastraft \(head)\r\n> > \(tail)\r\n> thanks", "│ \(head) │\n│ \(tail) │", "F" + token.dropFirst(),
+      "Not fastraft2.x or fastraft1.AAAA but \(token)",
+    ] { #expect(try ShareToken.open(text).run.stateDigest() == run.stateDigest(), "\(text)") }
+    #expect(throws: ShareTokenError.damaged) { try ShareToken.open("Try fastraft \(head) now") }
+    #expect(throws: ShareTokenError.notAToken) { try ShareToken.open("fastraft is fun.") }
+  }
+}
