@@ -2,39 +2,35 @@ import Platform
 import TerminalUI
 import TextFormats
 
-/// Where themes are found: those built in, a person's own, and any file.
+/// Finds themes: built in, in the user's directory, or at a path.
 public struct ThemeLibrary: Sendable {
-  /// The name that leaves it to the terminal whether the theme is the default one or the light one.
+  /// Selects the dark or the light theme by the terminal's background.
   public static let automaticName = "auto"
-  /// The name of the theme that is used when none is asked for, and nothing is known of the terminal.
+  /// The theme to use when the terminal's background is dark or unknown.
   public static let defaultName = "dark"
-  /// The name of the theme for terminals that show text on a light colour.
   public static let lightName = "light"
-  /// The names of the themes that every fastraft has, in alphabetical order.
+  /// In alphabetical order.
   public static let builtInNames = ["colorblind", "dark", "high-contrast", "light", "mono"]
-  /// Where a person's own themes are, `NAME.toml` each; nothing when the environment has no home.
+  /// The directory of the user's `NAME.toml` files. Nil without a home directory.
   public let userDirectory: String?
 
-  /// The person's home, as far as paths of theme files begin with `~`.
+  /// For expanding `~` in paths.
   private let home: String?
 
-  /// A library for an environment: `XDG_CONFIG_HOME`, by default `~/.config`.
   public init(environment: (String) -> String?) {
     home = environment("HOME")
     userDirectory = UserPath.configurationDirectory(environment: environment).map { $0 + "/themes" }
   }
 
-  /// All names that ``theme(named:)`` knows, in alphabetical order.
+  /// The built-in and the user's themes, sorted.
   public var names: [String] { Set(Self.builtInNames + userNames).sorted() }
 
-  /// The names of a person's own themes, in alphabetical order.
   public var userNames: [String] {
     guard let userDirectory, let files = try? FileManager.default.contentsOfDirectory(atPath: userDirectory) else { return [] }
     return files.filter { $0.hasSuffix(".toml") && !$0.hasPrefix(".") }.map { String($0.dropLast(5)) }.sorted()
   }
 
-  /// The theme of a name, or in a file when the name has a slash in it or ends in `.toml`. A person's own theme goes before a built-in one.
-  /// - Throws: ``UserFileError``, one line that names file and line and what is accepted.
+  /// Loads a theme by name, or from a file if the name contains a slash or ends in `.toml`. The user's themes override built-in ones.
   public func load(named typed: String) throws(UserFileError) -> LoadedTheme {
     if typed.utf8.contains(UInt8(ascii: "/")) || typed.lowercased().hasSuffix(".toml") { return try load(file: typed) }
     let name: String = Keyword.match(typed, in: names) ?? typed

@@ -1,9 +1,9 @@
 import Platform
 
-/// Paths as a person writes them. This is the only place that knows what `~` means; whoever opens a file asks here first, and once.
+/// Expands the paths that users type.
 public enum UserPath {
-  /// The path with a leading `~` or `~name` in place of which the home directory stands, as shells have it: `HOME`, or what the system knows where
-  /// that is not set. A name that the system does not know stays. The result never begins with `~`, so that nobody expands it a second time.
+  /// Expands a leading `~` or `~user` as a shell does, using `HOME` or else the password database. The result never starts with `~`, so
+  /// expanding it again is harmless.
   public static func expanded(_ path: String, environment: (String) -> String?) -> String {
     guard path.hasPrefix("~") else { return path }
     let name = path.dropFirst().prefix { $0 != "/" }

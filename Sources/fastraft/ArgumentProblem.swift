@@ -1,11 +1,10 @@
 import ArgumentParser
 
-/// Why the arguments cannot be used, as one line.
+/// A command-line error, on one line.
 struct ArgumentProblem {
-  /// The line: what was wrong and what is accepted, without the program's name.
   let line: String
 
-  /// Puts what the parser says, which may be several lines and sentences, on one; where it does not name what is accepted, the usage does.
+  /// Joins ArgumentParser's message into one line, and adds the usage if the message doesn't say what is accepted.
   init(_ error: any Error) {
     let lines = Fastraft.message(for: error).split(separator: "\n").map(\.trimmingBlanks)
     let sentences = lines.joined(separator: " ").split(separator: ". ").map { $0.prefix(1).lowercased() + $0.dropFirst() }
@@ -17,7 +16,7 @@ struct ArgumentProblem {
     line = text
   }
 
-  /// How the command is called that was being read.
+  /// The usage of the command that was being parsed.
   private static func usage(for error: any Error) -> String {
     let lines = Fastraft.fullMessage(for: error).split(separator: "\n")
     return lines.first { $0.hasPrefix("Usage: ") }?.dropFirst("Usage: ".count).trimmingBlanks ?? Fastraft.screenUsage

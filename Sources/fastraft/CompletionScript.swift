@@ -1,17 +1,17 @@
 import RaftSession
 import RaftSimulation
 
-/// The completion scripts of the shells, as the argument parser writes them, with the built-in scenarios where a subcommand is offered:
-/// `fastraft NAME` opens one, which the parser does not know of a default subcommand.
+/// Adds the built-in scenarios to ArgumentParser's completion scripts. `fastraft NAME` opens one, but the generator doesn't complete the
+/// arguments of a default subcommand.
 enum CompletionScript {
-  /// The script with the names of the scenarios, and files where the shell offers them; unchanged where it has no place for them.
+  /// Offers scenarios and files wherever the script offers subcommands. Other text is returned unchanged.
   static func withScenarios(_ script: String) -> String {
     script.split(separator: "\n", omittingEmptySubsequences: false).map(String.init).flatMap(lines).joined(separator: "\n")
   }
 
   private static func lines(for line: String) -> [String] {
     if let bash = bashLine(line) { return [bash, "        __fastraft_add_completions -f"] }
-    // bash finds files by itself, whatever is in their names; see Completions.
+    // bash completes file names itself; see `Completions`.
     if line.contains("__fastraft_custom_complete ---completion ") { return [line, "        __fastraft_add_completions -f"] }
     if line.hasPrefix("            'help:") {
       return [line] + BuiltInScenario.all.map { "            '\(quoted("\($0.name):\($0.title)"))'" }

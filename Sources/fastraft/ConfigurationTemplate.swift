@@ -3,11 +3,11 @@ import Platform
 import Presentation
 import UserFiles
 
-/// `fastraft config`: a configuration file to start from.
+/// `fastraft config`
 struct ConfigurationTemplate: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "config",
-    abstract: "Print a configuration file with every default and every key, ready to be changed.",
+    abstract: "Print a configuration template with every default and every key.",
     discussion: "Save it as $XDG_CONFIG_HOME/fastraft/config.toml (~/.config/fastraft/config.toml without that variable).")
 
   func run() throws {
@@ -15,7 +15,7 @@ struct ConfigurationTemplate: ParsableCommand {
     let place = Configuration.path { environment[$0] } ?? "~/.config/fastraft/config.toml"
     var lines = [
       "# fastraft's configuration. It is read from \(place).",
-      "# A line that begins with # changes nothing; take the # away to change what it says.",
+      "# These are the defaults. To change one, remove its # and edit it.",
       "", "# theme = \"dark\"", "# color = \"auto\"", "# ascii = false", "# mouse = false", "# names = \"etcd\"", "# nodes = 5",
       "# seed = 1", "", "# [keys]",
     ]

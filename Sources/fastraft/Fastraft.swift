@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// The program.
+/// The root command.
 struct Fastraft: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "fastraft",
@@ -15,16 +15,14 @@ struct Fastraft: ParsableCommand {
       <file> is a scenario file or the name of a built-in scenario. fastraft run --list lists the built-in ones. The screen steps through \
       the scenario. fastraft run checks scenarios without a screen.
 
-      Exit status: 0 all went well; 1 an expectation or a safety property failed; 2 a file or the environment is unusable; 64 a bad \
+      Exit status: 0 success; 1 an expectation or a safety property failed; 2 a file or the environment is unusable; 64 a bad \
       argument.
       """,
     version: Version.text,
     subcommands: [Show.self] + Subcommands.all,
     defaultSubcommand: Show.self)
 
-  /// How the screen is opened, on one line.
   static let screenUsage = "fastraft [<file>] " + ScreenOptions.usageString().split(separator: " ").dropFirst().joined(separator: " ")
-  /// How scenarios are run, on one line.
   static let runUsage = "fastraft run [<file> ...] [--list] [--quiet] [--trace <path>]"
 
   @OptionGroup var options: ScreenOptions

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Platform
 
-/// Where the program starts. Errors become one line on standard error and the exit status that belongs to them.
+/// Turns errors into one line on standard error and an exit status.
 @main
 enum Main {
   static func main() {
@@ -13,7 +13,6 @@ enum Main {
     }
   }
 
-  /// - Throws: ``Failure``.
   private static func run(_ arguments: [String]) throws {
     do {
       var command = try Subcommands.parse(arguments: arguments)
@@ -22,7 +21,7 @@ enum Main {
       throw failure
     } catch {
       if Fastraft.exitCode(for: error).isSuccess {
-        // Help, the version, and what shells ask for: all that is printed can fail to be.
+        // Help, version and completion output goes through `Output`, so that a write error is reported.
         let text = Fastraft.fullMessage(for: error)
         if text.isEmpty { return }
         let isForShell = arguments.first.map { $0.hasPrefix("--generate-completion-script") || $0.hasPrefix("---completion") } ?? false

@@ -6,7 +6,7 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// `fastraft manual`: the manual page, made from what the help, the key table, the command language and the legend are made from.
+/// `fastraft manual`: the man page, generated from the same tables as the help, the keys, the commands and the legend.
 struct ManualCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "manual",
@@ -15,7 +15,6 @@ struct ManualCommand: ParsableCommand {
 
   func run() throws { try Output.document(try Self.page().text) }
 
-  /// The whole page.
   static func page() throws -> RoffPage {
     let program = try CommandDescription.program()
     var page = RoffPage(name: "fastraft", section: 1, version: "fastraft \(programVersion)")
@@ -86,13 +85,13 @@ struct ManualCommand: ParsableCommand {
     page.item("TERM, COLORTERM", "The type of the terminal, and whether it shows 24-bit colour.")
     page.item("NO_COLOR", "If this is set and not empty, the program uses no colours, unless --color says otherwise.")
     page.item("LC_ALL, LC_CTYPE, LANG", "If these do not name UTF-8, the program draws with ASCII characters only.")
-    page.item("XDG_CONFIG_HOME, HOME", "The directories of your own files.")
+    page.item("XDG_CONFIG_HOME, HOME", "Where your configuration and themes are.")
     page.section("files")
-    page.item("$XDG_CONFIG_HOME/fastraft/config.toml", "Your own defaults and keys. fastraft config prints such a file to start from.")
+    page.item("$XDG_CONFIG_HOME/fastraft/config.toml", "Your defaults and keys. fastraft config prints a template.")
     page.item("$XDG_CONFIG_HOME/fastraft/themes/NAME.toml", "Your own themes.")
     page.paragraph("If XDG_CONFIG_HOME is not set, these files are in ~/.config.")
     page.section("exit status")
-    page.item("0", "All went well.")
+    page.item("0", "Success.")
     page.item("1", "An expectation or a safety property failed.")
     page.item("2", "A file or the environment is unusable.")
     page.item("64", "A bad argument.")

@@ -1,43 +1,36 @@
-/// A manual page in roff, with the macros of the package man. What it prints is ASCII; other characters are named by their code.
+/// Builds a man page. The output is ASCII; other characters are escaped.
 struct RoffPage {
   private(set) var lines: [String]
 
-  /// An empty page. It has no date, so that the same program prints the same page.
+  /// The page has no date, which keeps it reproducible.
   init(name: String, section: Int, version: String) {
     lines = [".TH \(name.uppercased()) \(section) \"\" \"\(version)\" \"User Commands\"", ".nh", ".ad l"]
   }
 
-  /// The file.
   var text: String { lines.joined(separator: "\n") + "\n" }
 
-  /// Begins a section.
   mutating func section(_ title: String) { lines.append(".SH \(title.uppercased())") }
 
-  /// Begins a part of a section.
   mutating func subsection(_ title: String) { lines.append(".SS \"\(Self.escaped(title))\"") }
 
-  /// Adds running text.
   mutating func paragraph(_ text: String) { lines += [".PP", Self.line(text)] }
 
-  /// Adds text with empty lines between its paragraphs.
+  /// Adds one paragraph per line of the text.
   mutating func paragraphs(_ text: String) {
     for part in text.split(separator: "\n") where !part.allSatisfy({ $0 == " " }) { paragraph(String(part)) }
   }
 
-  /// Adds a way to call the program, on lines of its own.
   mutating func usage(_ text: String) { lines += [".PP", Self.line(text)] }
 
-  /// Adds something with what it means.
+  /// Adds a term and its definition.
   mutating func item(_ name: String, _ meaning: String) {
     lines += [".TP", "\\fB\(Self.line(name))\\fR", Self.line(meaning)]
   }
 
-  /// Adds options and arguments with what they do.
   mutating func options(_ arguments: [CommandDescription.Argument]) {
     for argument in arguments where argument.abstract != nil { item(argument.title, argument.abstract ?? "") }
   }
 
-  /// Adds a subcommand with its options.
   mutating func subcommand(_ command: CommandDescription) {
     subsection("fastraft \(command.commandName)")
     paragraph(command.abstract ?? "")
@@ -45,13 +38,12 @@ struct RoffPage {
     options(command.shownArguments)
   }
 
-  /// Text that begins a line: a full stop or an apostrophe there would be a command.
+  /// Guards a leading period or apostrophe, which roff would read as a request.
   private static func line(_ text: String) -> String {
     let escaped = escaped(text)
     return escaped.hasPrefix(".") || escaped.hasPrefix("'") || escaped.isEmpty ? "\\&" + escaped : escaped
   }
 
-  /// Text within a line.
   static func escaped(_ text: String) -> String {
     text.unicodeScalars.reduce(into: "") { escaped, scalar in
       switch scalar {

@@ -5,16 +5,15 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft run`: a scenario without a screen.
+/// `fastraft run`
 struct RunScenario: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "run",
-    abstract: "Run scenarios without a screen, and check what they expect.",
+    abstract: "Run scenarios without a screen, and check their expectations.",
     usage: Fastraft.runUsage,
     discussion: """
       Prints each event with its explanation. If an expectation or a safety property fails, the program names the first one with file and \
-      line, and the exit status is 1. --trace writes what the nodes did, for a specification in TLA+ to check. etcd/raft's \
-      specification reads the form etcd, which knows classic Raft only. fastraft traces checks the form full, which knows everything.
+      line, and the exit status is 1. --trace writes a trace for validation against a TLA+ specification. The form etcd is for etcd/raft's specification, and covers classic Raft only. The form full covers everything, and fastraft traces checks it.
       """)
 
   @Argument(help: ArgumentHelp("Scenario files, or names of built-in scenarios.", valueName: "file"), completion: Completions.scenarios)
@@ -34,7 +33,8 @@ struct RunScenario: ParsableCommand {
     completion: .file())
   var trace: String?
 
-  @Option(name: .long, help: ArgumentHelp("The form of the trace. (default: etcd where that can tell of the cluster)", valueName: "form"))
+  @Option(
+    name: .long, help: ArgumentHelp("The form of the trace. (default: etcd if it supports the cluster, otherwise full)", valueName: "form"))
   var traceForm: TraceForm?
 
   func run() throws {
@@ -81,12 +81,12 @@ struct RunScenario: ParsableCommand {
       throw Failure.unusable("\(file): \(error)")
     }
     for word in form == .etcd ? StateTrace.undescribed(in: run) : [] {
-      Output.error("fastraft: \(file): etcd/raft's specification does not know \(word), and may refuse the trace; see --trace-form full")
+      Output.error("fastraft: \(file): etcd/raft's specification does not model \(word), and may refuse the trace; see --trace-form full")
     }
     if isOutputTaken { try Output.document(text) } else { try TextFile.write(path, text, overAny: StateTrace.isTrace) }
   }
 
-  /// The trace of the run itself, or, where that goes another way with bootstrapped members, of the same commands.
+  /// With bootstrapped members the same inputs may give another run. The trace then comes from rerunning the commands.
   private func traceText(of run: Run, _ scenario: Scenario, file: String) throws(StateTraceProblem) -> String {
     do throws(StateTraceProblem) { return try StateTrace.text(of: run) } catch {
       guard case .otherCourse = error else { throw error }

@@ -5,7 +5,7 @@ import RaftExplanation
 import RaftLessons
 import RaftSession
 
-/// `fastraft texts`: what the program says, to be read in one go and checked.
+/// `fastraft texts`: prints or checks the program's user-facing text.
 struct TextsCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "texts",
@@ -42,7 +42,7 @@ struct TextsCommand: ParsableCommand {
     try Output.line("\(texts.count) texts are plain")
   }
 
-  /// The texts of a lesson or a scenario: a file, or one of the program's by its name.
+  /// The texts of a lesson or scenario, from a file or built in.
   private static func texts(of name: String) throws -> [ShownText] {
     if let scenario = BuiltInScenario.named(name) { return ShownText.comments(ofScenario: scenario.text, file: name) }
     if BuiltInLesson.named(name) == nil && !name.hasSuffix(".lesson") {
@@ -54,13 +54,13 @@ struct TextsCommand: ParsableCommand {
   }
 
   private static func own() throws -> [ShownText] {
-    // The first line of a scenario that breaks a rule names the rule and what follows: its form is that of a table.
+    // The title of a break-it scenario is a catalogue entry, not a sentence.
     let scenarios = try BuiltInScenario.all.flatMap { try texts(of: $0.name).dropFirst($0.group == .breakIt ? 1 : 0) }
     return try ScreenTexts.all + told() + options(of: CommandDescription.program()) + ShownText.glossary
       + scenarios + BuiltInLesson.all.flatMap { try texts(of: $0.name) }
   }
 
-  /// What the scenarios' runs tell: each sentence once.
+  /// Each distinct event line of the built-in scenarios.
   private static func told() throws -> [ShownText] {
     var known: Set<String> = []
     return try BuiltInScenario.all.flatMap { builtIn in

@@ -1,9 +1,8 @@
 import CBuildOrigin
 
-/// The version of the program, as in CHANGELOG.md.
+/// Keep in step with CHANGELOG.md.
 let programVersion = "0.2.0"
 
-/// What `--version` says: the version, and what it was built from.
 enum Version {
   /// Such as `fastraft 0.2.0 (commit 1a2b3c4, Swift 6.3, release)`.
   static var text: String {
@@ -12,7 +11,7 @@ enum Version {
     return "fastraft \(programVersion) (\(origin.joined(separator: ", ")))"
   }
 
-  /// A program can only ask its compiler whether it is at least some version.
+  /// Swift only offers comparisons with the compiler's version, not the version itself.
   private static var compiler: String {
     #if compiler(>=6.5)
       "6.5 or later"

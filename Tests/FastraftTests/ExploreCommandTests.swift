@@ -38,7 +38,7 @@ struct ExploreCommandTests {
     #expect(cut.status == 3 && cut.output.hasSuffix("\nnot exhausted: no violation so far\n"))
     let bounded = try Fastraft.run(["explore", "--steps", "3"] + Self.small)
     #expect(bounded.status == 0 && bounded.output.contains(", steps ≤ 3\n"))
-    #expect(bounded.output.contains(" states are at the last step and were not looked into\nexhausted: no violation\n"))
+    #expect(bounded.output.contains(" states at the step limit were not expanded\nexhausted: no violation\n"))
   }
 
   @Test("newest first: the same states; within a bound on the steps it cannot say that it met all")

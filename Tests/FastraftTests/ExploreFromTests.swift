@@ -119,7 +119,7 @@ struct ExploreFromTests {
   @Test("--from does not go with other nodes, nor with searches that have their own starts")
   func arguments() throws {
     let nodes = try Fastraft.run(["explore", "--from", "break-m16", "--nodes", "3"])
-    #expect(nodes.errors == "fastraft: --nodes 3: expected 4, as break-m16 has, or no --nodes beside --from\n")
+    #expect(nodes.errors == "fastraft: --nodes 3: expected 4, as break-m16 has, or no --nodes with --from\n")
     #expect(nodes.status == 64)
     #expect(try Fastraft.run(["explore", "--from", "break-m16", "--each-mutant"]).status == 64)
   }

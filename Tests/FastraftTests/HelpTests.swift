@@ -14,7 +14,7 @@ struct HelpTests {
       "--version",
       "--help",
     ]
-    for text in options + ["fastraft run", "Exit status: 0 all went well; 1 "] { #expect(result.output.contains(text), "\(text)") }
+    for text in options + ["fastraft run", "Exit status: 0 success; 1 "] { #expect(result.output.contains(text), "\(text)") }
     for arguments in [["run", "--help"], ["help", "run"]] {
       let help = try Fastraft.run(arguments)
       #expect(help.output.contains("USAGE: fastraft run [<file> ...] [--list] [--quiet] [--trace <path>]\n"))

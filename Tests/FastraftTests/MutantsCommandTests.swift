@@ -25,7 +25,7 @@ import Testing
     let list = try Fastraft.run(["mutants", "--list", "--only", "slotOverwritten"]).output
     #expect(list.hasPrefix("M9            slotOverwritten\n              R2: "), "\(list)")
     for (arguments, objection) in [
-      (["--only", "M99"], "--only M99: expected one of M1 "), (["--seeds", "0"], "--seeds 0: expected a number from 1 on"),
+      (["--only", "M99"], "--only M99: expected one of M1 "), (["--seeds", "0"], "--seeds 0: expected a number of at least 1"),
       (["--tests", "/nonexistent"], "--tests /nonexistent: expected a program that can be run"),
     ] {
       let result = try Fastraft.run(["mutants"] + arguments)

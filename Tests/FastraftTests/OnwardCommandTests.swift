@@ -39,7 +39,7 @@ struct OnwardCommandTests {
       (["break-m20"], "onward: break-m20 breaks leader-completeness at event 74; expected --at from 0 to 73"),
       (["break-m20", "--at", "900"], "onward: there is no event 900; expected --at from 0 to 74"),
       (["break-m20", "--steps", "0"], "--steps 0: expected a number from 1 to 64"),
-      (["break-m20", "--states", "0"], "--states 0: expected a number from 1 on"),
+      (["break-m20", "--states", "0"], "--states 0: expected a number of at least 1"),
       (["break-m20", "--break", "M99"], "--break M99: expected one of M1"),
     ])
   func refusals(arguments: [String], problem: String) throws {

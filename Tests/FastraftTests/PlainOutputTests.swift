@@ -47,7 +47,7 @@ struct PlainOutputTests {
     let line = ([Fastraft.path] + arguments).map { "'\($0)'" }.joined(separator: " ") + " > /dev/full"
     let result = try Command(program: "/bin/sh", arguments: ["-c", line]).run()
     #expect(result.status == 2)
-    #expect(result.errors == "fastraft: standard output cannot be written to; expected a terminal, a pipe, or a file with room left\n")
+    #expect(result.errors == "fastraft: cannot write to standard output; it may be closed, or the disk may be full\n")
   }
 
   @Test("keys that cannot work are refused in the configuration, with the reason")

@@ -46,7 +46,7 @@ struct PlainTests {
     let command = Command(program: "/bin/sh", arguments: ["-c", "echo heal | \"$0\" --plain > /dev/full", Fastraft.path])
     let result = try command.run()
     #expect(
-      result.errors == "fastraft: standard output cannot be written to; expected a terminal, a pipe, or a file with room left\n")
+      result.errors == "fastraft: cannot write to standard output; it may be closed, or the disk may be full\n")
     #expect(result.status == 2)
   }
 }

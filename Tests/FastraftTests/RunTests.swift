@@ -54,7 +54,7 @@ struct RunTraceTests {
     let notes = files.file("notes.txt").path
     let refused = try Fastraft.run(["run", "--trace", notes, "/dev/stdin"], input: Self.scenario)
     #expect(refused.status == 2)
-    #expect(refused.errors == "fastraft: \(notes): exists already; expected a new file's name\n")
+    #expect(refused.errors == "fastraft: \(notes): already exists; choose another name\n")
     #expect(try String(contentsOf: files.file("notes.txt"), encoding: .utf8) == "mine")
   }
 
@@ -84,6 +84,6 @@ struct RunTraceTests {
     #expect(preVote.status == 0)
     #expect(
       preVote.errors
-        == "fastraft: /dev/stdin: etcd/raft's specification does not know prevote, and may refuse the trace; see --trace-form full\n")
+        == "fastraft: /dev/stdin: etcd/raft's specification does not model prevote, and may refuse the trace; see --trace-form full\n")
   }
 }

@@ -28,10 +28,10 @@ import Testing
     try map.rebind("undo", to: ["J"])
     #expect(try map.checked().bindings.filter { $0.keyText.split(separator: " ").contains("J") }.count == 1)
     let stage = try Stage(keys: [("undo", ["J"])])
-    let before = stage.screen.run.cursor
+    let before = stage.application.run.cursor
     stage.command("crash 3")
     stage.type("J")
-    #expect(stage.screen.run.cursor == before)
+    #expect(stage.application.run.cursor == before)
   }
 
   @Test("unknown actions and keys are refused with a hint")

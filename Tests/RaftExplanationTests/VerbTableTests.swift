@@ -82,6 +82,6 @@ import Testing
   @Test("An input that leaves no fact is told in the words of its verb") func withoutFacts() {
     let run = Run(settings: ClusterSettings(nodeCount: 3))
     let record = EventRecord(number: 4, input: .forgetLeader(2), time: 0, facts: [])
-    #expect(Explainer(run.cluster).lines(of: record).map(\.text) == ["forget-leader 2: the node forgets who leads"])
+    #expect(Explainer(run.cluster).lines(of: record).map(\.text) == ["forget-leader 2: the node forgets its leader"])
   }
 }

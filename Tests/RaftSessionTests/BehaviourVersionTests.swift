@@ -3,12 +3,12 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// A token of the same version says that the program behaves otherwise if its state differs. So whoever changes behaviour or an encoding raises
-/// the version, and records anew: `FASTRAFT_RECORD=1 swift test --filter BehaviourVersionTests`.
-@Suite("Tokens have a new version whenever the same inputs give other states") struct BehaviourVersionTests {
+/// Old tokens and sessions must replay as they did, so a protocol change goes behind a setting. Only a change to the digest itself raises
+/// the version. After that, or after editing a scenario, record again: `FASTRAFT_RECORD=1 swift test --filter BehaviourVersionTests`.
+@Suite("The same inputs keep giving the same states") struct BehaviourVersionTests {
   private static let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Transcripts/behaviour.txt")
 
-  /// By the version, the scenario's name and a sum of its text: a sum of the digests of all its states.
+  /// A checksum of every state of each scenario, keyed by the version, the scenario's name and a checksum of its text.
   private func found() throws -> [String: String] {
     var sums: [String: String] = [:]
     for builtIn in BuiltInScenario.all {
@@ -29,11 +29,11 @@ import Testing
     let lines = try String(contentsOf: Self.file, encoding: .utf8).split(separator: "\n").map { $0.split(separator: ": ").map(String.init) }
     let (recorded, found) = (Dictionary(uniqueKeysWithValues: lines.map { ($0[0], $0[1]) }), try found())
     let changed = found.keys.filter { recorded[$0] != nil && recorded[$0] != found[$0] }.sorted()
-    try #require(changed.isEmpty, "these have other states now: raise ShareToken.behaviourVersion")
+    try #require(changed.isEmpty, "these scenarios now reach other states: put the change behind a setting")
     if ProcessInfo.processInfo.environment["FASTRAFT_RECORD"] != nil {
       try found.map { "\($0): \($1)\n" }.sorted().joined().write(to: Self.file, atomically: true, encoding: .utf8)
     } else {
-      #expect(Set(found.keys).symmetricDifference(recorded.keys).isEmpty, "the version or these scenarios have changed: record anew")
+      #expect(Set(found.keys).symmetricDifference(recorded.keys).isEmpty, "the version or these scenarios have changed: record again")
     }
   }
 }

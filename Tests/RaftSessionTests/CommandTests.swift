@@ -62,36 +62,35 @@ import Testing
     }
   }
 
-  @Test("What is wrong is said in one line, with what was expected")
+  @Test("An error is one line and says what was expected")
   func errors() {
-    expectError("propsoe 3 x", "unknown command \"propsoe\"; expected propose, put, read")
-    expectError("propose", "the line ends too early; expected a node (1 to 9, S1, leader or follower): propose NODE VALUE")
-    expectError("propose 12 x", "\"12\" does not fit here; expected a node (1 to 9")
-    expectError("propose 3", "the line ends too early; expected a value")
-    expectError("propose 3 x y", "\"y\" does not fit here; expected the end of the line")
-    expectError("propose 3 \"x", "the quotes are never closed; expected a second \"")
+    expectError("propsoe 3 x", "unknown command \"propsoe\"; did you mean \"propose\"?")
+    expectError("propose", "incomplete line; expected a node (1 to 9, S1, leader or follower): propose NODE VALUE")
+    expectError("propose 12 x", "unexpected \"12\"; expected a node (1 to 9")
+    expectError("propose 3", "incomplete line; expected a value")
+    expectError("propose 3 x y", "unexpected \"y\"; expected the end of the line")
+    expectError("propose 3 \"x", "unclosed quote; expected a second \"")
     expectError("propose 3 \"\\x\"", "unknown escape in quotes; expected")
-    expectError("tick -1", "\"-1\" does not fit here; expected a count (1 to 100000)")
-    expectError("crash 2 before", "the line ends too early; expected write")
-    expectError("expect committed x", "\"x\" does not fit here; expected an index or any")
+    expectError("tick -1", "unexpected \"-1\"; expected a count (1 to 100000)")
+    expectError("crash 2 before", "incomplete line; expected write")
+    expectError("expect committed x", "unexpected \"x\"; expected an index or any")
     for line in ["expect foo", "play until foo", "expect not foo"] {
-      expectError(line, "\"foo\" does not fit here; expected committed, not, leader, role")
-      expectError(line, holding: "violation, members, commit, progress or unanswered: ")
+      expectError(line, "unexpected \"foo\"; expected a claim such as committed")
     }
-    expectError("expect violation nothing", "\"nothing\" does not fit here; expected a safety property (one-leader")
-    expectError("deliver all but", "the line ends too early; expected what is not meant")
-    expectError("deliver", "the line ends too early; expected a message")
-    expectError("fast maybe", "\"maybe\" does not fit here; expected on or off")
-    expectError("joint", "the line ends too early; expected add, remove or learner and a node")
-    expectError("joint explicit", "\"explicit\" does not fit here; expected add, remove or learner and a node")
-    expectError("joint add 4 sometimes", "\"sometimes\" does not fit here; expected the end of the line")
-    expectError("joint add leader", "\"leader\" does not fit here; expected a node by number (1 to 9)")
-    expectError("delay 14", "the line ends too early; expected by and a number of milliseconds")
-    expectError("delay 14 by 0", "\"0\" does not fit here; expected milliseconds (1 to 100000)")
-    expectError("contend 2 x", "the line ends too early; expected a second node and value")
+    expectError("expect violation nothing", "unexpected \"nothing\"; expected a safety property (one-leader")
+    expectError("deliver all but", "incomplete line; expected the messages to leave out")
+    expectError("deliver", "incomplete line; expected a message")
+    expectError("fast maybe", "unexpected \"maybe\"; expected on or off")
+    expectError("joint", "incomplete line; expected add, remove or learner and a node")
+    expectError("joint explicit", "unexpected \"explicit\"; expected add, remove or learner and a node")
+    expectError("joint add 4 sometimes", "unexpected \"sometimes\"; expected the end of the line")
+    expectError("joint add leader", "unexpected \"leader\"; expected a node by number (1 to 9)")
+    expectError("delay 14", "incomplete line; expected by and a number of milliseconds")
+    expectError("delay 14 by 0", "unexpected \"0\"; expected milliseconds (1 to 100000)")
+    expectError("contend 2 x", "incomplete line; expected a second node and value")
   }
 
-  @Test("Settings that are given twice are refused, since nobody can say which counts")
+  @Test("A setting that is given twice is refused")
   func settingsTwice() {
     for (line, name) in [
       ("nodes=3 nodes=4", "nodes"), ("fast fast", "fast"), ("seed=1 prevote seed=1", "seed"), ("break=M4 break=M8", "break"),
@@ -103,11 +102,6 @@ import Testing
         #expect(error.description.hasPrefix("\(name) is given twice on one line; expected each setting once"))
       }
     }
-  }
-
-  private func expectError(_ line: String, holding part: String, location: SourceLocation = #_sourceLocation) {
-    let error = #expect(throws: CommandSyntaxError.self, sourceLocation: location) { _ = try Command.parse(line) }
-    #expect(error?.description.contains(part) == true, sourceLocation: location)
   }
 
   private func expectError(_ line: String, _ start: String, location: SourceLocation = #_sourceLocation) {
@@ -128,7 +122,7 @@ import Testing
       _ = try Scenario.parse(text, file: "a.fastraft")
       Issue.record("it was read")
     } catch {
-      #expect(error.description.hasPrefix("a.fastraft:7: unknown command \"frobnicate\"; expected propose, "))
+      #expect(error.description.hasPrefix("a.fastraft:7: unknown command \"frobnicate\"; expected a command such as"))
       #expect(!error.description.contains("\n"))
     }
   }
@@ -143,7 +137,7 @@ import Testing
     #expect(throws: ScenarioError.self) { try Scenario.parse(text, file: "f") }
   }
 
-  @Test("The sizes and times of the nodes stand on the settings line, reach every node, and are written where they are not the usual ones")
+  @Test("Limits on the cluster line reach every node, and are written back unless they are the defaults")
   func limitsOnTheSettingsLine() throws {
     let line =
       "cluster nodes=3 seed=1 fast message=16 window=1 proposals=2 repeats=3 decide=4 resend=5 backoff=6 inflight=7 inflight-bytes=32 uncommitted=8"
@@ -172,14 +166,14 @@ import Testing
     #expect(throws: ScenarioError.self) { try Scenario.parse("cluster nodes=3 bootstrap learners=1\n", file: "f") }
   }
 
-  @Test("Windows line ends and a missing last one do no harm") func lineEnds() throws {
+  @Test("CRLF and a missing final newline are accepted") func lineEnds() throws {
     let scenario = try Scenario.parse("# T\r\ncluster nodes=3\r\ncampaign 1\r\nsettle", file: "f")
     #expect(scenario.title == "T")
     #expect(scenario.steps.map(\.text) == ["campaign 1", "settle"])
     #expect(scenario.steps.map(\.line) == [3, 4])
   }
 
-  @Test("Bytes that are no text are refused, not run") func binary() {
+  @Test("Binary data is refused") func binary() {
     let bytes: [UInt8] = [0x7f, 0x45, 0x4c, 0x46, 0, 1, 2, 3, 0xff, 0xfe, 10, 200]
     #expect(throws: ScenarioError.self) { try Scenario.parse(String(decoding: bytes, as: UTF8.self), file: "f") }
   }
@@ -197,11 +191,11 @@ import Testing
 
   @Test("A command that is impossible stops the scenario too") func impossible() throws {
     for (line, message) in [
-      ("deliver 99", "message 99 is not in flight"), ("restart 1", "S1 is up already"),
+      ("deliver 99", "message 99 is not in flight"), ("restart 1", "S1 is already up"),
       ("wipe 1", "S1 is up; crash it first"), ("rollback 1", "S1 is up; crash it first"),
       ("propose 7 x", "there is no S7; there are S1, S2 and S3"),
-      ("deliver MsgApp", "no message fits \"MsgApp\"; nothing is in flight"), ("transfer 2", "nobody leads"),
-      ("mend 1 2", "nothing is cut there"),
+      ("deliver MsgApp", "no message matches \"MsgApp\"; nothing is in flight"), ("transfer 2", "there is no leader"),
+      ("mend 1 2", "those links are not cut"),
       ("cut 1 1", "a node has no link to itself"), ("partition 1 | 1", "S1 is in two groups"),
     ] {
       var runner = ScenarioRunner(scenario: try Scenario.parse("cluster nodes=3\n\(line)", file: "f"), file: "f")

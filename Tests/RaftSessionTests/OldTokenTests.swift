@@ -2,7 +2,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Tokens that an earlier program made, before verbs had a table, and the scenarios that it made them of.
+/// Tokens of behaviour version 1, and the scenarios that they were made from.
 @Suite("Tokens of an earlier program") struct OldTokenTests {
   struct Shared: Sendable, CustomTestStringConvertible {
     var scenario: String
@@ -25,7 +25,7 @@ import Testing
     #expect(opened.stateDigest() == run.stateDigest())
   }
 
-  /// Between them every input there was.
+  /// These two cover every input that version had.
   private static let everyInput = Shared(
     scenario: #"""
       # Every input

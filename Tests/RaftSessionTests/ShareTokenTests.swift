@@ -48,7 +48,7 @@ import Testing
     let run = try run("fast-commit")
     let opened = try ShareToken.open(ShareToken(run, digest: run.stateDigest() ^ 1).text)
     #expect(
-      opened.difference == "the state differs from the one that was shared: the program behaves otherwise than the one that shared it")
+      opened.difference == "the state differs from the shared one: this build behaves differently from the one that made the token")
     #expect(opened.run.eventCount == run.eventCount)
   }
 

@@ -1,13 +1,13 @@
 import TerminalUI
 
 extension KeyMap {
-  /// The name of the first key that does something, as messages call it; where it has no key, that is said.
+  /// The name of an action's first key for messages, or a placeholder if it has none.
   func name(of action: Action) -> String {
     guard let key = keys(of: action).first else { return "[\(action.name): no key]" }
     return KeyName.text(key)
   }
 
-  /// What a key does where these offers are made; the first one that fits is taken.
+  /// The first of the offered actions that is bound to the key.
   func action(for key: KeyEvent, among offers: [KeyOffer]) -> Action? {
     for offer in offers {
       if let action = offer.actions.first(where: { keys(of: $0).contains(key) }) { return action }
@@ -15,12 +15,12 @@ extension KeyMap {
     return nil
   }
 
-  /// The key that is shown for an action: the first that no other offer takes.
+  /// The first key of an action that no earlier offer shadows.
   private func shownKey(of action: Action, among offers: [KeyOffer]) -> KeyEvent? {
     keys(of: action).first { self.action(for: $0, among: offers) == action }
   }
 
-  /// An offer as it is told, with where each of its keys stands: `j k scroll`. Nil when none of its actions has a key.
+  /// The hint for an offer, such as `j k scroll`. Nil if none of its actions has a key.
   func hint(for offer: KeyOffer, among offers: [KeyOffer]) -> OfferHint? {
     if !offer.fixedKeys.isEmpty { return OfferHint(keyText: offer.fixedKeys, label: offer.label, keys: [KeyName.key(offer.fixedKeys)]) }
     let keys = offer.actions.compactMap { shownKey(of: $0, among: offers) }
@@ -29,15 +29,12 @@ extension KeyMap {
   }
 }
 
-/// An offer as it is told.
+/// A key hint as it is displayed.
 struct OfferHint: Sendable {
-  /// Its keys as they are written.
   var keyText: String
-  /// What they do.
   var label: String
-  /// What a click on each of the words of the key text presses.
+  /// The key that a click on each word of `keyText` presses.
   var keys: [KeyEvent?]
 
-  /// How it is written.
   var text: String { "\(keyText) \(label)" }
 }

@@ -1,11 +1,11 @@
 import TerminalUI
 import TextFormats
 
-/// Which key does what: the built-in table, with a person's own changes.
+/// The default key bindings with the user's changes.
 public struct KeyMap: Sendable {
-  /// The bindings, in the order of the help.
+  /// In the order of the help.
   package private(set) var bindings: [KeyBinding]
-  /// The keys of each action. A frame asks for them some hundred times.
+  /// An index of `bindings`, because each frame looks keys up hundreds of times.
   private var keysByAction: [Action: [KeyEvent]]
 
   /// The actions whose keys the user chose.
@@ -16,13 +16,12 @@ public struct KeyMap: Sendable {
     keysByAction = Dictionary(bindings.map { ($0.action, $0.keys) }) { first, _ in first }
   }
 
-  /// The keys of an action, the first of them the one that is shown.
+  /// The first key is the one shown in hints.
   func keys(of action: Action) -> [KeyEvent] { keysByAction[action] ?? [] }
 
-  /// Gives an action other keys than the built-in ones.
+  /// Replaces the keys of an action. ``checked()`` resolves conflicts afterwards.
   ///
-  /// - Throws: ``KeyMapError`` for an unknown action, an unknown key, no key for what is needed to leave, or a key that does two things in
-  ///   one pane.
+  /// - Throws: For an unknown action, an unusable key, or no key for `quit`.
   public mutating func rebind(_ name: String, to names: [String]) throws(KeyMapError) {
     let actions: [String] = bindings.map(\.action.name)
     guard let position: Int = Keyword.match(name, in: actions).flatMap(actions.firstIndex) else {
@@ -34,7 +33,7 @@ public struct KeyMap: Sendable {
       guard let key = KeyName.key(keyName) else {
         throw KeyMapError("unknown key \"\(keyName)\" for \(name); expected \(KeyName.accepted)")
       }
-      // What the built-in table has can stay where it is.
+      // An action may keep its default keys, even those that can't otherwise be bound.
       if let obstacle = KeyName.obstacle(key), !bindings[position].keys.contains(key) {
         throw KeyMapError("the key \"\(keyName)\" of \(name) cannot be bound: \(obstacle)")
       }
@@ -57,7 +56,7 @@ public struct KeyMap: Sendable {
     return true
   }
 
-  /// The key that is meant: with Shift an arrow or a key like it is what it is without, unless a person has bound it.
+  /// Ignores Shift on navigation keys, unless that combination is bound.
   func meant(_ key: KeyEvent) -> KeyEvent {
     guard case .modified(.shift, let plain) = key, !bindings.contains(where: { $0.keys.contains(key) }) else { return key }
     return [.up, .down, .left, .right, .home, .end, .pageUp, .pageDown, .insert, .delete].contains(plain) ? plain : key
@@ -68,13 +67,10 @@ public struct KeyMap: Sendable {
     bindings.first { $0.keys.contains(key) && ($0.panes?.contains(pane) ?? true) }?.action
   }
 
-  /// The bindings that work in `pane`.
   func bindings(in pane: Pane) -> [KeyBinding] { bindings.filter { $0.panes?.contains(pane) ?? true } }
 }
 
-/// Why keys cannot be bound as asked.
 public struct KeyMapError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// What was wrong and what is accepted, in one line.
   public var description: String
 
   init(_ description: String) { self.description = description }

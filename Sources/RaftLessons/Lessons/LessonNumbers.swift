@@ -2,31 +2,30 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// Holds the numbers and names in a lesson's sentences against its run, also where no `{TEXT|QUESTION}` asks for them.
+/// A heuristic check of a lesson's prose outside its claims. Its findings are only warnings.
 ///
-/// It knows nodes (`S3`), indexes, terms, which value stood at an index, sizes of groups (`two of five`), and sums. Any other number in digits has to
-/// come from a command or a claim beside it. What is said of an index may be past, so everything that stood anywhere since the start counts.
+/// It understands node names, indexes, terms, values at indexes, group sizes (`two of five`) and sums. Any other number must appear in a
+/// nearby command or claim. Text may describe the past, so every value that an index has held counts.
 struct LessonNumbers {
-  /// What stood at each index on some node, at this or an earlier place of the lesson.
+  /// The values that each index has held on any node so far.
   private var valuesSeen: [LogIndex: Set<String>] = [:]
   private var highestTerm: Term = 0
   private var nodeNames: Set<String> = []
-  /// Sizes of groups of nodes that may be spoken of.
   private var groupSizes: Set<Int> = []
   private var lastIndex: LogIndex = 0
   /// For each node, the committed prefix that was already read. Skipping it keeps a long lesson linear.
   private var scanned: [NodeID: LogIndex] = [:]
 
-  /// - Parameter commands: those of the whole lesson. Sentences may speak of nodes that join later.
+  /// - Parameter commands: All commands of the lesson, because text may mention nodes that join later.
   init(commands: [String]) {
     for words in commands.map(LessonWord.words(of:)) where ["add", "joint", "learner"].contains(words.first?.text) {
       nodeNames.formUnion(words.compactMap(\.number).map { "S\($0)" })
     }
   }
 
-  /// Takes in how the cluster is now.
+  /// Records the cluster's current state.
   ///
-  /// - Parameter groupSizes: how many nodes vote, answer, or are enough.
+  /// - Parameter groupSizes: The plausible sizes of groups, such as the voters and the quorums.
   mutating func look(at cluster: Cluster, groupSizes: Set<Int>) {
     self.groupSizes = groupSizes
     for node in cluster.nodes {
@@ -42,9 +41,9 @@ struct LessonNumbers {
     }
   }
 
-  /// The first thing in a text that is not the run's, in words; `nil` if there is none.
+  /// The first statement that doesn't fit the run, or nil.
   ///
-  /// - Parameter sources: the commands and claims that the text stands with.
+  /// - Parameter sources: The commands and claims near the text.
   func problem(in text: String, beside sources: [String]) -> String? {
     let known = Set(sources.flatMap(LessonWord.words(of:)).flatMap(\.numbers))
     let words = LessonWord.words(of: text)
@@ -71,16 +70,16 @@ struct LessonNumbers {
     return nil
   }
 
-  /// - Parameter values: the values that the sentence may mean there.
+  /// - Parameter values: The values that the sentence may be placing at the index.
   private func problem(index: LogIndex, _ values: ArraySlice<String>) -> String? {
     if index > lastIndex + 1 { return "the text mentions index \(index), but the logs end at \(lastIndex)" }
     guard let value = values.last, let seen = valuesSeen[index] else { return nil }
-    // A stored pair is key=value, and a sentence names one of them.
+    // An entry may be `key=value`, while the sentence names only one of the two.
     for value in values where seen.contains(where: { $0 == value || $0.hasPrefix(value + "=") || $0.hasSuffix("=" + value) }) { return nil }
     return "the text has ‘\(value)’ at index \(index), but that index only held \(seen.sorted().joined(separator: ", "))"
   }
 
-  /// `two of six`: where nothing has six members, that is wrong.
+  /// Flags `two of six` if no group has six members.
   private func groupProblem(at position: Int, in words: [LessonWord], _ known: Set<Int>) -> String? {
     guard words[position].text == "of", position > 0, !words[position - 1].endsClause, position + 1 < words.count,
       let part = words[position - 1].number,
@@ -93,7 +92,7 @@ struct LessonNumbers {
 
 /// Sums in a lesson's sentences: `4 + 5 − 6 = 3`.
 enum LessonSum {
-  /// Whether the word at a position belongs to a sum that is right.
+  /// Whether the word is part of a correct sum.
   static func holds(at position: Int, in words: [LessonWord]) -> Bool {
     var (first, last) = (position, position)
     while first > 0, isPart(words[first - 1]) { first -= 1 }

@@ -3,7 +3,7 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// A question about the cluster with a short answer, by which a lesson's sentences and questions are checked.
+/// A query about the cluster. Its short answer is compared with a lesson's text.
 public enum LessonQuery: Hashable, Sendable {
   /// `leader`: `S1` or `nobody`
   case leader
@@ -29,15 +29,15 @@ public enum LessonQuery: Hashable, Sendable {
   case aware(LogIndex)
   /// `index VALUE`: where the value is committed, or `nowhere`
   case index(String)
-  /// `commit NODE` and `applied NODE`
+  /// `commit NODE`: the highest index that the node knows to be committed, on either track
   case commit(NodeSelector)
   /// `applied NODE`
   case applied(NodeSelector)
   /// `frontiers NODE`: the commit index as in the log matrix: `6`, or `6+1` when one more index is committed on the fast track only
   case frontiers(NodeSelector)
-  /// `compacted NODE`: the last index that a snapshot stands for, 0 before any
+  /// `compacted NODE`: the last compacted index, or 0
   case compacted(NodeSelector)
-  /// `timer NODE`: after how many ticks without a sign of a leader the node starts an election, or `none` where it does not wait
+  /// `timer NODE`: the ticks until the node's election timeout, or `none` if it leads or is down
   case timer(NodeSelector)
   /// `delays` and `delays everywhere`, of the newest proposal
   case delays(isEverywhere: Bool)
@@ -45,20 +45,19 @@ public enum LessonQuery: Hashable, Sendable {
   case messages(MessagePattern)
   /// `quorum classic|fast [of COUNT]`
   case quorum(CommitTrack, voters: Int?)
-  /// `voters`: how many there are
+  /// `voters`: the number of voters
   case voters
-  /// `members voters|learners|outgoing`: who they are: `S1, S2 and S4`, or `nobody`; `outgoing` are the voters of the old half of a joint
-  /// configuration
+  /// `members voters|learners|outgoing`: a list such as `S1, S2 and S4`, or `nobody`
   case members(MemberKind)
   /// `votes INDEX [VALUE]`: how many the leader has counted
   case votes(LogIndex, String?)
-  /// `grants`: how many votes the latest election was decided by, or has so far
+  /// `grants`: the votes that the latest candidate has received
   case grants
-  /// `reports INDEX VALUE`: how many of them reported the value there
+  /// `reports INDEX VALUE`: how many of those voters reported the value
   case reports(LogIndex, String)
-  /// `majority`: how many reports are a strict majority of them
+  /// `majority`: a strict majority of those votes
   case majority
-  /// `recovered INDEX`: the value that was taken there, or `nothing`
+  /// `recovered INDEX`: the value that the new leader chose, or `nothing`
   case recovered(LogIndex)
   /// `fast-track`: `open` or `closed`
   case fastTrack
@@ -79,9 +78,6 @@ extension LessonQuery {
     }
   }
 
-  /// Reads a question.
-  ///
-  /// - Throws: ``CommandSyntaxError``.
   public static func parse(_ text: String) throws(CommandSyntaxError) -> LessonQuery {
     var warnings: [String] = []
     return try parse(text, warnings: &warnings)
@@ -157,12 +153,10 @@ extension LessonQuery {
   }
 }
 
-/// A part of the membership that a lesson can ask for.
 public enum MemberKind: String, Hashable, Sendable, CaseIterable {
-  /// Those who vote; in a joint configuration those of the new half.
+  /// In a joint configuration, the incoming voters.
   case voters
-  /// Those who hold the log and do not vote.
   case learners
-  /// In a joint configuration, the voters of the old half.
+  /// In a joint configuration, the outgoing voters.
   case outgoing
 }

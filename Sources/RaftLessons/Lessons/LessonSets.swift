@@ -3,21 +3,17 @@ import RaftSession
 import RaftSimulation
 import TextFormats
 
-/// Groups of nodes that a lesson draws above each other, so that one sees whom they share.
+/// A diagram of node groups, one per row, that shows how they overlap.
 public struct LessonSets: Hashable, Sendable {
-  /// One group.
   public struct Group: Hashable, Sendable {
-    /// What its nodes have in common.
     public var name: String
-    /// What tells who they are; nil where the lesson names them.
+    /// Determines the nodes. Nil if the lesson lists them.
     var query: LessonQuery?
-    /// Its nodes.
     public var nodes: Set<NodeID>
   }
 
-  /// The groups, in the order of the file.
   public var groups: [Group]
-  /// All nodes of the cluster, a column each.
+  /// One column each.
   public var nodes: [NodeID] = []
 
   private static let columnWidth = 4
@@ -25,7 +21,7 @@ public struct LessonSets: Hashable, Sendable {
   /// The nodes that are in every group.
   public var shared: Set<NodeID> { groups.dropFirst().reduce(groups.first?.nodes ?? []) { $0.intersection($1.nodes) } }
 
-  /// The picture: a line of names, one for each group, and one for what they share.
+  /// A header, a row per group, and a row for the intersection.
   public var lines: [String] {
     let last = groups.count == 2 ? "in both" : "in all"
     let width = (groups.map(\.name.count) + [last.count]).max() ?? 0
@@ -34,7 +30,7 @@ public struct LessonSets: Hashable, Sendable {
     return [Self.padded("", to: width + 2) + names] + rows + [Self.padded(last, to: width + 2) + (shared.isEmpty ? "nobody" : bar(shared))]
   }
 
-  /// A block for each member; neighbours grow together.
+  /// A block per member. Adjacent blocks join.
   private func bar(_ members: Set<NodeID>) -> String {
     nodes.enumerated().map { position, node in
       guard members.contains(node) else { return Self.padded("", to: Self.columnWidth) }
@@ -49,7 +45,7 @@ public struct LessonSets: Hashable, Sendable {
 extension LessonSets {
   static let usage = "sets NAME: NODE …; NAME: NODE …, such as sets a majority: 1 2 3; has ‘x’: holders 2 x"
 
-  /// Reads what stands behind `sets`.
+  /// Parses the text after `sets`.
   static func parse(_ text: String) throws(CommandSyntaxError) -> LessonSets {
     var groups: [Group] = []
     for part in text.unicodeScalars.split(separator: ";") {
@@ -66,6 +62,6 @@ extension LessonSets {
     return LessonSets(groups: groups)
   }
 
-  /// The nodes that an answer names, such as `S1, S2 and S4`.
+  /// The nodes in an answer such as `S1, S2 and S4`.
   static func nodes(in answer: String) -> Set<NodeID> { LessonClaim.nodes(in: answer) ?? [] }
 }

@@ -1,19 +1,17 @@
-/// A word of a lesson's sentence, for comparing what it says with the run.
+/// A word of a lesson's prose, classified for ``LessonNumbers``.
 struct LessonWord {
-  /// What a number behind the word counts.
+  /// What a following number refers to.
   enum Subject {
     case index, indexes, term, figure
   }
 
-  /// The word without the punctuation around it, in small letters.
+  /// Lowercased, without surrounding punctuation.
   let text: String
-  /// The value that it quotes: `x` for `‘x’`.
+  /// `x` for `‘x’`.
   let value: String?
-  /// The node that it names: `S3`, also in `S3's`.
+  /// `S3` for `S3` or `S3's`.
   let nodeName: String?
-  /// Whether a sentence ends with it.
   let endsSentence: Bool
-  /// Whether a comma or the end of a sentence stands behind it.
   let endsClause: Bool
 
   private static let smallNumbers = [
@@ -36,12 +34,12 @@ struct LessonWord {
     endsClause = endsSentence || raw.hasSuffix(",")
   }
 
-  /// The number that it is, in digits or as a word up to twelve.
+  /// Its value, if it is in digits or a word up to twelve.
   var number: Int? { Int(text) ?? Self.smallNumbers.firstIndex(of: text) }
   var isInDigits: Bool { text.first?.isNumber == true && Int(text) != nil }
   /// Every number in it: 2 and 4 in `2>4`.
   var numbers: [Int] { number.map { [$0] } ?? text.split(whereSeparator: { !$0.isNumber }).compactMap { Int($0) } }
-  /// Whether the subject of a number may stand before it: `indexes 3 and 4`, `the next index is 5`.
+  /// Whether it can come between a subject and its number: `indexes 3 and 4`, `the next index is 5`.
   var joins: Bool { ["and", "or", "to", "is", "was"].contains(text) }
 
   var subject: Subject? {

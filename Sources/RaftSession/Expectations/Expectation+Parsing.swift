@@ -32,7 +32,7 @@ extension Expectation {
 
   static let firstWords: [String] = forms.map { String($0.usage.prefix { $0 != " " }) }
 
-  /// Reads the words behind `expect`.
+  /// Parses the words after `expect`.
   static func read(from reader: inout TokenReader, depth: Int = 0) throws(CommandSyntaxError) -> Expectation {
     if reader.take("not") {
       if depth == InputLimits.nesting { throw CommandSyntaxError("too many negations", expected: "at most \(InputLimits.nesting)") }

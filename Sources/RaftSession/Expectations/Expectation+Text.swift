@@ -1,7 +1,7 @@
 import Raft
 
 extension Expectation: CustomStringConvertible {
-  /// The words behind `expect`.
+  /// The text after `expect`.
   public var description: String {
     switch self {
     case .committed(let claim): "\(claim)"
@@ -21,20 +21,19 @@ extension Expectation: CustomStringConvertible {
     case .read(let node, let key, let value): "read \(node) \(quoted(key)) \(value.map(claimed) ?? "none")"
     case .delays(let count, let isEverywhere): "delays \(isEverywhere ? "everywhere " : "")\(count)"
     case .messages(let count, let pattern):
-      "messages \(count)" + (pattern.wordsBehindAll.isEmpty ? "" : " \(pattern.wordsBehindAll)")
+      "messages \(count)" + (pattern.textAfterAll.isEmpty ? "" : " \(pattern.textAfterAll)")
     case .fastTrack(let isOpen): "fast-track \(isOpen ? "open" : "closed")"
     case .violation(let name): "violation \(name)"
     }
   }
 
-  /// A value that may be called `none` without meaning that there is none.
+  /// Quotes a value that could be mistaken for the keyword `none`.
   private func claimed(_ value: String) -> String {
     ["none", "nothing"].contains(Token(value).keyword) && quoted(value) == value ? "\"\(value)\"" : quoted(value)
   }
 }
 
 extension CommitExpectation: CustomStringConvertible {
-  /// The words behind `expect`.
   public var description: String {
     var words = isNegated ? "not committed" : "committed"
     words += " \(index.map(String.init) ?? "any") \(quoted(tag))"
@@ -49,7 +48,7 @@ extension CommitExpectation: CustomStringConvertible {
 }
 
 extension Role {
-  /// The word for the role in commands and on screens.
+  /// The role's name in commands and on the screen.
   public var word: String {
     switch self {
     case .follower: "follower"

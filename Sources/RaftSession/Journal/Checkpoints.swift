@@ -1,35 +1,34 @@
 import Raft
 import RaftSimulation
 
-/// States kept along the branches, from which others are computed. A state shares its unchanged parts with its neighbours.
+/// Saved states from which any other state of a run can be replayed. Neighbouring checkpoints share their unchanged storage.
 struct Checkpoints: Sendable {
   private struct Checkpoint: Sendable {
     let event: Int
     let cluster: Cluster
   }
 
-  /// How many events apart they are: computing a state in between costs at most that many.
+  /// The initial spacing in events, which bounds the cost of a seek.
   static let eventsApart = 256
-  /// How many are kept on a branch before every other one is dropped.
+  /// When a branch has more checkpoints than this, every other one is dropped and the spacing doubles.
   private let countMax: Int
 
-  /// How many events apart the states are that are kept close to the place sought last.
+  /// The spacing of the extra checkpoints before the last seek target.
   static let eventsApartNear = 32
-  /// How many of them are kept.
   static let countNearMax = 32
 
   private var byBranch: [Branch.ID: [Checkpoint]] = [:]
   private var eventsApart: [Branch.ID: Int] = [:]
-  /// States before the place sought last, on one branch: going back event by event costs a few events each time, however long the run.
+  /// Extra checkpoints before the last seek target. They make stepping backwards cheap, however long the run is.
   private var near: (branch: Branch.ID, kept: [Checkpoint]) = (0, [])
 
   init(start: Cluster) {
-    // Recordings are far longer than anything that a person does.
+    // Recordings are much longer than interactive sessions.
     countMax = start.settings.isRecorded ? 1536 : 192
     byBranch[0] = [Checkpoint(event: 0, cluster: start)]
   }
 
-  /// The latest state at or before the event that the branch, or one that it began from, has.
+  /// The latest checkpoint at or before the event, on the branch or its ancestors.
   func nearest(to event: Int, on branch: Branch.ID, in journal: Journal) -> Cluster {
     let line = journal.branches[branch]
     let kept = byBranch[branch]?.last { $0.event <= event }
@@ -41,10 +40,10 @@ struct Checkpoints: Sendable {
     return nearest(to: min(event, line.forkEvent), on: parent, in: journal)
   }
 
-  /// Keeps a state if it is far enough from the ones that are there.
+  /// Saves the state if it falls on the current spacing.
   mutating func offer(_ cluster: Boxed<Cluster>, on branch: Branch.ID) {
     let event = cluster.wrappedValue.eventCount
-    // Most events end here, before anything is looked up.
+    // Most events return here, without a dictionary lookup.
     guard event % Self.eventsApart == 0 else { return }
     let apart = eventsApart[branch] ?? Self.eventsApart
     guard event % apart == 0 else { return }
@@ -59,13 +58,13 @@ struct Checkpoints: Sendable {
     byBranch[branch] = kept
   }
 
-  /// Makes room for states on the way to a place, unless it is so close that those that are there serve as well.
+  /// Prepares for a seek: discards the extra checkpoints unless the target is close to them.
   mutating func expect(_ target: Int, from event: Int, on branch: Branch.ID) {
     if branch == near.branch && target - event <= 2 * Self.eventsApartNear { return }
     near = (branch, [])
   }
 
-  /// Keeps a state on the way to a place if it is one of the last before it.
+  /// Saves a state that lies shortly before the seek target.
   mutating func offerNear(_ cluster: Boxed<Cluster>, target: Int) {
     let event = cluster.wrappedValue.eventCount
     guard event % Self.eventsApartNear == 0, target - event < Self.countNearMax * Self.eventsApartNear else { return }

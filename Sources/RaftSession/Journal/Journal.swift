@@ -1,15 +1,15 @@
 import RaftSimulation
 
-/// All inputs of a run, in branches. What is recorded is the inputs alone: states are computed from them.
+/// The inputs of a run, by branch. States are not stored; they are computed by replaying the inputs.
 ///
 /// ```
 /// main    ●──1──2──3──4──5──6
-///                  └──4──5        acted at event 3: branch 1, the old future stays
+/// branch 1         └──4──5
 /// ```
 struct Journal: Hashable, Sendable {
   private(set) var branches: [Branch] = [Branch(id: 0, name: "main", parent: nil, forkEvent: 0)]
 
-  /// The input of an event on a branch, or on one that the branch began from.
+  /// The input of an event on a branch or its ancestors.
   func input(of event: Int, on branch: Branch.ID) -> Input? {
     let line = branches[branch]
     if event > line.forkEvent {
@@ -20,27 +20,26 @@ struct Journal: Hashable, Sendable {
     return input(of: event, on: parent)
   }
 
-  /// The branch that an event belongs to, seen from a branch that contains it.
+  /// The branch that stores an event: `branch` itself or an ancestor.
   func owner(of event: Int, on branch: Branch.ID) -> Branch.ID {
     let line = branches[branch]
     guard event <= line.forkEvent, let parent = line.parent else { return branch }
     return owner(of: event, on: parent)
   }
 
-  /// The milestones of a branch and of what it began from, ascending.
+  /// The milestones of a branch, including inherited ones, in order.
   func milestones(of branch: Branch.ID) -> [Milestone] {
     let line = branches[branch]
     guard let parent = line.parent else { return line.ownMilestones }
     return milestones(of: parent).prefix { $0.event <= line.forkEvent } + line.ownMilestones
   }
 
-  /// Records an event at the end of a branch.
   mutating func append(_ input: consuming Input, milestones: [MilestoneKind], to branch: Branch.ID) {
     branches[branch].inputs.append(input)
     for kind in milestones { branches[branch].ownMilestones.append(Milestone(event: branches[branch].eventCount, kind: kind)) }
   }
 
-  /// Begins a branch behind an event of another.
+  /// Creates a branch after an event.
   mutating func fork(from branch: Branch.ID, at event: Int) -> Branch.ID {
     let parent = owner(of: event, on: branch)
     let id = branches.count

@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// The records of recent events. Older ones are computed again when somebody looks at them, so that a long run stays small.
+/// The records of recent events. Older ones are recomputed on requirement, which bounds the memory of a long run.
 struct RecordWindow: Sendable {
   static let countMax = 2048
 
@@ -11,7 +11,7 @@ struct RecordWindow: Sendable {
     return records[event - first]
   }
 
-  /// Adds the record that follows the last one; anything else starts the window anew.
+  /// Adds a record, replacing any from that event on. A gap clears the window.
   mutating func append(_ record: consuming EventRecord) {
     if let first = records.first?.number, record.number >= first, record.number <= first + records.count {
       if record.number < first + records.count { records.removeSubrange((record.number - first)...) }
@@ -22,7 +22,7 @@ struct RecordWindow: Sendable {
     if records.count > Self.countMax { records.removeFirst(Self.countMax / 2) }
   }
 
-  /// Forgets the events behind one.
+  /// Drops the records after an event.
   mutating func cut(after event: Int) {
     guard let first = records.first?.number else { return }
     records.removeSubrange(max(0, min(records.count, event - first + 1))...)

@@ -1,11 +1,11 @@
 import Raft
 import RaftSimulation
 
-/// A run: a journal with a cursor, and the cluster as it is at the cursor. What a screen holds.
+/// A journal, a cursor in it, and the cluster's state at the cursor.
 ///
-/// Acting at the end of a branch extends it; acting in the past begins a new branch, and the old future stays reachable.
+/// Acting at the end of a branch extends it. Acting in the past forks a new branch and keeps the old one.
 public struct Run: Sendable {
-  /// The cluster at the cursor. It is inlined, or whoever looks at one field would copy all of them.
+  /// The cluster at the cursor. The accessors are inlined so that reading one field doesn't copy the whole cluster.
   @inlinable public internal(set) var cluster: Cluster {
     _read { yield box.wrappedValue }
     _modify { yield &box.wrappedValue }
@@ -14,46 +14,45 @@ public struct Run: Sendable {
   /// The branch that the cursor is on.
   public private(set) var branch: Branch.ID = 0
 
-  /// Whether the main branch belongs to a cluster that runs: only ``follow(_:staying:)`` adds to it, and whoever acts begins a branch.
+  /// Whether the main branch mirrors a live cluster. Only ``follow(_:staying:)`` extends it then, and any other action forks.
   public private(set) var isLive = false
-  /// The cluster at the end of the main branch, while a cluster runs and the cursor is elsewhere.
+  /// The state at the end of the live branch, while the cursor is elsewhere.
   @Boxed private var live: Cluster?
 
   private var journal = Journal()
   private var checkpoints: Checkpoints
   private var window = RecordWindow()
 
-  /// Starts a run: all nodes up, no leader, logs empty.
+  /// Starts with every node running, no leader and empty logs.
   public init(settings: ClusterSettings) {
     let start = Cluster(settings: settings)
     box = Boxed(wrappedValue: start)
     checkpoints = Checkpoints(start: start)
   }
 
-  /// How the cluster was set up.
   public var settings: ClusterSettings { cluster.settings }
 
-  /// The number of the event behind which the cursor stands; 0 is the start.
+  /// The number of the last applied event. 0 is the start.
   public var cursor: Int { cluster.eventCount }
 
   /// The number of the last event on the current branch.
   public var eventCount: Int { journal.branches[branch].eventCount }
 
-  /// Whether nothing is recorded behind the cursor.
+  /// Whether the cursor is at the end of its branch.
   public var isAtHead: Bool { cursor == eventCount }
 
-  /// Whether the cursor is where a cluster that runs goes on by itself.
+  /// Whether the cursor follows a live cluster.
   public var isAtLiveHead: Bool { isLive && branch == 0 && isAtHead }
 
   /// All branches; the first is the main one.
   public var branches: [Branch] { journal.branches }
 
-  /// The milestones of the current branch, ascending by event.
+  /// The milestones of the current branch, in order.
   public var milestones: [Milestone] { journal.milestones(of: branch) }
 }
 
 extension Run {
-  /// Carries out an input: one event. In the past it begins a branch, unless it is what happened next there anyway.
+  /// Applies an input as one event. In the past this forks a branch, unless the input is the next recorded one.
   @discardableResult
   public mutating func act(_ input: Input) -> EventRecord {
     if !isAtHead || isAtLiveHead {
@@ -69,20 +68,20 @@ extension Run {
     return record
   }
 
-  /// Goes one event forward: to the one that is recorded, or, at the end, to the oldest write that waits for a slow disk, or else the oldest
-  /// deliverable message; when there is none, all clocks tick.
+  /// Advances by one event. At the end of the branch, that is the oldest pending write, else the oldest deliverable message, else a tick of
+  /// every clock.
   @discardableResult
   public mutating func stepForward() -> EventRecord { redo() ?? act(looking { $0.nextStepInput }) }
 
-  /// Goes one event forward as play mode does: to the one that is recorded, or, at the end, to whatever is due next.
+  /// Advances by one event. At the end of the branch, that is whatever is due next in simulated time.
   @discardableResult
   public mutating func playForward() -> EventRecord { redo() ?? act(looking { $0.nextDueInput }) }
 
-  /// Steps on from the end of the branch until an event has happened that a timeline marks. Where none would, nothing happens at all: heartbeats
-  /// of a cluster at rest are nothing to keep.
+  /// Steps from the end of the branch to the next milestone. If there is none within reach, the run is unchanged, so that idle heartbeats
+  /// don't fill the journal.
   ///
-  /// - Parameter eventCountMax: how many events to look ahead at most: a cluster without a quorum may tick for ever and never get anywhere.
-  /// - Returns: the record of the event that the timeline marks; nil where there is none in reach.
+  /// - Parameter eventCountMax: How far to look ahead. A cluster without a quorum can tick forever.
+  /// - Returns: The milestone's record, or nil if there is none.
   @discardableResult
   public mutating func stepToMilestone(eventCountMax: Int) -> EventRecord? {
     var ahead = cluster
@@ -91,22 +90,22 @@ extension Run {
     return stepForward()
   }
 
-  /// What ``stepForward()`` does at the end of the branch.
+  /// The input that ``stepForward()`` would apply at the end of the branch.
   public func nextStepInput() -> Input { cluster.nextStepInput }
 
-  /// What a step of one node alone does: the oldest message to it arrives; without one its clock ticks.
+  /// The next step of one node: its pending write, else its oldest incoming message, else a tick.
   public func nextStepInput(at node: NodeID) -> Input {
     if cluster.node(node)?.isWriting == true { return .persist(node) }
     let next = cluster.network.messages.first { $0.message.to == node && cluster.network.status(of: $0) == .inFlight }
     return next.map { .deliver($0.number) } ?? .tick(node)
   }
 
-  /// What ``playForward()`` does at the end of the branch.
+  /// The input that ``playForward()`` would apply at the end of the branch.
   public func nextPlayInput() -> Input {
     cluster.nextDueInput
   }
 
-  /// Asks the cluster in place, before an event changes it anyway. Asked otherwise, it is copied.
+  /// Reads the cluster through `inout`, which avoids a copy.
   private mutating func looking(_ look: (inout Cluster) -> Input) -> Input { look(&cluster) }
 
   private mutating func redo() -> EventRecord? {
@@ -117,11 +116,10 @@ extension Run {
   }
 }
 
-/// A cluster that runs, whose events come by themselves.
 extension Run {
-  /// Adds what has happened to the main branch, wherever the cursor is.
+  /// Appends a live event to the main branch, wherever the cursor is.
   ///
-  /// - Parameter staying: whether the cursor stays where it is, even at the end.
+  /// - Parameter staying: Whether the cursor stays in place even if it is at the end.
   @discardableResult
   package mutating func follow(_ step: RecordedStep, staying: Bool = false) -> EventRecord {
     let input = Input.recorded(step)
@@ -135,7 +133,7 @@ extension Run {
       journal.append(input, milestones: record.milestones, to: 0)
       return record
     }
-    // Taken out first, so that it is not copied.
+    // Moved out first, to avoid a copy on write.
     var end = live ?? mainEnd
     live = nil
     let record = end.apply(input)
@@ -145,7 +143,7 @@ extension Run {
     return record
   }
 
-  /// Hears that nothing more will follow: the main branch is like any other again.
+  /// Ends live mode. The main branch then behaves like any other.
   package mutating func stopFollowing() { (isLive, live) = (false, nil) }
 
   private var mainEnd: Cluster {
@@ -154,18 +152,18 @@ extension Run {
     return other.cluster
   }
 
-  /// Keeps the cluster that runs before the cursor leaves it.
+  /// Saves the live state before the cursor leaves it.
   private mutating func keepLiveHead() {
     if isAtLiveHead { live = cluster }
   }
 }
 
 extension Run {
-  /// How many events before a place are computed again with it, since a screen shows them beside it.
+  /// How many events before a seek target are replayed too, because the screen shows their records.
   private static let eventsShownBefore = 96
 
-  /// Goes to the state right after an event of the current branch; 0 is the start. Costs at most the events since the nearest checkpoint, and
-  /// little for places close to one that was sought last.
+  /// Moves to the state after an event of the current branch; 0 is the start. It replays from the nearest checkpoint, so a target near the
+  /// last one is cheap.
   public mutating func seek(to event: Int) {
     let target = max(0, min(event, eventCount))
     if target == cursor { return }
@@ -180,7 +178,7 @@ extension Run {
     }
   }
 
-  /// Goes to a branch, at its end or at one of its events.
+  /// Switches to a branch, at the given event or at its end.
   public mutating func checkout(_ other: Branch.ID, at event: Int? = nil) {
     guard journal.branches.indices.contains(other) else { return }
     let target = max(0, min(event ?? journal.branches[other].eventCount, journal.branches[other].eventCount))
@@ -191,29 +189,25 @@ extension Run {
     seek(to: target)
   }
 
-  /// Gives a branch a name.
   public mutating func rename(_ branch: Branch.ID, to name: String) {
     if journal.branches.indices.contains(branch) { journal.rename(branch, to: name) }
   }
 
-  /// The next milestone behind an event of the current branch.
   public func nextMilestone(after event: Int) -> Int? { milestones.first { $0.event > event }?.event }
 
-  /// The last milestone before an event of the current branch.
   public func previousMilestone(before event: Int) -> Int? { milestones.last { $0.event < event }?.event }
 
-  /// The input of an event of the current branch.
   public func input(of event: Int) -> Input? { journal.input(of: event, on: branch) }
 }
 
 extension Run {
-  /// The record of an event of the current branch. That of an old event is computed again.
+  /// The record of an event of the current branch. Old records are recomputed.
   public func record(of event: Int) -> EventRecord? {
     guard event > 0, event <= eventCount else { return nil }
     return window.record(of: event) ?? records(event...event).first
   }
 
-  /// The records of some events of the current branch: the recent ones are at hand, others are computed from the nearest checkpoint.
+  /// The records of a range of events. Unless all are cached, they are recomputed from the nearest checkpoint.
   package func records(_ events: ClosedRange<Int>) -> [EventRecord] {
     let recent = events.compactMap(window.record)
     if recent.count == events.count { return recent }
@@ -226,15 +220,14 @@ extension Run {
     return records
   }
 
-  /// The records of the events of the current branch behind one. They are computed together: one command can make more than are at hand.
+  /// The records after an event, in one replay. A single command can produce more events than the cache holds.
   package func records(ofEventsAfter event: Int) -> [EventRecord] { event < eventCount ? records(event + 1...eventCount) : [] }
 
-  /// The records of events of the current branch that end at one: that event's alone while it is kept, otherwise up to so many, which are
-  /// computed again together.
+  /// Records that end at `event`: only that one if it is cached, otherwise up to `countMax` from one replay.
   package func latestRecords(endingAt event: Int, countMax: Int) -> [EventRecord] {
     window.record(of: event).map { [$0] } ?? records(max(1, event - countMax + 1)...event)
   }
 
-  /// A fingerprint of the state at the cursor: the same inputs give the same one on every machine.
+  /// A digest of the state at the cursor. The same inputs give the same digest on every machine.
   public func stateDigest() -> UInt64 { cluster.digest }
 }

@@ -1,7 +1,6 @@
-/// Where a run stands, and how far it has been taken on each branch. What was done is never changed, so as long as this is the same, so is all that
-/// can be seen of the run. It is small, and can be kept while the run goes on.
+/// A small cache key for a run: its cursor and the length of each branch. Recorded events never change, so equal positions of one run mean
+/// equal content.
 public struct RunPosition: Hashable, Sendable {
-  /// What can change of a branch.
   private struct Extent: Hashable, Sendable {
     var name: String
     var eventCount: Int
@@ -19,6 +18,5 @@ public struct RunPosition: Hashable, Sendable {
 }
 
 extension Run {
-  /// Where it stands now.
   public var position: RunPosition { RunPosition(self) }
 }

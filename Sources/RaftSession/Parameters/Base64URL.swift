@@ -1,4 +1,4 @@
-/// Bytes in letters that survive chat windows, addresses and shells: base64 with `-` and `_`, without padding (RFC 4648, section 5).
+/// Unpadded base64url (RFC 4648, section 5), which survives chats, URLs and shells.
 enum Base64URL {
   static let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
 
@@ -16,7 +16,7 @@ enum Base64URL {
     return String(decoding: text, as: UTF8.self)
   }
 
-  /// The bytes of a text; nil when it has other letters, an impossible length, or bits that no encoder leaves.
+  /// Returns nil for invalid characters, an impossible length or non-zero trailing bits.
   package static func bytes(of text: String) -> [UInt8]? {
     var bytes: [UInt8] = []
     var bits: UInt32 = 0

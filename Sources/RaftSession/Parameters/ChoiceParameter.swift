@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// One of a few words, such as `on|off`. A journal keeps it in the byte that begins the input: the verb has a code for each word, in order.
+/// One of a few words, such as `on|off`. The journal stores the choice in the opcode, so the verb needs one code per word, in order.
 package struct ChoiceParameter<Value: Hashable & Sendable>: InputParameter {
   fileprivate let choices: KeyValuePairs<String, Value>
 

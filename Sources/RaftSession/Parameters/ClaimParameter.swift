@@ -1,4 +1,4 @@
-/// What `expect` claims.
+/// The claim after `expect`.
 package struct ClaimParameter: Parameter {
   package var usage: String { Expectation.forms.map(\.usage).joined(separator: " | ") }
   package var words: [WordKind] { [.words(Expectation.firstWords), .node, .value] }
@@ -9,4 +9,22 @@ package struct ClaimParameter: Parameter {
 
 extension Parameter where Self == ClaimParameter {
   static var claim: ClaimParameter { ClaimParameter() }
+}
+
+/// `[until CLAIM]`
+package struct UntilParameter: Parameter {
+  static let word = "until"
+
+  package var usage: String { "[until CLAIM]" }
+  package var words: [WordKind] { [.words([Self.word])] + ClaimParameter().words }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Expectation? {
+    reader.take(Self.word) ? try .read(from: &reader) : nil
+  }
+
+  package func text(_ written: Expectation?) -> String { written.map { "\(Self.word) \($0)" } ?? "" }
+}
+
+extension Parameter where Self == UntilParameter {
+  static var until: UntilParameter { UntilParameter() }
 }

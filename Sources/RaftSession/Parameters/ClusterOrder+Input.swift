@@ -3,7 +3,7 @@ import RaftRecording
 import RaftSimulation
 
 extension ClusterOrder {
-  /// What does to real nodes what an input does to simulated ones; nil where nothing can.
+  /// The equivalent of a simulation input for real nodes, if there is one.
   init?(_ input: Input) {
     func of(_ links: [Link], _ change: LinkChange) -> ClusterOrder { .links(links.map { Direction(from: $0.from, to: $0.to) }, change) }
     switch input {
@@ -20,15 +20,15 @@ extension ClusterOrder {
     case .transfer(let node): self = .node(node, .transfer)
     case .propose(let node, let value): self = .node(node, .propose(value))
     case .put(let node, let key, let value) where !key.unicodeScalars.contains(" "): self = .node(node, .put(key: key, value: value))
-    // Whatever else is refused by its name, so a new verb never reaches a real node by accident.
+    // Everything else is refused, so a new verb can't reach a real node by accident.
     default: return nil
     }
   }
 
-  /// That the nodes have taken it, as an event of a run.
+  /// The event that records this command in a run.
   package var event: RecordedStep.Event { .obeys(description, links: linkInput) }
 
-  /// Nodes tell what happens to them, but nothing of their links.
+  /// Nodes report their own state but not that of their links, so link faults are mirrored as inputs.
   private var linkInput: Input? {
     guard case .links(let directions, let change) = self else { return self == .heal ? .heal : nil }
     let links = directions.map { Link(from: $0.from, to: $0.to) }

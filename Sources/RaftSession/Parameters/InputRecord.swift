@@ -1,26 +1,23 @@
 import Raft
 import RaftSimulation
 
-/// The bytes of an input in a journal, behind the one that says which verb gives it.
+/// The encoded arguments of an input, which follow its opcode in a journal.
 package struct InputRecord {
-  /// What was written.
   var writer = ByteWriter()
-  /// Which of the verb's codes begins it.
+  /// The position of the opcode in the verb's ``RecordedVerb/codes``.
   var codePosition = 0
-  /// The network before the input; messages are named by their place there.
+  /// The network before the input. Messages are encoded by their position in its queue.
   let network: Network
 }
 
-/// Reads what an ``InputRecord`` holds.
+/// Decodes an ``InputRecord``.
 package struct InputReader {
-  /// The journal, behind the byte that began the input.
+  /// Positioned after the opcode.
   var reader: ByteReader
-  /// Which of the verb's codes began it.
   let codePosition: Int
-  /// The network before the input.
   let network: Network
 
-  /// A node's identifier; nil where there can be no such node.
+  /// Returns nil for an ID outside the valid range.
   mutating func readNode() -> NodeID? {
     guard let node = reader.readNumber().map({ NodeID($0) }), (1...NodeID(ClusterSettings.nodeCountMax)).contains(node) else { return nil }
     return node

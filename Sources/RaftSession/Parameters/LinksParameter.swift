@@ -1,9 +1,9 @@
 import Raft
 import RaftSimulation
 
-/// `NODE NODE`, or any number of `NODE-NODE` and `NODE>NODE`. What is meant are those that are not yet as they shall be.
+/// `NODE NODE`, or any number of `NODE-NODE` and `NODE>NODE`. It resolves to the links that are not yet in the requested state.
 package struct LinksParameter: InputParameter {
-  /// Whether the verb cuts, and does not mend; nil where it is about one kind of message.
+  /// True for `cut`, false for `mend`, and nil for verbs that take links in any state.
   fileprivate let isCutting: Bool?
 
   package var usage: String { "NODE NODE | NODE>NODE … | NODE-NODE …" }
@@ -17,7 +17,7 @@ package struct LinksParameter: InputParameter {
     return [try run.changed(try run.links(written), isCut: isCutting)]
   }
 
-  /// Both directions of a pair are one.
+  /// Merges the two directions of a link into one selector.
   package func words(for held: [Link], lastingIn run: Run?) -> [LinkSelector] {
     let known = Set(held)
     return held.compactMap { link -> LinkSelector? in
@@ -48,4 +48,32 @@ package struct LinksParameter: InputParameter {
 extension Parameter where Self == LinksParameter {
   static func links(isCutting: Bool) -> LinksParameter { LinksParameter(isCutting: isCutting) }
   static var anyLinks: LinksParameter { LinksParameter(isCutting: nil) }
+}
+
+/// `NODE … | NODE …`: groups of nodes.
+package struct GroupsParameter: Parameter {
+  package var usage: String { "NODE … | NODE …" }
+  package var words: [WordKind] { [.node] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> [[NodeSelector]] {
+    let words: [String] = reader.remainingWords
+    reader.split(at: ",({[", groupEnds: "|/;)}]")
+    let hasTightComma: Bool = words.contains { $0.unicodeScalars.dropLast().contains(",") }
+    if hasTightComma && words.count > 1 && !reader.remainingWords.contains("|") {
+      throw CommandSyntaxError("it is unclear where a group ends", expected: "| between the groups, as in partition 1,2 | 3,4,5")
+    }
+    var groups: [[NodeSelector]] = [[]]
+    repeat {
+      if reader.take("|") { groups.append([]) } else { groups[groups.count - 1].append(try reader.node()) }
+    } while !reader.isAtEnd || groups.allSatisfy(\.isEmpty)
+    return groups.filter { !$0.isEmpty }
+  }
+
+  package func text(_ written: [[NodeSelector]]) -> String {
+    written.map { $0.map(\.description).joined(separator: " ") }.joined(separator: " | ")
+  }
+}
+
+extension Parameter where Self == GroupsParameter {
+  static var groups: GroupsParameter { GroupsParameter() }
 }

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Messages in flight, by number or by what they are.
+/// Messages in flight, by number or by pattern.
 package struct MessageParameter: InputParameter {
   package let usage: String
   fileprivate let obstacle: MessageObstacle
@@ -15,12 +15,13 @@ package struct MessageParameter: InputParameter {
     try run.messages(written, obstacle)
   }
 
-  /// A message is named by link, kind and index where its number may change.
+  /// Uses a pattern if the command must survive edits to earlier events.
   package func words(for held: MessageNumber, lastingIn run: Run?) -> MessageSelector {
     run?.lastingSelector(for: held, obstacle) ?? .number(held)
   }
 
-  /// The place of a message in the queue, counted from 1; 0 and its number when it is not there, so that an input that failed fails again.
+  /// Writes the message's position in the queue, from 1. A missing message is written as 0 and its number, so that a failed input fails
+  /// again.
   package func encode(_ held: MessageNumber, to record: inout InputRecord) {
     let place = record.network.messages.firstIndex { $0.number == held }.map { $0 + 1 } ?? 0
     record.writer.write(number: UInt64(place))
@@ -35,12 +36,31 @@ package struct MessageParameter: InputParameter {
 }
 
 extension Parameter where Self == MessageParameter {
-  /// Messages, in front of more words.
+  /// With a short usage, for verbs that have more parameters.
   static var message: Self { MessageParameter(usage: "MESSAGE") { _, _ in nil } }
 
-  /// Messages, with all that can be said of them in the help.
+  /// With the full syntax as its usage.
   static func messages(_ obstacle: @escaping MessageObstacle = { _, _ in nil }) -> Self {
     MessageParameter(
       usage: "NUMBER | FROM>TO [KIND] [INDEX] [nth N] | all [but] [KIND] [INDEX] [from NODE] [to NODE]", obstacle: obstacle)
   }
+}
+
+/// A message kind, such as `MsgApp`.
+package struct KindParameter: InputParameter {
+  package var usage: String { "KIND" }
+  package var words: [WordKind] { [.words(MessageKind.travelling.map { "\($0)" })] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> MessageKind {
+    guard let kind = try reader.messageKind() else { throw reader.unexpected("a kind of message, such as MsgApp") }
+    return kind
+  }
+
+  package func text(_ written: MessageKind) -> String { "\(written)" }
+  package func encode(_ held: MessageKind, to record: inout InputRecord) { record.writer.write(byte: held.rawValue) }
+  package func decode(_ record: inout InputReader) -> MessageKind? { record.reader.readByte().flatMap(MessageKind.init(rawValue:)) }
+}
+
+extension Parameter where Self == KindParameter {
+  static var kind: KindParameter { KindParameter() }
 }

@@ -3,27 +3,23 @@ import RaftSimulation
 
 /// `NODE`, or `NODE|all`.
 package struct NodeParameter: InputParameter {
-  /// What a node has to be for the verb.
-  enum Demand: Sendable {
-    /// Up.
+  /// The state that the verb requires of the node.
+  enum Requirement: Sendable {
     case up
-    /// One that is up, or all that are.
     case upOrAll
-    /// One that is down, or all that are.
     case downOrAll
     /// Down, so that its disk can be replaced.
     case down
-    /// Any that the leader, which there has to be, can hand over to.
+    /// Any node, provided that there is a leader to transfer from.
     case successor
-    /// Up or down.
     case known
-    /// One with a write that waits for its disk.
+    /// Has a pending write.
     case writing
   }
 
-  fileprivate let demand: Demand
+  fileprivate let requirement: Requirement
 
-  private var takesAll: Bool { demand == .upOrAll || demand == .downOrAll }
+  private var takesAll: Bool { requirement == .upOrAll || requirement == .downOrAll }
   package var usage: String { takesAll ? "NODE|all" : "NODE" }
   package var words: [WordKind] { [takesAll ? .nodeOrAll : .node] }
 
@@ -34,11 +30,11 @@ package struct NodeParameter: InputParameter {
   package func text(_ written: NodeSelector) -> String { "\(written)" }
 
   package func meanings(of written: NodeSelector, in run: Run) throws(CommandFailure) -> [NodeID] {
-    switch demand {
+    switch requirement {
     case .up: [try run.running(written)]
     case .upOrAll: try run.live(written)
     case .downOrAll: try run.dead(written)
-    case .down: [try run.opened(written)]
+    case .down: [try run.stopped(written)]
     case .known: [try run.known(written)]
     case .successor: [try run.successor(written)]
     case .writing: [try run.writing(written)]
@@ -51,7 +47,74 @@ package struct NodeParameter: InputParameter {
 }
 
 extension Parameter where Self == NodeParameter {
-  static func node(_ demand: NodeParameter.Demand) -> NodeParameter { NodeParameter(demand: demand) }
-  /// A node that is up.
+  static func node(_ requirement: NodeParameter.Requirement) -> NodeParameter { NodeParameter(requirement: requirement) }
   static var node: NodeParameter { .node(.up) }
+}
+
+/// `[at NODE]`: a running node. Without it, all nodes.
+package struct OptionalNodeParameter: InputParameter {
+  static let word = "at"
+  /// How a journal encodes all nodes.
+  private static let allNodes: NodeID = 0
+
+  package var usage: String { "[at NODE]" }
+  package var words: [WordKind] { [.words([Self.word]), .node] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> NodeSelector? {
+    reader.take(Self.word) ? try reader.node() : nil
+  }
+
+  package func text(_ written: NodeSelector?) -> String { written.map { "\(Self.word) \($0)" } ?? "" }
+
+  package func meanings(of written: NodeSelector?, in run: Run) throws(CommandFailure) -> [NodeID?] {
+    guard let written else { return [nil] }
+    return [try run.running(written)]
+  }
+
+  package func words(for held: NodeID?, lastingIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
+  package func encode(_ held: NodeID?, to record: inout InputRecord) { record.writer.write(number: (held ?? Self.allNodes).value) }
+
+  package func decode(_ record: inout InputReader) -> NodeID?? {
+    guard let node = record.reader.readNumber().map({ NodeID($0) }), node <= NodeID(ClusterSettings.nodeCountMax) else { return nil }
+    return .some(node == Self.allNodes ? nil : node)
+  }
+}
+
+extension Parameter where Self == OptionalNodeParameter {
+  static var atNode: OptionalNodeParameter { OptionalNodeParameter() }
+}
+
+/// `[at NODE]` or `[from NODE]`: the node that receives a request, if it is not the current leader.
+package struct RecipientParameter: InputParameter {
+  fileprivate let word: String
+
+  package var usage: String { "[\(word) NODE]" }
+  package var words: [WordKind] { [.words([word]), .node] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> NodeSelector? {
+    reader.take(word) ? try reader.node() : nil
+  }
+  package func text(_ written: NodeSelector?) -> String { written.map { "\(word) \($0)" } ?? "" }
+
+  package func meanings(of written: NodeSelector?, in run: Run) throws(CommandFailure) -> [NodeID?] {
+    guard let written else { return [nil] }
+    return [try run.running(written)]
+  }
+
+  package func words(for held: NodeID?, lastingIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
+
+  /// The opcode says whether a node follows, so journals from before this parameter existed still decode.
+  package func encode(_ held: NodeID?, to record: inout InputRecord) {
+    guard let held else { return }
+    record.codePosition = 1
+    record.writer.write(number: held.value)
+  }
+
+  package func decode(_ record: inout InputReader) -> NodeID?? {
+    record.codePosition == 0 ? .some(nil) : record.readNode().map { .some($0) }
+  }
+}
+
+extension Parameter where Self == RecipientParameter {
+  static func recipient(_ word: String) -> RecipientParameter { RecipientParameter(word: word) }
 }

@@ -1,42 +1,40 @@
 import RaftSimulation
 
-/// Something that stands behind a verb: how it is written, read and completed.
+/// A parameter of a verb: how it is parsed, printed and completed.
 package protocol Parameter: Sendable {
-  /// What it reads as.
+  /// The parsed form.
   associatedtype Written: Hashable, Sendable
-  /// How help writes it, such as `NODE`.
+  /// The syntax for the help, such as `NODE`.
   var usage: String { get }
-  /// What may stand at each of its positions, for completion.
+  /// What to complete at each position.
   var words: [WordKind] { get }
-  /// Reads it.
   func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Written
-  /// The words for it; none where it is left out.
+  /// Empty if the argument is omitted.
   func text(_ written: Written) -> String
 }
 
-/// A parameter of a verb with an input of its own: what its words mean in a state, and how a journal holds that.
+/// A parameter of a verb that produces inputs. It also resolves its argument against a run, and encodes the result for a journal.
 package protocol InputParameter: Parameter {
-  /// What the input holds of it.
+  /// The resolved form that an input stores.
   associatedtype Held: Sendable
-  /// What the words mean in the present state; each meaning is an input.
+  /// Resolves the argument in the current state. Each result becomes one input.
   func meanings(of written: Written, in run: Run) throws(CommandFailure) -> [Held]
-  /// The words for what an input holds.
+  /// The argument that would produce a resolved value.
   ///
-  /// - Parameter run: the state before the input, if they shall still mean it after earlier events have changed.
+  /// - Parameter run: The state before the input, if the argument must survive edits to earlier events.
   func words(for held: Held, lastingIn run: Run?) -> Written
-  /// Writes it for a journal.
   func encode(_ held: Held, to record: inout InputRecord)
-  /// Reads it from a journal; nil for bytes that nobody wrote this way.
+  /// Returns nil for malformed bytes.
   func decode(_ record: inout InputReader) -> Held?
 }
 
-/// What an input holds is mostly what was written.
+/// Most arguments need no resolving.
 extension InputParameter where Written == Held {
   package func meanings(of written: Written, in run: Run) throws(CommandFailure) -> [Held] { [written] }
   package func words(for held: Held, lastingIn run: Run?) -> Written { held }
 }
 
-/// What may stand at a position of a command, for completion.
+/// What to complete at a position of a command.
 package enum WordKind: Hashable, Sendable {
   case node
   case nodeOrAll

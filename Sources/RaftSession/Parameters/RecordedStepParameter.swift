@@ -2,7 +2,7 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// `STEP`: something that has really happened, as the letters of its bytes.
+/// `STEP`: an event of a real node, in base64url.
 package struct RecordedStepParameter: InputParameter {
   package var usage: String { "STEP" }
   package var words: [WordKind] { [.value] }

@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// `VALUE` or `KEY`: any text.
+/// A `VALUE` or a `KEY`.
 package struct TextParameter: InputParameter {
   package let usage: String
   package let words: [WordKind]
@@ -15,4 +15,36 @@ package struct TextParameter: InputParameter {
 extension Parameter where Self == TextParameter {
   static var value: TextParameter { TextParameter(usage: "VALUE", words: [.value], expected: "a value") }
   static var key: TextParameter { TextParameter(usage: "KEY", words: [.key], expected: "a key") }
+}
+
+/// `NODE VALUE NODE VALUE …`: concurrent proposals.
+package struct ContendersParameter: Parameter {
+  package var usage: String { "NODE VALUE NODE VALUE …" }
+  package var words: [WordKind] { [.node, .value] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> [Contender] {
+    var contenders: [Contender] = []
+    repeat {
+      let node = try reader.node()
+      contenders.append(Contender(node: node, value: try reader.text("a value")))
+    } while !reader.isAtEnd
+    if contenders.count < 2 { throw reader.unexpected("a second node and value") }
+    return contenders
+  }
+
+  package func text(_ written: [Contender]) -> String { written.map { "\($0.node) \(quoted($0.value))" }.joined(separator: " ") }
+}
+
+extension Parameter where Self == ContendersParameter {
+  static var contenders: ContendersParameter { ContendersParameter() }
+}
+
+package struct Contender: Hashable, Sendable {
+  package var node: NodeSelector
+  package var value: String
+
+  package init(node: NodeSelector, value: String) {
+    self.node = node
+    self.value = value
+  }
 }

@@ -2,18 +2,17 @@ import Raft
 import RaftSimulation
 
 extension Run {
-  /// The command that does the same as an input in the present state, and still means it after the events before it have changed: messages
-  /// are named by link, kind and index instead of by number.
+  /// The command for an input in the current state. It identifies messages by pattern, so it survives edits to earlier events.
   package func lastingCommand(for input: Input) -> Command { Command(for: input, lastingIn: self) }
 
-  /// A value that nobody has proposed in this run: `a` to `z`, then `a1`, `b1` and so on.
+  /// A value that has not been proposed in this run: `x`, `y`, `z` and so on.
   public var suggestedValue: String { suggestedValues(count: 1)[0] }
 
-  /// So many different values that nobody has proposed in this run. Complexity: linear in the proposals so far.
+  /// Distinct values that have not been proposed in this run. Linear in the number of proposals.
   public func suggestedValues(count: Int) -> [String] {
-    // Sentences name values, and there "a" would read as an article.
+    // "a" and "i" are left out, because in a sentence they read as words.
     let letters = "xyzuvwbcdefghjklmnopqrst".map(String.init)
-    // The clients of real nodes are known by what they have got committed only.
+    // The requests of real clients are not recorded, only their commits.
     let used = Set(cluster.requests.map(\.value.tag) + (settings.isRecorded ? cluster.commits.records.suffix(200).map(\.tag) : []))
     var values: [String] = []
     var round = 0

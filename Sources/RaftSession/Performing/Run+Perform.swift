@@ -3,9 +3,7 @@ import RaftSimulation
 import TextFormats
 
 extension Run {
-  /// Carries out a line of the command language; an empty one does nothing.
-  ///
-  /// - Throws: ``CommandFailure``.
+  /// Parses and runs a line. A blank line does nothing.
   @discardableResult
   public mutating func perform(line: String) throws(CommandFailure) -> PerformResult {
     let command: Command?
@@ -22,9 +20,7 @@ extension Run {
     return result
   }
 
-  /// Carries out a command: none, one or many events.
-  ///
-  /// - Throws: ``CommandFailure``. When the command was impossible, nothing happened.
+  /// Runs a command, which may produce any number of events. An impossible command leaves the run unchanged.
   @discardableResult
   public mutating func perform(_ command: Command) throws(CommandFailure) -> PerformResult {
     let before = cursor
@@ -37,12 +33,24 @@ extension Run {
       let waitingCountMax = max(InputLimits.waitingMessages, cluster.waitingCount)
       for (count, input) in inputs.enumerated() {
         if cluster.waitingCount > waitingCountMax {
-          let reason = "\(cluster.waitingCount) messages and writes wait. play lets them arrive while the clocks tick"
+          let reason = "\(cluster.waitingCount) messages and writes are waiting. Use play to deliver them while the clocks tick"
           throw CommandFailure(.unsettled, "stopped after \(counted(count, "event")): \(reason)")
         }
         act(input)
       }
       return PerformResult(eventCount: inputs.count, note: inputs.count == 1 ? nil : counted(inputs.count, "event"))
     }
+  }
+}
+
+public struct PerformResult: Hashable, Sendable {
+  /// How many events the command produced.
+  public var eventCount: Int
+  /// A remark for the user.
+  public var note: String?
+
+  public init(eventCount: Int = 0, note: String? = nil) {
+    self.eventCount = eventCount
+    self.note = note
   }
 }

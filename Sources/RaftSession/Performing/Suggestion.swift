@@ -1,18 +1,17 @@
 import Raft
 import RaftSimulation
 
-/// A way to go on with a line in the palette.
+/// A completion in the palette.
 public struct Suggestion: Hashable, Sendable {
-  /// The whole line with the suggestion in it.
+  /// The whole line after completion.
   public var text: String
-  /// What it is about.
   public var help: String
 }
 
 extension Run {
-  /// How a line may go on: verbs while the first word is being typed, then what may stand at the position of the last word.
+  /// Completes the last word of a line.
   ///
-  /// - Parameter describe: what is said of a message in flight beside its link and its kind.
+  /// - Parameter describe: Summarizes the contents of a message in flight.
   public func suggestions(for line: String, describing describe: (Message) -> String) -> [Suggestion] {
     let words = line.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
     let isNewWord = line.last == " " || line.isEmpty
@@ -50,7 +49,7 @@ extension Run {
     let nodes = cluster.nodes.map { node in
       Suggestion(text: "\(node.id)", help: node.isAlive ? node.raft?.replica.role.word ?? "" : "down")
     }
-    return nodes + [Suggestion(text: "leader", help: cluster.leader.map(nodeName) ?? "nobody leads")]
+    return nodes + [Suggestion(text: "leader", help: cluster.leader.map(nodeName) ?? "there is no leader")]
   }
 
   private func messageCandidates(_ describe: (Message) -> String) -> [Suggestion] {
@@ -59,7 +58,7 @@ extension Run {
     }
     let kinds = MessageKind.travelling.compactMap { kind -> Suggestion? in
       let count = cluster.network.messages.count { $0.message.kind == kind }
-      return count == 0 ? nil : Suggestion(text: "\(kind)", help: "the oldest of \(counted(count, "such message")); behind all, every one")
+      return count == 0 ? nil : Suggestion(text: "\(kind)", help: "the oldest of \(counted(count, "such message")); after all, every one")
     }
     return selectable + [Suggestion(text: "all", help: "every message in flight")] + kinds
   }

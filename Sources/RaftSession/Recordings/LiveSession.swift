@@ -2,21 +2,21 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// A cluster that runs, as its nodes tell it: what they send becomes events, in an order in which they can have happened.
+/// Merges the recording streams of a live cluster into events, in causal order.
 ///
-/// It knows no clock and no network. Whoever has both says when what came from which node, in microseconds by any clock that only goes forward.
+/// It has no clock and does no I/O. The caller passes in the bytes, and the time in microseconds from any monotonic clock.
 package struct LiveSession: Sendable {
-  /// After so many microseconds without a word from a node the others go on without it.
-  private static let patience: UInt64 = 1_000_000
-  /// How long all nodes are listened to before anything is shown: that tells how long a tick is.
-  private static let preludeTime: UInt64 = 500_000
-  /// How long nodes are waited for that have not begun.
+  /// After a node has been silent this long, the merge continues without it.
+  private static let silenceTimeout: UInt64 = 1_000_000
+  /// How long to listen before showing anything, in order to measure the tick length.
+  private static let warmUpTime: UInt64 = 500_000
+  /// How long to wait for nodes that have not sent a header.
   private static let beginningTimeMax: UInt64 = 2_000_000
 
-  /// A node by its connection.
+  /// The connection to one node.
   private struct Source {
     let name: String
-    /// What has come so far of a heading; nil once it is whole.
+    /// The incomplete header, or nil once it is complete.
     var heading: [UInt8]? = []
     var node: NodeID?
     var heardAt: UInt64 = 0
@@ -25,23 +25,23 @@ package struct LiveSession: Sendable {
   private var sources: [Source]
   private var merge: RecordingMerge?
   private var steps = RecordedSteps()
-  private var kinds: [NodeID: RecordedKind] = [:]
+  private var kinds: [NodeID: RecordedNodeTraits] = [:]
   private var startedAt: UInt64?
-  /// How many inputs of nodes are not known, since their connections were cut.
+  /// How many inputs were missed while connections were down.
   package private(set) var missingInputCount: UInt64 = 0
   private var newestTime: UInt64 = 0
-  /// Whether more has come than was looked at. Whoever takes nothing new meanwhile lets it wait at the nodes, which do not wait for it.
+  /// Whether unprocessed input remains. The caller should stop reading until it clears; the nodes don't block on observers.
   package private(set) var isBehind = false
-  /// How much later, by the caller's clock, something came than it happened by the nodes' clocks: the least so far. It says how the clocks differ.
+  /// The smallest difference so far between arrival time and event time, which estimates the clock offset.
   private var delayMin = Int64.max
 
-  /// - Parameter names: what the nodes are called in messages.
+  /// - Parameter names: The names of the nodes in error messages.
   package init(names: [String]) { sources = names.map { Source(name: $0) } }
 
-  /// Takes what a node has sent.
+  /// Adds bytes from a node.
   ///
-  /// - Returns: whether the node can still be followed. If not, only a new connection helps, which begins with the node's state.
-  /// - Throws: what is wrong with the node as a whole, in one line: it cannot be shown.
+  /// - Returns: False if the stream can't be followed any more. The caller must reconnect, which restarts it with the node's state.
+  /// - Throws: If the node can't be shown at all.
   package mutating func take(_ bytes: [UInt8], from source: Int, at now: UInt64) throws -> Bool {
     sources[source].heardAt = now
     guard sources[source].heading != nil else {
@@ -59,14 +59,14 @@ package struct LiveSession: Sendable {
 
   private mutating func begin(_ recording: Recording, from source: Int, at now: UInt64) throws {
     let id = recording.heading.config.id
-    kinds[id] = RecordedKind(recording.heading)
-    _ = try RecordedKind.settings(for: kinds.values.map { $0 })
+    kinds[id] = RecordedNodeTraits(recording.heading)
+    _ = try RecordedNodeTraits.settings(for: kinds.values.map { $0 })
     if merge == nil { merge = try RecordingMerge([recording]) } else { try merge?.add(recording) }
     (sources[source].heading, sources[source].node) = (nil, id)
     if startedAt == nil { startedAt = now }
   }
 
-  /// Hears that a node's connection has ended, or never came to be. It may begin again.
+  /// Reports that a connection has closed or failed. It may be reopened.
   package mutating func lose(_ source: Int, because reason: String) {
     if sources[source].heading == nil, let node = sources[source].node {
       _ = merge?.changeStream(of: node) { $0.end(because: reason) }
@@ -74,10 +74,10 @@ package struct LiveSession: Sendable {
     sources[source].heading = []
   }
 
-  /// The run at its beginning, as soon as the nodes have said enough.
+  /// An empty run with the cluster's settings, or nil until they are known.
   package func run(at now: UInt64) -> Run? {
-    guard let startedAt, now >= startedAt + Self.preludeTime, hasBegun(at: now) else { return nil }
-    guard var settings = try? RecordedKind.settings(for: kinds.sorted { $0.key < $1.key }.map(\.value)) else { return nil }
+    guard let startedAt, now >= startedAt + Self.warmUpTime, hasBegun(at: now) else { return nil }
+    guard var settings = try? RecordedNodeTraits.settings(for: kinds.sorted { $0.key < $1.key }.map(\.value)) else { return nil }
     if let tick = steps.tickMicroseconds { settings.tickMicroseconds = tick }
     return Run(settings: settings)
   }
@@ -87,13 +87,13 @@ package struct LiveSession: Sendable {
     return sources.allSatisfy { $0.node != nil } || now >= startedAt + Self.beginningTimeMax
   }
 
-  /// What has happened next, so far as it is known for sure.
+  /// The next events whose order is certain.
   ///
-  /// - Parameter countMax: how many inputs of nodes are looked at, so that nobody waits for long.
+  /// - Parameter countMax: The most inputs to process, which keeps the call short.
   package mutating func events(at now: UInt64, countMax: Int = 200) -> [RecordedStep] {
     isBehind = false
     guard hasBegun(at: now) else { return [] }
-    for source in sources where source.heading == nil && now > source.heardAt + Self.patience {
+    for source in sources where source.heading == nil && now > source.heardAt + Self.silenceTimeout {
       if let node = source.node { merge?.silent.insert(node) }
     }
     for count in 1...countMax {
@@ -107,6 +107,6 @@ package struct LiveSession: Sendable {
     return steps.takeSettled()
   }
 
-  /// How long ago the newest event has happened, in microseconds.
+  /// The age of the newest event, in microseconds.
   package func lag(at now: UInt64) -> UInt64 { delayMin == .max ? 0 : UInt64(max(Int64(now) - Int64(newestTime) - delayMin, 0)) }
 }

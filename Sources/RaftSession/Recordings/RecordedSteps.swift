@@ -2,18 +2,18 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// Gathers what recordings say into events as a simulated cluster has them: something reaches a node, and all that the node does about it.
+/// Groups recorded inputs into simulation-sized events: a stimulus, and everything that the node does in response.
 ///
 /// ```
 /// tick  tick  message  ready  advance  tick  message  ready …
 /// └───────── one event ─────────────┘  └──── the next ──────
 /// ```
 struct RecordedSteps {
-  /// How much later, in microseconds, what a node does still belongs to what made it do so.
+  /// How long after a stimulus, in microseconds, an input still counts as a response to it.
   private static let followUpTimeMax: UInt64 = 10_000
-  /// How long before the end of everything, in microseconds, the end of a recording says nothing of the node.
+  /// A recording that ends within this many microseconds of the newest event is not shown as a crash.
   private static let endTimeMax: UInt64 = 1_000_000
-  /// How many ticks wait for something to happen.
+  /// How many idle ticks are collected into one event.
   private static let ticksMax = 5
 
   private struct Group {
@@ -22,20 +22,18 @@ struct RecordedSteps {
     var event: RecordedStep.Event
   }
 
-  /// The events that were not handed out yet.
+  /// The events that have not been returned yet.
   private var groups: [Group] = []
-  /// How many were.
   private var settledCount = 0
-  /// The last event of each node, by its place among all.
+  /// The overall position of each node's last event.
   private var last: [NodeID: Int] = [:]
   private var newestTime: UInt64 = 0
-  /// Ticks that nothing came of yet, and the time of the last.
+  /// Each node's idle ticks, and the time of the last one.
   private var ticks: [NodeID: (count: Int, time: UInt64)] = [:]
   private var start: UInt64?
-  /// How many ticks each node has counted since when.
+  /// Each node's tick count, and the times of its first and last tick.
   private var clocks: [NodeID: (first: UInt64, last: UInt64, count: UInt64)] = [:]
 
-  /// Takes what happened next.
   mutating func add(_ step: MergedStep) {
     if start == nil { start = step.time }
     newestTime = step.time
@@ -50,18 +48,18 @@ struct RecordedSteps {
     }
   }
 
-  /// The events, with their times since the first.
+  /// The remaining events, with times relative to the first event.
   mutating func finish() -> [RecordedStep] {
     for node in ticks.keys.sorted() { flushTicks(of: node) }
     return groups.filter { !isLastEnd($0) }.map(step)
   }
 
-  /// All recordings end some time, and none at the same moment: that nothing follows is no news.
+  /// Recordings never end at exactly the same moment, so their final ends are not events.
   private func isLastEnd(_ group: Group) -> Bool {
     if case .ends(MergedStep.endOfRecording) = group.event { group.time + Self.endTimeMax >= newestTime } else { false }
   }
 
-  /// Takes out the events that nothing more can belong to.
+  /// Removes and returns the events that can't grow any more.
   mutating func takeSettled() -> [RecordedStep] {
     let count = groups.indices.first { position in
       isLastEnd(groups[position])
@@ -77,7 +75,7 @@ struct RecordedSteps {
     RecordedStep(node: group.node, time: group.time - (start ?? 0), event: group.event)
   }
 
-  /// How long a tick is, in microseconds, by the node that has counted most of them; nil where nobody has.
+  /// The tick length of the node with the most ticks. Nil until one has ticked twice.
   var tickMicroseconds: UInt64? {
     let clock = clocks.sorted { $0.key < $1.key }.map(\.value).max { $0.count < $1.count }
     guard let clock, clock.count > 1 else { return nil }
@@ -110,7 +108,7 @@ struct RecordedSteps {
       case .takes(var inputs) = groups[position].event,
       step.time - groups[position].time <= Self.followUpTimeMax
     {
-      // Taken out first, so that the list is not copied.
+      // Moved out first, to avoid a copy on write.
       groups[position].event = .takes([])
       inputs.append(input)
       groups[position].event = .takes(inputs)
@@ -119,7 +117,7 @@ struct RecordedSteps {
     append(step.node, step.time, .takes([NodeInput](repeating: .tick, count: waiting) + [input]))
   }
 
-  /// Where the last event of a node is, unless it was handed out.
+  /// The position of a node's last event in `groups`, unless it was already returned.
   private func position(ofLastOf node: NodeID) -> Int? { last[node].flatMap { $0 < settledCount ? nil : $0 - settledCount } }
 
   private mutating func flushTicks(of node: NodeID) {

@@ -3,11 +3,11 @@ import RaftRecording
 import RaftSimulation
 
 extension Run {
-  /// What a line of the command language asks of real nodes; nil for a line that does nothing to any node.
+  /// The commands for real nodes that a line amounts to. Nil if it doesn't act on any node.
   ///
-  /// - Throws: ``CommandFailure`` for a line that is no command, or that real nodes cannot obey.
+  /// - Throws: If the line is invalid, or real nodes don't support it.
   package func orders(for line: String) throws(CommandFailure) -> [ClusterOrder]? {
-    // The nodes know better than this run whether they are down or cut off, so they are asked in any case.
+    // The nodes know better than this run whether they are down or cut off, so these commands skip the local checks.
     let canonical: String? = (try? Command.parse(line))?.description
     // The nodes' own grammar knows neither quotes nor comments.
     let candidates: [String] = [line, canonical].compactMap(\.self).filter {
@@ -25,13 +25,13 @@ extension Run {
     return try orders(for: command)
   }
 
-  /// What a command asks of real nodes; nil for one that does nothing to any node.
+  /// Nil if the command doesn't act on any node.
   ///
-  /// - Throws: ``CommandFailure`` for a command that real nodes cannot obey.
+  /// - Throws: If real nodes don't support it.
   package func orders(for command: Command) throws(CommandFailure) -> [ClusterOrder]? {
     guard command.claim == nil else { return nil }
     if Command.messages.contains(where: { $0.name == command.verb.name }) {
-      throw CommandFailure(.impossible, "a real message has left before you see it; \(Self.wayOut)")
+      throw CommandFailure(.impossible, "messages of real nodes are already delivered when you see them; \(Self.simulationHint)")
     }
     guard case .inputs(let meant) = command.deed else { throw Self.refusal(command) }
     return try meant(self).map { input throws(CommandFailure) in
@@ -40,9 +40,7 @@ extension Run {
     }
   }
 
-  /// What does to real nodes what an input does to simulated ones.
-  ///
-  /// - Throws: ``CommandFailure`` where nothing can.
+  /// - Throws: If real nodes don't support the input.
   package func orders(for input: Input) throws(CommandFailure) -> [ClusterOrder]? {
     if let order = ClusterOrder(input) { return [order] }
     return try orders(for: Command(for: input))
@@ -55,8 +53,8 @@ extension Run {
   }
 
   private static func refusal(_ command: Command) -> CommandFailure {
-    CommandFailure(.impossible, "real nodes cannot obey \"\(command)\"; \(wayOut)")
+    CommandFailure(.impossible, "real nodes do not support \"\(command)\"; \(simulationHint)")
   }
 
-  private static let wayOut = "go back in time to do it in the simulation"
+  private static let simulationHint = "go back in time to do it in the simulation"
 }

@@ -2,16 +2,16 @@ import Raft
 import RaftSimulation
 
 extension Run {
-  /// Judges a claim about the state at the cursor.
+  /// Checks a claim against the state at the cursor.
   public func check(_ expectation: Expectation) -> ExpectationOutcome {
-    do throws(CommandFailure) { return try judge(expectation) } catch { return .fails(error.message) }
+    do throws(CommandFailure) { return try evaluate(expectation) } catch { return .fails(error.message) }
   }
 
-  private func judge(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
+  private func evaluate(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
     switch expectation {
     case .not(let claim):
-      // What cannot be judged holds neither way.
-      switch try judge(claim) {
+      // An error propagates, so a claim about a missing node fails even when negated.
+      switch try evaluate(claim) {
       case .holds(let seen): return .fails(seen)
       case .fails(let seen): return .holds(seen)
       }
@@ -66,13 +66,13 @@ extension Run {
   private func checkCommit(_ selector: NodeSelector, _ index: LogIndex) throws(CommandFailure) -> ExpectationOutcome {
     let node = try node(selector)
     let found = node.raft?.replica.log.committed ?? node.disk.hardState.commit
-    return .when(found == index, "it knows all up to \(found) to be committed")
+    return .when(found == index, "its commit index is \(found)")
   }
 
   private func checkUnanswered(_ selector: NodeSelector, _ key: String) throws(CommandFailure) -> ExpectationOutcome {
     let node = try node(selector)
     let isWaiting = node.reads.contains { $0.key == key }
-    return .when(isWaiting, "\(nodeName(node.id)) \(isWaiting ? "waits" : "does not wait") for a read of \(quoted(key))")
+    return .when(isWaiting, "\(nodeName(node.id)) \(isWaiting ? "has a" : "has no") pending read of \(quoted(key))")
   }
 
   private func node(_ selector: NodeSelector) throws(CommandFailure) -> SimulatedNode {
@@ -84,15 +84,15 @@ extension Run {
 
 extension Run {
   private func checkLeader(_ selector: NodeSelector?) throws(CommandFailure) -> ExpectationOutcome {
-    let seen = cluster.leader.map { "\(nodeName($0)) leads" } ?? "nobody leads"
+    let seen = cluster.leader.map { "\(nodeName($0)) leads" } ?? "there is no leader"
     guard let selector else { return .when(cluster.leader == nil, seen) }
     return .when(cluster.leader == (try known(selector)), seen)
   }
 
   private func checkProgress(_ id: NodeID, _ index: LogIndex) throws(CommandFailure) -> ExpectationOutcome {
-    guard let leader = cluster.leader, let replica = cluster.running(leader)?.replica else { throw impossible("nobody leads") }
-    guard let found = replica.tracker.progress[id]?.match else { throw impossible("\(nodeName(id)) is no member") }
-    return .when(found == index, "\(nodeName(leader)) knows its log to match up to \(found)")
+    guard let leader = cluster.leader, let replica = cluster.running(leader)?.replica else { throw impossible("there is no leader") }
+    guard let found = replica.tracker.progress[id]?.match else { throw impossible("\(nodeName(id)) is not a member") }
+    return .when(found == index, "\(nodeName(leader)) has match index \(found) for it")
   }
 
   private func checkSlot(_ node: SimulatedNode, _ index: LogIndex, _ tag: String?) -> ExpectationOutcome {
@@ -115,7 +115,7 @@ extension Run {
   }
 
   private func checkFastTrack(_ isOpen: Bool) -> ExpectationOutcome {
-    guard let leader = cluster.leader, let raft = cluster.running(leader) else { return .fails("nobody leads") }
+    guard let leader = cluster.leader, let raft = cluster.running(leader) else { return .fails("there is no leader") }
     guard settings.fastPath else { return .when(!isOpen, "the fast path is off") }
     let closure = raft.fastStatus.closure
     return .when((closure == nil) == isOpen, closure.map { "the fast track is closed: \($0.words)" } ?? "it is open")
@@ -179,5 +179,16 @@ extension Run {
     let track = record.track == .fast ? "fast" : "classic"
     let ignorance = unaware.isEmpty ? "" : ", unknown to \(nodeNames(unaware))"
     return "\(record.index) = \(record.tag) is committed (\(track))\(ignorance)"
+  }
+}
+
+/// Whether a claim holds, with a description of the actual state.
+public enum ExpectationOutcome: Hashable, Sendable {
+  case holds(String)
+  /// The description follows "but" in the error message.
+  case fails(String)
+
+  static func when(_ condition: Bool, _ seen: String) -> ExpectationOutcome {
+    condition ? .holds(seen) : .fails(seen)
   }
 }

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension Run {
-  /// The links that selectors mean, in order.
+  /// Resolves selectors to sorted links.
   func links(_ selectors: [LinkSelector]) throws(CommandFailure) -> [Link] {
     var links: Set<Link> = []
     for selector in selectors {
@@ -14,12 +14,12 @@ extension Run {
     return links.sorted()
   }
 
-  /// All links of a node.
+  /// Every link to or from a node.
   func isolation(of id: NodeID) -> [Link] {
     cluster.nodes.filter { $0.id != id }.flatMap { Link.both(id, $0.id) }.sorted()
   }
 
-  /// The links between groups; nodes that are in none are one more group.
+  /// The links between groups. Unlisted nodes form one more group.
   func partition(_ groups: [[NodeSelector]]) throws(CommandFailure) -> [Link] {
     var group: [NodeID: Int] = [:]
     for (number, members) in groups.enumerated() {
@@ -35,10 +35,10 @@ extension Run {
     }
   }
 
-  /// Those of the links that are not already as they shall be.
+  /// The links that are not yet in the requested state.
   func changed(_ links: [Link], isCut: Bool) throws(CommandFailure) -> [Link] {
     let changed = links.filter { cluster.network.isCut($0) != isCut }
-    if changed.isEmpty { throw impossible(isCut ? "nothing is left to cut there" : "nothing is cut there") }
+    if changed.isEmpty { throw impossible(isCut ? "those links are already cut" : "those links are not cut") }
     return changed
   }
 }

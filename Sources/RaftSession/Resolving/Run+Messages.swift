@@ -1,11 +1,11 @@
 import Raft
 import RaftSimulation
 
-/// What keeps a message from what shall be done to it, in words; nil when nothing does.
+/// Returns why a command can't be applied to a message, or nil if it can.
 typealias MessageObstacle = @Sendable (Cluster, InFlightMessage) -> String?
 
 extension Run {
-  /// The numbers of the messages that a selector means, without those that something keeps from what shall be done to them.
+  /// Resolves a selector to message numbers. A pattern skips messages that have an obstacle.
   func messages(_ selector: MessageSelector, _ obstacle: MessageObstacle) throws(CommandFailure) -> [MessageNumber] {
     switch selector {
     case .number(let number):
@@ -25,10 +25,10 @@ extension Run {
     let waiting = cluster.network.messages.prefix(4).map { "\($0.number) \($0.link) \(MessageNames.current.name(of: $0.message.kind))" }
       .joined(separator: ", ")
     let inFlight = waiting.isEmpty ? "nothing is in flight" : "in flight: \(waiting)" + (cluster.network.messages.count > 4 ? ", …" : "")
-    return CommandFailure(.impossible, "\(found) fits \"\(selector)\"; \(inFlight)")
+    return CommandFailure(.impossible, "\(found) \(count > 1 ? "match" : "matches") \"\(selector)\"; \(inFlight)")
   }
 
-  /// The messages in flight that fit a pattern, in the order of delivery.
+  /// The matching messages, in delivery order.
   package func fitting(_ pattern: MessagePattern) throws(CommandFailure) -> [InFlightMessage] {
     var from: NodeID?
     var to: NodeID?
@@ -37,18 +37,18 @@ extension Run {
     return cluster.network.messages.filter { item in
       let fits =
         (from == nil || item.sender == from) && (to == nil || item.message.to == to)
-        && (pattern.kind == nil || item.message.kind == pattern.kind) && (pattern.index.map(item.message.speaks) ?? true)
+        && (pattern.kind == nil || item.message.kind == pattern.kind) && (pattern.index.map(item.message.refers) ?? true)
       return fits != pattern.isNegated
     }
   }
 
-  /// A message by link, kind and index, which still means it after the events before it have changed; nil when it is not there.
+  /// A pattern for a message that survives edits to earlier events. Nil if the message is not in flight.
   func lastingSelector(for number: MessageNumber, _ obstacle: MessageObstacle) -> MessageSelector? {
     guard let item = cluster.network.message(number) else { return nil }
     let message = item.message
     let index = message.entries.first?.index ?? message.index
     let pattern = MessagePattern(
-      from: .id(item.sender), to: .id(message.to), kind: message.kind, index: index > 0 && message.speaks(of: index) ? index : nil)
+      from: .id(item.sender), to: .id(message.to), kind: message.kind, index: index > 0 && message.refers(to: index) ? index : nil)
     guard let fitting = try? messages(.all(pattern), obstacle), let position = fitting.firstIndex(of: number) else { return nil }
     return .one(pattern, nth: position + 1)
   }

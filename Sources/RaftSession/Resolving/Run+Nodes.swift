@@ -9,11 +9,11 @@ extension Run {
   }
 
   private func leader() throws(CommandFailure) -> NodeID {
-    guard let leader = cluster.leader else { throw impossible("nobody leads") }
+    guard let leader = cluster.leader else { throw impossible("there is no leader") }
     return leader
   }
 
-  /// The node that a selector means, up or down.
+  /// Resolves a selector to a node, whether it is up or down.
   package func known(_ selector: NodeSelector) throws(CommandFailure) -> NodeID {
     switch selector {
     case .id(let id):
@@ -26,61 +26,63 @@ extension Run {
         throw impossible("there is no live follower")
       }
       return follower.id
-    case .all: throw impossible("one node is wanted here")
+    case .all: throw impossible("expected a single node")
     }
   }
 
-  /// The node that a selector means, which has to be up.
+  /// Resolves a selector to a node that must be up.
   func running(_ selector: NodeSelector) throws(CommandFailure) -> NodeID {
     let id = try known(selector)
     guard cluster.node(id)?.isAlive == true else { throw impossible("\(nodeName(id)) is down; restart it first") }
     return id
   }
 
-  /// The node that is up, or all that are.
+  /// Like ``running(_:)``, but `all` is every running node.
   func live(_ selector: NodeSelector) throws(CommandFailure) -> [NodeID] {
     if selector == .all { return cluster.nodes.filter(\.isAlive).map(\.id) }
     return [try running(selector)]
   }
 
-  /// The node that is down, or all that are.
+  /// A node that must be down, or every such node for `all`.
   func dead(_ selector: NodeSelector) throws(CommandFailure) -> [NodeID] {
     if selector == .all { return cluster.nodes.filter { !$0.isAlive }.map(\.id) }
     let id = try known(selector)
-    if cluster.node(id)?.isAlive == true { throw impossible("\(nodeName(id)) is up already") }
+    if cluster.node(id)?.isAlive == true { throw impossible("\(nodeName(id)) is already up") }
     return [id]
   }
 
-  /// A node whose disk can be replaced.
-  func opened(_ selector: NodeSelector) throws(CommandFailure) -> NodeID {
+  /// A node that must be down so that its disk can be replaced.
+  func stopped(_ selector: NodeSelector) throws(CommandFailure) -> NodeID {
     let id = try known(selector)
     if cluster.node(id)?.isAlive == true { throw impossible("\(nodeName(id)) is up; crash it first") }
     return id
   }
 
-  /// A node that a leader can hand over to.
+  /// The target of a leadership transfer.
   func successor(_ selector: NodeSelector) throws(CommandFailure) -> NodeID {
     _ = try leader()
     return try known(selector)
   }
 
-  /// A node for whose disk something waits.
+  /// A node with a pending write.
   func writing(_ selector: NodeSelector) throws(CommandFailure) -> NodeID {
     let id = try running(selector)
-    if cluster.node(id)?.isDiskStalled == true { throw impossible("the disk of \(nodeName(id)) is stalled; stall \(id) off lets it go on") }
-    if cluster.node(id)?.waitingWrites.isEmpty == true { throw impossible("no write waits for the disk of \(nodeName(id))") }
+    if cluster.node(id)?.isDiskStalled == true {
+      throw impossible("the disk of \(nodeName(id)) is stalled; resume it with stall \(id) off")
+    }
+    if cluster.node(id)?.waitingWrites.isEmpty == true { throw impossible("\(nodeName(id)) has no pending write") }
     return id
   }
 }
 
 extension Run {
-  /// Throws unless there is a leader that can be asked for these changes, and whoever is to leave is there.
+  /// Throws unless there is a leader, and every node to remove exists.
   func requireMembers(_ changes: [MemberChange]) throws(CommandFailure) {
     _ = try leader()
     for change in changes where change.kind == .remove && cluster.node(change.node) == nil { throw unknownNode(change.node) }
   }
 
-  /// Throws unless a leader is in a joint configuration.
+  /// Throws unless the leader is in a joint configuration.
   func requireJointConfiguration() throws(CommandFailure) {
     let leader = try leader()
     guard cluster.running(leader)?.replica.tracker.config.voters.isJoint == true else {
@@ -88,11 +90,11 @@ extension Run {
     }
   }
 
-  /// Throws unless the application of a node is held, or is not.
+  /// Throws unless the node's application is in the given state.
   func requireApplication(at id: NodeID, isHeld: Bool) throws(CommandFailure) {
-    if !settings.hasSlowDisks { throw impossible("the application waits beside slow disks only: cluster … slow-disks") }
+    if !settings.hasSlowDisks { throw impossible("apply needs slow-disks in the cluster line") }
     if cluster.node(id)?.isApplicationHeld != isHeld {
-      throw impossible("the application of \(nodeName(id)) is \(isHeld ? "not held" : "held already")")
+      throw impossible("the application of \(nodeName(id)) is \(isHeld ? "not paused" : "already paused")")
     }
   }
 }

@@ -1,7 +1,7 @@
 import RaftSimulation
 
 extension Run {
-  /// Brings the cluster to rest.
+  /// Runs until the cluster is idle.
   mutating func settle() throws(CommandFailure) -> String {
     let start = cursor
     var settling = Settling()
@@ -13,15 +13,15 @@ extension Run {
       case .end(.stuck(let ticks)):
         let reasons = cluster.unrest.isEmpty ? "" : ": \(cluster.unrest.joined(separator: "; "))"
         throw CommandFailure(
-          .unsettled, "the cluster does not come to rest, \(counted(ticks, "tick")) went by without any progress\(reasons)")
+          .unsettled, "the cluster does not settle: no progress in \(counted(ticks, "tick"))\(reasons)")
       }
     }
   }
 
-  /// How many events ``play(until:eventCountMax:)`` tries where nothing else is said.
+  /// The default limit of `play until`.
   static let eventsUntilMax = 10_000
 
-  /// Lets whatever is due happen until a claim holds.
+  /// Plays until a claim holds.
   mutating func play(until claim: Expectation, eventCountMax: Int) throws(CommandFailure) -> String {
     let start = cursor
     while true {
@@ -36,14 +36,14 @@ extension Run {
     }
   }
 
-  /// Goes forward so many events, all of them at one node if one is named.
+  /// Advances by `count` events, all at one node if it is given.
   mutating func step(_ count: Int, at node: NodeSelector?) throws(CommandFailure) {
     guard let node else {
       for _ in 0..<count { stepForward() }
       return
     }
     let id = try running(node)
-    // The node may crash on the way, at a write that it was to crash at.
+    // The node may crash on the way, if a crash was scheduled for its next write.
     for _ in 0..<count where cluster.node(id)?.isAlive == true { act(nextStepInput(at: id)) }
   }
 }

@@ -1,6 +1,5 @@
 extension BuiltInScenario {
-  /// One for each mutant: the shortest schedules that a search found, shrunk to what matters, and those that were written by hand where the
-  /// search does not reach.
+  /// One scenario per mutant: a shrunk counterexample from a search, or a constructed one where the search can't reach.
   static let breakIt: [BuiltInScenario] =
     [
       BuiltInScenario("break-m1", PackageResources.break_m1_fastraft, .breakIt),
@@ -44,7 +43,7 @@ extension BuiltInScenario {
       BuiltInScenario("break-repeated-grant-without-hints", PackageResources.break_repeated_grant_without_hints_fastraft, .breakIt),
     ] + breakRaft
 
-  /// Those of Raft itself, on classic clusters.
+  /// The mutants of classic Raft.
   private static let breakRaft: [BuiltInScenario] = [
     BuiltInScenario("break-older-terms-committed-by-count", PackageResources.break_older_terms_committed_by_count_fastraft, .breakIt),
     BuiltInScenario("break-vote-forgotten", PackageResources.break_vote_forgotten_fastraft, .breakIt),

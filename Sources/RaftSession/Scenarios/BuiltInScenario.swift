@@ -1,19 +1,15 @@
 import TextFormats
 
-/// A scenario that comes with the program.
+/// A scenario that ships with the program.
 public struct BuiltInScenario: Hashable, Sendable {
-  /// The name by which it is opened, such as `fast-commit`.
+  /// Such as `fast-commit`.
   public var name: String
-  /// Its text, as a file would hold it.
   public var text: String
-  /// What it is for.
   public var group: Group
 
-  /// What scenarios are for.
   public enum Group: String, Hashable, Sendable, CaseIterable {
-    /// It shows how the protocol works.
     case story = "How it works"
-    /// It shows what a safety rule is for, by switching it off.
+    /// Shows why a safety rule is needed, by switching it off.
     case breakIt = "Break it: a safety rule is switched off, and something goes wrong"
   }
 
@@ -23,15 +19,12 @@ public struct BuiltInScenario: Hashable, Sendable {
     text = String(decoding: bytes, as: UTF8.self)
   }
 
-  /// What it shows, in one line.
   public var title: String { Scenario.title(of: SourceText.lines(of: text)) }
 
-  /// The scenario. Those that come with the program are all well formed; a test sees to it.
-  ///
-  /// - Throws: ``ScenarioError``.
+  /// A test checks that every built-in scenario parses.
   public func scenario() throws(ScenarioError) -> Scenario { try Scenario.parse(text, file: "\(name).fastraft") }
 
-  /// All of them, in the order in which a newcomer would open them.
+  /// In the suggested reading order.
   public static let all: [BuiltInScenario] = stories + breakIt
 
   private static let stories: [BuiltInScenario] = [
@@ -48,6 +41,5 @@ public struct BuiltInScenario: Hashable, Sendable {
     BuiltInScenario("late-joiner", PackageResources.late_joiner_fastraft),
   ]
 
-  /// The one with this name.
   public static func named(_ name: String) -> BuiltInScenario? { all.first { $0.name == name } }
 }

@@ -1,15 +1,12 @@
-/// Carries a scenario out, line by line, and stops at the first claim that does not hold, the first command that is impossible, and the
-/// first broken safety property that the scenario does not announce.
+/// Runs a scenario. It stops at the first failed expectation, impossible command or unexpected safety violation.
 public struct ScenarioRunner: Sendable {
-  /// The scenario.
   public let scenario: Scenario
-  /// The file, as errors name it.
+  /// The name to use in errors.
   public let file: String
-  /// The run so far.
   public private(set) var run: Run
-  /// The event log as plain text: each command behind a `>`, then what is told of the events that it made.
+  /// The log so far: each command after `>`, followed by the lines for its events.
   public private(set) var output: [String] = []
-  /// How it ended, once it has.
+  /// Nil until the scenario ends.
   public private(set) var outcome: ScenarioOutcome?
 
   private let expectedViolations: Set<String>
@@ -17,9 +14,7 @@ public struct ScenarioRunner: Sendable {
   private var expectationCount = 0
   private let tell: @Sendable (_ events: ClosedRange<Int>, Run) -> [String]
 
-  /// Prepares a scenario.
-  ///
-  /// - Parameter tell: what the output says of some events, as lines; nothing by default.
+  /// - Parameter tell: Produces the log lines for a range of events. By default there are none.
   public init(
     scenario: Scenario, file: String, telling tell: @escaping @Sendable (_ events: ClosedRange<Int>, Run) -> [String] = { _, _ in [] }
   ) {
@@ -30,7 +25,6 @@ public struct ScenarioRunner: Sendable {
     run = Run(settings: scenario.settings)
   }
 
-  /// Goes to the end.
   @discardableResult
   public mutating func runToEnd() -> ScenarioOutcome {
     while true {
@@ -38,7 +32,7 @@ public struct ScenarioRunner: Sendable {
     }
   }
 
-  /// Carries out one line; nil while more are left.
+  /// Runs one step. Returns nil until the scenario ends.
   public mutating func advance() -> ScenarioOutcome? {
     if let outcome { return outcome }
     guard next < scenario.steps.count else {
@@ -71,7 +65,7 @@ public struct ScenarioRunner: Sendable {
     }
   }
 
-  /// Many at a time, since old events are computed again.
+  /// Works in batches, because records that have left the cache are recomputed.
   private mutating func write(from first: Int) {
     var first = first
     while first <= run.cursor {

@@ -1,20 +1,17 @@
 import Raft
 import RaftSimulation
 
-/// Describes messages in flight by what they are rather than by their number, which changes when anything before them changes.
+/// Describes messages in flight by link, kind and index. Unlike message numbers, these survive edits to earlier events. A nil field matches
+/// anything.
 public struct MessagePattern: Hashable, Sendable {
-  /// The sender, or any.
   public var from: NodeSelector?
-  /// The receiver, or any.
   public var to: NodeSelector?
-  /// The kind, or any.
   public var kind: MessageKind?
-  /// An index that the message speaks of, or any.
+  /// An index that the message refers to.
   public var index: LogIndex?
-  /// Whether everything else is meant.
+  /// Whether the pattern selects the messages that do not match.
   public var isNegated = false
 
-  /// Without arguments it fits every message.
   public init(
     from: NodeSelector? = nil, to: NodeSelector? = nil, kind: MessageKind? = nil, index: LogIndex? = nil, isNegated: Bool = false
   ) {
@@ -25,8 +22,8 @@ public struct MessagePattern: Hashable, Sendable {
     self.isNegated = isNegated
   }
 
-  /// The words for it, behind `all`: `but MsgApp 7 from 1 to 3`.
-  var wordsBehindAll: String {
+  /// The text after `all`: `but MsgApp 7 from 1 to 3`.
+  var textAfterAll: String {
     var words = isNegated ? ["but"] : []
     if let kind { words.append("\(kind)") }
     if let index { words.append("\(index)") }
@@ -35,8 +32,8 @@ public struct MessagePattern: Hashable, Sendable {
     return words.joined(separator: " ")
   }
 
-  /// The words for it where one message is meant: `S5>S1 MsgFastVote 7`.
-  var wordsForOne: String {
+  /// The text for a single message: `S5>S1 MsgFastVote 7`.
+  var textForOne: String {
     var words: [String] = []
     if let from, let to { words.append("\(Self.name(from))>\(Self.name(to))") }
     if let kind { words.append("\(kind)") }
@@ -55,8 +52,8 @@ public struct MessagePattern: Hashable, Sendable {
 }
 
 extension Message {
-  /// Whether the message speaks of the index: one of its entries stands there, or it has none and names the index itself.
-  func speaks(of index: LogIndex) -> Bool {
+  /// Whether the message carries an entry at the index, or has no entries and names the index itself.
+  func refers(to index: LogIndex) -> Bool {
     entries.isEmpty ? self.index == index : entries.contains { $0.index == index }
   }
 }

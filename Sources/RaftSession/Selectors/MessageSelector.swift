@@ -1,24 +1,22 @@
 import Raft
 import RaftSimulation
 
-/// Names messages in flight in a command.
+/// Identifies messages in flight in a command.
 public enum MessageSelector: Hashable, Sendable {
-  /// The one with this number.
   case number(MessageNumber)
-  /// The n-th, in the order of delivery, of those that fit the pattern; counted from 1.
+  /// The nth match in delivery order, starting at 1.
   case one(MessagePattern, nth: Int)
-  /// All that fit the pattern and are in flight now.
+  /// Every match that is in flight now.
   case all(MessagePattern)
 }
 
 extension MessageSelector: CustomStringConvertible {
-  /// The words for it.
   public var description: String {
     switch self {
     case .number(let number): return "\(number)"
-    case .one(let pattern, let nth): return pattern.wordsForOne + (nth == 1 ? "" : " nth \(nth)")
+    case .one(let pattern, let nth): return pattern.textForOne + (nth == 1 ? "" : " nth \(nth)")
     case .all(let pattern):
-      let words = pattern.wordsBehindAll
+      let words = pattern.textAfterAll
       return words.isEmpty ? "all" : "all \(words)"
     }
   }
@@ -47,7 +45,7 @@ extension MessageSelector {
 }
 
 extension MessagePattern {
-  /// Reads link, kind, index and ends, each at most once, in any order.
+  /// Reads a link, kind, index, sender and receiver in any order, each at most once.
   package mutating func readParts(from reader: inout TokenReader) throws(CommandSyntaxError) {
     while let keyword = reader.keyword {
       if from == nil, to == nil, let link = reader.oneWayLink() {

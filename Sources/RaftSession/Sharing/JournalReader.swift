@@ -1,12 +1,12 @@
 import Raft
 import RaftSimulation
 
-/// Reads what ``JournalWriter`` wrote, input by input. Bytes that nobody wrote this way read as an input of nil, never as a trap.
+/// Decodes what ``JournalWriter`` wrote. Malformed bytes never trap.
 struct JournalReader {
   private var reader: ByteReader
   private var pending: (steps: CountedSteps, count: UInt64)?
 
-  /// An input, or nil for what is none.
+  /// `input` is nil if the bytes are malformed.
   struct Read {
     var input: Input?
   }
@@ -15,7 +15,7 @@ struct JournalReader {
     reader = ByteReader(bytes)
   }
 
-  /// What happens next in the state at the run's cursor; nil at the end.
+  /// The next input, given the state at the run's cursor. Returns nil at the end.
   mutating func next(_ run: Run) -> Read? {
     if pending == nil {
       if reader.isAtEnd { return nil }

@@ -1,16 +1,14 @@
 import Raft
 import RaftSimulation
 
-/// Writes the inputs of a branch as bytes. Inputs that merely follow the order of delivery are counted, others are written out; messages are
-/// named by their place in the queue, which is a small number.
+/// Encodes the inputs of a branch compactly. Runs of default steps are stored as a count, and messages by their position in the queue.
 struct JournalWriter {
   private var writer = ByteWriter()
   private var pending: (steps: CountedSteps, count: UInt64)?
 
-  /// What was written.
   package var bytes: [UInt8] { writer.bytes }
 
-  /// Writes the current branch of a run up to its end.
+  /// Writes the whole current branch.
   mutating func write(_ run: Run) {
     var replay = run
     replay.seek(to: 0)
@@ -51,15 +49,14 @@ struct JournalWriter {
   }
 }
 
-/// Inputs that merely follow the order of delivery, of which a journal keeps the number. What all others begin with stands with their verbs;
-/// all these bytes are part of the format.
+/// The default steps that a journal stores as a count. Their raw values share the opcode space with the verbs' codes, and are part of the
+/// token format.
 enum CountedSteps: UInt8, CaseIterable {
-  /// As ``Run/stepForward()`` goes on.
+  /// ``Run/stepForward()``
   case step = 0
-  /// As ``Run/playForward()`` goes on.
+  /// ``Run/playForward()``
   case play = 1
 
-  /// The next of them.
   func nextInput(of run: Run) -> Input {
     switch self {
     case .step: run.nextStepInput()

@@ -2,42 +2,30 @@ import Raft
 import RaftSimulation
 import TextFormats
 
-/// A run as a text of at most 4 KB: the journal of its current branch, the cursor, and a fingerprint of the state there. Pasted elsewhere it
-/// gives the same run at the same place.
+/// A run as one line of text, which reproduces the same run and cursor anywhere.
 ///
-/// ```
-/// fastraft1.AQEuY2x1c3Rlci…
-/// ─────┬─── ─┬──
-///   format   journal, cursor, fingerprint, check sum; in the letters of base64 for addresses (RFC 4648, section 5)
-/// ```
-///
-/// What a person or a clock did is written out; a run of deliveries that merely took the oldest message, or whatever was due next, is a count.
-/// So a session of many thousand events fits, as long as most of them were steps.
+/// The prefix `fastraft1.` is followed by base64url: the format and behaviour versions, the settings, the cursor, a digest of the state
+/// there, the journal of the current branch, and a checksum. Default steps are stored as counts, so many thousands of events fit.
 public struct ShareToken: Hashable, Sendable {
-  /// The most characters that a token has.
   public static let characterCountMax = 4096
-  /// The version of the format.
   static let formatVersion: UInt64 = 1
-  /// Raised whenever the same inputs come to give another state, or the same state another fingerprint.
+  /// Incremented when the digest of a state changes. Tokens of another version still open, but their digest is not checked. A protocol
+  /// change goes behind a setting instead.
   package static let behaviourVersion: UInt64 = 3
   private static let prefix = "fastraft1."
   private static let autocorrectedHyphens: [Unicode.Scalar: String] = ["–": "--", "—": "--", "‐": "-", "‑": "-"]
-  /// The most events of a run that is made from a token.
   static let eventCountMax: Int = InputLimits.events
 
-  /// The token.
   public let text: String
 
-  /// Makes the token of a run: its current branch up to the end, and its cursor.
+  /// Replays the whole current branch.
   ///
   /// - Throws: ``ShareTokenError/tooLarge(characterCount:)``.
-  ///
-  /// Complexity: replays the branch.
   public init(_ run: Run) throws(ShareTokenError) {
     try self.init(run, digest: run.stateDigest())
   }
 
-  /// Makes the token of a run with a given fingerprint; tests give a wrong one.
+  /// Lets tests supply a wrong digest.
   package init(_ run: Run, digest: UInt64) throws(ShareTokenError) {
     var writer = ByteWriter()
     writer.write(number: Self.formatVersion)
@@ -52,19 +40,15 @@ public struct ShareToken: Hashable, Sendable {
     if text.utf8.count > Self.characterCountMax { throw .tooLarge(characterCount: text.utf8.count) }
   }
 
-  /// A run that was made from a token.
   public struct Opened: Sendable {
-    /// The run at its cursor.
     public var run: Run
-    /// Why the state is not the one that was shared, in one line; nil when it is, or when nobody can tell.
+    /// A message if the state differs from the shared one. Nil if it matches or can't be compared.
     public var difference: String?
-    /// Whether the token comes from a version whose fingerprints cannot be compared with those of this one.
+    /// Whether the token's digest is of another version, and so was not checked.
     public var isOfOtherVersion: Bool
   }
 
-  /// Makes the run of a token. White space around and within it does not matter.
-  ///
-  /// - Throws: ``ShareTokenError``.
+  /// Opens the first intact token in the text.
   public static func open(_ text: String) throws(ShareTokenError) -> Opened {
     try open(bytes: try payload(in: text))
   }
@@ -132,9 +116,9 @@ public struct ShareToken: Hashable, Sendable {
   }
 
   private static let difference =
-    "the state differs from the one that was shared: the program behaves otherwise than the one that shared it"
+    "the state differs from the shared one: this build behaves differently from the one that made the token"
 
-  /// Bytes as a token that nobody has damaged, whatever they say.
+  /// Wraps arbitrary bytes in a token with a valid checksum.
   package static func text(of bytes: [UInt8]) -> String { prefix + Base64URL.text(of: bytes + checkSum(of: bytes)) }
 
   private static func checkSum(of bytes: [UInt8]) -> [UInt8] {
@@ -144,30 +128,25 @@ public struct ShareToken: Hashable, Sendable {
   }
 }
 
-/// Why there is no token, or no run for one.
 public enum ShareTokenError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The run does not fit.
   case tooLarge(characterCount: Int)
-  /// The text is something else.
   case notAToken
-  /// The text was cut or changed.
+  /// The token is truncated or altered.
   case damaged
-  /// The token is of another version of the format.
   case otherFormat
 
-  /// What was wrong and what was expected, in one line.
   public var description: String {
     switch self {
     case .tooLarge(let count):
       "the run is too long for a token: \(count) characters, at most \(ShareToken.characterCountMax); save it as a file instead (:save FILE)"
-    case .notAToken: "this is no share token; expected a text that begins with fastraft1."
-    case .damaged: "the share token is cut or damaged; expected all of it, as it was copied"
-    case .otherFormat: "the share token is of another version; expected one that begins with fastraft1."
+    case .notAToken: "no share token found; a token starts with fastraft1."
+    case .damaged: "the share token is incomplete or damaged; copy all of it"
+    case .otherFormat: "the share token has an unknown format; this build reads tokens that start with fastraft1."
     }
   }
 }
 
 extension ClusterSettings {
-  /// The settings as the first line of a scenario says them.
+  /// The `cluster` line for these settings.
   public var line: String { ScenarioSettings.text(of: self) }
 }

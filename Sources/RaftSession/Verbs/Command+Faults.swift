@@ -1,62 +1,62 @@
 import Raft
 import RaftSimulation
 
-/// What happens to nodes.
+/// Node and disk faults.
 extension Command {
   static let faults: [any Verb] = [crash, restart, persist, stall, lie, backup, wipe, rollback, apply, clock, configure]
 
   package static let crash = InputVerb(
-    "crash", .node(.upOrAll), .crashPoint, help: "the node loses its memory and keeps its disk", codes: 13, input: Input.crash
+    "crash", .node(.upOrAll), .crashPoint, help: "the node crashes and keeps only what is on its disk", codes: 13, input: Input.crash
   ) { if case .crash(let node, let point) = $0 { (node, point) } else { nil } }
 
   package static let restart = InputVerb(
-    "restart", .node(.downOrAll), help: "the node starts again from its disk", codes: 14, input: Input.restart
+    "restart", .node(.downOrAll), help: "the node restarts from its disk", codes: 14, input: Input.restart
   ) { if case .restart(let node) = $0 { node } else { nil } }
 
   package static let persist = InputVerb(
-    "persist", .node(.writing), help: "the oldest write that waits for the node's slow disk reaches it", codes: 31, input: Input.persist
+    "persist", .node(.writing), help: "the node's oldest pending write completes", codes: 31, input: Input.persist
   ) { if case .persist(let node) = $0 { node } else { nil } }
 
   package static let stall = InputVerb(
-    "stall", .node, .onOff, help: "the node's slow disk writes nothing, or writes again", codes: 47, 48,
+    "stall", .node, .onOff, help: "the node's slow disk stops or resumes writing", codes: 47, 48,
     input: Input.stallDisk,
     condition: { run, _, _ throws(CommandFailure) in
-      if !run.settings.hasSlowDisks { throw CommandFailure(.impossible, "only slow disks stall: cluster … slow-disks") }
+      if !run.settings.hasSlowDisks { throw CommandFailure(.impossible, "stall needs slow-disks in the cluster line") }
       return true
     },
     held: { if case .stallDisk(let node, let isStalled) = $0 { (node, isStalled) } else { nil } })
 
   package static let lie = InputVerb(
-    "lie", .node, help: "the node's disk only says that it has written, and the next crash takes all of that back", codes: 49,
+    "lie", .node, help: "the node's disk acknowledges writes without storing them, so the next crash loses them", codes: 49,
     input: Input.lyingDisk
   ) { if case .lyingDisk(let node) = $0 { node } else { nil } }
 
   package static let backup = InputVerb(
-    "backup", .node, help: "a copy of the node's disk is kept, for rollback", codes: 50, input: Input.copyDisk
+    "backup", .node, help: "copies the node's disk for a later rollback", codes: 50, input: Input.copyDisk
   ) { if case .copyDisk(let node) = $0 { node } else { nil } }
 
   package static let wipe = InputVerb(
-    "wipe", .node(.down), help: "the disk of a node that is down is replaced by an empty one", codes: 51, input: Input.wipeDisk
+    "wipe", .node(.down), help: "erases the disk of a crashed node", codes: 51, input: Input.wipeDisk
   ) { if case .wipeDisk(let node) = $0 { node } else { nil } }
 
   package static let rollback = InputVerb(
-    "rollback", .node(.down), help: "the disk of a node that is down is replaced by the copy that backup kept", codes: 52,
+    "rollback", .node(.down), help: "restores the disk of a crashed node from its backup", codes: 52,
     input: Input.oldDisk,
     condition: { run, node throws(CommandFailure) in
       if run.cluster.node(node)?.hasKeptDisk != true {
-        throw CommandFailure(.impossible, "no copy was kept: backup \(node), while it is up")
+        throw CommandFailure(.impossible, "\(nodeName(node)) has no backup; run backup \(node) while it is up")
       }
       return true
     },
     held: { if case .oldDisk(let node) = $0 { node } else { nil } })
 
   package static let clock = InputVerb(
-    "clock", .node(.known), .percent(1000), help: "the node's clock runs at so many percent of the time: 200 is twice as fast", codes: 55,
+    "clock", .node(.known), .percent(1000), help: "sets the speed of the node's clock: 200 is twice as fast", codes: 55,
     input: Input.setClock
   ) { if case .setClock(let node, let percent) = $0 { (node, percent) } else { nil } }
 
   package static let configure = InputVerb(
-    "configure", .node(.known), .setting, help: "the node has this setting from its next start on", codes: 56, input: Input.configure,
+    "configure", .node(.known), .setting, help: "changes one setting of the node, from its next restart", codes: 56, input: Input.configure,
     condition: { run, _, setting throws(CommandFailure) in
       if let objection = run.cluster.objection(to: setting) { throw CommandFailure(.impossible, objection) }
       return true
@@ -64,7 +64,7 @@ extension Command {
     held: { if case .configure(let node, let setting) = $0 { (node, setting) } else { nil } })
 
   package static let apply = InputVerb(
-    "apply", .node, .onOff, help: "with slow disks: the application at the node stops taking committed entries, or continues",
+    "apply", .node, .onOff, help: "with slow disks, pauses or resumes applying committed entries at the node",
     codes: 33, 32, input: { .holdApplication($0, !$1) },
     condition: { run, node, isOn throws(CommandFailure) in
       try run.requireApplication(at: node, isHeld: isOn)

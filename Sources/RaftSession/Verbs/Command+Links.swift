@@ -1,33 +1,33 @@
 import Raft
 import RaftSimulation
 
-/// What happens to links.
+/// Network faults.
 extension Command {
   static let links: [any Verb] = [cut, mend, block, unblock, loss, latency, partition, isolate, heal]
 
   package static let cut = InputVerb(
-    "cut", .links(isCutting: true), help: "messages no longer pass, both ways or one way", codes: 15, input: Input.cut
+    "cut", .links(isCutting: true), help: "cuts links in one or both directions", codes: 15, input: Input.cut
   ) { if case .cut(let links) = $0 { links } else { nil } }
 
   package static let mend = InputVerb(
-    "mend", .links(isCutting: false), help: "messages pass again", codes: 16, input: Input.mend
+    "mend", .links(isCutting: false), help: "restores cut links", codes: 16, input: Input.mend
   ) { if case .mend(let links) = $0 { links } else { nil } }
 
   package static let block = InputVerb(
-    "block", .anyLinks, .kind, help: "messages of one kind no longer pass. cut 1>3 MsgApp does the same", codes: 45, input: Input.block
+    "block", .anyLinks, .kind, help: "blocks one kind of message on links. cut 1>3 MsgApp does the same", codes: 45, input: Input.block
   ) { if case .block(let links, let kind) = $0 { (links, kind) } else { nil } }
 
   package static let unblock = InputVerb(
-    "unblock", .anyLinks, .kind, help: "messages of the kind pass again. mend 1>3 MsgApp does the same", codes: 46, input: Input.unblock
+    "unblock", .anyLinks, .kind, help: "unblocks one kind of message. mend 1>3 MsgApp does the same", codes: 46, input: Input.unblock
   ) { if case .unblock(let links, let kind) = $0 { (links, kind) } else { nil } }
 
   package static let loss = InputVerb(
-    "loss", .anyLinks, .percent(100), help: "so many of 100 messages are lost, drawn at random. 0 ends it", codes: 53,
+    "loss", .anyLinks, .percent(100), help: "links drop this percentage of messages at random. 0 turns it off", codes: 53,
     input: Input.loseMessages
   ) { if case .loseMessages(let links, let percent) = $0 { (links, percent) } else { nil } }
 
   package static let latency = InputVerb(
-    "latency", .anyLinks, .milliseconds, help: "a message takes at least so many milliseconds", codes: 54, input: Input.setLatency
+    "latency", .anyLinks, .milliseconds, help: "sets the minimum delay of links", codes: 54, input: Input.setLatency
   ) { if case .setLatency(let links, let microseconds) = $0 { (links, microseconds) } else { nil } }
 
   package static let partition = RunVerb(
@@ -39,6 +39,6 @@ extension Command {
     inputs: { run, node throws(CommandFailure) in [.cut(try run.changed(run.isolation(of: try run.known(node)), isCut: true))] })
 
   package static let heal = InputVerb(
-    "heal", help: "mends all links: what is cut, blocked, lossy or slow", codes: 17, input: { .heal },
+    "heal", help: "removes every link fault: cuts, blocks, loss and latency", codes: 17, input: { .heal },
     held: { $0 == .heal ? () : nil })
 }

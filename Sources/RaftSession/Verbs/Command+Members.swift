@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// What is done to logs and to the membership.
+/// Snapshots and membership changes.
 extension Command {
   static let members: [any Verb] = [snapshot, compact, add, remove, learner, joint, leave]
 
@@ -10,16 +10,16 @@ extension Command {
   ) { if case .snapshot(let node) = $0 { node } else { nil } }
 
   package static let compact = InputVerb(
-    "compact", .node, .toIndex, help: "the node cuts its log", codes: 24, input: Input.compact
+    "compact", .node, .toIndex, help: "the node compacts its log", codes: 24, input: Input.compact
   ) { if case .compact(let node, let index) = $0 { (node, index) } else { nil } }
 
-  package static let add = member(.add, help: "the leader is asked to make the node a voter")
-  package static let remove = member(.remove, help: "the leader is asked to remove the node")
-  package static let learner = member(.learner, help: "the leader is asked to make the node a learner")
+  package static let add = member(.add, help: "asks the leader to add the node as a voter")
+  package static let remove = member(.remove, help: "asks the leader to remove the node")
+  package static let learner = member(.learner, help: "asks the leader to make the node a learner")
 
-  private static func member(_ kind: MemberChange.Kind, help: String) -> InputVerb<MemberParameter, AskedParameter> {
+  private static func member(_ kind: MemberChange.Kind, help: String) -> InputVerb<MemberParameter, RecipientParameter> {
     InputVerb(
-      kind.rawValue, .member(kind), .asked("at"), help: help, codes: kind.journalCode, kind.journalCodeAsked,
+      kind.rawValue, .member(kind), .recipient("at"), help: help, codes: kind.journalCode, kind.journalCodeWithRecipient,
       input: { node, leader in
         let change = MemberChange(kind: kind, node: node)
         return leader.map { Input.memberAt($0, change) } ?? Input.member(change)
@@ -40,7 +40,7 @@ extension Command {
   ) { if case .joint(let change) = $0 { change } else { nil } }
 
   package static let leave = InputVerb(
-    "leave", help: "the leader is asked to leave the joint configuration", codes: 29, input: { .leaveJoint },
+    "leave", help: "asks the leader to leave the joint configuration", codes: 29, input: { .leaveJoint },
     condition: { run throws(CommandFailure) in
       try run.requireJointConfiguration()
       return true

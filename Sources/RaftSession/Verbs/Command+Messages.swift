@@ -1,14 +1,14 @@
 import Raft
 import RaftSimulation
 
-/// What is done to messages in flight.
+/// Actions on messages in flight.
 extension Command {
   static let messages: [any Verb] = [deliver, drop, duplicate, hold, release, reorder, delay]
 
   package static let deliver = InputVerb(
     "deliver",
     .messages { @Sendable cluster, item in
-      if item.isSwallowed { return "message \(item.number) is lost: the link \(item.link) loses some" }
+      if item.isSwallowed { return "message \(item.number) is lost: the link \(item.link) is lossy" }
       if cluster.network.passage(of: item) == .cutOff { return "message \(item.number) is cut off: the link \(item.link) is cut" }
       let isUp = cluster.node(item.message.to)?.isAlive == true
       return isUp ? nil : "message \(item.number) cannot arrive: \(nodeName(item.message.to)) is down"
@@ -24,17 +24,17 @@ extension Command {
   ) { if case .duplicate(let number) = $0 { number } else { nil } }
 
   package static let hold = InputVerb(
-    "hold", .messages { @Sendable _, item in item.isHeld ? "message \(item.number) is held back already" : nil },
-    help: "the message is kept back until it is released", codes: 8, isForOneRun: true, input: Input.hold
+    "hold", .messages { @Sendable _, item in item.isHeld ? "message \(item.number) is already held back" : nil },
+    help: "holds the message back until it is released", codes: 8, isForOneRun: true, input: Input.hold
   ) { if case .hold(let number) = $0 { number } else { nil } }
 
   package static let release = InputVerb(
     "release", .messages { @Sendable _, item in item.isHeld ? nil : "message \(item.number) is not held back" },
-    help: "the message may travel again", codes: 9, isForOneRun: true, input: Input.release
+    help: "releases a held message", codes: 9, isForOneRun: true, input: Input.release
   ) { if case .release(let number) = $0 { number } else { nil } }
 
   package static let reorder = InputVerb(
-    "reorder", .message, .firstOrLast, help: "the message is moved in the order of delivery", codes: 10, 11, isForOneRun: true,
+    "reorder", .message, .firstOrLast, help: "moves the message to the front or back of the queue", codes: 10, 11, isForOneRun: true,
     input: Input.reorder
   ) { if case .reorder(let number, let place) = $0 { (number, place) } else { nil } }
 

@@ -1,23 +1,21 @@
 import RaftSimulation
 import TextFormats
 
-/// A line of the command language, which serves the palette, scenario files and the journal: a verb with its arguments.
+/// A verb with its arguments: one line of the language that the palette, scenarios and lessons share.
 ///
-/// Each verb is a static member, declared in the files beside this one; calling it gives the command: `Command.crash(.leader, .now)`.
+/// Each verb is a static member that can be called to make a command: `Command.crash(.leader, .now)`.
 public struct Command: Sendable {
-  /// What a command comes to.
+  /// How a command acts on a run.
   package enum Deed: Sendable {
-    /// The inputs that the present state gives; when there can be none, nothing happens.
+    /// Resolves to a list of inputs. If that fails, the run is unchanged.
     case inputs(@Sendable (Run) throws(CommandFailure) -> [Input])
-    /// Whatever it does with the run; a word on how it went, if there is one to say.
+    /// Drives the run itself, and may return a note.
     case course(@Sendable (inout Run) throws(CommandFailure) -> String?)
   }
 
-  /// Its verb.
   package let verb: any Verb
-  /// What stands behind the verb, as a tuple.
+  /// A tuple of the parsed arguments.
   let arguments: any Sendable
-  /// What it comes to.
   package let deed: Deed
   /// Likely mistakes in the line that this command was parsed from.
   public private(set) var warnings: [String] = []
@@ -32,27 +30,24 @@ public struct Command: Sendable {
     self.deed = deed
   }
 
-  /// What it claims, if it claims something instead of doing something.
+  /// The claim, if this is an `expect` command.
   public var claim: Expectation? { Self.expect.arguments(of: self) }
 }
 
 extension Command: CustomStringConvertible {
-  /// The line that says the same; parsing it gives the command back.
+  /// The canonical line. Parsing it gives an equal command.
   public var description: String { text }
 }
 
 extension Command: Hashable {
-  /// Commands are one that are written in one way.
+  /// Compares the canonical lines byte by byte.
   public static func == (left: Command, right: Command) -> Bool { left.text.utf8.elementsEqual(right.text.utf8) }
 
-  /// Hashes the line.
   public func hash(into hasher: inout Hasher) { hasher.combine(text) }
 }
 
 extension Command {
-  /// Reads a line; nil when it is empty or holds a comment only.
-  ///
-  /// - Throws: ``CommandSyntaxError``, which says what was wrong and what was expected.
+  /// Returns nil for a blank line or a comment.
   public static func parse(_ line: String) throws(CommandSyntaxError) -> Command? { try parse(try Token.commandWords(of: line)) }
 
   static func parse(_ words: [Token]) throws(CommandSyntaxError) -> Command? {
@@ -91,10 +86,10 @@ extension Command {
 }
 
 extension Command {
-  /// The command that does the same as an input; a message has its number.
+  /// The command for an input. Messages are identified by number.
   public init(for input: Input) { self.init(for: input, lastingIn: nil) }
 
-  /// The same; with the state before the input, messages are named in a way that lasts.
+  /// If `run` is the state before the input, messages are identified by pattern.
   init(for input: Input, lastingIn run: Run?) { self = Verbs.find(for: input) { $0.command(for: input, lastingIn: run) } }
 }
 

@@ -1,7 +1,6 @@
 import RaftSimulation
 
-/// A verb that gives the cluster an input of its own. What its words mean, how the input is written to a journal and how it is said again all
-/// follow from the parameters.
+/// A verb that maps to one kind of ``Input``. Parsing, resolving, printing and encoding all follow from its parameters.
 package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   package let name: String
   package let help: String
@@ -14,13 +13,11 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   private let held: @Sendable (Input) -> (repeat (each Part).Held)?
   private let condition: (@Sendable (Run, repeat (each Part).Held) throws(CommandFailure) -> Bool)?
 
-  /// Declares a verb.
-  ///
   /// - Parameters:
-  ///   - codes: the bytes that begin the input in a journal, part of the format; several where a ``ChoiceParameter`` chooses one.
-  ///   - input: makes the input.
-  ///   - condition: what has to be so beside what the parameters ask for; false when there is nothing to do.
-  ///   - held: what an input of this verb holds; nil for all others.
+  ///   - codes: The opcodes in a journal, which are part of the token format. A ``ChoiceParameter`` selects among several.
+  ///   - input: Builds the input from the resolved arguments.
+  ///   - condition: An extra precondition. It returns false if there is nothing to do.
+  ///   - held: Extracts the arguments from an input of this verb, and returns nil for any other.
   init(
     _ name: String, _ parameters: repeat each Part, help: String, codes: UInt8..., isForOneRun: Bool = false, happensByItself: Bool = false,
     input: @escaping @Sendable (repeat (each Part).Held) -> Input,
@@ -38,7 +35,6 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
     self.held = held
   }
 
-  /// The command with these arguments.
   package func callAsFunction(_ arguments: repeat (each Part).Written) -> Command {
     Command(
       verb: self, arguments: (repeat each arguments), text: phrase.text(repeat each arguments),
@@ -53,7 +49,7 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
     self(repeat try (each parameters).parse(&reader))
   }
 
-  /// As many inputs as the argument with the most meanings has; the others repeat.
+  /// One input for each result of the argument with the most results. Shorter lists are cycled.
   private func inputs(_ arguments: repeat (each Part).Written, in run: Run) throws(CommandFailure) -> [Input] {
     let meanings = (repeat try (each parameters).meanings(of: each arguments, in: run))
     var count = 1
@@ -85,7 +81,6 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   }
 }
 
-/// Bytes that are no input.
 private struct UnreadableInput: Error {}
 
 extension InputParameter {

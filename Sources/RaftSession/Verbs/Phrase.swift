@@ -1,4 +1,4 @@
-/// A verb and its parameters as a person writes them.
+/// The written form of a verb and its parameters.
 struct Phrase<each Part: Parameter> {
   private let name: String
   private let parameters: (repeat each Part)
@@ -8,21 +8,19 @@ struct Phrase<each Part: Parameter> {
     self.parameters = (repeat each parameters)
   }
 
-  /// How the whole line is written.
   var usage: String {
     var words = [name]
     for parameter in repeat each parameters { words.append(parameter.usage) }
     return words.joined(separator: " ")
   }
 
-  /// What may stand at each position behind the verb.
   var words: [WordKind] {
     var words: [WordKind] = []
     for parameter in repeat each parameters { words += parameter.words }
     return words
   }
 
-  /// The line with these arguments; what has no words is left out.
+  /// The line for these arguments, without the omitted ones.
   func text(_ arguments: repeat (each Part).Written) -> String {
     var words = [name]
     for (parameter, argument) in repeat (each parameters, each arguments) { words.append(parameter.text(argument)) }

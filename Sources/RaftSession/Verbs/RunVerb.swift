@@ -1,6 +1,6 @@
 import RaftSimulation
 
-/// A verb without an input of its own: it lets several others happen, moves the run on, or claims something.
+/// A verb without an input of its own: it expands to other inputs, advances the run, or checks a claim.
 package struct RunVerb<each Part: Parameter>: Verb {
   package let name: String
   package let help: String
@@ -8,7 +8,7 @@ package struct RunVerb<each Part: Parameter>: Verb {
   private let parameters: (repeat each Part)
   private let deed: @Sendable (repeat (each Part).Written) -> Command.Deed
 
-  /// Declares a verb that stands for inputs of other verbs.
+  /// A verb that expands to the inputs of other verbs.
   init(
     _ name: String, _ parameters: repeat each Part, help: String,
     inputs: @escaping @Sendable (Run, repeat (each Part).Written) throws(CommandFailure) -> [Input]
@@ -18,7 +18,7 @@ package struct RunVerb<each Part: Parameter>: Verb {
     }
   }
 
-  /// Declares a verb that does something with a run, and may say a word on how it went.
+  /// A verb that drives the run, and may return a note.
   init(
     _ name: String, _ parameters: repeat each Part, help: String,
     course: @escaping @Sendable (inout Run, repeat (each Part).Written) throws(CommandFailure) -> String?
@@ -37,12 +37,11 @@ package struct RunVerb<each Part: Parameter>: Verb {
     self.deed = deed
   }
 
-  /// The command with these arguments.
   package func callAsFunction(_ arguments: repeat (each Part).Written) -> Command {
     Command(verb: self, arguments: (repeat each arguments), text: phrase.text(repeat each arguments), deed: deed(repeat each arguments))
   }
 
-  /// The arguments of a command of this verb; nil for one of another verb.
+  /// Nil if the command has another verb.
   package func arguments(of command: Command) -> (repeat (each Part).Written)? {
     command.verb.name == name ? command.arguments as? (repeat (each Part).Written) : nil
   }

@@ -1,41 +1,40 @@
 import RaftSimulation
 
-/// A verb of the command language. All that the program knows about it stands in its one declaration: a static member of ``Command``, from which
-/// the parser, the texts, help and manual, completion, the journal and the keys take what they need.
+/// A verb of the command language. Each is declared once, as a static member of ``Command``. The parser, the help, the manual, completion
+/// and the journal all use that declaration.
 package protocol Verb: Sendable {
-  /// The first word of the line.
   var name: String { get }
-  /// How the whole line is written.
+  /// The syntax of the whole line.
   var usage: String { get }
-  /// What it does, in one line.
+  /// A one-line description.
   var help: String { get }
-  /// What may stand at each position behind the verb; the last entry goes on.
+  /// What to complete at each position after the verb. The last entry repeats.
   var words: [WordKind] { get }
-  /// Whether it is about single messages or one track, and has no meaning for another run with the same settings.
+  /// Whether it refers to individual messages or to one track, and so can't be replayed in another run with the same settings.
   var isForOneRun: Bool { get }
 
-  /// Reads what stands behind the verb.
+  /// Parses the words after the verb.
   func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Command
 }
 
-/// A verb with an input of its own, which a journal keeps.
+/// A verb with its own kind of input, which journals store.
 package protocol RecordedVerb: Verb {
-  /// The bytes that stand for its inputs in a journal.
+  /// Its opcodes in a journal.
   var codes: [UInt8] { get }
-  /// Whether its inputs also happen as time and the network go their way. Undo goes back to before the last input that does not.
+  /// Whether its inputs also occur without the user, as ticks and deliveries do. Undo returns to just before the last input that does not.
   var happensByItself: Bool { get }
 
-  /// Whether an input is one of its own.
+  /// Whether the input belongs to this verb.
   func gives(_ input: Input) -> Bool
 
-  /// The command for an input; nil when the input is another verb's.
+  /// Nil if the input belongs to another verb.
   ///
-  /// - Parameter run: the state before the input, if the command shall still mean it after earlier events have changed.
+  /// - Parameter run: The state before the input, if the command must survive edits to earlier events.
   func command(for input: Input, lastingIn run: Run?) -> Command?
 
-  /// Writes an input for a journal; false when it is another verb's.
+  /// Returns false if the input belongs to another verb.
   func encode(_ input: Input, to record: inout InputRecord) -> Bool
 
-  /// Reads what ``encode(_:to:)`` wrote; nil for bytes that nobody wrote this way.
+  /// Returns nil for malformed bytes.
   func decode(_ record: inout InputReader) -> Input?
 }

@@ -3,7 +3,7 @@ import TextFormats
 
 /// The table of verbs.
 package enum Verbs {
-  /// Every verb, in the order in which help lists them.
+  /// In the order of the help.
   package static let all =
     Command.clients + Command.messages + Command.faults + Command.links + Command.orders + Command.members + Command.recordings
     + Command.claims
@@ -22,13 +22,13 @@ package enum Verbs {
   private static let recorded = all.compactMap { $0 as? any RecordedVerb }
   private static let byCode = Dictionary(uniqueKeysWithValues: recorded.flatMap { verb in verb.codes.map { ($0, verb) } })
 
-  /// The verb with this name.
+  /// Accepts synonyms and any letter case.
   package static func named(_ name: String) -> (any Verb)? { byName[Keyword.key(name)] }
 
-  /// The verb whose inputs begin with this byte in a journal.
+  /// The verb with this opcode.
   static func coded(_ code: UInt8) -> (any RecordedVerb)? { byCode[code] }
 
-  /// The verb that gives an input, with what it makes of it. Every input has one; a test names those that have none.
+  /// The first non-nil result over all verbs. A test checks that every input has a verb.
   package static func find<Result>(for input: Input, _ result: (any RecordedVerb) -> Result?) -> Result {
     for verb in recorded {
       if let found = result(verb) { return found }
@@ -38,6 +38,6 @@ package enum Verbs {
 }
 
 extension Input {
-  /// Whether a person chose this, rather than time or the network going their way.
+  /// Whether the user chose this input, as opposed to a tick or a delivery.
   package var isIntervention: Bool { !Verbs.find(for: self) { $0.gives(self) ? $0.happensByItself : nil } }
 }

@@ -1,21 +1,19 @@
 import Platform
 
-/// A file that a person names to have something written there. Whatever writes a file does it here, so that nothing that a person has is lost:
-/// a new file is created by the system only if there is none, and an existing one is replaced only by who says so.
+/// A destination that the user named. Every write of such a file goes through here, so that nothing is overwritten by accident: creating is
+/// exclusive, and replacing is a separate call.
 public struct OutputFile: Hashable, Sendable {
-  /// Where it is, expanded.
+  /// The expanded path.
   public let path: String
 
-  /// The file of that name; nothing is looked at or written yet.
-  ///
-  /// - Throws: ``OutputFileError/nameIsEmpty`` and ``OutputFileError/nameIsHidden``.
+  /// Validates the name without touching the file system.
   public init(named name: String, environment: (String) -> String?) throws(OutputFileError) {
     if name.allSatisfy(\.isWhitespace) { throw .nameIsEmpty }
     if name.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) { throw .nameIsHidden }
     path = UserPath.expanded(name, environment: environment)
   }
 
-  /// Why a new file cannot have this name, as far as can be told beforehand; nil when nothing is in the way. Pipes and devices never are.
+  /// Why the file can't be created right now, or nil. Existing pipes and devices are not obstacles.
   public var obstacle: OutputFileError? {
     var entry = stat()
     guard lstat(path, &entry) == 0 else { return path.hasSuffix("/") ? .isDirectory : nil }
@@ -27,10 +25,10 @@ public struct OutputFile: Hashable, Sendable {
     }
   }
 
-  /// Writes a new file whole or not at all. Pipes and devices are written to as they are.
+  /// Creates the file, and removes it again if writing fails. Pipes and devices are written directly.
   public func create(_ text: String) throws(OutputFileError) {
     if let obstacle { throw obstacle }
-    // The system looks again: between the look and the writing somebody else may have created one.
+    // O_EXCL closes the race with a process that creates the file after the check.
     var descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
     let isNew = descriptor >= 0
     if !isNew && errno == EEXIST {
@@ -44,7 +42,7 @@ public struct OutputFile: Hashable, Sendable {
     }
   }
 
-  /// Writes the text in place of what is there, whole or not at all: until the last byte is written the old file stays. A link stays a link.
+  /// Replaces the file atomically. A symbolic link is followed, not replaced.
   public func replace(with text: String) throws(OutputFileError) {
     guard obstacle == .exists else { return try create(text) }
     guard let resolved = realpath(path, nil) else { throw .refused }
@@ -61,44 +59,39 @@ public struct OutputFile: Hashable, Sendable {
     }
   }
 
-  /// A new file with a name that nobody else has, in the same directory: only there can it take another's place at once.
+  /// Creates a temporary file in the same directory, because `rename` is only atomic within a file system.
   private static func draft(beside target: String) -> (descriptor: Int32, path: String) {
     var name = Array("\(target).XXXXXX".utf8CString)
     let descriptor = mkstemp(&name)
     return (descriptor, String(decoding: name.dropLast().map(UInt8.init(bitPattern:)), as: UTF8.self))
   }
 
-  /// Writes all and closes; a disk that is full may say so as late as that.
+  /// Writes and closes. A full disk may only be reported by `close`.
   private static func write(_ text: String, to descriptor: Int32) -> Bool {
     let isWhole = SystemFile.write(text, to: descriptor)
     return close(descriptor) == 0 && isWhole
   }
 }
 
-/// Why a file is not written.
 public enum OutputFileError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// There is no name.
   case nameIsEmpty
-  /// The name holds a line break or another character that cannot be seen.
+  /// The name contains a control character.
   case nameIsHidden
-  /// There is a file already.
   case exists
-  /// There is a directory of that name.
   case isDirectory
-  /// There is a symbolic link of that name, and nothing where it leads.
+  /// A dangling symbolic link.
   case leadsNowhere
-  /// The system refused.
+  /// A system call failed.
   case refused
 
-  /// What is wrong, and what is expected.
   public var description: String {
     switch self {
-    case .nameIsEmpty: "the file has no name; expected a new file's name"
-    case .nameIsHidden: "the name has characters that cannot be seen; expected a new file's name"
-    case .exists: "exists already; expected a new file's name"
-    case .isDirectory: "is a directory; expected a file's name"
-    case .leadsNowhere: "is a symbolic link that leads nowhere; expected a new file's name"
-    case .refused: "cannot be written; expected a name in a directory that can be written to"
+    case .nameIsEmpty: "the file name is empty"
+    case .nameIsHidden: "the name contains a control character; choose another name"
+    case .exists: "already exists; choose another name"
+    case .isDirectory: "is a directory; expected a file name"
+    case .leadsNowhere: "is a dangling symbolic link; choose another name"
+    case .refused: "cannot be written; check that its directory exists and is writable"
     }
   }
 }

@@ -1,42 +1,41 @@
 import Platform
 
-/// Keeps what a person does in files while they do it, so that neither a crash nor a terminal that goes away loses it: a file for each branch of
-/// the run, in `$XDG_STATE_HOME/fastraft`. The files go when there is nothing left to lose.
+/// Autosave: one scenario file per branch in `$XDG_STATE_HOME/fastraft`, so that a crash or a closed terminal loses nothing.
 ///
-/// A lock that ends with its process tells the files of a running program from those that one has left behind.
+/// Each file is locked while its process runs, which tells it from a file that was left behind.
 public struct SessionFiles {
   private let directory: String?
   private let stem: String
   private var descriptors: [Int: Int32] = [:]
   private var current: Int?
 
-  /// The files of this process; without a home nothing is kept.
+  /// Without a home directory, nothing is saved.
   public init(environment: (String) -> String?) {
     directory = Self.directory(environment: environment)
     stem = "session-\(getpid())"
   }
 
-  /// Where the files are; nil when the environment has no home.
+  /// Nil without a home directory.
   public static func directory(environment: (String) -> String?) -> String? {
     let configured = environment("XDG_STATE_HOME").flatMap { $0.hasPrefix("/") ? $0 : nil }
     let home = environment("HOME").flatMap { $0.hasPrefix("/") ? $0 + "/.local/state" : nil }
     return (configured ?? home).map { $0 + "/fastraft" }
   }
 
-  /// The file of the branch that was written last.
+  /// The file that was written last.
   public var path: String? { current.flatMap(path(ofBranch:)) }
 
   private func path(ofBranch branch: Int) -> String? {
     directory.map { "\($0)/\(stem)\(branch == 0 ? "" : "-branch-\(branch)").fastraft" }
   }
 
-  /// Writes a branch anew.
+  /// Replaces the contents of a branch's file.
   public mutating func write(branch: Int, _ text: String) {
     guard let directory, let path = path(ofBranch: branch) else { return }
     if descriptors[branch] == nil {
       try? FileManager.default.createDirectory(
         atPath: directory, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-      // Not through a link that somebody else may have put there.
+      // O_NOFOLLOW: never write through a planted symbolic link.
       let descriptor = open(path, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW, 0o600)
       guard descriptor >= 0 else { return }
       flock(descriptor, LOCK_EX | LOCK_NB)
@@ -47,12 +46,12 @@ public struct SessionFiles {
     append(text)
   }
 
-  /// Adds to the branch that was written last.
+  /// Appends to the file that was written last.
   public func append(_ text: String) {
     if let current, let descriptor = descriptors[current] { _ = SystemFile.write(text, to: descriptor) }
   }
 
-  /// Removes the files: all is saved, or a person has said that it may go.
+  /// Deletes the files, once the work is saved or discarded.
   public mutating func remove() {
     for (branch, descriptor) in descriptors {
       if let path = path(ofBranch: branch) { unlink(path) }
@@ -62,9 +61,9 @@ public struct SessionFiles {
     current = nil
   }
 
-  /// Takes note of the sessions that ended without saving since anyone asked. Their files stay for good, under names that are not asked for again.
+  /// Renames the files of sessions that ended without saving, so that each is offered only once. They are never deleted.
   ///
-  /// - Returns: the file that was written last of all.
+  /// - Returns: The newest of them.
   public static func takeLeft(environment: (String) -> String?) -> String? {
     guard let directory = directory(environment: environment) else { return nil }
     let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
@@ -76,7 +75,7 @@ public struct SessionFiles {
     return newest?.path
   }
 
-  /// Renames a file that no running program holds.
+  /// Renames a file unless a running process has locked it.
   private static func take(_ path: String, as start: String, _ name: Substring) -> (path: String, time: Int)? {
     let descriptor = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW)
     guard descriptor >= 0 else { return nil }
@@ -88,7 +87,7 @@ public struct SessionFiles {
     #else
       let time = entry.st_mtim
     #endif
-    // The time makes the name the only one: process numbers come again.
+    // Process IDs are reused, so the time keeps the name unique.
     let new = "\(start)\(time.tv_sec)-\(name)"
     guard rename(path, new) == 0 else { return nil }
     return (new, Int(time.tv_sec) * 1_000_000 + Int(time.tv_nsec) / 1000)

@@ -1,16 +1,15 @@
 import RaftSimulation
 
-/// What noticed one mutant.
+/// The results for one mutant.
 struct CatchRow {
   let mutant: Mutant
-  /// What each instrument saw; nil for nothing.
+  /// What each instrument found, or nil.
   let seen: [String?]
 
-  /// Whether anything noticed it.
   var isNoticed: Bool { seen.contains { $0 != nil } }
 }
 
-/// The table of mutants and what noticed them.
+/// Which instruments caught which mutants.
 struct CatchTable {
   let rows: [CatchRow]
   let instruments: [MutantInstrument]
@@ -23,7 +22,6 @@ struct CatchTable {
     return [name, mutant.rule, mutant.verdict.words] + row.seen.map { $0 ?? "–" }
   }
 
-  /// The table in columns of plain text.
   var text: [String] {
     let all = [columns] + rows.map(cells)
     let widths = columns.indices.map { column in all.map { $0[column].count }.max() ?? 0 }
@@ -33,12 +31,11 @@ struct CatchTable {
     }
   }
 
-  /// The table in Markdown.
   var markdown: [String] {
     ([columns, columns.map { _ in "---" }] + rows.map(cells)).map { "| " + $0.joined(separator: " | ") + " |" }
   }
 
-  /// How much was noticed, kind of mutant by kind.
+  /// The totals for each class of mutant.
   var summary: [String] {
     Mutant.Verdict.allCases.compactMap { verdict in
       let kind = rows.filter { $0.mutant.verdict == verdict }
@@ -52,7 +49,6 @@ struct CatchTable {
 }
 
 extension Mutant.Verdict {
-  /// What it is called in tables.
   var words: String {
     switch self {
     case .unsafe: "unsafe"

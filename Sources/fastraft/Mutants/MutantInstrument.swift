@@ -3,13 +3,11 @@ import Platform
 import RaftSimulation
 import RaftVerification
 
-/// What may notice a mutant.
+/// A way to catch a mutant.
 enum MutantInstrument: String, CaseIterable, ExpressibleByArgument {
   case scenarios, soak, search, tests
 
-  /// Tries a mutant in this process; nil where it goes unnoticed.
-  ///
-  /// - Throws: ``Failure`` where the tests cannot be run.
+  /// Tests a mutant in this process. Returns nil if it survives.
   func notice(_ mutant: Mutant, _ limits: Mutants) throws -> String? {
     switch self {
     case .scenarios: MutantTrial.scenarios(mutant)
@@ -19,7 +17,7 @@ enum MutantInstrument: String, CaseIterable, ExpressibleByArgument {
     }
   }
 
-  /// The arguments by which this program tries a mutant in a process of its own.
+  /// The arguments that run this test in a child process.
   func arguments(_ mutant: Mutant, _ limits: Mutants) -> [String] {
     var arguments = ["mutants", "--only", mutant.name, "--instrument", rawValue, "--seeds", "\(limits.seeds)"]
     arguments += ["--events", "\(limits.events)", "--states", "\(limits.states)"]
@@ -28,20 +26,18 @@ enum MutantInstrument: String, CaseIterable, ExpressibleByArgument {
   }
 }
 
-/// The program of the unit tests.
+/// The unit test executable.
 struct TestProgram {
   let path: String
 
-  /// The suites whose nodes are made with what `FASTRAFT_MUTANT` switches off.
+  /// The suites whose nodes honour `FASTRAFT_MUTANT`.
   private static let suites = "RaftTests.*"
-  /// Those among them that have no such nodes, or that take long: random ones, for which there is the soak.
+  /// Skipped: suites without such nodes, and slow random ones that the soak covers.
   private static let others =
     ["Node", "Guard", "Fuzz", "RandomSchedule", "VoteRepetitionCost", "Documentation", "PagedArray", "Quorum", "NoFastProposal"]
     .map { "RaftTests.\($0).*" } + ["RaftTests.PathOffTests/changesNothing"]
 
-  /// How many tests fail with a mutant, or that they trap; nil when they pass.
-  ///
-  /// - Throws: ``Failure`` with status 2 where the program does not run.
+  /// The number of failing tests, or "trap". Nil if all pass.
   func notice(_ mutant: Mutant) throws -> String? {
     var arguments = ["--testing-library", "swift-testing", "--filter", Self.suites]
     for suite in Self.others { arguments += ["--skip", suite] }
@@ -50,7 +46,7 @@ struct TestProgram {
     if result.isTrap { return "trap" }
     if result.status == 0 { return nil }
     let failed = result.output.split(separator: "\n").count {
-      // The mark may be in colour.
+      // The mark may be wrapped in colour codes.
       $0.contains("✘") && $0.contains(" Test ") && !$0.contains(" Test run ") && $0.contains(" failed after")
     }
     return failed == 1 ? "1 test" : "\(failed) tests"

@@ -3,14 +3,12 @@ import Platform
 import RaftSimulation
 import Synchronization
 
-/// Tries mutants with every instrument, several at the same time, each in a process of its own.
+/// Tests mutants with every instrument in parallel, each in a child process.
 struct MutantRun {
   let command: Mutants
   let mutants: [Mutant]
 
-  /// What was noticed, in the order of the mutants.
-  ///
-  /// - Throws: ``Failure`` where a process cannot be run.
+  /// One row per mutant, in order.
   func rows() throws -> [CatchRow] {
     let instruments = command.instruments
     let tries = mutants.indices.flatMap { position in instruments.indices.map { (position, $0) } }

@@ -3,7 +3,7 @@ import Platform
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft mutants`: which instrument notices which mutant.
+/// `fastraft mutants`
 struct Mutants: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "mutants",
@@ -13,8 +13,7 @@ struct Mutants: ParsableCommand {
       noticed it first: the built-in scenarios, random schedules, a search of every schedule within bounds, or, with --tests, the unit \
       tests.
 
-      Each attempt runs in a process of its own, so a node that crashes is noticed too. The table also has mutants that are harmless, or \
-      that only make something wait. At the end the program counts the mutants that should have been noticed and were not.
+      Each attempt runs in a process of its own, so a node that crashes is noticed too. The table also has mutants that are harmless, or that only cause delays. At the end the program counts the mutants that should have been noticed and were not.
 
       Exit status: 0 every unsafe mutant was noticed; 1 some were not; 2 a program cannot be run; 64 a bad argument.
       """)
@@ -28,34 +27,34 @@ struct Mutants: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("How many events with faults each seed has.", valueName: "count"))
   var events = 1000
 
-  @Option(name: .long, help: ArgumentHelp("The most different states in each search.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of distinct states in each search.", valueName: "count"))
   var states = 200_000
 
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The program that swift build --build-tests makes. It runs the core's unit tests with each mutant.", valueName: "path"))
+      "The test executable from swift build --build-tests. The core's unit tests then run with each mutant.", valueName: "path"))
   var tests: String?
 
   @Option(name: .long, help: ArgumentHelp("How many processes run at the same time. (default: one for each core)", valueName: "count"))
   var jobs: Int?
 
-  @Flag(name: .long, help: "Print the table in Markdown, as the documentation has it.")
+  @Flag(name: .long, help: "Print the table in Markdown.")
   var markdown = false
 
   @Flag(name: .long, help: "Only list the mutants, with what each does and what it leads to.")
   var list = false
 
-  /// Used by the program itself: carries one try out in this process.
+  /// Internal: runs one test in this process.
   @Option(name: .long, help: .hidden)
   var instrument: MutantInstrument?
 
   func validate() throws {
-    if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number from 1 on") }
-    if events < 1 { throw ValidationError("--events \(events): expected a number from 1 on") }
-    if states < 1 { throw ValidationError("--states \(states): expected a number from 1 on") }
-    if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number from 1 on") }
-    try Mutant.requireKnown(names, behind: "--only")
+    if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number of at least 1") }
+    if events < 1 { throw ValidationError("--events \(events): expected a number of at least 1") }
+    if states < 1 { throw ValidationError("--states \(states): expected a number of at least 1") }
+    if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number of at least 1") }
+    try Mutant.requireKnown(names, option: "--only")
     if let tests, !FileManager.default.isExecutableFile(atPath: tests) {
       throw ValidationError("--tests \(tests): expected a program that can be run")
     }
@@ -79,6 +78,5 @@ struct Mutants: ParsableCommand {
     if rows.contains(where: { $0.mutant.verdict == .unsafe && !$0.isNoticed }) { throw ExitCode(1) }
   }
 
-  /// The instruments that are used.
   var instruments: [MutantInstrument] { MutantInstrument.allCases.filter { $0 != .tests || tests != nil } }
 }

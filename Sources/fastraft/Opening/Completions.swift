@@ -4,16 +4,13 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// What a shell offers for the arguments that are files or names of what is built in.
+/// Shell completion for arguments that are files or built-in names.
 enum Completions {
-  /// Scenarios by name, and files.
   static let scenarios = CompletionKind.custom { _, _, typed in BuiltInScenario.all.map(\.name).beginning(with: typed) + files(typed) }
-  /// Lessons by name, and files.
   static let lessons = CompletionKind.custom { _, _, typed in BuiltInLesson.all.map(\.name).beginning(with: typed) + files(typed) }
 
-  /// The files and directories that what was typed may become.
   private static func files(_ typed: String) -> [String] {
-    // bash would take what is printed here apart at spaces, and carry out what a name holds.
+    // bash would split these names at spaces and expand what they contain.
     if ProcessInfo.processInfo.environment["SAP_SHELL"] == "bash" { return [] }
     let slash = typed.lastIndex(of: "/")
     let directory = slash.map { String(typed[...$0]) } ?? ""

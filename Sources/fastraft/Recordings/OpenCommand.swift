@@ -5,17 +5,17 @@ import RaftSession
 import TerminalUI
 import UserFiles
 
-/// `fastraft open`: what real nodes have recorded, on the screen, or checked.
+/// `fastraft open`
 struct OpenCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "open",
-    abstract: "Open what real nodes have recorded: on the screen, as lines of text, or only to check it.",
+    abstract: "Open the recordings of real nodes on the screen or as text, or check them.",
     usage: "fastraft open <path> ... [--check] [--json] [--plain]",
     discussion: """
       A path is a recording, or a directory with recordings. The nodes of fastraft serve make them, and so does the library \
-      RaftRecording. On the screen you can go back in time and ask why. As soon as you act, the nodes go on in the simulation from where you are.
+      RaftRecording. On the screen you can go back in time and ask why. When you act, the simulation continues from that point.
 
-      --check takes everything again and compares the nodes with what was noted of them. It also looks for the sending of each message that arrived. \
+      --check replays the recordings and compares each node with its recorded states. It also checks that every received message was sent. \
       The exit status is 1 if something differs, or if a safety property is broken.
       """)
 
@@ -65,7 +65,7 @@ struct OpenCommand: ParsableCommand {
     }
     var model = ClusterScreen(run: start.run, title: start.title, setting: setting)
     try model.begin(with: audience, setting.configuration)
-    if !recorded.isAtEnd { model.report("The recordings are long. You can look at their beginning while the rest is read.") }
+    if !recorded.isAtEnd { model.report("The recordings are long. You can browse the beginning while the rest loads.") }
     var loop = try ScreenLoop(model: model, setting: setting)
     if !recorded.isAtEnd {
       loop.feed = { model in
@@ -78,7 +78,7 @@ struct OpenCommand: ParsableCommand {
 }
 
 extension Start {
-  /// What has really happened, at its end.
+  /// Starts at the end of the recorded run.
   init(_ recorded: RecordedSession, title: String) {
     run = recorded.run
     self.title = title

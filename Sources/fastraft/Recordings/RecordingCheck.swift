@@ -3,15 +3,13 @@ import RaftRecording
 import RaftSession
 import RaftSimulation
 
-/// `fastraft open --check`: takes recordings again, and says what agrees and what does not.
+/// `fastraft open --check`: replays recordings and reports mismatches.
 struct RecordingCheck {
   private static let violationCountMax = 20
 
   let recordings: [Recording]
 
-  /// Prints what was found.
-  ///
-  /// - Throws: ``Failure`` with status 2 for recordings that do not belong together; status 1 when something differs or is unsafe.
+  /// Exits with status 2 if the recordings don't belong together, and 1 for a mismatch or a safety violation.
   func run(json: Bool) throws {
     let report: MergeReport
     do throws(UnusableRecordings) { report = try MergeReport(checking: recordings) } catch { throw Failure.unusable(error.description) }
@@ -22,7 +20,7 @@ struct RecordingCheck {
     }
     for problem in report.problems { Output.error("fastraft: \(problem)") }
     if !report.agrees { throw ExitCode(1) }
-    // Clusters that the screen has no place for are not judged.
+    // Safety properties are only checked for clusters that the simulation can represent.
     let violations = (try? RecordedSession(recordings))?.run.cluster.violations ?? []
     for violation in violations.prefix(Self.violationCountMax) {
       Output.error("fastraft: event \(violation.event) breaks \(violation.checker): \(violation.explanation)")

@@ -2,7 +2,7 @@ import Platform
 import Raft
 import RaftRecording
 
-/// What `fastraft open --check --json` prints.
+/// The output of `fastraft open --check --json`.
 struct RecordingFindings: Encodable {
   struct Node: Encodable {
     var node: UInt64
@@ -34,7 +34,7 @@ struct RecordingFindings: Encodable {
     (fromUnknown, neverSent) = (report.strangerCount, report.unsentCount)
   }
 
-  /// One line of JSON, with its members in the order of their names.
+  /// One line, with sorted keys.
   var json: String {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]

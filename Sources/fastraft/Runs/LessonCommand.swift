@@ -8,7 +8,7 @@ import RaftSimulation
 import TerminalUI
 import UserFiles
 
-/// `fastraft lesson`: the built-in lessons, and the check of one's own.
+/// `fastraft lesson`
 struct LessonCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "lesson",

@@ -2,7 +2,7 @@ import ArgumentParser
 import RaftSession
 import RaftSimulation
 
-/// `fastraft share`: a run and a place in it as one line of text, and back.
+/// `fastraft share`
 struct ShareCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "share",
@@ -10,8 +10,7 @@ struct ShareCommand: ParsableCommand {
     usage: "fastraft share <file> [--at <event>] | fastraft share --open <token>",
     discussion: """
       Such a line is called a token. It has at most \(ShareToken.characterCountMax) characters. A longer run must be saved as a file. \
-      fastraft <token> opens a token on the screen. --open prints it as a scenario, after the event that it shows and the fingerprint of the \
-      state there.
+      fastraft <token> opens a token on the screen. --open prints it as a scenario, whose title gives the shared event and the digest of its state.
       """)
 
   @Argument(
@@ -41,9 +40,7 @@ struct ShareCommand: ParsableCommand {
     try Output.line(Self.token(of: run))
   }
 
-  /// The token of a run.
-  ///
-  /// - Throws: ``Failure`` with status 2 when the run is too long for one.
+  /// - Throws: ``Failure`` if the run is too long for a token.
   static func token(of run: Run) throws -> String {
     do { return try ShareToken(run).text } catch { throw Failure.unusable(error.description) }
   }

@@ -5,7 +5,7 @@ import RaftTranscripts
 import TerminalUI
 import UserFiles
 
-/// `fastraft transcript`: etcd/raft's data-driven test files on this core.
+/// `fastraft transcript`: runs etcd/raft's data-driven tests against this core.
 struct Transcript: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "transcript",
@@ -16,7 +16,7 @@ struct Transcript: ParsableCommand {
   @Argument(help: ArgumentHelp("Transcript files.", valueName: "file"), completion: .file())
   var files: [String] = []
 
-  @Flag(name: .long, help: "Replace the expected outputs in the files by the real ones.")
+  @Flag(name: .long, help: "Replace the expected output in the files with the actual output.")
   var rewrite = false
 
   @Flag(name: .long, help: "Open one interaction file on the screen: each directive is a step, with both outputs and the cluster.")
@@ -25,7 +25,7 @@ struct Transcript: ParsableCommand {
   @OptionGroup var look: LookOptions
 
   func run() throws {
-    if look.isGiven && !open { throw ValidationError("transcript: the options of the screen's look are accepted with --open only") }
+    if look.isGiven && !open { throw ValidationError("transcript: display options need --open") }
     if files.isEmpty { throw ValidationError("transcript: expected at least one file") }
     if open && (files.count != 1 || rewrite) { throw ValidationError("--open: expected exactly one file, without --rewrite") }
     if open {
@@ -37,7 +37,7 @@ struct Transcript: ParsableCommand {
     for name in files {
       let report: TranscriptReport
       do { report = try self.report(of: name) } catch let failure as Failure {
-        // The other files are looked at all the same.
+        // Continue with the other files.
         Output.error("fastraft: \(failure.message)")
         unusable += 1
         continue
@@ -51,9 +51,7 @@ struct Transcript: ParsableCommand {
     if failed > 0 { throw ExitCode(1) }
   }
 
-  /// What comes of a file, which is written anew if that is asked for.
-  ///
-  /// - Throws: ``Failure`` with status 2 for a file that cannot be used.
+  /// Runs a file, and rewrites it if `--rewrite` is set.
   private func report(of name: String) throws -> TranscriptReport {
     let report: TranscriptReport
     do { report = try TranscriptRunner.run(try parse(name)) } catch let error as TranscriptError { throw Failure.unusable("\(error)") }
@@ -61,7 +59,6 @@ struct Transcript: ParsableCommand {
     return report
   }
 
-  /// A link stays a link: what is written is the file that it leads to.
   private func write(_ text: String, to name: String) throws {
     try TextFile.replace(name, text)
   }

@@ -3,27 +3,27 @@ import Platform
 import Presentation
 import UserFiles
 
-/// What helps before an audience: the options of what plays a scenario or a lesson on the screen.
+/// Options for presenting a scenario or a lesson.
 struct AudienceOptions: ParsableArguments {
-  @Flag(name: .long, help: "Presenter mode: large words, few panes, and the keys that you press.")
+  @Flag(name: .long, help: "Presenter mode: large text, fewer panes, and your key presses on screen.")
   var present = false
 
   @Flag(
     name: .long,
-    help: "Play a scenario or a lesson by itself, with pauses. Without a file, play the scenario first-steps.")
+    help: "Play a scenario or a lesson automatically, with pauses. Without a file, play the scenario first-steps.")
   var autoplay = false
 
-  @Flag(name: .long, help: "Show each step at once, without messages that travel.")
+  @Flag(name: .long, help: "Turn off the animation of messages.")
   var noMotion = false
 
   @OptionGroup var naming: NamesOption
 
-  /// Whether any was given that is for a room that watches.
+  /// Whether the screen is being shown to an audience.
   var isGiven: Bool { present || autoplay }
 }
 
 extension ClusterScreen {
-  /// Begins as the options ask for.
+  /// Applies the options and the saved lesson progress.
   mutating func begin(with options: AudienceOptions, _ configuration: Configuration) throws {
     hasMotion = !options.noMotion
     if let names = try options.naming.with(configuration) { use(names) }
@@ -34,6 +34,6 @@ extension ClusterScreen {
 }
 
 extension StateFile {
-  /// How far a person has read in each lesson.
+  /// The user's progress in each lesson.
   static var lessons: StateFile { StateFile(named: "lessons") { ProcessInfo.processInfo.environment[$0] } }
 }

@@ -3,7 +3,7 @@ import TerminalUI
 import TextFormats
 import UserFiles
 
-/// How the screen looks, and whether it takes the mouse: the options of everything that opens one.
+/// The display options of every command that opens a screen.
 struct LookOptions: ParsableArguments {
   @Flag(name: .long, help: "Draw with ASCII characters only.")
   var ascii = false
@@ -23,10 +23,10 @@ struct LookOptions: ParsableArguments {
   @Flag(name: .long, help: "Use the mouse. To select text in the terminal, hold Shift.")
   var mouse = false
 
-  /// Whether any was given.
+  /// Whether any of these options was given.
   var isGiven: Bool { ascii || mouse || theme != nil || color != nil }
 
-  /// The options, with a person's own defaults where none was given.
+  /// Fills in missing options from the configuration.
   func with(_ configuration: Configuration) throws -> LookOptions {
     var options = self
     options.theme = theme ?? configuration.theme ?? ThemeLibrary.automaticName

@@ -2,7 +2,7 @@ import ArgumentParser
 import RaftSession
 import UserFiles
 
-/// What messages are called wherever a person reads of them.
+/// `--names`
 struct NamesOption: ParsableArguments {
   @Option(
     name: .long,
@@ -17,7 +17,7 @@ struct NamesOption: ParsableArguments {
     return names
   }
 
-  /// The option, or a person's own default where it was not given.
+  /// The option, or else the configured value.
   func with(_ configuration: Configuration) throws -> MessageNames? {
     guard names == nil, let word = configuration.names else { return names }
     guard let names = MessageNames(rawValue: word.lowercased()) else {

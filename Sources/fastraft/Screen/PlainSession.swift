@@ -5,7 +5,7 @@ import RaftSession
 import RaftSimulation
 import TextFormats
 
-/// `fastraft --plain`: the same events and explanations as lines of text, for screen readers, pipes and CI.
+/// `fastraft --plain`: events and explanations as lines of text, for screen readers, pipes and CI.
 struct PlainSession {
   private var run: Run
   private let start: Start
@@ -18,7 +18,7 @@ struct PlainSession {
     run.seek(to: run.eventCount)
   }
 
-  /// Prints what happened so far, then performs line after line.
+  /// Prints the events so far, then runs commands from standard input.
   mutating func play() throws { try names.render { try readCommands() } }
 
   private mutating func readCommands() throws {
@@ -42,9 +42,9 @@ struct PlainSession {
     if hasFailed { throw ExitCode(1) }
   }
 
-  /// Performs a line, or steps when it is empty, and prints what came of it.
+  /// Runs a line and prints its events. A blank line is one step.
   ///
-  /// - Returns: false when it could not be performed or a safety property broke.
+  /// - Returns: False if the command failed or broke a safety property.
   private mutating func perform(_ line: String, number: Int) throws -> Bool {
     let before = run.cursor
     var holds = true

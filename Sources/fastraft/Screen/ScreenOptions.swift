@@ -3,7 +3,7 @@ import Raft
 import RaftSimulation
 import UserFiles
 
-/// The options of the program without a subcommand: a new cluster, and how it is shown.
+/// The options of `fastraft` without a subcommand.
 struct ScreenOptions: ParsableArguments {
   @Option(
     name: .long, parsing: .unconditional,
@@ -13,7 +13,7 @@ struct ScreenOptions: ParsableArguments {
 
   @Option(
     name: .long, parsing: .unconditional,
-    help: ArgumentHelp("The number from which all random values are made. (default: 1)", valueName: "number"), transform: seed)
+    help: ArgumentHelp("The random seed. (default: 1)", valueName: "number"), transform: seed)
   var seed: UInt64?
 
   @Flag(name: .long, help: "Classic Raft: the fast track is off.")
@@ -26,10 +26,10 @@ struct ScreenOptions: ParsableArguments {
 
   @OptionGroup var audience: AudienceOptions
 
-  /// Whether a new cluster is described.
+  /// Whether any option for a new cluster was given.
   var describesCluster: Bool { nodes != nil || seed != nil || classic }
 
-  /// The settings of a new cluster, with a person's own defaults where none was given.
+  /// Missing options come from the configuration.
   func settings(_ configuration: Configuration) -> ClusterSettings {
     ClusterSettings(
       nodeCount: nodes ?? configuration.nodes ?? 5, seed: seed ?? configuration.seed.map(UInt64.init) ?? 1, fastPath: !classic)

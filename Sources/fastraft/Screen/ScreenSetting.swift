@@ -4,20 +4,20 @@ import RaftSession
 import TerminalUI
 import UserFiles
 
-/// How the screen is to look and which keys it takes: the options, with a person's own defaults.
+/// The theme, keys and display options, after merging the command line with the configuration.
 struct ScreenSetting {
   var options: LookOptions
   let configuration: Configuration
   var keyMap: KeyMap
   var library: ThemeLibrary
   var theme: Theme
-  /// Whether the terminal decides between the dark theme and the light one, because nobody else has.
+  /// Whether the theme is `auto`, so that the terminal's background selects it.
   let letsTerminalDecide: Bool
 
-  /// The name that the theme was asked for by.
+  /// The name under which the theme was requested.
   var themeName: String { options.theme ?? theme.name }
 
-  /// - Throws: ``Failure`` with status 2 when a file of the person's is unusable.
+  /// - Throws: ``Failure`` if the configuration or the theme is invalid.
   init(_ given: LookOptions) throws {
     let environment = ProcessInfo.processInfo.environment
     do { configuration = try Configuration.load { environment[$0] } } catch { throw Failure.unusable("\(error)") }
@@ -32,7 +32,6 @@ struct ScreenSetting {
     Output.warn(loaded.warnings.map(\.description))
   }
 
-  /// The built-in keys with a person's own changes.
   private static func keyMap(_ configuration: Configuration) throws -> KeyMap {
     var map = KeyMap.standard
     for binding in configuration.bindings {
@@ -45,7 +44,6 @@ struct ScreenSetting {
 }
 
 extension ClusterScreen {
-  /// A run on a screen with a person's theme and keys.
   init(run: Run, title: String?, setting: ScreenSetting) {
     self.init(
       run: run, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse, keyMap: setting.keyMap,

@@ -3,9 +3,11 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// The options of `explore` that need clocks. With any of them it takes the steps of the simulation, which has them.
+/// The options of `explore` that need clocks. Any of them switches to searching the simulation, as `onward` does.
 struct ClockLimits: ParsableArguments {
-  @Option(name: .long, help: ArgumentHelp("The most ticks of single clocks. An election timeout is two ticks.", valueName: "count"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp("The maximum number of ticks of individual clocks. An election timeout is two ticks.", valueName: "count"))
   var ticks = 0
 
   @Flag(name: .long, help: "Nodes ask for pre-votes before they campaign.")
@@ -24,7 +26,7 @@ struct ClockLimits: ParsableArguments {
     return bounds
   }
 
-  /// The cluster in which S1 leads term 1.
+  /// A cluster in which S1 leads term 1.
   func start(_ limits: ExploreLimits, mutants: [Mutant]) throws -> Run {
     var settings = ClusterSettings(nodeCount: limits.bounds.nodeCount, seed: 1, fastPath: !limits.classic)
     (settings.preVote, settings.checkQuorum) = (preVote, checkQuorum)

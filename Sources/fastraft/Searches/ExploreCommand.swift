@@ -3,14 +3,14 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft explore`: every schedule within bounds.
+/// `fastraft explore`
 struct Explore: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "explore",
     abstract: "Search every schedule within bounds for one that breaks a safety property, on the real core.",
     discussion: """
       A schedule is a list of large steps. A proposal reaches a node. A node starts an election, a voter answers, or a candidate wins with a \
-      quorum. A node receives a part of a term's log, crashes, or cuts its log. Votes, acknowledgements and commits follow at \
+      quorum. A node receives a part of a term's log, crashes, or compacts its log. Votes, acknowledgements and commits follow at \
       once. A message that was sent may arrive at any time, twice, or never.
 
       With --from the search starts at the end of a scenario. Its commands are read as such steps. In its cluster the fast track is on, and \
@@ -19,12 +19,11 @@ struct Explore: ParsableCommand {
       With --change leaders may change the members once. Nodes that join start as learners, and --nodes counts them.
 
       With --ticks, --pre-vote or --check-quorum the search takes the steps of fastraft onward, from the same start. Clients \
-      propose one value for each user index, and read once with --reads. No node cuts its log there.
+      propose one value for each user index, and read once with --reads. Logs are not compacted there.
 
       With --slow-disks writes wait for the disk while the node continues (asynchronous storage writes). Each write may become durable at any \
-      time, in order, and only then the messages leave that depend on it. A crash loses the waiting writes. Messages from before the crash \
-      may still arrive. A node that has forgotten its term may start an election in it again. "S3→S2′" answers the last request but one of \
-      S2.
+      time, in order, and only then are the messages that depend on it sent. A crash loses the waiting writes. Messages from before the crash \
+      may still arrive. A node that has forgotten its term may start an election in it again. "S3→S2′" answers S2's second-to-last request.
 
       If the scenario itself breaks a safety property, it is the counterexample. If no steps of a search can show this, the program names \
       the line.
@@ -95,11 +94,11 @@ struct Explore: ParsableCommand {
 
   func validate() throws {
     if let objection = limits.bounds.objection { throw ValidationError("--\(objection)") }
-    try Mutant.requireKnown(`break`, behind: "--break")
+    try Mutant.requireKnown(`break`, option: "--break")
     for mutant in eachMutant ? [] : `break`.compactMap(Mutant.named) {
       guard let reason = mutant.beyondSearch(bounds: limits.bounds) else { continue }
       throw ValidationError(
-        "--break \(mutant.name): it shows itself by \(reason), which this search has none of; expected \(limits.needed(by: mutant))another "
+        "--break \(mutant.name): it needs \(reason), which this search does not include; expected \(limits.needed(by: mutant))another "
           + "rule, or: "
           + "fastraft run \(mutant.scenarioName)")
     }
@@ -109,7 +108,7 @@ struct Explore: ParsableCommand {
     }
     if from != nil && (limits.classic || limits.slowDisks) {
       throw ValidationError(
-        "--from: expected without \(limits.classic ? "--classic" : "--slow-disks"), which scenarios are not read back for")
+        "--from: expected without \(limits.classic ? "--classic" : "--slow-disks"), which cannot start from a scenario")
     }
     if eachMutant && (limits.classic || limits.slowDisks) {
       throw ValidationError(
@@ -120,7 +119,7 @@ struct Explore: ParsableCommand {
         "\(limits.joining ? "--joining" : "--change"): expected without \(fine ? "--fine" : "--from"), which has no configuration changes")
     }
     if from != nil && (mutants || eachMutant) {
-      throw ValidationError("--from: expected without \(mutants ? "--mutants" : "--each-mutant"), whose searches have starts of their own")
+      throw ValidationError("--from: expected without \(mutants ? "--mutants" : "--each-mutant"), which chooses its own start")
     }
     _ = try chosenProperties()
     try validateCombinations()
@@ -149,7 +148,7 @@ struct Explore: ParsableCommand {
     try clocks.bounds(limits).validate()
   }
 
-  /// The machine's cores, unless told otherwise. Nothing but time depends on it.
+  /// Affects only the running time.
   private var coreCount: Int { depthFirst ? 1 : options.coreCount }
 
   private func chosenProperties() throws -> Set<ExplorationViolation.Property> {
@@ -187,7 +186,7 @@ struct Explore: ParsableCommand {
       try Output.line("VIOLATION by the scenario itself, before any search: \(violation)")
       throw ExitCode(1)
     }
-    if let from, markdown == nil { try Output.line("from the end of \(from), behind \(start.prefix.count) macro steps") }
+    if let from, markdown == nil { try Output.line("from the end of \(from), after \(start.prefix.count) macro steps") }
     let progress = ExploreProgress(isQuiet: options.quiet, isWhole: options.checkpoints == nil)
     let report = try search(start, progress)
     if let markdown {
@@ -221,7 +220,7 @@ struct Explore: ParsableCommand {
     return explorer.report
   }
 
-  /// Brings a counterexample about in the simulation, for a file or the screen.
+  /// Reproduces a counterexample in the simulation, to save it or show it.
   private func show(_ found: ExplorationReport.Counterexample, _ start: ExploreStart) throws {
     let mutants = start.mutants
     let title = mutants.isEmpty ? "\(found.violation)" : "Without \(mutants.map(\.rule).joined(separator: ", ")): \(found.violation)"
@@ -230,13 +229,13 @@ struct Explore: ParsableCommand {
       ? found.messageScenario(bounds: start.bounds, mutants: mutants, title: title, searchingStates: 3_000_000)
       : found.scenario(bounds: start.bounds, mutants: mutants, title: title, searchingStates: 3_000_000, behind: start.prefix)
     guard let scenario else {
-      throw Failure.failed("\(output ?? "the scenario") is not written: the simulation's messages cannot bring this schedule about")
+      throw Failure.failed("\(output ?? "the scenario") is not written: the simulation cannot reproduce this schedule")
     }
     var runner = ScenarioRunner(scenario: scenario, file: "counterexample")
     _ = runner.runToEnd()
-    if markdown == nil { try Output.line("In the simulation, where values may have traded their names:") }
-    let find = Find(run: runner.run, text: scenario.text)
-    try find.tell(output: output, isSilent: markdown != nil)
+    if markdown == nil { try Output.line("In the simulation, where values may be renamed:") }
+    let find = FoundViolation(run: runner.run, text: scenario.text)
+    try find.report(output: output, isSilent: markdown != nil)
     if options.open { try find.open() }
   }
 }

@@ -20,13 +20,13 @@ struct ExploreLimits: ParsableArguments {
   @Option(name: .long, help: ArgumentHelp("How many values compete for an index.", valueName: "count"))
   var values = 2
 
-  @Option(name: .long, help: ArgumentHelp("The most crashes with a restart in a schedule.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of crashes with a restart in a schedule.", valueName: "count"))
   var crashes = 1
 
-  @Option(name: .long, help: ArgumentHelp("The most compactions in a schedule.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of compactions in a schedule.", valueName: "count"))
   var compactions = 1
 
-  @Option(name: .long, help: ArgumentHelp("The most steps in a schedule. (default: any number)", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of steps in a schedule. (default: any number)", valueName: "count"))
   var steps: Int?
 
   @Option(
@@ -53,13 +53,13 @@ struct ExploreLimits: ParsableArguments {
       """)
   var slowDisks = false
 
-  @Flag(name: .long, help: "The application of one node is late. It may apply a committed entry at any time.")
+  @Flag(name: .long, help: "One node's application lags. It may apply a committed entry at any time.")
   var slowApplication = false
 
   @Flag(name: .long, help: "A request for a vote may arrive again at a voter that has granted it.")
   var repeatedRequests = false
 
-  /// The option that a search needs in order to show that a rule is off, with a comma; nothing where none helps.
+  /// The option that lets a search expose the mutant, followed by a comma. Empty if there is none.
   func needed(by mutant: Mutant) -> String {
     var (changing, slow, reading) = (bounds, bounds, bounds)
     (changing.change, slow.hasSlowDisks, reading.hasReads) = (.promote, true, true)
@@ -68,7 +68,6 @@ struct ExploreLimits: ParsableArguments {
     return mutant.beyondSearch(bounds: reading) == nil ? "--reads, " : ""
   }
 
-  /// The bounds of the search.
   var bounds: ExplorationBounds {
     var bounds = ExplorationBounds(
       nodeCount: nodes ?? 3, userIndexMax: userIndexes, indexMax: log ?? userIndexes &+ terms &- 1, termMax: terms, valuesPerIndex: values,

@@ -2,10 +2,10 @@ import Platform
 import RaftSimulation
 import RaftVerification
 
-/// Tells how a search gets on, and what came of it.
+/// Reports the progress and the result of a search.
 struct ExploreProgress {
   let isQuiet: Bool
-  /// Whether this process does all of the search, so that it knows the rates and what was covered.
+  /// Whether this process runs the whole search, and so knows its rates and coverage.
   let isWhole: Bool
   private let start = ContinuousClock.now
   private let processorStart = Self.processorNanoseconds
@@ -15,10 +15,10 @@ struct ExploreProgress {
     self.isWhole = isWhole
   }
 
-  /// How long it has taken.
+  /// Elapsed wall-clock time.
   var seconds: Double { Double((ContinuousClock.now - start) / .milliseconds(1)) / 1000 }
 
-  /// How long the program's threads were at work, together. On a machine with other work, this is what a core alone would have needed.
+  /// The CPU time of all threads. Unlike wall-clock time, it is not inflated by other load.
   var processorSeconds: Double { Double(Self.processorNanoseconds - processorStart) / 1e9 }
 
   private static var processorNanoseconds: Int {
@@ -29,12 +29,11 @@ struct ExploreProgress {
 
   func perSecond(_ count: Int) -> Int { Int(Double(count) / max(processorSeconds, 0.001)) }
 
-  /// One line, on standard error.
+  /// Prints a progress line to standard error.
   func show(_ report: ExplorationReport) {
     show(states: report.states, transitions: report.transitions, depth: report.depth, frontier: report.frontier)
   }
 
-  /// One line, on standard error.
   func show(states: Int, transitions: Int, depth: Int, frontier: Int) {
     if isQuiet { return }
     Output.error(
@@ -42,7 +41,6 @@ struct ExploreProgress {
         + "depth \(depth), frontier \(frontier)")
   }
 
-  /// One line on a shared search, on standard error.
   func show(_ all: SearchProgress, _ status: ShardStatus) {
     if isQuiet { return }
     var line = "\(Int(seconds)) s: \(all.text)"
@@ -50,15 +48,15 @@ struct ExploreProgress {
     Output.error(line)
   }
 
-  /// The result, on standard output.
+  /// Prints the result to standard output.
   func finish(_ report: ExplorationReport, bounds: ExplorationBounds, isFine: Bool) throws {
     try Output.line(bounds.text(isFine: isFine))
     try Output.line("\(report.progress.text), \(Tenths.text(seconds)) s")
-    if isWhole { try tellCoverage(report) }
-    try tellVerdict(report)
+    if isWhole { try printCoverage(report) }
+    try printVerdict(report)
   }
 
-  private func tellCoverage(_ report: ExplorationReport) throws {
+  private func printCoverage(_ report: ExplorationReport) throws {
     try Output.line(
       "\(Tenths.text(processorSeconds)) s of processor time: \(perSecond(report.states)) states/s and "
         + "\(perSecond(report.transitions)) transitions/s a core")
@@ -69,9 +67,9 @@ struct ExploreProgress {
         + "; fast frontier ahead in \(report.statesFastAhead) states")
   }
 
-  private func tellVerdict(_ report: ExplorationReport) throws {
+  private func printVerdict(_ report: ExplorationReport) throws {
     guard let found = report.counterexample else {
-      if report.statesCut > 0 { try Output.line("\(report.statesCut) states are at the last step and were not looked into") }
+      if report.statesCut > 0 { try Output.line("\(report.statesCut) states at the step limit were not expanded") }
       try Output.line(report.isExhausted ? "exhausted: no violation" : "not exhausted: no violation so far")
       return
     }
@@ -84,7 +82,7 @@ extension SearchProgress {
   var text: String { "\(states) distinct states, \(transitions) transitions, depth \(depth), frontier \(frontier)" }
 }
 
-/// The list of rules that can be switched off.
+/// Prints the rules that can be switched off.
 enum MutantList {
   static func print(_ mutants: [Mutant] = Mutant.all) throws {
     let margin = String(repeating: " ", count: 14)
@@ -93,6 +91,26 @@ enum MutantList {
       try Output.line("\(number)\(margin.dropFirst(number.count))\(mutant.fault)")
       try Output.line("\(margin)\(mutant.rule): \(mutant.title)")
       try Output.line("\(margin)n ≥ \(mutant.nodeCountMin), \(mutant.verdict.words): \(mutant.consequence)")
+    }
+  }
+}
+
+extension ExploreProgress {
+  /// Prints a progress line to standard error.
+  func show(_ report: OnwardReport) {
+    show(states: report.states, transitions: report.transitions, depth: report.depth, frontier: report.frontier)
+  }
+
+  /// Prints the result to standard output.
+  func finish(_ report: OnwardReport, bounds: OnwardBounds, statesMax: Int?) throws {
+    try Output.line("\(bounds)" + (statesMax.map { ", states ≤ \($0)" } ?? ""))
+    let rate = isWhole ? ": \(perSecond(report.states)) states/s" : ""
+    try Output.line("\(report.progress.text), \(Tenths.text(processorSeconds)) s of processor time\(rate)")
+    if isWhole { try Output.line("covered: \(report.coverage)") }
+    if let found = report.counterexample {
+      try Output.line("VIOLATION after \(found.steps.count) steps: \(found.violation)")
+    } else {
+      try Output.line(report.isExhausted ? "exhausted: no violation" : "not exhausted: no violation so far")
     }
   }
 }

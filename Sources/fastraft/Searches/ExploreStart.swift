@@ -3,20 +3,18 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// Where a search starts: behind the schedule of a scenario, or at the state in which the first node leads.
+/// The start of a search: the end of a scenario, or the state in which the first node leads.
 struct ExploreStart {
-  /// The steps that the search goes on behind.
+  /// The steps that lead to the start.
   var prefix: [ScheduleStep] = []
-  /// The bounds, with as many nodes as the scenario has.
+  /// The node count comes from the scenario.
   var bounds: ExplorationBounds
-  /// The rules that are switched off, those of the scenario among them.
+  /// Includes the scenario's own mutants.
   var mutants: [Mutant]
-  /// Where the scenario breaks a safety property itself, in a way that no macro steps show.
+  /// A violation in the scenario itself that macro steps can't reproduce.
   var violation: String?
 
-  /// Starts behind a scenario: a file, or a built-in one by its name.
-  ///
-  /// - Throws: ``Failure`` with status 2 where no macro steps stand for the scenario, with 64 where other nodes are asked for.
+  /// - Throws: ``Failure`` if the scenario can't be expressed in macro steps, or conflicts with `--nodes`.
   init(from file: String?, limits: ExploreLimits, mutants: [Mutant]) throws {
     bounds = limits.bounds
     self.mutants = mutants
@@ -24,10 +22,10 @@ struct ExploreStart {
     let (scenario, line) = try ScenarioSource.loadWithSettingsLine(file)
     let nodeCount = scenario.settings.nodeCount
     if let asked = limits.nodes, asked != nodeCount {
-      throw Failure(message: "--nodes \(asked): expected \(nodeCount), as \(file) has, or no --nodes beside --from", status: 64)
+      throw Failure(message: "--nodes \(asked): expected \(nodeCount), as \(file) has, or no --nodes with --from", status: 64)
     }
     guard nodeCount <= ExplorationBounds.nodeCountMax else {
-      throw Failure.unusable("\(file):\(line): \(nodeCount) nodes; expected at most \(ExplorationBounds.nodeCountMax), as searches take")
+      throw Failure.unusable("\(file):\(line): \(nodeCount) nodes; expected at most \(ExplorationBounds.nodeCountMax) for a search")
     }
     bounds.nodeCount = nodeCount
     self.mutants = scenario.settings.mutants + mutants.filter { !scenario.settings.mutants.contains($0) }

@@ -1,13 +1,11 @@
 import ArgumentParser
 import RaftVerification
 
-/// The result of a search as a row of a table in Markdown, as the documentation has them.
+/// Prints the result of a search as a Markdown table row.
 struct ExploreTable {
-  /// How much of a table is printed.
   enum Extent: String, ExpressibleByArgument, CaseIterable {
-    /// The row of this search only.
     case row
-    /// The head of the table before it.
+    /// The header and the row.
     case table
   }
 
@@ -17,12 +15,10 @@ struct ExploreTable {
   ]
 
   let bounds: ExplorationBounds
-  /// Whether the search goes by single messages.
+  /// Whether each step is a single message.
   let isFine: Bool
 
-  /// Prints the row of a search.
-  ///
-  /// - Parameter seconds: how long the threads were at work, together.
+  /// - Parameter seconds: CPU time.
   func print(_ report: ExplorationReport, seconds: Double, extent: Extent) throws {
     if extent == .table {
       try Self.printRow(Self.columns)
@@ -47,12 +43,10 @@ struct ExploreTable {
     return report.isExhausted ? "exhausted, no violation" : "not exhausted, no violation so far"
   }
 
-  /// Prints cells as a row.
   static func printRow(_ cells: [String]) throws { try Output.line("| " + cells.joined(separator: " | ") + " |") }
 }
 
 extension ExplorationBounds {
-  /// All of them in one line.
   func text(isFine: Bool) -> String {
     (isFine ? "single messages, " : "")
       + "nodes \(nodeCount), user indexes ≤ \(userIndexMax), log ≤ \(indexMax), terms ≤ \(termMax), "
@@ -60,16 +54,15 @@ extension ExplorationBounds {
       + (stepsMax.map { ", steps ≤ \($0)" } ?? "") + (change.map { ", \($0.words)" } ?? "") + modeText
   }
 
-  /// What is unlike the usual: `, classic, slow disks`, or nothing.
+  /// The non-default modes, such as `, classic, slow disks`.
   var modeText: String {
     (isClassic ? ", classic" : "") + (hasReads ? ", reads" : "") + (hasSlowDisks ? ", slow disks" : "")
       + (hasSlowApplication ? ", slow application" : "") + (repeatsRequests ? ", repeated requests" : "")
   }
 }
 
-/// Numbers whose digits stand in groups of three.
 enum Grouped {
-  /// The number, such as `17,700,053`.
+  /// With thousands separators, such as `17,700,053`.
   static func text(_ number: Int) -> String {
     let digits = Array("\(number)")
     return digits.indices.map { ($0 > 0 && (digits.count - $0) % 3 == 0 ? "," : "") + String(digits[$0]) }.joined()

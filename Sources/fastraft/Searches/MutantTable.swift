@@ -3,15 +3,14 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// A search for each rule that can be switched off, as a table in Markdown.
+/// Runs a search for each mutant, and prints a Markdown table.
 struct MutantTable {
   let statesMax: Int?
   let secondsMax: Int?
-  /// Where the scenarios are written that show what is found.
+  /// Where to write the counterexamples.
   let directory: String?
-  /// Only these mutants; all when it is empty.
+  /// Empty for all mutants.
   let mutants: [Mutant]
-  /// On how many cores it searches.
   let coreCount: Int
 
   private static let columns = [
@@ -19,7 +18,7 @@ struct MutantTable {
     "seconds",
   ]
 
-  /// Prints the table, a row as soon as it is known.
+  /// Prints each row as soon as its search ends.
   func print(_ extent: ExploreTable.Extent) throws {
     if extent == .table {
       try ExploreTable.printRow(Self.columns)
@@ -51,7 +50,7 @@ struct MutantTable {
     let known = search.stepsKnown.map { " (\($0))" } ?? ""
     let steps =
       (found.map { "\($0.schedule.count)" } ?? "–") + known
-      + (search.prefix.isEmpty ? "" : ", behind the first \(search.prefix.count)")
+      + (search.prefix.isEmpty ? "" : ", after the first \(search.prefix.count)")
     let limits = [bounds.userIndexMax, bounds.indexMax, bounds.termMax, bounds.crashesMax, bounds.compactionsMax]
     return [
       search.mutant.name, search.mutant.rule,
@@ -67,16 +66,15 @@ struct MutantTable {
     let scenario = found.scenario(
       bounds: search.bounds, mutants: [mutant], title: title, searchingStates: 3_000_000, behind: search.prefix)
     guard let scenario else {
-      Output.error("\(search.scenarioName): the simulation's messages cannot bring this schedule about")
+      Output.error("\(search.scenarioName): the simulation cannot reproduce this schedule")
       return
     }
     _ = try TextFile.writeFound("\(directory)/\(search.scenarioName).fastraft", scenario.text)
   }
 }
 
-/// Numbers with one decimal.
 enum Tenths {
-  /// The number, cut behind the first decimal.
+  /// Truncated to one decimal.
   static func text(_ number: Double) -> String {
     let tenths = Int(number * 10)
     return "\(tenths / 10).\(tenths % 10)"

@@ -3,15 +3,15 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft onward`: the search of `:explore` from the command line.
+/// `fastraft onward`: the command-line form of `:explore`.
 struct OnwardCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "onward",
-    abstract: "Search on from an event of any scenario for a schedule that breaks a safety property.",
+    abstract: "Search from an event of any scenario for a schedule that breaks a safety property.",
     discussion: """
       This is what :explore does on the screen. Each message in flight may arrive at any time, in any order, or never. Nodes may start \
       elections, propose, crash and restart, clients may read, members may come and go, and slow disks may write. Acknowledgements and votes \
-      follow at once. Clocks move only with --heartbeats or --ticks. Links that are cut, messages that are held and nodes that are down stay so. The search \
+      follow at once. Clocks move only with --heartbeats or --ticks. Cut links, held messages and crashed nodes stay that way. The search \
       looks at the nearest states first, so it finds a shortest schedule.
 
       fastraft explore searches all states of a small cluster. This command takes any cluster, with its members and settings, and searches a \
@@ -43,8 +43,8 @@ struct OnwardCommand: ParsableCommand {
 
   func validate() throws {
     try limits.bounds.validate()
-    if let states = limits.states, states < 1 { throw ValidationError("--states \(states): expected a number from 1 on") }
-    try Mutant.requireKnown(`break`, behind: "--break")
+    if let states = limits.states, states < 1 { throw ValidationError("--states \(states): expected a number of at least 1") }
+    try Mutant.requireKnown(`break`, option: "--break")
   }
 
   func run() throws {
@@ -56,7 +56,7 @@ struct OnwardCommand: ParsableCommand {
     ).run()
   }
 
-  /// The run at the event to go on from.
+  /// The run at the event where the search starts.
   private func start() throws -> Run {
     let scenario = try ScenarioSource.load(file).scenario
     var settings = scenario.settings
@@ -65,7 +65,7 @@ struct OnwardCommand: ParsableCommand {
     for step in scenario.steps {
       if step.command.claim != nil { continue }
       do { try run.perform(step.command) } catch {
-        throw Failure.unusable("\(file):\(step.line): \(error.message); expected a command that can be carried out")
+        throw Failure.unusable("\(file):\(step.line): \(error.message); expected a command that is possible here")
       }
     }
     let event = at ?? run.eventCount

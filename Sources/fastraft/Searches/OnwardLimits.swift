@@ -3,7 +3,7 @@ import RaftVerification
 
 /// The options that bound a search from an event of a scenario.
 struct OnwardLimits: ParsableArguments {
-  @Option(name: .long, help: ArgumentHelp("The most steps in a schedule.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of steps in a schedule.", valueName: "count"))
   var steps = OnwardBounds().stepsMax
 
   @Option(
@@ -14,28 +14,31 @@ struct OnwardLimits: ParsableArguments {
   @Option(name: .long, help: ArgumentHelp("How many more terms there may be.", valueName: "count"))
   var terms = OnwardBounds().termsMax
 
-  @Option(name: .long, help: ArgumentHelp("The most new proposals.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of new proposals.", valueName: "count"))
   var proposals = OnwardBounds().proposalsMax
 
-  @Option(name: .long, help: ArgumentHelp("The most crashes with a restart.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of crashes with a restart.", valueName: "count"))
   var crashes = OnwardBounds().crashesMax
 
-  @Option(name: .long, help: ArgumentHelp("The most restarts of nodes that are down.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of restarts of nodes that are down.", valueName: "count"))
   var restarts = OnwardBounds().restartsMax
 
-  @Option(name: .long, help: ArgumentHelp("The most rounds of heartbeats.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of rounds of heartbeats.", valueName: "count"))
   var heartbeats = OnwardBounds().heartbeatsMax
 
-  @Option(name: .long, help: ArgumentHelp("The most linearizable reads.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of linearizable reads.", valueName: "count"))
   var reads = OnwardBounds().readsMax
 
-  @Option(name: .long, help: ArgumentHelp("The most changes of the membership. A swap of two nodes counts as one.", valueName: "count"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp("The maximum number of changes of the membership. A swap of two nodes counts as one.", valueName: "count"))
   var changes = OnwardBounds().changesMax
 
-  @Option(name: .long, help: ArgumentHelp("The most ticks of single clocks, by which timers and leases run out.", valueName: "count"))
+  @Option(
+    name: .long,
+    help: ArgumentHelp("The maximum number of ticks of individual clocks, which make timers and leases expire.", valueName: "count"))
   var ticks = OnwardBounds().ticksMax
 
-  /// The bounds of the search.
   var bounds: OnwardBounds {
     var bounds = OnwardBounds()
     bounds.stepsMax = steps
@@ -52,7 +55,7 @@ struct OnwardLimits: ParsableArguments {
 }
 
 extension OnwardBounds {
-  /// Objects in the words of options.
+  /// Reports an invalid bound under the name of its option.
   func validate() throws {
     if let objection { throw ValidationError("--\(objection.split(separator: "=", maxSplits: 1).joined(separator: " "))") }
   }

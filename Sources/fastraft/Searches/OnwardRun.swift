@@ -3,10 +3,10 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// A search by the simulation's own steps, from the command line to its exit status.
+/// Runs a search of the simulation, prints the result and sets the exit status.
 struct OnwardRun {
   let start: Run
-  /// Where it begins, in words: `event 41 of FILE`.
+  /// Such as `event 41 of FILE`.
   let origin: String
   let bounds: OnwardBounds
   let statesMax: Int?
@@ -48,8 +48,8 @@ struct OnwardRun {
     for input in found.inputs { run.act(input) }
     let text = run.journalText(title: "From \(origin): \(found.violation)") + "expect violation \(found.violation.checker)\n"
     run.seek(to: found.violation.event)
-    let find = Find(run: run, text: text)
-    try find.tell(output: output)
+    let find = FoundViolation(run: run, text: text)
+    try find.report(output: output)
     if options.open { try find.open() }
   }
 }

@@ -1,16 +1,16 @@
 import Platform
 import RaftVerification
 
-/// The directory in which the shards of a search meet.
+/// The directory that the shards of a search share.
 struct SearchDirectory: SearchFiles {
-  /// An empty file that tells such a directory from one with a person's files.
+  /// A marker file, which keeps a search from writing into one of the user's directories.
   private static let mark = "fastraft-search"
 
   let path: String
 
-  /// Makes the directory where there is none.
+  /// Creates the directory if needed.
   ///
-  /// - Throws: ``Failure`` for one that holds other things.
+  /// - Throws: ``Failure`` if it contains other files.
   init(_ path: String) throws {
     self.path = path
     mkdir(path, 0o777)
@@ -21,10 +21,10 @@ struct SearchDirectory: SearchFiles {
     close(try create(Self.mark))
   }
 
-  /// Keeps other processes from working as the same shard, as long as this one lives.
+  /// Locks the shard for the lifetime of this process.
   func claim(_ shard: Shard) throws {
     guard flock(try create("lock-\(shard.number)"), LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK else { return }
-    throw Failure.unusable("\(path): shard \(shard.number) is at work already; expected one process for each shard")
+    throw Failure.unusable("\(path): shard \(shard.number) is already running; expected one process for each shard")
   }
 
   func read(_ name: String) throws -> [UInt8]? {

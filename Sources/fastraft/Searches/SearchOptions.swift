@@ -2,7 +2,7 @@ import ArgumentParser
 import Platform
 import RaftVerification
 
-/// The options that say who searches, for how long, and how a find is shown.
+/// The options that all searches share.
 struct SearchOptions: ParsableArguments {
   @Option(
     name: .long, help: ArgumentHelp("How many cores search together. The result does not depend on it. (default: all)", valueName: "count"))
@@ -35,7 +35,7 @@ struct SearchOptions: ParsableArguments {
   private static let countMax = 1024
 
   func validate() throws {
-    if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number from 1 on") }
+    if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number of at least 1") }
     guard let shard else { return }
     guard let part = Shard(shard), part.count <= Self.countMax else {
       throw ValidationError("--shard \(shard): expected a part such as 2/8, of at most \(Self.countMax)")
@@ -44,10 +44,10 @@ struct SearchOptions: ParsableArguments {
     if jobs ?? 1 > 1 { throw ValidationError("--shard: a shard takes one core; expected more shards instead of --jobs") }
   }
 
-  /// The machine's cores, unless told otherwise. Nothing but time depends on it.
+  /// Affects only the running time.
   var coreCount: Int { min(jobs ?? ProcessInfo.processInfo.activeProcessorCount, Self.countMax) }
 
-  /// The shards that this process works as.
+  /// The shards that this process runs.
   var shards: [Shard] { shard.flatMap(Shard.init).map { [$0] } ?? (1...coreCount).compactMap { Shard(number: $0, count: coreCount) } }
 
   func isOverdue(_ progress: ExploreProgress) -> Bool { time.map { progress.seconds >= Double($0) } ?? false }

@@ -2,7 +2,7 @@ import Dispatch
 import Platform
 import RaftVerification
 
-/// Drives the shards of a search that this process works as, each on a core.
+/// Runs this process's shards of a search, one per core.
 struct ShardedSearch<Counterexample: Sendable> {
   private static var pauseMicroseconds: UInt32 { 50_000 }
 
@@ -10,18 +10,18 @@ struct ShardedSearch<Counterexample: Sendable> {
   private let directory: SearchDirectory
   private var shards: [(shard: any SearchShard<Counterexample>, status: Result<ShardStatus, any Error>)]
 
-  /// - Parameter title: everything that the states depend on.
+  /// - Parameter title: Identifies the search. It must include everything that the states depend on.
   init(in path: String, title: String, options: SearchOptions, shard: (ShardPlace) -> any SearchShard<Counterexample>) throws {
     let directory = try SearchDirectory(path)
     (self.options, self.directory) = (options, directory)
-    // Without time it only reports, which it may do beside those that work.
+    // `--time 0` only reports progress, so it may run beside the workers.
     for part in options.shards where options.time != 0 { try directory.claim(part) }
     shards = options.shards.map {
       (shard(ShardPlace($0, files: directory, title: "version \(programVersion), \(title)")), .success(.worked))
     }
   }
 
-  /// Searches until the end, or until a limit is reached.
+  /// Runs until the search ends or reaches a limit.
   mutating func run(statesMax: Int?, _ progress: ExploreProgress) throws -> (progress: SearchProgress, counterexample: Counterexample?) {
     var told: ShardStatus?
     do {
@@ -40,7 +40,7 @@ struct ShardedSearch<Counterexample: Sendable> {
 
   private mutating func advance() throws -> ShardStatus {
     shards.withUnsafeMutableBufferPointer { buffer in
-      // Each core has a shard of its own.
+      // Each iteration touches only its own element.
       nonisolated(unsafe) let shards = buffer
       DispatchQueue.concurrentPerform(iterations: shards.count) { core in shards[core].status = Result { try shards[core].shard.advance() }
       }

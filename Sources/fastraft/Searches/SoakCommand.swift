@@ -5,14 +5,13 @@ import RaftSession
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft soak`: random schedules from seeds.
+/// `fastraft soak`
 struct Soak: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "soak",
     abstract: "Run random schedules from seeds, with all faults, and check every safety property.",
     discussion: """
-      Each seed draws its own mixture of faults. At the end all faults stop, and every proposal must be committed. If something breaks, the \
-      program shortens the schedule and writes it as a scenario file, which fastraft opens.
+      Each seed has its own mix of faults. At the end all faults stop, and every proposal must be committed. If something breaks, the program shrinks the schedule and writes it as a scenario file, which fastraft opens.
 
       Several machines can share the work with --shard: parallel fastraft soak --seeds 100000 --shard {}/8 ::: 1 2 3 4 5 6 7 8
 
@@ -65,18 +64,17 @@ struct Soak: ParsableCommand {
 
   func validate() throws {
     if fast && classic { throw ValidationError("--fast and --classic: expected one of them") }
-    if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number from 1 on") }
-    if events < 1 { throw ValidationError("--events \(events): expected a number from 1 on") }
-    if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number from 1 on") }
+    if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number of at least 1") }
+    if events < 1 { throw ValidationError("--events \(events): expected a number of at least 1") }
+    if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number of at least 1") }
     if let nodes, !(1...9).contains(nodes) { throw ValidationError("--nodes \(nodes): expected a number from 1 to 9") }
     if Shard(shard) == nil { throw ValidationError("--shard \(shard): expected i/n with 1 ≤ i ≤ n, such as 2/8") }
-    try Mutant.requireKnown(`break`, behind: "--break")
+    try Mutant.requireKnown(`break`, option: "--break")
     for name in passOver where !Self.properties.contains(name) {
       throw ValidationError("--pass-over \(name): expected one of \(Self.properties.joined(separator: " "))")
     }
   }
 
-  /// The names of all properties.
   private static let properties = Invariants.catalogue.map(\.name)
 
   func run() throws {

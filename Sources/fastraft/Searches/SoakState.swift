@@ -3,17 +3,16 @@ import RaftSimulation
 import RaftVerification
 import Synchronization
 
-/// What a soak has come to.
 struct SoakTotals {
   let seedCount: Int
   var seedsDone = 0
   var eventCount = 0
   var seconds = 0.0
   var coverage = Coverage()
-  /// The failing seed with the lowest number.
+  /// The lowest failing seed.
   var failed: SoakSeed?
 
-  /// The result: how much was run, how often each of the properties that should hold sometimes did, and whether all that must always hold did.
+  /// The summary: the amount of work, the coverage counts and the verdict.
   var lines: [String] {
     [
       "\(seedsDone) of \(seedCount) seeds, \(eventCount) events in \(Int(seconds)) s: \(perSecond(seedsDone)) seeds/s, "
@@ -24,7 +23,7 @@ struct SoakTotals {
       + Self.list(GuardOutcome.allCases.map { (coverage[$0], $0.name) }) + [failed == nil ? "no violation" : "FAILED"]
   }
 
-  /// Counts in a column, with what they count.
+  /// Right-aligns the counts.
   private static func list(_ counts: [(Int, String)]) -> [String] {
     let width = String(counts.map(\.0).max() ?? 0).count
     return counts.map { count, name in "  " + String(repeating: " ", count: width - String(count).count) + "\(count)  \(name)" }
@@ -32,7 +31,7 @@ struct SoakTotals {
 
   func perSecond(_ count: Int) -> Int { Int(Double(count) / max(seconds, 0.001)) }
 
-  /// A bar with what matters, in one line: how far it is, how fast, and which of the properties that should hold sometimes has held least often.
+  /// A progress bar with the rates and the least covered situation.
   var bar: String {
     let width = 20
     let rarest = Sometimes.allCases.min { coverage[$0] < coverage[$1] }
@@ -44,7 +43,7 @@ struct SoakTotals {
   }
 }
 
-/// What the jobs of a soak share.
+/// The state that the threads of a soak share.
 final class SoakState: Sendable {
   private struct Shared {
     var totals: SoakTotals
@@ -65,7 +64,6 @@ final class SoakState: Sendable {
 
   private var seconds: Double { Double((ContinuousClock.now - start) / .milliseconds(1)) / 1000 }
 
-  /// The result so far.
   var totals: SoakTotals {
     let seconds = seconds
     return shared.withLock { shared in
@@ -74,7 +72,7 @@ final class SoakState: Sendable {
     }
   }
 
-  /// The next seed's position; nil when all are taken, when something failed, and when the time is over.
+  /// The position of the next seed. Nil when none is left, one has failed, or time is up.
   func takeNext() -> Int? {
     if let secondsMax, seconds >= secondsMax { return nil }
     return shared.withLock { shared in
@@ -84,7 +82,7 @@ final class SoakState: Sendable {
     }
   }
 
-  /// Adds a seed's result, and shows how it goes about once a second.
+  /// Adds a result, and prints progress about once a second.
   func note(_ result: SoakSeed) {
     let seconds = seconds
     let bar: String? = shared.withLock { shared in

@@ -12,7 +12,7 @@ extension ExpressibleByArgument where Self: RawRepresentable & CaseIterable, Raw
 
 extension Mutant {
   /// Throws if an option names an unknown mutant.
-  static func requireKnown(_ names: [String], behind option: String) throws {
+  static func requireKnown(_ names: [String], option: String) throws {
     for name in names where named(name) == nil {
       throw ValidationError("\(option) \(name): expected one of \(all.map(\.name).joined(separator: " "))")
     }

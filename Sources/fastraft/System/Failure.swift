@@ -1,6 +1,6 @@
-/// Why the program ends early: one line, and the exit status.
+/// An error that ends the program.
 struct Failure: Error, CustomStringConvertible {
-  /// The line, without the program's name.
+  /// One line, without the program's name.
   var message: String
   /// 1: an expectation or a safety property failed. 2: a file or the environment is unusable. 64: a bad argument.
   var status: Int32

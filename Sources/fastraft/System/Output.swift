@@ -2,50 +2,43 @@ import Platform
 import RaftSession
 import TerminalUI
 
-/// The program's plain output. Whatever leaves the program without a screen does it here, so that nothing in it can command a terminal.
+/// All output outside the screen. It neutralizes control characters, so that a user's text can't send commands to the terminal.
 enum Output {
-  /// The characters that words are written with: ASCII where that was asked for or the locale has no more.
+  /// ASCII if requested, or if the locale requires it.
   static let glyphs = hasASCIIOnly ? GlyphSet.ascii : .unicode
 
-  /// Writes a line to standard output.
-  ///
-  /// - Throws: ``Failure`` with status 2 when nothing more can be written there, as on a full disk.
+  /// Writes a line to standard output, and throws if that fails.
   static func line(_ text: String) throws { try write(text + "\n") }
 
-  /// Writes words to standard output.
-  ///
-  /// - Throws: ``Failure`` with status 2, as ``line(_:)`` does.
   static func write(_ text: String) throws { try send(glyphs.plain(text)) }
 
-  /// Writes what another program reads, in UTF-8 whatever the locale. A terminal obeys nothing of that either.
+  /// Writes output for another program, in UTF-8 regardless of the locale.
   ///
-  /// - Parameter isExact: Whether each character counts when it is read again. A file or a pipe then gets all of them.
-  /// - Throws: ``Failure`` with status 2, as ``line(_:)`` does.
+  /// - Parameter isExact: Whether a file or pipe gets control characters unchanged. A terminal never does.
   static func document(_ text: String, isExact: Bool = false) throws {
     try send(isExact && isatty(STDOUT_FILENO) == 0 ? text : PlainText.harmless(text, isDocument: true))
   }
 
   private static func send(_ text: String) throws {
     if !SystemFile.write(text, to: STDOUT_FILENO) {
-      throw Failure.unusable("standard output cannot be written to; expected a terminal, a pipe, or a file with room left")
+      throw Failure.unusable("cannot write to standard output; it may be closed, or the disk may be full")
     }
   }
 
-  /// Writes a line to standard error. Where that is impossible there is nobody left to tell.
+  /// Writes one line to standard error. Failures are ignored, since there is nowhere to report them.
   static func error(_ text: String) {
-    // What was wrong stands on one line, whatever a name in it holds.
+    // A file name may contain line breaks.
     let line = text.split(whereSeparator: \.isNewline).joined(separator: " ")
     _ = SystemFile.write(glyphs.plain(line) + "\n", to: STDERR_FILENO)
   }
 
-  /// `--ascii` holds for errors too, some of which are written before the arguments have been read.
+  /// Reads `--ascii` directly, because some errors are written before the arguments are parsed.
   private static var hasASCIIOnly: Bool {
     let options = CommandLine.arguments.prefix { $0 != "--" }
     return options.contains("--ascii") || !localeHasMore
   }
 
-  /// Whether the locale has more than ASCII. Where none is named at all, as in a container or a timer's job, what is written to a file or a pipe
-  /// stays what it is.
+  /// Whether the locale goes beyond ASCII. With no locale at all, as in a container or cron job, files and pipes still get Unicode.
   private static var localeHasMore: Bool {
     let environment = ProcessInfo.processInfo.environment
     let name = ["LC_ALL", "LC_CTYPE", "LANG"].lazy.compactMap { environment[$0] }.first { !$0.isEmpty }

@@ -2,13 +2,13 @@ import Platform
 import TextFormats
 import UserFiles
 
-/// Reads and writes text files, with errors that a person can act upon.
+/// Reads and writes the user's files. Every error is a ``Failure`` with status 2.
 enum TextFile {
   private static func environment(_ name: String) -> String? { ProcessInfo.processInfo.environment[name] }
 
-  /// The text of a file, or of a pipe.
+  /// Reads and decodes a file or a pipe.
   ///
-  /// - Throws: ``Failure`` with status 2 when there is none, when it is a directory, when it is not text, or when it has no end.
+  /// - Parameter expected: What the file should be, for errors.
   static func read(_ name: String, expected: String) throws -> String {
     let bytesMax: Int = InputLimits.fileBytes
     let path = UserPath.expanded(name, environment: environment)
@@ -30,56 +30,43 @@ enum TextFile {
   /// Whether there is a file, a directory or a device with this name.
   static func exists(_ name: String) -> Bool { SystemFile.isDirectory(UserPath.expanded(name, environment: environment)) != nil }
 
-  /// The file that a person names to have something written there.
-  ///
-  /// - Throws: ``Failure`` with status 2 for a name that no file can have.
+  /// Validates the name of an output file.
   static func output(_ name: String) throws -> OutputFile {
     do { return try OutputFile(named: name, environment: environment) } catch { throw failure(name, error) }
   }
 
-  /// Writes a new file whole or not at all; an existing one is left alone.
-  ///
-  /// - Throws: ``Failure`` with status 2.
+  /// Creates a file. Throws if it exists.
   static func writeNew(_ name: String, _ text: String) throws {
     let file = try output(name)
     do { try file.create(text) } catch { throw failure(name, error) }
   }
 
-  /// Writes a file in place of one that a person has agreed to lose.
-  ///
-  /// - Throws: ``Failure`` with status 2.
+  /// Replaces a file. The user must have agreed to that.
   static func replace(_ name: String, _ text: String) throws {
     let file = try output(name)
     do { try file.replace(with: text) } catch { throw failure(name, error) }
   }
 
-  /// Writes a file whole or not at all, over an existing one only if that is empty or a predecessor by what it says. Pipes and devices are
-  /// written to as they are.
-  ///
-  /// - Throws: ``Failure`` with status 2.
+  /// Creates a file, or replaces one that is empty or that `isPredecessor` recognizes as earlier output of the same kind.
   static func write(_ name: String, _ text: String, overAny isPredecessor: (String) -> Bool) throws {
     let file = try output(name)
     guard file.obstacle == .exists else { return try writeNew(name, text) }
-    // The beginning is enough, and may end within a character.
+    // The head may end inside a character, so it is decoded leniently.
     guard let head = SystemFile.bytes(of: file.path, countMax: 256),
       head.isEmpty || isPredecessor(String(decoding: head, as: UTF8.self))
     else { throw failure(name, .exists) }
     try replace(name, text)
   }
 
-  /// Says now, before a long search, what would keep its result from being written.
-  ///
-  /// - Throws: ``Failure`` with status 2.
+  /// Fails early if the result of a long search could not be written.
   static func checkNew(_ name: String?) throws {
     guard let name, let obstacle = try output(name).obstacle else { return }
     throw failure(name, obstacle)
   }
 
-  /// Writes what a long search has found: where there is a file of that name by now, beside it, under the next name that is free. A file that
-  /// says the same already is enough.
+  /// Writes a search result. If the name is taken by a file with other contents, a number is added to it.
   ///
-  /// - Returns: the name under which it is.
-  /// - Throws: ``Failure`` with status 2.
+  /// - Returns: The name that was used.
   static func writeFound(_ name: String, _ text: String) throws -> String {
     let (base, ending) = parts(of: name)
     for number in 1...999 {
@@ -93,7 +80,7 @@ enum TextFile {
     throw failure(name, .exists)
   }
 
-  /// `found.fastraft` as `found` and `.fastraft`.
+  /// Splits `found.fastraft` into `found` and `.fastraft`.
   private static func parts(of name: String) -> (base: Substring, ending: Substring) {
     let start = name.lastIndex(of: "/").map(name.index(after:)) ?? name.startIndex
     guard let dot = name[start...].lastIndex(of: "."), dot > start else { return (name[...], "") }
@@ -102,5 +89,18 @@ enum TextFile {
 
   private static func failure(_ name: String, _ error: OutputFileError) -> Failure {
     .unusable(error == .nameIsEmpty ? error.description : "\(name): \(error)")
+  }
+}
+
+enum TemporaryDirectory {
+  /// Creates a private directory, and removes it when `body` returns.
+  static func with<Result>(_ body: (String) throws -> Result) throws -> Result {
+    let parent = ProcessInfo.processInfo.environment["TMPDIR"] ?? "/tmp"
+    var pattern = Array("\(parent)/fastraft-XXXXXX".utf8CString)
+    guard let path = pattern.withUnsafeMutableBufferPointer({ mkdtemp($0.baseAddress!).map { String(cString: $0) } }) else {
+      throw Failure.unusable("\(parent): \(String(cString: strerror(errno))); expected a directory for temporary files")
+    }
+    defer { try? FileManager.default.removeItem(atPath: path) }
+    return try body(path)
   }
 }

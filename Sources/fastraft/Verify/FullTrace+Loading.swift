@@ -5,9 +5,7 @@ import RaftVerification
 import TextFormats
 
 extension FullTrace {
-  /// The trace in a file, or that of a scenario.
-  ///
-  /// - Throws: ``Failure`` with status 2, naming file, line and what was expected.
+  /// Loads a trace file, or runs a scenario and traces it.
   init(named name: String) throws {
     let text = try BuiltInScenario.named(name)?.text ?? TextFile.read(name, expected: "a trace or a scenario")
     if text.unicodeScalars.first(where: { !SourceText.isSpace($0) }) == "{" {
@@ -18,7 +16,7 @@ extension FullTrace {
         throw Failure.unusable("\(error)")
       }
       if case .failed(let failure) = runner.runToEnd() {
-        // Nothing behind that line has run, so a verdict would be about another scenario. A violation is what TLC is asked to explain.
+        // The rest of the scenario never ran, so a verdict would mislead. A violation is the exception: that is what TLC should explain.
         if runner.run.cluster.violations.isEmpty { throw Failure.failed(failure.description) }
       }
       do { try self.init(of: runner.run) } catch { throw Failure.unusable("\(name): \(error)") }
@@ -35,7 +33,7 @@ extension FullTrace {
     }
     if let position = values.count == 1 ? 1 : values.firstIndex(of: nil) {
       throw Failure.unusable(
-        "\(file):\(position + 1): expected an event in JSON, of names, natural numbers and truth values, with indexes up to \(TraceValue.indexMax)"
+        "\(file):\(position + 1): expected an event in JSON, made of names, natural numbers and booleans, with indexes up to \(TraceValue.indexMax)"
       )
     }
     self.init(lines: values.compactMap(\.self))

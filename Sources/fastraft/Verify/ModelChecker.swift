@@ -1,31 +1,28 @@
 import Platform
 import RaftVerification
 
-/// The model checker TLC, which holds traces against the specification.
+/// Runs TLC to validate traces against the specification.
 struct ModelChecker {
-  /// What TLC says of a trace.
   enum Verdict: Equatable {
     case accepted
-    /// The rules do not allow the event of a line, counted from 1. Behind the last line the properties of the whole trace are judged.
+    /// The specification doesn't allow the event on this line. A line past the end refers to a property of the whole trace.
     case refused(line: Int, rule: String)
-    /// A line lacks a field, or has a value of another kind.
+    /// A field is missing or has the wrong type.
     case unreadable(line: Int)
   }
 
   private let jar: String
 
-  /// - Throws: ``Failure`` where TLC or Java is missing.
+  /// - Throws: ``Failure`` if TLC or Java is missing.
   init() throws {
     jar = ProcessInfo.processInfo.environment["FASTRAFT_TLC"] ?? ".build/tla2tools.jar"
     guard SystemFile.isDirectory(jar) == false else {
-      throw Failure.unusable("\(jar): no such file; expected the model checker TLC, whose file tla2tools.jar FASTRAFT_TLC names")
+      throw Failure.unusable("\(jar): no such file; set FASTRAFT_TLC to the path of TLC's tla2tools.jar")
     }
     _ = try Subprogram.run("java", ["-version"])
   }
 
-  /// A verdict for each trace.
-  ///
-  /// - Throws: ``Failure`` where TLC does not come to one.
+  /// One verdict per trace.
   func verdicts(of traces: [FullTrace]) throws -> [Verdict] {
     if traces.isEmpty { return [] }
     let lines = try output(for: traces).split(separator: "\n")
@@ -34,9 +31,9 @@ struct ModelChecker {
       found[trace] = .unreadable(line: line)
     }
     if found.isEmpty {
-      throw Failure.unusable("TLC gives no verdict: \(lines.first { $0.contains("Error") } ?? lines.last ?? "it says nothing")")
+      throw Failure.unusable("TLC gives no verdict: \(lines.first { $0.contains("Error") } ?? lines.last ?? "no output")")
     }
-    // TLC ends at a line that it cannot evaluate, in the middle of the other traces.
+    // TLC aborts at a line that it can't evaluate, so the remaining traces need another run.
     var others = try verdicts(of: traces.indices.filter { found[$0 + 1] == nil }.map { traces[$0] })[...]
     return traces.indices.map { found[$0 + 1] ?? others.removeFirst() }
   }
@@ -61,7 +58,7 @@ struct ModelChecker {
     return (trace, .refused(line: number, rule: String(words[3])))
   }
 
-  /// A variable in the last of the states that TLC prints after an error.
+  /// The variable's value in the last state that TLC prints after an error.
   private static func lastValue(of variable: String, in lines: [Substring]) -> Int? {
     let start = "/\\ \(variable) = "
     return lines.last { $0.hasPrefix(start) }.flatMap { Int($0.dropFirst(start.count)) }

@@ -2,15 +2,15 @@ import ArgumentParser
 import RaftSimulation
 import RaftVerification
 
-/// `fastraft traces`: what nodes did, held against the specification.
+/// `fastraft traces`
 struct TracesCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "traces",
-    abstract: "Let the model checker TLC hold what nodes did against the specification in TLA+.",
+    abstract: "Validate traces against the TLA+ specification with the TLC model checker.",
     usage: "fastraft traces <file> ... | fastraft traces --seeds <count> [--classic] [--break <rule>]",
     discussion: """
       A file is a scenario, or a trace that fastraft run --trace-form full has written. TLC names the first event that the rules do not allow. \
-      It needs Java. The variable FASTRAFT_TLC names its file tla2tools.jar, unless that is in the directory .build.
+      It needs Java. Set FASTRAFT_TLC to the path of tla2tools.jar, unless it is in .build.
 
       Exit status: 0 all accepted; 1 one is refused; 2 a file is unusable, or TLC is missing; 64 a bad argument.
       """)
@@ -19,7 +19,7 @@ struct TracesCommand: ParsableCommand {
     help: ArgumentHelp("Traces, scenario files, or names of built-in scenarios.", valueName: "file"), completion: Completions.scenarios)
   var files: [String] = []
 
-  @Option(name: .long, help: ArgumentHelp("Check so many random schedules of fastraft soak.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("Check this many random schedules, as fastraft soak generates them.", valueName: "count"))
   var seeds = 0
 
   @Option(name: .long, help: ArgumentHelp("The first seed.", valueName: "number"))
@@ -34,11 +34,13 @@ struct TracesCommand: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("Switch a rule off in the random schedules.", valueName: "rule"))
   var `break`: String?
 
-  /// About so many lines are given to TLC at a time: it starts slowly, and holds all of them in memory.
+  /// TLC starts slowly but keeps every line in memory, so traces are batched.
   private static let batchLineCount = 30_000
 
   func validate() throws {
-    if seeds < 0 || files.isEmpty == (seeds == 0) { throw ValidationError("traces: expected files, or --seeds with a number from 1 on") }
+    if seeds < 0 || files.isEmpty == (seeds == 0) {
+      throw ValidationError("traces: expected files, or --seeds with a number of at least 1")
+    }
     if !(1...100_000).contains(events) { throw ValidationError("--events \(events): expected a number from 1 to 100000") }
     if seeds == 0 && (classic || `break` != nil) { throw ValidationError("traces: --classic and --break go with --seeds") }
     if let name = `break`, Mutant.named(name) == nil {

@@ -4,11 +4,11 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// `fastraft verify`: a share of every check that this machine can run.
+/// `fastraft verify`
 struct VerifyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "verify",
-    abstract: "Run a share of every check that this machine allows, and print what was shown and what was not.",
+    abstract: "Run a sample of every check that works on this machine, and summarize the results.",
     discussion: """
       The checks are etcd/raft's own test files, the scenarios, the lessons, random schedules, a search, and traces under the model checker \
       TLC. The search and TLC must also find a rule that is switched off.
@@ -25,57 +25,61 @@ struct VerifyCommand: ParsableCommand {
   var seeds = 100
 
   func validate() throws {
-    if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number from 1 on") }
+    if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number of at least 1") }
   }
 
   func run() throws {
-    var results: [Proof.Result] = []
+    var results: [VerifyCheck.Result] = []
     try TemporaryDirectory.with { directory in
-      let proofs = try [transcripts()] + stories + searches(writingTo: directory) + traces
-      let width = proofs.map(\.claim.count).max() ?? 0
-      for proof in proofs {
-        let (result, evidence) = try proof.attempt()
+      let checks = try [transcripts()] + stories + searches(writingTo: directory) + traces
+      let width = checks.map(\.claim.count).max() ?? 0
+      for check in checks {
+        let (result, evidence) = try check.attempt()
         results.append(result)
-        try Output.line("\(result.rawValue.padded(toColumns: 11))\(proof.claim.padded(toColumns: width + 2))\(evidence)")
+        try Output.line("\(result.rawValue.padded(toColumns: 11))\(check.claim.padded(toColumns: width + 2))\(evidence)")
       }
     }
-    let counts = [Proof.Result.shown, .notShown, .failed].map { kind in "\(results.count { $0 == kind }) \(kind.rawValue.lowercased())" }
-    try Output.line(counts.joined(separator: ", ") + ". Nothing is shown beyond these seeds and bounds. fastraft chaos tries real nodes.")
+    let counts = [VerifyCheck.Result.shown, .notShown, .failed].map { kind in
+      "\(results.count { $0 == kind }) \(kind.rawValue.lowercased())"
+    }
+    try Output.line(counts.joined(separator: ", ") + ". The results cover only these seeds and bounds. fastraft chaos tests real nodes.")
     if results.contains(.failed) { throw ExitCode(1) }
   }
 
-  private func transcripts() throws -> Proof {
+  private func transcripts() throws -> VerifyCheck {
     let claim = "etcd/raft's outputs, byte for byte"
-    guard let etcd else { return Proof(claim: claim, arguments: [], obstacle: "--etcd names the directory with its test files") }
+    guard let etcd else { return VerifyCheck(claim: claim, arguments: [], obstacle: "pass the directory of its test files with --etcd") }
     let paths = ((try? FileManager.default.subpathsOfDirectory(atPath: etcd)) ?? []).filter { $0.hasSuffix(".txt") }.map { "\(etcd)/\($0)" }
     let files = paths.sorted().filter {
       (try? TextFile.read($0, expected: ""))?.split(whereSeparator: \.isNewline).contains("----") == true
     }
-    if files.isEmpty { throw Failure.unusable("\(etcd): no test file is there; expected a directory with etcd/raft's files *.txt") }
-    return Proof(claim: claim, arguments: ["transcript"] + files)
+    if files.isEmpty { throw Failure.unusable("\(etcd): no test files found; expected a directory with etcd/raft's files *.txt") }
+    return VerifyCheck(claim: claim, arguments: ["transcript"] + files)
   }
 
-  private var stories: [Proof] {
+  private var stories: [VerifyCheck] {
     [
-      Proof(claim: "scenarios do what they expect", arguments: ["run", "--quiet"] + BuiltInScenario.all.map(\.name)) {
+      VerifyCheck(claim: "scenarios meet their expectations", arguments: ["run", "--quiet"] + BuiltInScenario.all.map(\.name)) {
         counted($0.count, "scenario")
       },
-      Proof(claim: "lessons say what is so", arguments: ["lesson", "--check"]) { counted($0.count, "lesson") },
+      VerifyCheck(claim: "the claims in lessons hold", arguments: ["lesson", "--check"]) { counted($0.count, "lesson") },
     ]
   }
 
-  private func searches(writingTo directory: String) -> [Proof] {
+  private func searches(writingTo directory: String) -> [VerifyCheck] {
     let explore = ["explore", "--quiet", "--nodes", "3", "--user-indexes", "2", "--terms", "2"]
     return ["fast", "classic"].map { track in
-      Proof(
+      VerifyCheck(
         claim: "random schedules are safe, \(track)",
         arguments: ["soak", "--quiet", "--\(track)", "--seeds", "\(seeds)", "--output", directory]
       ) {
         String($0.first?.split(separator: " in ").first ?? "")
       }
     } + [
-      Proof(claim: "all small schedules are safe", arguments: explore + ["--output", "\(directory)/found"]) { String($0.first ?? "") },
-      Proof(
+      VerifyCheck(claim: "all small schedules are safe", arguments: explore + ["--output", "\(directory)/found"]) {
+        String($0.first ?? "")
+      },
+      VerifyCheck(
         claim: "the search finds a planted fault",
         arguments: explore + ["--break", "classicQuorumCommitsFast", "--output", "\(directory)/planted"], status: 1
       ) {
@@ -85,14 +89,14 @@ struct VerifyCommand: ParsableCommand {
     ]
   }
 
-  private var traces: [Proof] {
+  private var traces: [VerifyCheck] {
     var obstacle: String?
     do { _ = try ModelChecker() } catch { obstacle = (error as? Failure)?.message }
     let random = ["traces", "--seeds", "\(max(seeds / 10, 1))"]
     return [
-      Proof(claim: "traces keep the specification, fast", arguments: random, obstacle: obstacle),
-      Proof(claim: "traces keep the specification, classic", arguments: random + ["--classic"], obstacle: obstacle),
-      Proof(claim: "TLC finds a planted fault", arguments: ["traces", "break-m2"], status: 1, obstacle: obstacle) {
+      VerifyCheck(claim: "traces match the specification, fast", arguments: random, obstacle: obstacle),
+      VerifyCheck(claim: "traces match the specification, classic", arguments: random + ["--classic"], obstacle: obstacle),
+      VerifyCheck(claim: "TLC finds a planted fault", arguments: ["traces", "break-m2"], status: 1, obstacle: obstacle) {
         String($0.first ?? "")
       },
     ]

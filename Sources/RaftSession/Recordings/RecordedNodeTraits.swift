@@ -2,11 +2,11 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// What has to fit where recorded nodes are shown together.
-struct RecordedKind: Sendable {
+/// The properties of a recorded node that determine whether it can be shown with others.
+struct RecordedNodeTraits: Sendable {
   private let config: Config
   private let hashesPayloads: Bool
-  /// The node, and those that it knows as members.
+  /// The node and the members that it knows.
   private let nodes: [NodeID]
 
   init(_ heading: Heading) {
@@ -15,23 +15,23 @@ struct RecordedKind: Sendable {
     nodes = [config.id] + members.voters + members.learners + members.votersOutgoing
   }
 
-  /// Settings by which the simulation goes on as the real nodes would.
+  /// Settings under which the simulation continues as the real nodes would.
   ///
-  /// - Throws: ``RecordedSession/Problem`` for nodes that the screen has no place for, or cannot show together.
-  static func settings(for kinds: [RecordedKind]) throws(RecordedSession.Problem) -> ClusterSettings {
+  /// - Throws: If the screen can't show these nodes together.
+  static func settings(for kinds: [RecordedNodeTraits]) throws(RecordedSession.Problem) -> ClusterSettings {
     let nodes = Set(kinds.flatMap(\.nodes)).sorted()
     let countMax = NodeID(ClusterSettings.nodeCountMax)
     if let other = nodes.last(where: { $0 == 0 || $0 > countMax }) {
       throw .init(
-        description: "node \(other) has no place on the screen, which shows nodes 1 to \(countMax); fastraft open --check takes any")
+        description: "node \(other) cannot be shown: the screen supports nodes 1 to \(countMax); fastraft open --check accepts any")
     }
     if Set(kinds.map(\.config.asyncStorageWrites)).count > 1 {
       throw .init(
-        description: "some nodes write asynchronously and others do not; the screen shows either; fastraft open --check takes both")
+        description: "some nodes write asynchronously and others do not; the screen cannot mix them, but fastraft open --check can")
     }
     if Set(kinds.map(\.hashesPayloads)).count > 1 {
       throw .init(
-        description: "some recordings hold payloads and others do not; the screen shows either; fastraft open --check takes both")
+        description: "some recordings hold payloads and others do not; the screen cannot mix them, but fastraft open --check can")
     }
     return kinds[0].settings(nodeCount: Int(nodes.last ?? 1))
   }

@@ -1,8 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// `add|remove|learner NODE … [auto|implicit|explicit]`: several changes of the membership at once. A node without a word before it has the same in store as
-/// the one before.
+/// `add|remove|learner NODE … [auto|implicit|explicit]`. A node without a keyword gets the same change as the one before it.
 package struct JointChangeParameter: InputParameter {
   package var usage: String { "add|remove|learner NODE … [auto|implicit|explicit]" }
   package var words: [WordKind] { [.words(MemberChange.Kind.allCases.map(\.rawValue)), .node] }
@@ -58,7 +57,7 @@ extension Parameter where Self == JointChangeParameter {
 }
 
 extension MemberChange.Kind {
-  /// What stands for it in a journal, alone or within a joint change.
+  /// The opcode in a journal, also used inside a joint change.
   var journalCode: UInt8 {
     switch self {
     case .add: 25
@@ -67,12 +66,35 @@ extension MemberChange.Kind {
     }
   }
 
-  /// The same where a certain node is asked.
-  var journalCodeAsked: UInt8 {
+  /// The opcode when the request goes to a specific node.
+  var journalCodeWithRecipient: UInt8 {
     switch self {
     case .add: 42
     case .remove: 43
     case .learner: 44
     }
   }
+}
+
+/// The node of a membership change, by number. It need not exist yet.
+package struct MemberParameter: InputParameter {
+  fileprivate let kind: MemberChange.Kind
+
+  package var usage: String { "NODE" }
+  package var words: [WordKind] { [.node] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> NodeID { try reader.nodeID() }
+  package func text(_ written: NodeID) -> String { "\(written)" }
+
+  package func meanings(of written: NodeID, in run: Run) throws(CommandFailure) -> [NodeID] {
+    try run.requireMembers([MemberChange(kind: kind, node: written)])
+    return [written]
+  }
+
+  package func encode(_ held: NodeID, to record: inout InputRecord) { record.writer.write(number: held.value) }
+  package func decode(_ record: inout InputReader) -> NodeID? { record.readNode() }
+}
+
+extension Parameter where Self == MemberParameter {
+  static func member(_ kind: MemberChange.Kind) -> MemberParameter { MemberParameter(kind: kind) }
 }

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// What nodes are told to do, and how time goes on.
+/// Leadership and time.
 extension Command {
   static let orders: [any Verb] = [campaign, transfer, forgetLeader, tick, step, play, settle, fast]
 
@@ -10,7 +10,7 @@ extension Command {
   ) { if case .campaign(let node) = $0 { node } else { nil } }
 
   package static let transfer = InputVerb(
-    "transfer", .node(.successor), .asked("from"), help: "the leader, or an older one that is named, hands its leadership over to the node",
+    "transfer", .node(.successor), .recipient("from"), help: "transfers leadership to the node, from the current leader or the one named",
     codes: 19, 41,
     input: { node, leader in leader.map { Input.transferFrom($0, to: node) } ?? Input.transfer(to: node) },
     held: { input in
@@ -22,23 +22,23 @@ extension Command {
     })
 
   package static let forgetLeader = InputVerb(
-    "forget-leader", .node, help: "the node forgets who leads", codes: 20, input: Input.forgetLeader
+    "forget-leader", .node, help: "the node forgets its leader", codes: 20, input: Input.forgetLeader
   ) { if case .forgetLeader(let node) = $0 { node } else { nil } }
 
   package static let tick = InputVerb(
-    "tick", .count, .atNode, help: "all clocks tick, or one node's", codes: 12, happensByItself: true, input: { .tick($1) },
+    "tick", .count, .atNode, help: "advances every clock, or one node's, by a tick", codes: 12, happensByItself: true, input: { .tick($1) },
     held: { if case .tick(let node) = $0 { ((), node) } else { nil } })
 
   package static let step = RunVerb(
     "step", .count, .atNode,
-    help: "the oldest deliverable message arrives, at any node or at the one that is named. If there is none, the clocks tick",
+    help: "delivers the oldest message, overall or to one node. If there is none, the clocks tick",
     course: { (run: inout Run, count: Int, node: NodeSelector?) throws(CommandFailure) in
       try run.step(count, at: node)
       return nil
     })
 
   package static let play = RunVerb(
-    "play", .count, .until, help: "the next thing that is due happens, a number of times, or until a claim holds",
+    "play", .count, .until, help: "runs events in order of simulated time, for a count or until a claim holds",
     course: { (run: inout Run, count: Int, claim: Expectation?) throws(CommandFailure) in
       guard let claim else {
         for _ in 0..<count { run.playForward() }
@@ -48,10 +48,32 @@ extension Command {
     })
 
   package static let settle = RunVerb(
-    "settle", help: "delivers and ticks until all is quiet",
+    "settle", help: "delivers messages and ticks until the cluster is idle",
     course: { (run: inout Run) throws(CommandFailure) in try run.settle() })
 
   package static let fast = InputVerb(
-    "fast", .onOff, help: "new proposals may go fast, or go the classic way", codes: 21, 22, isForOneRun: true, input: Input.fastProposals
+    "fast", .onOff, help: "turns the fast track on or off for new proposals", codes: 21, 22, isForOneRun: true, input: Input.fastProposals
   ) { if case .fastProposals(let isOn) = $0 { isOn } else { nil } }
+}
+
+extension Command {
+  static let claims: [any Verb] = [expect]
+
+  package static let expect = RunVerb(
+    "expect", .claim, help: "fails unless the claim holds now",
+    course: { (run: inout Run, claim: Expectation) throws(CommandFailure) in
+      switch run.check(claim) {
+      case .holds(let seen): return seen
+      case .fails(let seen): throw CommandFailure(.expectation, "expected \(claim), but \(seen)")
+      }
+    })
+}
+
+extension Command {
+  static let recordings: [any Verb] = [recorded]
+
+  package static let recorded = InputVerb(
+    "recorded", .step, help: "replays an event of a real node. Only saved recordings contain it", codes: 57,
+    isForOneRun: true, happensByItself: true, input: Input.recorded
+  ) { if case .recorded(let step) = $0 { step } else { nil } }
 }

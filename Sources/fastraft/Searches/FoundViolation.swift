@@ -5,21 +5,21 @@ import RaftSession
 import TerminalUI
 import UserFiles
 
-/// A counterexample as a run, at the event that breaks a property.
-struct Find {
+/// A counterexample as a run, with the cursor at the violation.
+struct FoundViolation {
   let run: Run
-  /// The scenario that leads there.
+  /// The scenario that reproduces it.
   let text: String
 
-  /// Writes it where that was asked for, and says which rule it rests on and what would have kept the property.
-  func tell(output: String?, isSilent: Bool = false) throws {
+  /// Saves the scenario if requested, and explains the violation.
+  func report(output: String?, isSilent: Bool = false) throws {
     let path = try output.map { try TextFile.writeFound($0, text) }
     if isSilent { return }
     if let why = run.explainViolation() { try Output.line(why.paragraph) }
     if let path { try Output.line("written to \(path); see it with: fastraft \(path)") }
   }
 
-  /// Opens the screen with the same reason in front.
+  /// Opens the screen with the explanation showing.
   func open() throws {
     let setting = try ScreenSetting(LookOptions.parse([]))
     var model = ClusterScreen(run: run, title: "a counterexample", setting: setting)

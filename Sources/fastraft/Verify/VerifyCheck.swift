@@ -1,24 +1,22 @@
-/// Something that a command of this program shows.
-struct Proof {
-  /// What has come of it.
+/// One check of `fastraft verify`, which runs a subcommand.
+struct VerifyCheck {
   enum Result: String {
     case shown
     case failed = "FAILED"
     case notShown = "not shown"
   }
 
-  /// What is claimed.
   var claim: String
-  /// The command, behind the program's name.
+  /// Without the program's name.
   var arguments: [String]
-  /// The status with which it has to end. A search shows that it can find something by ending with 1.
+  /// The expected exit status. It is 1 for a check that must find a planted bug.
   var status: Int32 = 0
-  /// What is missing on this machine.
+  /// Why the check can't run on this machine.
   var obstacle: String?
-  /// What the command's lines come to.
+  /// Summarizes the command's output.
   var evidence: ([Substring]) -> String = { String($0.last ?? "") }
 
-  /// Runs the command in a process of its own, so that a trap is a result too.
+  /// Runs the command in a child process, so that a trap is reported as a failure.
   func attempt() throws -> (result: Result, evidence: String) {
     if let obstacle { return (.notShown, obstacle) }
     let ending = try Subprogram.run(CommandLine.arguments[0], arguments)

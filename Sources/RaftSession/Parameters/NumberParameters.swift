@@ -1,0 +1,115 @@
+import Raft
+import RaftSimulation
+import TextFormats
+
+/// `[COUNT]`, 1 by default. It repeats the input, and is not stored in it.
+package struct CountParameter: InputParameter {
+  /// Keeps a typo from running for hours.
+  static let countMax: Int = InputLimits.count
+
+  package var usage: String { "[COUNT]" }
+  package var words: [WordKind] { [.count] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Int {
+    if reader.isAtEnd || ["", "on", OptionalNodeParameter.word, UntilParameter.word].contains(reader.keyword) { return 1 }
+    return try reader.number("a count (1 to \(Self.countMax))", in: 1...Self.countMax, units: ["times", "ticks", "steps", "events", "x"])
+  }
+
+  package func text(_ written: Int) -> String { written == 1 ? "" : "\(written)" }
+
+  package func meanings(of written: Int, in run: Run) throws(CommandFailure) -> [Void] { Array(repeating: (), count: written) }
+  package func words(for held: Void, lastingIn run: Run?) -> Int { 1 }
+  package func encode(_ held: Void, to record: inout InputRecord) {}
+  package func decode(_ record: inout InputReader) -> Void? { () }
+}
+
+extension Parameter where Self == CountParameter {
+  static var count: CountParameter { CountParameter() }
+}
+
+/// `by MILLISECONDS`, stored in microseconds.
+package struct DelayParameter: InputParameter {
+  /// One day, which keeps simulated time from overflowing.
+  private static let microsecondsMax: UInt64 = 86_400_000_000
+
+  package var usage: String { "by MILLISECONDS" }
+  package var words: [WordKind] { [.words(["by"]), .count] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> UInt64 {
+    guard reader.take("by") else { throw reader.unexpected("by and a number of milliseconds") }
+    let countMax = CountParameter.countMax
+    return try reader.duration("milliseconds (1 to \(countMax))", unit: 1000, in: 1...UInt64(countMax)) * 1000
+  }
+
+  package func text(_ written: UInt64) -> String { "by \(written / 1000)" }
+  package func encode(_ held: UInt64, to record: inout InputRecord) { record.writer.write(number: held) }
+
+  package func decode(_ record: inout InputReader) -> UInt64? {
+    record.reader.readNumber().flatMap { $0 <= Self.microsecondsMax ? $0 : nil }
+  }
+}
+
+extension Parameter where Self == DelayParameter {
+  static var delay: DelayParameter { DelayParameter() }
+}
+
+/// `MILLISECONDS`, stored in microseconds.
+package struct MillisecondsParameter: InputParameter {
+  private static let millisecondsMax = 60_000
+
+  package var usage: String { "MILLISECONDS" }
+  package var words: [WordKind] { [.count] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> UInt64 {
+    try reader.duration("milliseconds (0 to \(Self.millisecondsMax))", unit: 1000, in: 0...UInt64(Self.millisecondsMax)) * 1000
+  }
+
+  package func text(_ written: UInt64) -> String { "\(written / 1000)" }
+  package func encode(_ held: UInt64, to record: inout InputRecord) { record.writer.write(number: held) }
+
+  package func decode(_ record: inout InputReader) -> UInt64? {
+    record.reader.readNumber().flatMap { $0 <= UInt64(Self.millisecondsMax) * 1000 ? $0 : nil }
+  }
+}
+
+extension Parameter where Self == MillisecondsParameter {
+  static var milliseconds: MillisecondsParameter { MillisecondsParameter() }
+}
+
+/// `PERCENT`, with or without the percent sign.
+package struct PercentParameter: InputParameter {
+  fileprivate let percentMax: Int
+
+  package var usage: String { "PERCENT" }
+  package var words: [WordKind] { [.count] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Int {
+    try reader.number("a percentage (0 to \(percentMax))", in: 0...percentMax, units: ["%", "percent"])
+  }
+
+  package func text(_ written: Int) -> String { "\(written)" }
+  package func encode(_ held: Int, to record: inout InputRecord) { record.writer.write(number: UInt64(held)) }
+
+  package func decode(_ record: inout InputReader) -> Int? {
+    record.reader.readNumber().flatMap { $0 <= UInt64(percentMax) ? Int($0) : nil }
+  }
+}
+
+extension Parameter where Self == PercentParameter {
+  static func percent(_ percentMax: Int) -> PercentParameter { PercentParameter(percentMax: percentMax) }
+}
+
+/// `[to INDEX]`. Without it, as far as possible.
+package struct OptionalIndexParameter: InputParameter {
+  package var usage: String { "[to INDEX]" }
+  package var words: [WordKind] { [.words(["to"]), .index] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> LogIndex? { reader.take("to") ? try reader.index() : nil }
+  package func text(_ written: LogIndex?) -> String { written.map { "to \($0)" } ?? "" }
+  package func encode(_ held: LogIndex?, to record: inout InputRecord) { record.writer.write(number: held ?? 0) }
+  package func decode(_ record: inout InputReader) -> LogIndex?? { record.reader.readNumber().map { $0 == 0 ? nil : $0 } }
+}
+
+extension Parameter where Self == OptionalIndexParameter {
+  static var toIndex: OptionalIndexParameter { OptionalIndexParameter() }
+}
