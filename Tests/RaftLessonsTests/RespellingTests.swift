@@ -127,7 +127,7 @@ private struct Respeller {
 
   /// Each of these merges with a neighbouring delimiter into one `Character`, or is otherwise easy to mishandle.
   private static let awkward = [
-    "\u{301}", "\u{1F3FD}", "\u{E33}", "\u{200D}", "\u{FE0F}", "\u{600}", "\u{110BD}", "\u{1}", "\u{1B}", "\u{7F}", "\u{FFFF}", "\u{FDD0}",
+    "\u{301}", "\u{1F3FD}", "\u{E33}", "\u{200D}", "\u{FE0F}", "\u{600}", "\u{110BD}", "\u{1}", "\u{1B}", "\u{7F}", "\u{FFFF}", "\u{FFFE}",
     "e\u{301}", "é",
   ]
 

@@ -59,7 +59,7 @@ import Testing
   @Test("A doubtful value keeps its meaning and gets a warning", arguments: ["'x'", "`x`", "“x", "x,", "x\u{200B}", "x₁"])
   func doubtful(value: String) throws {
     let scenario = try Scenario.parse("settle\npropose 2 \(value)", file: "f")
-    #expect(scenario.steps.last?.command == .propose(.id(2), value) && scenario.warnings.map(\.line) == [2])
+    #expect(scenario.steps.last?.command == .propose(.id(NodeID(2)), value) && scenario.warnings.map(\.line) == [2])
     #expect(try Scenario.parse(scenario.text, file: "f").warnings == [])
   }
 
