@@ -47,7 +47,7 @@ struct BadArgumentTests {
           + "[--theme <name|path>] [--color <when>] [--mouse]"
       ),
       (["transcript"], "transcript: expected at least one file"),
-      (["transcript", "x", "--theme", "dark"], "transcript: display options need --open"),
+      (["transcript", "x", "--theme", "dark"], "transcript: display options are only accepted with --open"),
       (["config", "x"], "unexpected argument 'x'; usage: fastraft config"),
       (["run"], "run: expected a scenario file, the name of a built-in scenario, or --list"),
       (["run", "--bogus"], "unknown option '--bogus'; usage: fastraft run [<file> ...] [--list] [--quiet] [--trace <path>]"),

@@ -30,20 +30,19 @@ struct BadFileTests {
   @Test("a binary file as a scenario")
   func binary() throws {
     try files.write([0x7F, 0x45, 0x4C, 0x46, 2, 1, 1, 0, 0, 0xFF, 0xFE], to: "program")
-    try check("program", "program: is not text in UTF-8; \(expected)")
-    try check(Fastraft.path, "\(Fastraft.path): is not text in UTF-8; \(expected)")
+    try check("program", "program: not a text file; \(expected)")
+    try check(Fastraft.path, "\(Fastraft.path): not a text file; \(expected)")
   }
 
   @Test("a file without an end as a scenario")
-  func endless() throws { try check("/dev/zero", "/dev/zero: is not text in UTF-8; \(expected)") }
+  func endless() throws { try check("/dev/zero", "/dev/zero: not a text file; \(expected)") }
 
   @Test("a wrong command on line 7")
   func command() throws {
     try files.write("# Seven lines\ncluster nodes=3\n\n# elect\ncampaign 1\nsettle\nprupose 2 x\nsettle\n", to: "seven.fastraft")
     for arguments in [["seven.fastraft"], ["--plain", "seven.fastraft"], ["run", "seven.fastraft"]] {
       let result = try Fastraft.run(arguments, in: files.directory)
-      // The list of commands grows with the language.
-      #expect(result.errors.hasPrefix("fastraft: seven.fastraft:7: unknown command \"prupose\"; expected propose, put, read, contend, "))
+      #expect(result.errors.hasPrefix("fastraft: seven.fastraft:7: unknown command \"prupose\"; did you mean \"propose\"?"))
       #expect(result.errors.split(separator: "\n", omittingEmptySubsequences: false).count == 2)
       #expect(result.output == "")
       #expect(result.status == 2)
@@ -68,8 +67,8 @@ struct BadFileTests {
     for arguments in [["--theme", "nope"], ["--plain", "--theme", "nope"]] {
       let result = try Fastraft.run(arguments, environment: ["XDG_CONFIG_HOME": "/nowhere"])
       #expect(
-        result.errors == "fastraft: the theme 'nope' is unknown; built in are colorblind, dark, high-contrast, light, mono; "
-          + "your own are in /nowhere/fastraft/themes, where there is none\n")
+        result.errors == "fastraft: unknown theme \"nope\"; expected one of colorblind, dark, high-contrast, light, mono, "
+          + "or a file in /nowhere/fastraft/themes\n")
       #expect(result.output == "")
       #expect(result.status == 2)
     }
@@ -78,12 +77,12 @@ struct BadFileTests {
   @Test(
     "a theme that cannot be used",
     arguments: [
-      ("inherits = \"drak\"\n", ":1: inherits is \"drak\", expected is one of colorblind, dark, high-contrast, light, mono"),
+      ("inherits = \"drak\"\n", ":1: inherits is \"drak\"; did you mean \"dark\"?"),
       (
         "[colors]\n\nself = 7\n",
-        ":3: colors.self is an integer, expected is \"#RRGGBB\", \"default\" or a table with true, indexed and ansi"
+        ":3: colors.self is an integer; expected \"#RRGGBB\", \"default\" or a table with true, indexed and ansi"
       ),
-      ("name = \"x\u{0}\"", ": the file is not text in UTF-8; expected is a theme in TOML"),
+      ("name = \"x\u{0}\"", ": not a text file; expected a theme in TOML"),
     ])
   func malformedTheme(text: String, problem: String) throws {
     try files.write(text, to: "mine.toml")

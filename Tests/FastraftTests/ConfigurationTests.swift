@@ -37,7 +37,7 @@ struct ConfigurationTests {
   @Test(
     "what is wrong in it gets one line",
     arguments: [
-      ("nodes = 99\n", ":1: "), ("\ncolor = \"purple\"\n", ":2: "), ("theme = \"nope\"\n", "the theme 'nope' is unknown; "),
+      ("nodes = 99\n", ":1: "), ("\ncolor = \"purple\"\n", ":2: "), ("theme = \"nope\"\n", "unknown theme \"nope\"; "),
       ("fish = 1\n", ":1: "),
     ])
   func problems(text: String, problem: String) throws {

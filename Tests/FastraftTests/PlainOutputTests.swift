@@ -74,10 +74,10 @@ struct PlainOutputTests {
       ["onward", "break-m20", "--output"],
     ] {
       let result = try Fastraft.run(arguments + ["~/keep"], input: classic, environment: home)
-      #expect(result.status == 2 && result.errors.contains("exists already"), "\(arguments): \(result.errors)")
+      #expect(result.status == 2 && result.errors.contains("already exists"), "\(arguments): \(result.errors)")
       #expect(try String(contentsOf: files.file("keep"), encoding: .utf8) == "mine")
       let unnamed = try Fastraft.run(arguments + [""], input: classic, environment: home)
-      #expect(unnamed.status == 2 && unnamed.errors.contains("the file has no name"), "\(arguments): \(unnamed.errors)")
+      #expect(unnamed.status == 2 && unnamed.errors.contains("the file name is empty"), "\(arguments): \(unnamed.errors)")
     }
   }
 }

@@ -27,7 +27,7 @@ struct PlainTests {
     let result = try Fastraft.run(["--plain"], input: "heal\nfly 3\nexpect leader 4\ncrash 2\nquit\ncrash 3\n")
     let lines = result.errors.split(separator: "\n")
     #expect(lines.count == 2)
-    #expect(lines.first?.hasPrefix("fastraft: standard input:2: unknown command \"fly\"; expected propose, ") == true)
+    #expect(lines.first?.hasPrefix("fastraft: standard input:2: unknown command \"fly\"; expected a command") == true)
     #expect(lines.last == "fastraft: standard input:3: expected leader 4, but S1 leads")
     #expect(result.output.contains("S2 CRASHES") && !result.output.contains("S3 CRASHES"))
     #expect(result.status == 1)

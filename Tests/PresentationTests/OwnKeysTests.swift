@@ -84,7 +84,7 @@ import Testing
   func conflicts() throws {
     var map = KeyMap.standard
     try map.rebind("heal", to: ["e"])
-    try map.rebind("export", to: [])
+    try map.rebind("deliver-link", to: ["e"])
     #expect { try map.checked() } throws: { error in
       "\(error)" == "the key e does two things in the link matrix: heal and deliver-link"
     }

@@ -74,8 +74,8 @@ import Testing
     var settings = ClusterSettings(nodeCount: 3)
     settings.hasSlowDisks = true
     run = Run(settings: settings)
-    #expect(reason("apply 2 on") == "the application of S2 is not held")
+    #expect(reason("apply 2 on") == "the application of S2 is not paused")
     #expect(reason("apply 2 off") == "")
-    #expect(reason("apply 2 off") == "the application of S2 is held already")
+    #expect(reason("apply 2 off") == "the application of S2 is already paused")
   }
 }

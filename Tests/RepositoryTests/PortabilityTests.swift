@@ -17,7 +17,7 @@ struct PortabilityTests {
     "Sources/RaftStorage/LogFile.swift": "the C library",
     "Sources/RaftStorage/SystemError.swift": "the C library",
     "Sources/UserFiles/Writing/SessionFiles.swift": "the name of a file's time",
-    "Sources/fastraft/Attach/NeighbourProgram.swift": "how a process is started",
+    "Sources/fastraft/System/Subprogram.swift": "how a process is started",
     "Sources/fastraft/Attach/StreamSocket.swift": "how sockets are named, and how a lost connection raises no signal",
     "Tests/FastraftTests/Command.swift": "how a process is started",
     "Tests/PresentationTests/Export/PictureExportTests.swift": "where the XML parser is",

@@ -25,7 +25,7 @@ struct ThemeLibraryTests {
       let error = #expect(throws: UserFileError.self) { try library.theme(named: "your") }
       #expect(
         error?.description
-          == "the theme 'your' is unknown; built in are colorblind, dark, high-contrast, light, mono; your own are in \(directory): dark, mine"
+          == "unknown theme \"your\"; expected one of colorblind, dark, high-contrast, light, mine, mono, or a file in \(directory)"
       )
     }
   }

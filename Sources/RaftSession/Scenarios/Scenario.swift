@@ -57,8 +57,11 @@ extension Scenario {
 
   /// The scenario as a file. Parsing it gives the same settings and commands.
   public var text: String {
-    // A title can come from a file name, and a line break in it would start a command.
-    let comment: [String] = title.isEmpty ? [] : ["# " + SourceText.lines(of: title).joined(separator: " ")]
+    // A line break in the title would start a command, and a NUL would make the file unreadable.
+    let scalars: [Unicode.Scalar] = title.unicodeScalars.map {
+      "\0\n\r".unicodeScalars.contains($0) || SourceText.isRareLineBreak($0) ? " " : $0
+    }
+    let comment: [String] = title.isEmpty ? [] : ["# " + String(String.UnicodeScalarView(scalars))]
     return (comment + [ScenarioSettings.text(of: settings)] + steps.map { "\($0.command)" }).joined(separator: "\n") + "\n"
   }
 }

@@ -139,8 +139,8 @@ public enum ShareTokenError: Error, Hashable, Sendable, CustomStringConvertible 
     switch self {
     case .tooLarge(let count):
       "the run is too long for a token: \(count) characters, at most \(ShareToken.characterCountMax); save it as a file instead (:save FILE)"
-    case .notAToken: "no share token found; a token starts with fastraft1."
-    case .damaged: "the share token is incomplete or damaged; copy all of it"
+    case .notAToken: "no share token found; expected text that contains fastraft1."
+    case .damaged: "the share token is incomplete or damaged; expected the whole token"
     case .otherFormat: "the share token has an unknown format; this build reads tokens that start with fastraft1."
     }
   }

@@ -25,7 +25,7 @@ struct Transcript: ParsableCommand {
   @OptionGroup var look: LookOptions
 
   func run() throws {
-    if look.isGiven && !open { throw ValidationError("transcript: display options need --open") }
+    if look.isGiven && !open { throw ValidationError("transcript: display options are only accepted with --open") }
     if files.isEmpty { throw ValidationError("transcript: expected at least one file") }
     if open && (files.count != 1 || rewrite) { throw ValidationError("--open: expected exactly one file, without --rewrite") }
     if open {

@@ -20,7 +20,9 @@ enum TextFile {
       throw Failure.unusable("\(name): cannot be read; expected \(expected)")
     }
     if bytes.count > bytesMax {
-      throw Failure.unusable("\(name): is larger than \(bytesMax >> 20) MiB; expected \(expected)")
+      // Not even UTF-16 has three zero bytes in a row.
+      let problem: String = bytes.prefix(1024).contains([0, 0, 0]) ? "not a text file" : "is larger than \(bytesMax >> 20) MiB"
+      throw Failure.unusable("\(name): \(problem); expected \(expected)")
     }
     do throws(SourceText.DecodingError) { return try SourceText.decode(bytes) } catch {
       throw Failure.unusable(error.line.map { "\(name):\($0): \(error.problem)" } ?? "\(name): \(error.problem); expected \(expected)")
