@@ -37,7 +37,7 @@ struct ExploreFromTests {
     let result = try Fastraft.run(["explore", "--from", start, "--output", found] + Self.bounds)
     #expect(result.errors == "")
     #expect(result.status == 1)
-    let head = "from the end of \(start), behind 10 macro steps\nnodes 4, user indexes ≤ 3, log ≤ 4,"
+    let head = "from the end of \(start), after 10 macro steps\nnodes 4, user indexes ≤ 3, log ≤ 4,"
     #expect(result.output.hasPrefix(head), "\(result.output)")
     #expect(result.output.contains("\nVIOLATION after 16 steps: leader-completeness: "), "\(result.output)")
     let text = try String(contentsOf: files.file("found.fastraft"), encoding: .utf8)
@@ -111,7 +111,7 @@ struct ExploreFromTests {
   @Test("a rule that shows itself by what searches have none of is refused, with the scenario that shows it")
   func beyondSearch() throws {
     let result = try Fastraft.run(["explore", "--break", "M23"])
-    #expect(result.errors.contains("--break M23: it shows itself by reads, which this search has none of"), "\(result.errors)")
+    #expect(result.errors.contains("--break M23: it needs reads, which this search does not include"), "\(result.errors)")
     #expect(result.errors.contains("fastraft run break-m23"))
     #expect(result.status == 64)
   }

@@ -16,6 +16,6 @@ import Testing
   @Test("does not take a directory without test files for a proof") func empty() throws {
     let files = try TemporaryFiles()
     let result = try Fastraft.run(["verify", "--etcd", files.directory.path])
-    #expect(result.status == 2 && result.errors.contains("no test file is there"))
+    #expect(result.status == 2 && result.errors.contains("no test files found"))
   }
 }

@@ -18,7 +18,7 @@ import Testing
   @Test("Ticks do not pile messages up without end, and W does not search the pile") func pile() throws {
     let stage = try Stage(nodes: 9)
     stage.command("tick 100000")
-    #expect(stage.shows("stopped after 816 events: 10016 messages and writes wait"))
+    #expect(stage.shows("stopped after 816 events: 10016 messages and writes are waiting"))
     #expect(!stage.application.run.whyNot(.elect(2)).isComplete)
   }
 }

@@ -40,9 +40,9 @@ import Testing
   }
 
   @Test(
-    "What the real world cannot obey is refused with the reason",
+    "What the real world do not support is refused with the reason",
     arguments: [
-      (":deliver 1>2", "has left before you see it"), (".", "cannot obey \"tick"), (":settle", "cannot obey"),
+      (":deliver 1>2", "already delivered"), (".", "do not support \"tick"), (":settle", "do not support"),
       (":cut 1-77", "there is no S77"),
       (":pause", "usage: pause NODE"), (":open fast-commit", "in another terminal"), (":lesson reads", "in another terminal"),
       ("F", "ran only once"), ("u", "cannot be undone"),
