@@ -47,7 +47,7 @@ struct PlainOutputTests {
     let line = ([Fastraft.path] + arguments).map { "'\($0)'" }.joined(separator: " ") + " > /dev/full"
     let result = try Command(program: "/bin/sh", arguments: ["-c", line]).run()
     #expect(result.status == 2)
-    #expect(result.errors == "fastraft: standard output cannot be written to; expected a terminal, a pipe, or a file with room left\n")
+    #expect(result.errors == "fastraft: cannot write to standard output; it may be closed, or the disk may be full\n")
   }
 
   @Test("keys that cannot work are refused in the configuration, with the reason")
@@ -74,10 +74,10 @@ struct PlainOutputTests {
       ["onward", "break-m20", "--output"],
     ] {
       let result = try Fastraft.run(arguments + ["~/keep"], input: classic, environment: home)
-      #expect(result.status == 2 && result.errors.contains("exists already"), "\(arguments): \(result.errors)")
+      #expect(result.status == 2 && result.errors.contains("already exists"), "\(arguments): \(result.errors)")
       #expect(try String(contentsOf: files.file("keep"), encoding: .utf8) == "mine")
       let unnamed = try Fastraft.run(arguments + [""], input: classic, environment: home)
-      #expect(unnamed.status == 2 && unnamed.errors.contains("the file has no name"), "\(arguments): \(unnamed.errors)")
+      #expect(unnamed.status == 2 && unnamed.errors.contains("the file name is empty"), "\(arguments): \(unnamed.errors)")
     }
   }
 }

@@ -69,13 +69,13 @@ import Testing
       do throws(CommandFailure) { try run.perform(line: line) } catch { return error.message }
       return ""
     }
-    #expect(reason("apply 2 off") == "the application waits beside slow disks only: cluster … slow-disks")
+    #expect(reason("apply 2 off") == "apply needs slow-disks in the cluster line")
     #expect(reason("apply 2").contains("on or off"))
     var settings = ClusterSettings(nodeCount: 3)
     settings.hasSlowDisks = true
     run = Run(settings: settings)
-    #expect(reason("apply 2 on") == "the application of S2 is not held")
+    #expect(reason("apply 2 on") == "the application of S2 is not paused")
     #expect(reason("apply 2 off") == "")
-    #expect(reason("apply 2 off") == "the application of S2 is held already")
+    #expect(reason("apply 2 off") == "the application of S2 is already paused")
   }
 }

@@ -1,10 +1,12 @@
 import ArgumentParser
 
-/// The benchmarks. Absolute numbers are a guide; ratios within one run are what to trust.
+/// The benchmark suite. Absolute numbers are only indicative, so compare ratios within a single run.
 @main
 struct Benchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "fastraft-bench",
     abstract: "What the core and the screen cost.",
-    subcommands: [CodingBenchmark.self, CoreBenchmark.self, FrameBenchmark.self, JournalBenchmark.self, RecordingBenchmark.self])
+    subcommands: [
+      CodingBenchmark.self, CoreBenchmark.self, FrameBenchmark.self, JournalBenchmark.self, LoadingBenchmark.self, RecordingBenchmark.self,
+    ])
 }

@@ -1,3 +1,4 @@
+import RaftSession
 import TerminalUI
 
 /// Caches the rendered panes, so that a pane whose inputs haven't changed isn't redrawn.
@@ -26,6 +27,8 @@ struct KeptPictures: Sendable {
   }
 
   private var pictures: [Pane: Picture] = [:]
+  /// The message names that the panes were drawn with.
+  var names: MessageNames?
   /// The number of cache misses.
   var drawingCount = 0
 

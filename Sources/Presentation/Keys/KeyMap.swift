@@ -1,34 +1,39 @@
 import TerminalUI
+import TextFormats
 
-/// Which key does what: the built-in table, with a person's own changes.
+/// The default key bindings with the user's changes.
 public struct KeyMap: Sendable {
-  /// The bindings, in the order of the help.
+  /// In the order of the help.
   package private(set) var bindings: [KeyBinding]
-  /// The keys of each action. A frame asks for them some hundred times.
+  /// An index of `bindings`, because each frame looks keys up hundreds of times.
   private var keysByAction: [Action: [KeyEvent]]
+
+  /// The actions whose keys the user chose.
+  private var rebound: Set<Action> = []
 
   init(_ bindings: [KeyBinding]) {
     self.bindings = bindings
     keysByAction = Dictionary(bindings.map { ($0.action, $0.keys) }) { first, _ in first }
   }
 
-  /// The keys of an action, the first of them the one that is shown.
+  /// The first key is the one shown in hints.
   func keys(of action: Action) -> [KeyEvent] { keysByAction[action] ?? [] }
 
-  /// Gives an action other keys than the built-in ones.
+  /// Replaces the keys of an action. ``checked()`` resolves conflicts afterwards.
   ///
-  /// - Throws: ``KeyMapError`` for an unknown action, an unknown key, no key for what is needed to leave, or a key that does two things in
-  ///   one pane.
+  /// - Throws: For an unknown action, an unusable key, or no key for `quit`.
   public mutating func rebind(_ name: String, to names: [String]) throws(KeyMapError) {
-    guard let position = bindings.firstIndex(where: { $0.action.name == name }) else {
-      throw KeyMapError("the action \"\(name)\" is unknown; accepted are \(bindings.map(\.action.name).joined(separator: ", "))")
+    let actions: [String] = bindings.map(\.action.name)
+    guard let position: Int = Keyword.match(name, in: actions).flatMap(actions.firstIndex) else {
+      throw KeyMapError(
+        "unknown action \"\(name)\"; \(Keyword.hint(for: name, in: actions, otherwise: "fastraft config lists the actions"))")
     }
     var keys: [KeyEvent] = []
     for keyName in names {
       guard let key = KeyName.key(keyName) else {
-        throw KeyMapError("the key \"\(keyName)\" of \(name) is unknown; accepted is \(KeyName.accepted)")
+        throw KeyMapError("unknown key \"\(keyName)\" for \(name); expected \(KeyName.accepted)")
       }
-      // What the built-in table has can stay where it is.
+      // An action may keep its default keys, even those that can't otherwise be bound.
       if let obstacle = KeyName.obstacle(key), !bindings[position].keys.contains(key) {
         throw KeyMapError("the key \"\(keyName)\" of \(name) cannot be bound: \(obstacle)")
       }
@@ -37,9 +42,21 @@ public struct KeyMap: Sendable {
     if keys.isEmpty && bindings[position].action == .quit { throw KeyMapError("quit needs a key") }
     bindings[position].keys = keys
     keysByAction[bindings[position].action] = keys
+    rebound.insert(bindings[position].action)
   }
 
-  /// The key that is meant: with Shift an arrow or a key like it is what it is without, unless a person has bound it.
+  /// Settles a conflict in favour of the user's binding, so that a new default key never breaks an existing configuration.
+  ///
+  /// - Returns: False if the user bound the key to both actions, or to neither.
+  mutating func dropDefault(_ key: KeyEvent, sharedBy first: Action, and second: Action) -> Bool {
+    guard rebound.contains(first) != rebound.contains(second) else { return false }
+    let loser: Action = rebound.contains(first) ? second : first
+    for position in bindings.indices where bindings[position].action == loser { bindings[position].keys.removeAll { $0 == key } }
+    keysByAction[loser]?.removeAll { $0 == key }
+    return true
+  }
+
+  /// Ignores Shift on navigation keys, unless that combination is bound.
   func meant(_ key: KeyEvent) -> KeyEvent {
     guard case .modified(.shift, let plain) = key, !bindings.contains(where: { $0.keys.contains(key) }) else { return key }
     return [.up, .down, .left, .right, .home, .end, .pageUp, .pageDown, .insert, .delete].contains(plain) ? plain : key
@@ -50,6 +67,11 @@ public struct KeyMap: Sendable {
     bindings.first { $0.keys.contains(key) && ($0.panes?.contains(pane) ?? true) }?.action
   }
 
-  /// The bindings that work in `pane`.
   func bindings(in pane: Pane) -> [KeyBinding] { bindings.filter { $0.panes?.contains(pane) ?? true } }
+}
+
+public struct KeyMapError: Error, Hashable, Sendable, CustomStringConvertible {
+  public var description: String
+
+  init(_ description: String) { self.description = description }
 }

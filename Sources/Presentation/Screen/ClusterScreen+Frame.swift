@@ -8,8 +8,12 @@ import TerminalUI
 extension ClusterScreen {
   /// Draws the screen, and remembers its clickable areas.
   public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
-    var glyphs = glyphs
-    glyphs.spellings = Spellings(names.replacements)
+    if cache.panes.names != names { forgetPictures() }
+    cache.panes.names = names
+    return names.render { currentFrame(size: size, glyphs: glyphs) }
+  }
+
+  private mutating func currentFrame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     guard let motion = playback.motion, stack.isEmpty else { return picture(size: size, glyphs: glyphs) }
     // While a message is animated, everything else shows the state before its delivery.
     let now: Run = run

@@ -6,7 +6,9 @@ import TerminalUI
 
 extension ClusterScreen {
   /// Handles a key press, mouse event or paste.
-  public mutating func handle(_ key: KeyEvent) {
+  public mutating func handle(_ key: KeyEvent) { names.render { dispatch(key) } }
+
+  private mutating func dispatch(_ key: KeyEvent) {
     // Any key cancels the animation.
     playback.motion = nil
     if focus.showsWelcome, stack.isEmpty, key.isTyped {

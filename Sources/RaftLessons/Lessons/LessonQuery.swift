@@ -3,7 +3,7 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// A question about the cluster with a short answer, by which a lesson's sentences and questions are checked.
+/// A query about the cluster. Its short answer is compared with a lesson's text.
 public enum LessonQuery: Hashable, Sendable {
   /// `leader`: `S1` or `nobody`
   case leader
@@ -29,15 +29,15 @@ public enum LessonQuery: Hashable, Sendable {
   case aware(LogIndex)
   /// `index VALUE`: where the value is committed, or `nowhere`
   case index(String)
-  /// `commit NODE` and `applied NODE`
+  /// `commit NODE`: the highest index that the node knows to be committed, on either track
   case commit(NodeSelector)
   /// `applied NODE`
   case applied(NodeSelector)
   /// `frontiers NODE`: the commit index as in the log matrix: `6`, or `6+1` when one more index is committed on the fast track only
   case frontiers(NodeSelector)
-  /// `compacted NODE`: the last index that a snapshot stands for, 0 before any
+  /// `compacted NODE`: the last compacted index, or 0
   case compacted(NodeSelector)
-  /// `timer NODE`: after how many ticks without a sign of a leader the node starts an election, or `none` where it does not wait
+  /// `timer NODE`: the ticks until the node's election timeout, or `none` if it leads or is down
   case timer(NodeSelector)
   /// `delays` and `delays everywhere`, of the newest proposal
   case delays(isEverywhere: Bool)
@@ -45,20 +45,19 @@ public enum LessonQuery: Hashable, Sendable {
   case messages(MessagePattern)
   /// `quorum classic|fast [of COUNT]`
   case quorum(CommitTrack, voters: Int?)
-  /// `voters`: how many there are
+  /// `voters`: the number of voters
   case voters
-  /// `members voters|learners|outgoing`: who they are: `S1, S2 and S4`, or `nobody`; `outgoing` are the voters of the old half of a joint
-  /// configuration
+  /// `members voters|learners|outgoing`: a list such as `S1, S2 and S4`, or `nobody`
   case members(MemberKind)
   /// `votes INDEX [VALUE]`: how many the leader has counted
   case votes(LogIndex, String?)
-  /// `grants`: how many votes the latest election was decided by, or has so far
+  /// `grants`: the votes that the latest candidate has received
   case grants
-  /// `reports INDEX VALUE`: how many of them reported the value there
+  /// `reports INDEX VALUE`: how many of those voters reported the value
   case reports(LogIndex, String)
-  /// `majority`: how many reports are a strict majority of them
+  /// `majority`: a strict majority of those votes
   case majority
-  /// `recovered INDEX`: the value that was taken there, or `nothing`
+  /// `recovered INDEX`: the value that the new leader chose, or `nothing`
   case recovered(LogIndex)
   /// `fast-track`: `open` or `closed`
   case fastTrack
@@ -79,19 +78,16 @@ extension LessonQuery {
     }
   }
 
-  static let usage =
-    "leader | term NODE | role NODE | state NODE | log NODE | slot NODE INDEX | held NODE INDEX | holders INDEX VALUE | committed INDEX | "
-    + "track INDEX | aware INDEX | index VALUE | commit NODE | applied NODE | frontiers NODE | compacted NODE | timer NODE | delays [everywhere] | "
-    + "messages [KIND] [INDEX] [from NODE] [to NODE] | quorum classic|fast [of COUNT] | voters | members voters|learners|outgoing | votes INDEX [VALUE] | grants | "
-    + "reports INDEX VALUE | majority | recovered INDEX | fast-track | broken | value NODE KEY | read NODE KEY"
-
-  /// Reads a question.
-  ///
-  /// - Throws: ``CommandSyntaxError``.
   public static func parse(_ text: String) throws(CommandSyntaxError) -> LessonQuery {
-    var reader = TokenReader(try Token.words(of: text), usage: usage)
+    var warnings: [String] = []
+    return try parse(text, warnings: &warnings)
+  }
+
+  static func parse(_ text: String, warnings: inout [String]) throws(CommandSyntaxError) -> LessonQuery {
+    var reader = TokenReader(try Token.words(of: text))
     let query = try read(from: &reader)
     try reader.end()
+    warnings += reader.warnings
     return query
   }
 
@@ -153,6 +149,14 @@ extension LessonQuery {
       let index = try reader.index()
       return .votes(index, reader.isAtEnd ? nil : try reader.text("a value"))
     }
-    throw reader.unexpected("a question about the cluster")
+    throw reader.unexpected("a query such as leader, term NODE or committed INDEX")
   }
+}
+
+public enum MemberKind: String, Hashable, Sendable, CaseIterable {
+  /// In a joint configuration, the incoming voters.
+  case voters
+  case learners
+  /// In a joint configuration, the outgoing voters.
+  case outgoing
 }

@@ -1,13 +1,6 @@
-/// What `expect` claims.
+/// The claim after `expect`.
 package struct ClaimParameter: Parameter {
-  package var usage: String {
-    "[not] committed INDEX|any VALUE [at NODE|all] [fast|classic] | leader NODE|none | role NODE ROLE | term NODE TERM | "
-      + "up NODE | down NODE | slot NODE INDEX VALUE|none | log NODE TEXT | applied NODE INDEX | value NODE KEY VALUE|none | "
-      + "read NODE KEY VALUE|none | delays [everywhere] COUNT | messages COUNT [KIND] [from NODE] [to NODE] | "
-      + "fast-track open|closed | violation NAME | members NODE NODE … | commit NODE INDEX | progress NODE INDEX | unanswered NODE KEY | "
-      + "not CLAIM"
-  }
-
+  package var usage: String { Expectation.forms.map(\.usage).joined(separator: " | ") }
   package var words: [WordKind] { [.words(Expectation.firstWords), .node, .value] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Expectation { try .read(from: &reader) }
@@ -16,4 +9,22 @@ package struct ClaimParameter: Parameter {
 
 extension Parameter where Self == ClaimParameter {
   static var claim: ClaimParameter { ClaimParameter() }
+}
+
+/// `[until CLAIM]`
+package struct UntilParameter: Parameter {
+  static let word = "until"
+
+  package var usage: String { "[until CLAIM]" }
+  package var words: [WordKind] { [.words([Self.word])] + ClaimParameter().words }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Expectation? {
+    reader.take(Self.word) ? try .read(from: &reader) : nil
+  }
+
+  package func text(_ written: Expectation?) -> String { written.map { "\(Self.word) \($0)" } ?? "" }
+}
+
+extension Parameter where Self == UntilParameter {
+  static var until: UntilParameter { UntilParameter() }
 }

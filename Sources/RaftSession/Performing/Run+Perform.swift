@@ -1,10 +1,9 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 extension Run {
-  /// Carries out a line of the command language; an empty one does nothing.
-  ///
-  /// - Throws: ``CommandFailure``.
+  /// Parses and runs a line. A blank line does nothing.
   @discardableResult
   public mutating func perform(line: String) throws(CommandFailure) -> PerformResult {
     let command: Command?
@@ -14,12 +13,14 @@ extension Run {
       throw CommandFailure(.syntax, error.description)
     }
     guard let command else { return PerformResult() }
-    return try perform(command)
+    var result: PerformResult = try perform(command)
+    if let warning: String = command.warnings.first {
+      result.note = ["warning: \(warning)", result.note].compactMap(\.self).joined(separator: ". ")
+    }
+    return result
   }
 
-  /// Carries out a command: none, one or many events.
-  ///
-  /// - Throws: ``CommandFailure``. When the command was impossible, nothing happened.
+  /// Runs a command, which may produce any number of events. An impossible command leaves the run unchanged.
   @discardableResult
   public mutating func perform(_ command: Command) throws(CommandFailure) -> PerformResult {
     let before = cursor
@@ -29,10 +30,10 @@ extension Run {
       return PerformResult(eventCount: cursor - before, note: note)
     case .inputs(let meant):
       let inputs = try meant(self)
-      let waitingCountMax = max(Self.waitingCountMax, cluster.waitingCount)
+      let waitingCountMax = max(InputLimits.waitingMessages, cluster.waitingCount)
       for (count, input) in inputs.enumerated() {
         if cluster.waitingCount > waitingCountMax {
-          let reason = "\(cluster.waitingCount) messages and writes wait. play lets them arrive while the clocks tick"
+          let reason = "\(cluster.waitingCount) messages and writes are waiting. Use play to deliver them while the clocks tick"
           throw CommandFailure(.unsettled, "stopped after \(counted(count, "event")): \(reason)")
         }
         act(input)
@@ -40,7 +41,16 @@ extension Run {
       return PerformResult(eventCount: inputs.count, note: inputs.count == 1 ? nil : counted(inputs.count, "event"))
     }
   }
+}
 
-  /// No command piles up more than this. Each tick looks at all of it, so `tick 100000` would take hours.
-  private static let waitingCountMax = 10_000
+public struct PerformResult: Hashable, Sendable {
+  /// How many events the command produced.
+  public var eventCount: Int
+  /// A remark for the user.
+  public var note: String?
+
+  public init(eventCount: Int = 0, note: String? = nil) {
+    self.eventCount = eventCount
+    self.note = note
+  }
 }

@@ -2,16 +2,16 @@ import Raft
 import RaftSimulation
 
 extension Run {
-  /// Judges a claim about the state at the cursor.
+  /// Checks a claim against the state at the cursor.
   public func check(_ expectation: Expectation) -> ExpectationOutcome {
-    do throws(CommandFailure) { return try judge(expectation) } catch { return .fails(error.message) }
+    do throws(CommandFailure) { return try evaluate(expectation) } catch { return .fails(error.message) }
   }
 
-  private func judge(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
+  private func evaluate(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
     switch expectation {
     case .not(let claim):
-      // What cannot be judged holds neither way.
-      switch try judge(claim) {
+      // An error propagates, so a claim about a missing node fails even when negated.
+      switch try evaluate(claim) {
       case .holds(let seen): return .fails(seen)
       case .fails(let seen): return .holds(seen)
       }
@@ -34,8 +34,8 @@ extension Run {
     case .unanswered(let selector, let key): return try checkUnanswered(selector, key)
     case .slot(let selector, let index, let tag): return checkSlot(try node(selector), index, tag)
     case .log(let selector, let text):
-      let found = cluster.logText(of: try node(selector))
-      return .when(found == text, "its log is \(quoted(found))")
+      let node: SimulatedNode = try node(selector)
+      return .when(PrintedForms.log(text, is: node, in: cluster), "its log is \(quoted(cluster.logText(of: node)))")
     case .applied(let selector, let index):
       let found = try node(selector).application.appliedIndex
       return .when(found == index, "it has applied \(found)")
@@ -66,13 +66,13 @@ extension Run {
   private func checkCommit(_ selector: NodeSelector, _ index: LogIndex) throws(CommandFailure) -> ExpectationOutcome {
     let node = try node(selector)
     let found = node.raft?.replica.log.committed ?? node.disk.hardState.commit
-    return .when(found == index, "it knows all up to \(found) to be committed")
+    return .when(found == index, "its commit index is \(found)")
   }
 
   private func checkUnanswered(_ selector: NodeSelector, _ key: String) throws(CommandFailure) -> ExpectationOutcome {
     let node = try node(selector)
     let isWaiting = node.reads.contains { $0.key == key }
-    return .when(isWaiting, "\(nodeName(node.id)) \(isWaiting ? "waits" : "does not wait") for a read of \(quoted(key))")
+    return .when(isWaiting, "\(nodeName(node.id)) \(isWaiting ? "has a" : "has no") pending read of \(quoted(key))")
   }
 
   private func node(_ selector: NodeSelector) throws(CommandFailure) -> SimulatedNode {
@@ -84,20 +84,21 @@ extension Run {
 
 extension Run {
   private func checkLeader(_ selector: NodeSelector?) throws(CommandFailure) -> ExpectationOutcome {
-    let seen = cluster.leader.map { "\(nodeName($0)) leads" } ?? "nobody leads"
+    let seen = cluster.leader.map { "\(nodeName($0)) leads" } ?? "there is no leader"
     guard let selector else { return .when(cluster.leader == nil, seen) }
     return .when(cluster.leader == (try known(selector)), seen)
   }
 
   private func checkProgress(_ id: NodeID, _ index: LogIndex) throws(CommandFailure) -> ExpectationOutcome {
-    guard let leader = cluster.leader, let replica = cluster.running(leader)?.replica else { throw impossible("nobody leads") }
-    guard let found = replica.tracker.progress[id]?.match else { throw impossible("\(nodeName(id)) is no member") }
-    return .when(found == index, "\(nodeName(leader)) knows its log to match up to \(found)")
+    guard let leader = cluster.leader, let replica = cluster.running(leader)?.replica else { throw impossible("there is no leader") }
+    guard let found = replica.tracker.progress[id]?.match else { throw impossible("\(nodeName(id)) is not a member") }
+    return .when(found == index, "\(nodeName(leader)) has match index \(found) for it")
   }
 
   private func checkSlot(_ node: SimulatedNode, _ index: LogIndex, _ tag: String?) -> ExpectationOutcome {
     let slots = node.raft?.replica.slots.entries ?? node.disk.slots
     let found = slots.first { $0.index == index }.map { EntryValue($0).tag }
+    if let found, let tag, PrintedForms.value(tag, is: found) { return .holds("slot \(index) holds \(quoted(found))") }
     return checkFound(found, tag, "slot \(index) holds")
   }
 
@@ -114,7 +115,7 @@ extension Run {
   }
 
   private func checkFastTrack(_ isOpen: Bool) -> ExpectationOutcome {
-    guard let leader = cluster.leader, let raft = cluster.running(leader) else { return .fails("nobody leads") }
+    guard let leader = cluster.leader, let raft = cluster.running(leader) else { return .fails("there is no leader") }
     guard settings.fastPath else { return .when(!isOpen, "the fast path is off") }
     let closure = raft.fastStatus.closure
     return .when((closure == nil) == isOpen, closure.map { "the fast track is closed: \($0.words)" } ?? "it is open")
@@ -142,13 +143,19 @@ extension Run {
 
 extension Run {
   private func checkCommitted(_ claim: CommitExpectation) throws(CommandFailure) -> ExpectationOutcome {
-    let records = cluster.commits.records.filter { record in
-      claim.index.map { $0 == record.index } ?? (record.tag == claim.tag)
+    let nodes: [SimulatedNode] = try nodesThatMustKnow(claim)
+    func satisfies(_ record: CommitRecord) -> Bool {
+      PrintedForms.value(claim.tag, is: record.tag) && (claim.track == nil || record.track == claim.track)
+        && nodes.allSatisfy { knows($0, record.index) }
     }
-    var fitting = records.filter { $0.tag == claim.tag && (claim.track == nil || $0.track == claim.track) }
-    let nodes = try nodesThatMustKnow(claim)
-    fitting = fitting.filter { record in nodes.allSatisfy { knows($0, record.index) } }
-    return .when(fitting.isEmpty == claim.isNegated, seen(claim, records, nodes))
+    // A saved session has one expectation per commit, so avoid scanning the history: look up the index, or search from the newest.
+    let record: CommitRecord? =
+      if let index: LogIndex = claim.index {
+        cluster.commits[index]
+      } else {
+        cluster.commits.records.last(where: satisfies) ?? cluster.commits.records.first { PrintedForms.value(claim.tag, is: $0.tag) }
+      }
+    return .when((record.map(satisfies) ?? false) != claim.isNegated, seen(claim, record, nodes))
   }
 
   private func nodesThatMustKnow(_ claim: CommitExpectation) throws(CommandFailure) -> [SimulatedNode] {
@@ -164,13 +171,24 @@ extension Run {
     return max(frontier, node.application.appliedIndex) >= index
   }
 
-  private func seen(_ claim: CommitExpectation, _ records: [CommitRecord], _ nodes: [SimulatedNode]) -> String {
-    guard let record = records.first else {
+  private func seen(_ claim: CommitExpectation, _ record: CommitRecord?, _ nodes: [SimulatedNode]) -> String {
+    guard let record else {
       return claim.index.map { "nothing is committed at \($0)" } ?? "\(claim.tag) is not committed"
     }
     let unaware = nodes.filter { !knows($0, record.index) }.map(\.id)
     let track = record.track == .fast ? "fast" : "classic"
     let ignorance = unaware.isEmpty ? "" : ", unknown to \(nodeNames(unaware))"
     return "\(record.index) = \(record.tag) is committed (\(track))\(ignorance)"
+  }
+}
+
+/// Whether a claim holds, with a description of the actual state.
+public enum ExpectationOutcome: Hashable, Sendable {
+  case holds(String)
+  /// The description follows "but" in the error message.
+  case fails(String)
+
+  static func when(_ condition: Bool, _ seen: String) -> ExpectationOutcome {
+    condition ? .holds(seen) : .fails(seen)
   }
 }

@@ -1,34 +1,30 @@
-/// Carries a scenario out, line by line, and stops at the first claim that does not hold, the first command that is impossible, and the
-/// first broken safety property that the scenario does not announce.
+/// Runs a scenario. It stops at the first failed expectation, impossible command or unexpected safety violation.
 public struct ScenarioRunner: Sendable {
-  /// The scenario.
   public let scenario: Scenario
-  /// The file, as errors name it.
+  /// The name to use in errors.
   public let file: String
-  /// The run so far.
   public private(set) var run: Run
-  /// The event log as plain text: each command behind a `>`, then what is told of the events that it made.
+  /// The log so far: each command after `>`, followed by the lines for its events.
   public private(set) var output: [String] = []
-  /// How it ended, once it has.
+  /// Nil until the scenario ends.
   public private(set) var outcome: ScenarioOutcome?
 
+  private let expectedViolations: Set<String>
   private var next = 0
   private var expectationCount = 0
   private let tell: @Sendable (_ events: ClosedRange<Int>, Run) -> [String]
 
-  /// Prepares a scenario.
-  ///
-  /// - Parameter tell: what the output says of some events, as lines; nothing by default.
+  /// - Parameter tell: Produces the log lines for a range of events. By default there are none.
   public init(
     scenario: Scenario, file: String, telling tell: @escaping @Sendable (_ events: ClosedRange<Int>, Run) -> [String] = { _, _ in [] }
   ) {
     self.scenario = scenario
     self.file = file
     self.tell = tell
+    expectedViolations = scenario.steps.expectedViolations
     run = Run(settings: scenario.settings)
   }
 
-  /// Goes to the end.
   @discardableResult
   public mutating func runToEnd() -> ScenarioOutcome {
     while true {
@@ -36,7 +32,7 @@ public struct ScenarioRunner: Sendable {
     }
   }
 
-  /// Carries out one line; nil while more are left.
+  /// Runs one step. Returns nil until the scenario ends.
   public mutating func advance() -> ScenarioOutcome? {
     if let outcome { return outcome }
     guard next < scenario.steps.count else {
@@ -49,12 +45,13 @@ public struct ScenarioRunner: Sendable {
     let before = run.cursor
     let failure = perform(step)
     write(from: before + 1)
-    if let failure { return fail(step, failure) }
-    let announced = scenario.expectedViolations
-    if let violation = run.cluster.violations.first(where: { !announced.contains($0.checker) }) {
-      return fail(step, "safety property broken in event \(violation.event): \(violation)")
-    }
-    return nil
+    return (failure ?? run.reasonToStop(expectedViolations: expectedViolations)).map { fail(step, $0) }
+  }
+
+  /// Returns the output so far and clears it, so that a caller can stream a long run.
+  public mutating func takeOutput() -> [String] {
+    defer { output = [] }
+    return output
   }
 
   private mutating func perform(_ step: Scenario.Step) -> String? {
@@ -68,7 +65,7 @@ public struct ScenarioRunner: Sendable {
     }
   }
 
-  /// Many at a time, since old events are computed again.
+  /// Works in batches, because records that have left the cache are recomputed.
   private mutating func write(from first: Int) {
     var first = first
     while first <= run.cursor {
@@ -83,4 +80,10 @@ public struct ScenarioRunner: Sendable {
     outcome = failed
     return failed
   }
+}
+
+public enum ScenarioOutcome: Hashable, Sendable {
+  /// Every expectation held, and only expected safety properties were broken.
+  case passed(eventCount: Int, expectationCount: Int)
+  case failed(ScenarioFailure)
 }

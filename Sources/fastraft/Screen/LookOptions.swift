@@ -1,8 +1,9 @@
 import ArgumentParser
 import TerminalUI
+import TextFormats
 import UserFiles
 
-/// How the screen looks, and whether it takes the mouse: the options of everything that opens one.
+/// The display options of every command that opens a screen.
 struct LookOptions: ParsableArguments {
   @Flag(name: .long, help: "Draw with ASCII characters only.")
   var ascii = false
@@ -22,10 +23,10 @@ struct LookOptions: ParsableArguments {
   @Flag(name: .long, help: "Use the mouse. To select text in the terminal, hold Shift.")
   var mouse = false
 
-  /// Whether any was given.
+  /// Whether any of these options was given.
   var isGiven: Bool { ascii || mouse || theme != nil || color != nil }
 
-  /// The options, with a person's own defaults where none was given.
+  /// Fills in missing options from the configuration.
   func with(_ configuration: Configuration) throws -> LookOptions {
     var options = self
     options.theme = theme ?? configuration.theme ?? ThemeLibrary.automaticName
@@ -33,14 +34,17 @@ struct LookOptions: ParsableArguments {
     options.mouse = mouse || configuration.mouse == true
     if color == nil, let word = configuration.color {
       do { options.color = try Self.color(word) } catch {
-        throw Failure.unusable(configuration.error(of: "color", "color is \"\(word)\", expected is one of \(Self.colorNames)").description)
+        throw Failure.unusable(configuration.error(of: "color", "color is \"\(word)\"; expected one of \(Self.colorNames)").description)
       }
     }
     return options
   }
 
   private static func color(_ text: String) throws -> ColorChoice {
-    guard let choice = ColorChoice(rawValue: text) else { throw ValidationError("expected one of \(colorNames)") }
+    let names: [String] = ColorChoice.allCases.map(\.rawValue)
+    guard let choice: ColorChoice = Keyword.match(text, in: names).flatMap(ColorChoice.init) else {
+      throw ValidationError(Keyword.hint(for: text, in: names))
+    }
     return choice
   }
 

@@ -1,0 +1,53 @@
+import Raft
+import RaftRecording
+import RaftSimulation
+
+/// The properties of a recorded node that determine whether it can be shown with others.
+struct RecordedNodeTraits: Sendable {
+  private let config: Config
+  private let hashesPayloads: Bool
+  /// The node and the members that it knows.
+  private let nodes: [NodeID]
+
+  init(_ heading: Heading) {
+    (config, hashesPayloads) = (heading.config, heading.hashesPayloads)
+    let members = heading.node.replica.tracker.confState
+    nodes = [config.id] + members.voters + members.learners + members.votersOutgoing
+  }
+
+  /// Settings under which the simulation continues as the real nodes would.
+  ///
+  /// - Throws: If the screen can't show these nodes together.
+  static func settings(for kinds: [RecordedNodeTraits]) throws(RecordedSession.Problem) -> ClusterSettings {
+    let nodes = Set(kinds.flatMap(\.nodes)).sorted()
+    let countMax = NodeID(ClusterSettings.nodeCountMax)
+    if let other = nodes.last(where: { $0 == 0 || $0 > countMax }) {
+      throw .init(
+        description: "node \(other) cannot be shown: the screen supports nodes 1 to \(countMax); fastraft open --check accepts any")
+    }
+    if Set(kinds.map(\.config.asyncStorageWrites)).count > 1 {
+      throw .init(
+        description: "some nodes write asynchronously and others do not; the screen cannot mix them, but fastraft open --check can")
+    }
+    if Set(kinds.map(\.hashesPayloads)).count > 1 {
+      throw .init(
+        description: "some recordings hold payloads and others do not; the screen cannot mix them, but fastraft open --check can")
+    }
+    return kinds[0].settings(nodeCount: Int(nodes.last ?? 1))
+  }
+
+  private func settings(nodeCount: Int) -> ClusterSettings {
+    var settings = ClusterSettings(nodeCount: nodeCount, seed: 1, fastPath: config.enableFastPath)
+    settings.isRecorded = true
+    settings.electionTicks = config.electionTicks
+    settings.heartbeatTicks = config.heartbeatTicks
+    settings.preVote = config.preVote
+    settings.checkQuorum = config.checkQuorum
+    settings.readsByLease = config.readOnlyOption == .leaseBased
+    settings.hasSlowDisks = config.asyncStorageWrites
+    settings.leadsWhenRemoved = !config.stepDownOnRemoval
+    settings.yieldsUnderContention = config.yieldsUnderContention
+    settings.messageBytesMax = config.sizePerMessageMax
+    return settings
+  }
+}

@@ -1,0 +1,31 @@
+import ArgumentParser
+import Presentation
+import RaftExplanation
+import RaftSession
+import TerminalUI
+import UserFiles
+
+/// A counterexample as a run, with the cursor at the violation.
+struct FoundViolation {
+  let run: Run
+  /// The scenario that reproduces it.
+  let text: String
+
+  /// Saves the scenario if requested, and explains the violation.
+  func report(output: String?, isSilent: Bool = false) throws {
+    let path = try output.map { try TextFile.writeFound($0, text) }
+    if isSilent { return }
+    if let why = run.explainViolation() { try Output.line(why.paragraph) }
+    if let path { try Output.line("written to \(path); see it with: fastraft \(path)") }
+  }
+
+  /// Opens the screen with the explanation showing.
+  func open() throws {
+    let setting = try ScreenSetting(LookOptions.parse([]))
+    var model = ClusterScreen(run: run, title: "a counterexample", setting: setting)
+    try model.begin(with: AudienceOptions.parse([]), setting.configuration)
+    model.explainViolation()
+    var loop = try ScreenLoop(model: model, setting: setting)
+    try loop.run()
+  }
+}

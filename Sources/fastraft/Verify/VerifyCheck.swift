@@ -1,0 +1,28 @@
+/// One check of `fastraft verify`, which runs a subcommand.
+struct VerifyCheck {
+  enum Result: String {
+    case shown
+    case failed = "FAILED"
+    case notShown = "not shown"
+  }
+
+  var claim: String
+  /// Without the program's name.
+  var arguments: [String]
+  /// The expected exit status. It is 1 for a check that must find a planted bug.
+  var status: Int32 = 0
+  /// Why the check can't run on this machine.
+  var obstacle: String?
+  /// Summarizes the command's output.
+  var evidence: ([Substring]) -> String = { String($0.last ?? "") }
+
+  /// Runs the command in a child process, so that a trap is reported as a failure.
+  func attempt() throws -> (result: Result, evidence: String) {
+    if let obstacle { return (.notShown, obstacle) }
+    let ending = try Subprogram.run(CommandLine.arguments[0], arguments)
+    let lines = ending.output.split(separator: "\n")
+    if ending.status == status && !ending.isTrap { return (.shown, evidence(lines)) }
+    let command = "fastraft \(arguments.prefix { $0 != "--output" }.prefix(10).joined(separator: " "))"
+    return (.failed, "\(ending.isTrap ? "signal" : "status") \(ending.status) of \(command.prefix(200)): \(lines.last ?? "")")
+  }
+}
