@@ -130,6 +130,7 @@ let program: [Target] = [
     "Presentation",
     session + [
       "ClusterView", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftTranscripts", "RaftVerification", "TerminalUI",
+      "TextFormats",
     ]),
   module("RaftExplanation", session + ["ClusterView"]),
   module(

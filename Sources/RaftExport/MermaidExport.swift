@@ -2,6 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// A run as a sequence diagram in Mermaid's language, to be pasted wherever Markdown draws it.
 ///
@@ -44,13 +45,13 @@ public enum MermaidExport {
     }
     for line in event.lines where isNoteworthy(line) {
       let place = line.node.map { "Note over \(nodeName($0))" } ?? everybody(event.cluster)
-      lines.append("\(place): \(escaped("\(line.label) \(line.text)"))")
+      lines.append("\(place): \(MermaidText.escaped("\(line.label) \(line.text)"))")
     }
     return lines
   }
 
   private static func arrow(_ arrow: String, _ item: InFlightMessage) -> String {
-    "\(nodeName(item.sender))\(arrow)\(nodeName(item.message.to)): \(escaped("\(item.message.kind) \(item.number)"))"
+    "\(nodeName(item.sender))\(arrow)\(nodeName(item.message.to)): \(MermaidText.escaped("\(item.message.kind) \(item.number)"))"
   }
 
   private static func isNoteworthy(_ line: EventLine) -> Bool {
@@ -65,24 +66,5 @@ public enum MermaidExport {
   private static func everybody(_ cluster: Cluster) -> String {
     guard let first = cluster.nodes.first, let last = cluster.nodes.last else { return "Note over S1" }
     return first.id == last.id ? "Note over \(nodeName(first.id))" : "Note over \(nodeName(first.id)),\(nodeName(last.id))"
-  }
-
-  /// Semicolons end a statement in Mermaid, `#` begins a character reference, and the bare word `end` a block's end.
-  package static func escaped(_ text: String) -> String {
-    let words = text.split(omittingEmptySubsequences: false) { $0.isWhitespace }
-    return words.map { $0.lowercased() == "end" ? "(\($0))" : escapedWord($0) }.joined(separator: " ")
-  }
-
-  private static func escapedWord(_ word: Substring) -> String {
-    word.reduce(into: "") { escaped, character in
-      switch character {
-      case "#": escaped += "#35;"
-      case ";": escaped += "#59;"
-      case "<": escaped += "#lt;"
-      case ">": escaped += "#gt;"
-      case "%": escaped += "#37;"
-      default: escaped.append(character)
-      }
-    }
   }
 }

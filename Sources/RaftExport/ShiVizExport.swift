@@ -2,6 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// A run as a log for ShiViz, which draws it as a space-time diagram: two lines an event, to be read with ShiViz's default expression
 /// `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`.
@@ -52,7 +53,7 @@ private struct ShiVizWriter {
     var groups: [(host: Int, words: String)] = []
     for line in lines {
       let host = Int(line.node ?? 0)
-      let words = line.text.split(whereSeparator: \.isNewline).joined(separator: " ")
+      let words = ShiVizText.escaped(line.text)
       if let known = groups.firstIndex(where: { $0.host == host }) {
         groups[known].words += "; " + words
       } else {

@@ -1,7 +1,8 @@
 /// Builds single-line JSON (RFC 8259), keeping object members in the order given.
 public enum JSONText {
   public static func string(_ text: String) -> String {
-    var json = "\""
+    if text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F && $0 != 0x22 && $0 != 0x5C }) { return "\"" + text + "\"" }
+    var json: String = "\""
     for scalar in text.unicodeScalars {
       switch scalar {
       case "\"": json += "\\\""
@@ -9,8 +10,8 @@ public enum JSONText {
       case "\n": json += "\\n"
       case "\r": json += "\\r"
       case "\t": json += "\\t"
-      case _ where scalar.value < 0x20 || scalar.value == 0x7F || scalar.value == 0x2028 || scalar.value == 0x2029:
-        let digits = String(scalar.value, radix: 16)
+      case _ where scalar.isUnsafeToPrint:
+        let digits: String = String(scalar.value, radix: 16)
         json += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
       default: json.unicodeScalars.append(scalar)
       }
@@ -22,5 +23,11 @@ public enum JSONText {
 
   public static func object(_ members: [(String, String)]) -> String {
     "{" + members.map { "\(string($0.0)):\($0.1)" }.joined(separator: ",") + "}"
+  }
+
+  /// The same JSON value without any `<`, so that it cannot end an HTML `script` element or start a comment in one.
+  public static func embeddedInScript(_ json: String) -> String {
+    let parts: [Substring.UTF8View] = json[...].utf8.split(separator: UInt8(ascii: "<"), omittingEmptySubsequences: false)
+    return parts.map { String(decoding: $0, as: UTF8.self) }.joined(separator: "\\u003c")
   }
 }

@@ -34,7 +34,6 @@ import Testing
       let text = MermaidExport.text(of: run)
       #expect(MermaidChecker.problem(in: text) == nil, "\(value)")
     }
-    #expect(MermaidExport.escaped("a;b <c> #1 end %") == "a#59;b #lt;c#gt; #35;1 (end) #37;")
   }
 
   @Test("the checker accepts what the documentation shows", arguments: accepted)

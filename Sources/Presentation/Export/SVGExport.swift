@@ -1,4 +1,5 @@
 import TerminalUI
+import TextFormats
 
 /// A screen as a picture in SVG (1.1), which every browser shows and every text program embeds.
 public enum SVGExport {
@@ -34,7 +35,7 @@ public enum SVGExport {
     let height = buffer.size.height * cellHeight
     var lines = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width)\" height=\"\(height)\" viewBox=\"0 0 \(width) \(height)\">",
-      "<title>\(escaped(title))</title>",
+      "<title>\(MarkupText.escaped(title))</title>",
       "<rect width=\"100%\" height=\"100%\" fill=\"\(hex(ground.background))\"/>",
       "<g font-family=\"'DejaVu Sans Mono', Menlo, Consolas, 'Liberation Mono', monospace\" font-size=\"13.29\">",
     ]
@@ -94,7 +95,7 @@ public enum SVGExport {
       // The length is fixed, so that columns stay true in any font.
       return "<text x=\"\(x)\" y=\"\(row * cellHeight + baseline)\" textLength=\"\(piece.text.columns * cellWidth)\""
         + " lengthAdjust=\"spacingAndGlyphs\" xml:space=\"preserve\" fill=\"\(color)\"\(Self.attributes(attributes))>"
-        + "\(escaped(piece.text))</text>"
+        + "\(MarkupText.escaped(piece.text))</text>"
     }
   }
 
@@ -108,17 +109,5 @@ public enum SVGExport {
   private static func hex(_ color: RGB) -> String {
     let digits = String(color.value, radix: 16)
     return "#" + String(repeating: "0", count: 6 - digits.count) + digits
-  }
-
-  static func escaped(_ text: String) -> String {
-    text.reduce(into: "") { escaped, character in
-      switch character {
-      case "&": escaped += "&amp;"
-      case "<": escaped += "&lt;"
-      case ">": escaped += "&gt;"
-      case "\"": escaped += "&quot;"
-      default: escaped.append(character)
-      }
-    }
   }
 }

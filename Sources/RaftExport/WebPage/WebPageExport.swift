@@ -2,6 +2,7 @@ import RaftExplanation
 import RaftLessons
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// A run as one web page that needs nothing else: no network, no server, no other file.
 ///
@@ -26,13 +27,6 @@ public enum WebPageExport {
   /// A page with its look, its title and what it has to know.
   static func page(_ page: [UInt8], title: String, data: String) -> String {
     let look = String(decoding: PackageResources.page_look_css, as: UTF8.self)
-    let page = String(decoding: page, as: UTF8.self).replacing("{{look}}", with: look)
-    // No text of the run can end the element that holds it.
-    let data = data.replacing("</", with: "<\\/").replacing("<!--", with: "<\\u0021--")
-    return page.replacing("{{title}}", with: escaped(title)).replacing("{{run}}", with: data)
-  }
-
-  private static func escaped(_ text: String) -> String {
-    text.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(">", with: "&gt;")
+    return TextTemplate.fill(page, with: ["look": look, "title": MarkupText.escaped(title), "run": JSONText.embeddedInScript(data)])
   }
 }
