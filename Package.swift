@@ -134,8 +134,9 @@ let program: [Target] = [
     ]),
   module("RaftExplanation", session + ["ClusterView"]),
   module(
-    "RaftExport", session + ["RaftExplanation", "RaftLessons", "TextFormats"],
-    resources: ["page-look.css", "race-page.html", "run-page.html"].map { .embedInCode("WebPage/\($0)") }),
+    "RaftExport", session + ["ClusterView", "RaftExplanation", "RaftLessons", "TextFormats"],
+    resources: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
+      .map { .embedInCode("WebPage/\($0)") }),
   module("RaftLessons", session + ["RaftExplanation"], resources: lessons),
   module("RaftSession", ["Raft", "RaftRecording", "RaftSimulation", "TextFormats"], resources: scenarios + brokenRules),
   module("RaftSimulation", ["Raft"], settings: strict + optimized),

@@ -128,7 +128,11 @@ extension SequenceRow {
   /// A commit goes directly below the replies that caused it, so that its delays can be counted, unless that would move it above a fault.
   private static func insert(_ note: SequenceNote, into rows: inout [SequenceRow]) {
     var position: Int = rows.count
-    if note.kind.isConsequence, let cause = rows.lastIndex(where: { $0.group?.messages.contains { $0.endedIn == note.event } == true }) {
+    // Limiting the search keeps the rows of a long run linear in time.
+    let recent: Range<Int> = rows.indices.suffix(10 * lookBack)
+    if note.kind.isConsequence,
+      let cause = rows[recent].lastIndex(where: { $0.group?.messages.contains { $0.endedIn == note.event } == true })
+    {
       let delay: Int = rows[cause].group?.delay ?? 0
       let later: ArraySlice<SequenceRow> = rows[(cause + 1)...]
       if later.allSatisfy({ $0.note?.kind.isConsequence ?? (($0.group?.delay ?? 0) >= delay) }) {

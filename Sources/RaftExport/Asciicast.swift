@@ -1,21 +1,17 @@
 import TextFormats
 
-/// A recording of a terminal in asciinema's format, version 2: a header, then one line for each output and each marker.
+/// A terminal recording in asciinema's format, version 2: a header, then one line per output or marker.
 public struct Asciicast: Hashable, Sendable {
-  /// Something that happens in the recording.
   public struct Event: Hashable, Sendable {
-    /// When, in milliseconds from the start.
-    public var atMilliseconds: Int
-    /// What.
-    public var kind: Kind
-
-    /// What happens.
     public enum Kind: Hashable, Sendable {
-      /// The terminal is sent this text, with its escape sequences.
+      /// Text for the terminal, including escape sequences.
       case output(String)
-      /// A player can jump here.
+      /// A labelled position that players can jump to.
       case marker(String)
     }
+
+    public var atMilliseconds: Int
+    public var kind: Kind
 
     public init(atMilliseconds: Int, _ kind: Kind) {
       self.atMilliseconds = atMilliseconds
@@ -23,13 +19,9 @@ public struct Asciicast: Hashable, Sendable {
     }
   }
 
-  /// Columns.
   public var width: Int
-  /// Rows.
   public var height: Int
-  /// What it shows.
   public var title: String
-  /// What happens; times never go back.
   public private(set) var events: [Event] = []
 
   public init(width: Int, height: Int, title: String) {
@@ -38,16 +30,14 @@ public struct Asciicast: Hashable, Sendable {
     self.title = title
   }
 
-  /// Adds an event. One that would go back in time happens at the time of the one before.
+  /// Appends an event. Its time is raised to that of the previous event if it is earlier.
   public mutating func add(_ event: Event) {
-    var event = event
-    event.atMilliseconds = max(event.atMilliseconds, events.last?.atMilliseconds ?? 0)
-    events.append(event)
+    events.append(Event(atMilliseconds: max(event.atMilliseconds, events.last?.atMilliseconds ?? 0), event.kind))
   }
 
-  /// The file. It holds no date, so that the same run gives the same bytes.
+  /// The file. It has no timestamp, so the same run gives the same bytes.
   public var text: String {
-    let header = JSONText.object([
+    let header: String = JSONText.object([
       ("version", "2"), ("width", "\(width)"), ("height", "\(height)"), ("title", JSONText.string(title)),
       ("env", JSONText.object([("TERM", JSONText.string("xterm-256color"))])),
     ])
@@ -55,8 +45,8 @@ public struct Asciicast: Hashable, Sendable {
   }
 
   private static func line(of event: Event) -> String {
-    let digits = String(event.atMilliseconds % 1000)
-    let time = "\(event.atMilliseconds / 1000)." + String(repeating: "0", count: 3 - digits.count) + digits
+    let digits: String = String(event.atMilliseconds % 1000)
+    let time: String = "\(event.atMilliseconds / 1000)." + String(repeating: "0", count: 3 - digits.count) + digits
     return switch event.kind {
     case .output(let text): JSONText.array([time, "\"o\"", JSONText.string(text)])
     case .marker(let label): JSONText.array([time, "\"m\"", JSONText.string(label)])

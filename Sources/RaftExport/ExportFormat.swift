@@ -1,35 +1,28 @@
 import RaftSession
 
-/// A format of somebody else's in which a run can be written, by the name that `fastraft export` and `:export` know.
+/// A format for a whole run. The raw value is its name in `fastraft export` and `:export`.
 public enum ExportFormat: String, CaseIterable, Sendable {
-  /// JSON Lines.
   case jsonl
-  /// A log with vector clocks.
   case shiviz
-  /// A sequence diagram.
   case mermaid
-  /// A web page.
   case html
 
-  /// What it is for.
   public var help: String {
     switch self {
-    case .jsonl: "an event a line, for programs"
+    case .jsonl: "one JSON object per event"
     case .shiviz: "a log for ShiViz, which draws the happened-before order"
     case .mermaid: "a sequence diagram for documents"
-    case .html: "a web page that plays the run, in one file"
+    case .html: "a self-contained web page that plays the run"
     }
   }
 
-  /// The run in this format.
-  ///
-  /// - Parameter title: What it is called, where the format has a place for it.
-  public func text(of run: Run, title: String? = nil) -> String {
+  /// - Parameter title: Used by the formats that have one.
+  public func export(_ run: Run, title: String? = nil, names: MessageNames = .etcd) -> ExportedText {
     switch self {
-    case .jsonl: JSONLinesExport.text(of: run)
-    case .shiviz: ShiVizExport.text(of: run)
-    case .mermaid: MermaidExport.text(of: run)
-    case .html: WebPageExport.text(of: run, title: title)
+    case .jsonl: ExportedText(JSONLinesExport.text(of: run, names: names))
+    case .shiviz: ExportedText(ShiVizExport.text(of: run, names: names))
+    case .mermaid: MermaidExport.export(run, names: names)
+    case .html: ExportedText(WebPageExport.text(of: run, title: title, names: names))
     }
   }
 }

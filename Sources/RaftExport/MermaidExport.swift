@@ -4,67 +4,64 @@ import RaftSession
 import RaftSimulation
 import TextFormats
 
-/// A run as a sequence diagram in Mermaid's language, to be pasted wherever Markdown draws it.
+/// Writes a run as a Mermaid sequence diagram.
 ///
-/// Each delivery is an arrow, each lost message an arrow that ends in a cross; what matters stands in notes. Heartbeats are left out.
+/// A delivery is an arrow, a lost message ends in a cross, and significant events are notes. Heartbeats are left out.
 public enum MermaidExport {
-  /// The text.
-  ///
-  /// - Parameter events: the events to draw; nil stands for all. Mermaid refuses texts of more than 50,000 characters by default, and what
-  ///   does not fit is left out with a comment that says so.
-  public static func text(of run: Run, events: ClosedRange<Int>? = nil) -> String {
-    var lines: [String] = []
-    var count = 0
-    var nodes: [NodeID] = run.cluster.nodes.map(\.id)
-    for event in RunReplay(run) where events?.contains(event.record.number) ?? true {
-      for node in event.cluster.nodes.map(\.id) where !nodes.contains(node) { nodes.append(node) }
-      let new = Self.lines(of: event)
-      count += new.reduce(0) { $0 + $1.utf8.count + 3 }
-      if count > charactersMax {
-        lines.append("%% the events from \(event.record.number) on do not fit")
+  /// By default Mermaid refuses a diagram of more than 50,000 characters.
+  private static let byteCountMax: Int = 48_000
+
+  /// - Parameter events: The events to draw, or nil for all. Those that exceed the limit are left out.
+  public static func export(_ run: Run, events: ClosedRange<Int>? = nil, names: MessageNames = .etcd) -> ExportedText {
+    let last: Int = min(events?.upperBound ?? .max, run.eventCount)
+    var replay: RunReplay = RunReplay(run, from: events?.lowerBound ?? 1)
+    var nodes: Set<NodeID> = Set(run.nodeIDs)
+    var body: String = ""
+    var truncation: ExportedText.Truncation?
+    while replay.run.cursor < last, let event = names.render({ replay.next() }) {
+      nodes.formUnion(replay.run.nodeIDs)
+      let text: String = statements(for: event, nodes: replay.run.nodeIDs, names: names).map { "  \($0)\n" }.joined()
+      if body.utf8.count + text.utf8.count > byteCountMax {
+        body += "  %% events \(event.record.number) to \(last) do not fit\n"
+        truncation = ExportedText.Truncation(lastWritten: event.record.number - 1, lastWanted: last, limit: "48,000 characters")
         break
       }
-      lines += new
+      body += text
     }
-    let head = ["sequenceDiagram"] + nodes.sorted().map { "participant \(nodeName($0))" }
-    return (head + lines).enumerated().map { ($0.offset == 0 ? "" : "  ") + $0.element + "\n" }.joined()
+    let participants: String = nodes.sorted().map { "  participant \(nodeName($0))\n" }.joined()
+    return ExportedText("sequenceDiagram\n" + participants + body, truncation: truncation)
   }
 
-  private static let charactersMax = 48_000
-
-  private static func lines(of event: RunReplay.Event) -> [String] {
-    var lines: [String] = []
+  private static func statements(for event: RunReplay.Event, nodes: [NodeID], names: MessageNames) -> [String] {
+    var statements: [String] = []
     for fact in event.record.facts {
       switch fact {
-      case .delivered(let item) where !item.isHeartbeat: lines.append(arrow("->>", item))
-      case .dropped(let item), .lost(let item, _): if !item.isHeartbeat { lines.append(arrow("-x", item)) }
-      case .crashed(let node, _): lines.append("Note over \(nodeName(node)): goes down")
-      case .restarted(let node, _): lines.append("Note over \(nodeName(node)): starts again")
+      case .delivered(let item) where !item.isHeartbeat: statements.append(arrow("->>", item, names))
+      case .dropped(let item), .lost(let item, _): if !item.isHeartbeat { statements.append(arrow("-x", item, names)) }
+      case .crashed(let node, _): statements.append("Note over \(nodeName(node)): crashes")
+      case .restarted(let node, _): statements.append("Note over \(nodeName(node)): restarts")
       default: break
       }
     }
-    for line in event.lines where isNoteworthy(line) {
-      let place = line.node.map { "Note over \(nodeName($0))" } ?? everybody(event.cluster)
-      lines.append("\(place): \(MermaidText.escaped("\(line.label) \(line.text)"))")
+    for line in event.lines where isSignificant(line, names) {
+      let span: [NodeID] = line.node.map { [$0] } ?? Array(nodes.prefix(1)) + Array(nodes.dropFirst().suffix(1))
+      let place: String = span.map { nodeName($0) }.joined(separator: ",")
+      statements.append("Note over \(place): " + MermaidText.escaped("\(line.label) \(line.text)"))
     }
-    return lines
+    return statements
   }
 
-  private static func arrow(_ arrow: String, _ item: InFlightMessage) -> String {
-    "\(nodeName(item.sender))\(arrow)\(nodeName(item.message.to)): \(MermaidText.escaped("\(item.message.kind) \(item.number)"))"
+  private static func arrow(_ arrow: String, _ item: InFlightMessage, _ names: MessageNames) -> String {
+    "\(nodeName(item.sender))\(arrow)\(nodeName(item.message.to)): \(names.name(of: item.message.kind)) \(item.number)"
   }
 
-  private static func isNoteworthy(_ line: EventLine) -> Bool {
+  private static func isSignificant(_ line: EventLine, _ names: MessageNames) -> Bool {
     switch line.kind {
     case .decision, .fastCommit, .classicCommit, .recovery, .violation, .membership, .read: true
     case .election: line.text.hasPrefix("BECOMES") || line.text.hasPrefix("campaigns")
-    case .fault, .heal: line.node == nil && !line.text.hasPrefix("Msg")
+    // What happens to a single message is already shown by its arrow.
+    case .fault, .heal: line.node == nil && !MessageKind.allCases.contains { line.text.hasPrefix(names.name(of: $0) + " ") }
     default: line.part == 0 && line.text.hasPrefix("is asked")
     }
-  }
-
-  private static func everybody(_ cluster: Cluster) -> String {
-    guard let first = cluster.nodes.first, let last = cluster.nodes.last else { return "Note over S1" }
-    return first.id == last.id ? "Note over \(nodeName(first.id))" : "Note over \(nodeName(first.id)),\(nodeName(last.id))"
   }
 }

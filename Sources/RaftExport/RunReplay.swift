@@ -2,29 +2,25 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// Goes through the events of a run's current branch, from the first to the last.
-struct RunReplay: Sequence, IteratorProtocol {
-  /// An event with the words for it.
+/// Replays the events of a run's current branch in order.
+struct RunReplay {
+  /// It does not hold the cluster, because a second reference would make every step copy the logs.
   struct Event {
     var record: EventRecord
     var lines: [EventLine]
-    /// The command that does the same.
-    var command: String
-    /// The state after it.
-    var cluster: Cluster
   }
 
-  private var run: Run
+  /// The run after the last event that was returned.
+  private(set) var run: Run
 
-  init(_ run: Run) {
+  init(_ run: Run, from first: Int = 1) {
     self.run = run
-    self.run.seek(to: 0)
+    self.run.seek(to: first - 1)
   }
 
   mutating func next() -> Event? {
     guard !run.isAtHead else { return nil }
-    let record = run.stepForward()
-    let command = "\(Command(for: record.input))"
-    return Event(record: record, lines: run.lines(of: record.number), command: command, cluster: run.cluster)
+    let record: EventRecord = run.stepForward()
+    return Event(record: record, lines: run.lines(of: record.number))
   }
 }

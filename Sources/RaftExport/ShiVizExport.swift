@@ -4,68 +4,58 @@ import RaftSession
 import RaftSimulation
 import TextFormats
 
-/// A run as a log for ShiViz, which draws it as a space-time diagram: two lines an event, to be read with ShiViz's default expression
-/// `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`.
+/// Writes a run as a log that can be uploaded to ShiViz. Two lines of settings are followed by two lines per event:
 ///
 /// ```
 /// gets MsgFastVote 17 from S3: holds 2 x, term 1
 /// S1 {"S1":12, "S3":4}
 /// ```
 ///
-/// The clocks are vector clocks: a node's own count grows by one with each event on it, and a delivery takes over what the sender knew when
-/// it sent. What concerns no node in particular, such as cutting links, happens on a host of its own, `network`.
+/// The second line has the host and its vector clock. Events that belong to no node, such as cutting a link, are on the host `network`.
 public enum ShiVizExport {
-  /// The text.
-  public static func text(of run: Run) -> String {
-    var writer = ShiVizWriter()
-    for event in RunReplay(run) { writer.write(event) }
+  public static func text(of run: Run, names: MessageNames = .etcd) -> String {
+    var replay: RunReplay = RunReplay(run)
+    var writer: ShiVizWriter = ShiVizWriter()
+    names.render { while let event = replay.next() { writer.write(event) } }
     return writer.text
   }
 }
 
-/// Keeps the vector clocks.
 private struct ShiVizWriter {
-  private(set) var text = ""
-  private var clocks: [Clock] = Array(repeating: Clock(), count: hostCount)
-  /// By host, the clocks after each event that it took part in, ascending by event.
+  /// Indexed by host: 0 is the network, and any other host is the node with that ID.
+  private typealias Clock = [Int]
+  private static let hostCount: Int = ClusterSettings.nodeCountMax + 1
+
+  private(set) var text: String = ShiVizText.header
+  private var clocks: [Clock] = Array(repeating: Clock(repeating: 0, count: hostCount), count: hostCount)
+  /// For each host, its clock after each of its events.
   private var history: [[(event: Int, clock: Clock)]] = Array(repeating: [], count: hostCount)
 
-  /// The network, and the nodes by their identifiers.
-  private static let hostCount = ClusterSettings.nodeCountMax + 1
-  private typealias Clock = [Int]
-
-  init() {
-    clocks = Array(repeating: Clock(repeating: 0, count: Self.hostCount), count: Self.hostCount)
-  }
-
   mutating func write(_ event: RunReplay.Event) {
-    let groups = Self.group(event.lines)
-    for (position, group) in groups.enumerated() {
-      if position == 0, case .delivered(let item)? = event.record.facts.first { merge(item) }
+    for (position, group) in Self.groupedByHost(event.lines).enumerated() {
+      if position == 0, case .delivered(let item)? = event.record.facts.first { mergeSenderClock(of: item) }
       clocks[group.host][group.host] += 1
       history[group.host].append((event.record.number, clocks[group.host]))
-      text += group.words + "\n" + Self.name(group.host) + " " + Self.json(clocks[group.host]) + "\n"
+      text += "\(ShiVizText.escaped(group.text))\n\(Self.name(group.host)) \(Self.json(clocks[group.host]))\n"
     }
   }
 
-  /// What a node did in an event is one event of its host.
-  private static func group(_ lines: [EventLine]) -> [(host: Int, words: String)] {
-    var groups: [(host: Int, words: String)] = []
+  /// Everything that a node did in one event is a single ShiViz event.
+  private static func groupedByHost(_ lines: [EventLine]) -> [(host: Int, text: String)] {
+    var groups: [(host: Int, text: String)] = []
     for line in lines {
-      let host = Int(line.node ?? 0)
-      let words = ShiVizText.escaped(line.text)
+      let host: Int = Int(line.node ?? 0)
       if let known = groups.firstIndex(where: { $0.host == host }) {
-        groups[known].words += "; " + words
+        groups[known].text += "; " + line.text
       } else {
-        groups.append((host, words))
+        groups.append((host, line.text))
       }
     }
     return groups
   }
 
-  /// What the sender knew when it sent.
-  private mutating func merge(_ item: InFlightMessage) {
-    let receiver = Int(item.message.to)
+  private mutating func mergeSenderClock(of item: InFlightMessage) {
+    let receiver: Int = Int(item.message.to)
     guard let sent = history[Int(item.sender)].last(where: { $0.event <= item.sentByEvent })?.clock else { return }
     for host in clocks[receiver].indices where host != receiver { clocks[receiver][host] = max(clocks[receiver][host], sent[host]) }
   }
@@ -73,7 +63,6 @@ private struct ShiVizWriter {
   private static func name(_ host: Int) -> String { host == 0 ? "network" : nodeName(NodeID(host)) }
 
   private static func json(_ clock: Clock) -> String {
-    let counts = clock.enumerated().filter { $0.element > 0 }
-    return "{" + counts.map { "\"\(name($0.offset))\":\($0.element)" }.joined(separator: ", ") + "}"
+    "{" + clock.indices.filter { clock[$0] > 0 }.map { "\"\(name($0))\":\(clock[$0])" }.joined(separator: ", ") + "}"
   }
 }

@@ -46,6 +46,12 @@ import Testing
     #expect(try fastraft("lesson", "nowhere").status == 2)
   }
 
+  @Test("An export that reaches its limit warns on standard error") func truncatedExport() throws {
+    let scenario = "campaign 1\nsettle\n" + (0..<60).map { "propose 2 v\($0)\nsettle\n" }.joined()
+    let result = try Fastraft.run(["export", "/dev/stdin", "--format", "mermaid"], input: scenario)
+    #expect(result.status == 0 && result.errors.contains("stopped after event") && result.errors.contains("--from and --to"))
+  }
+
   @Test("Every format is written, and a bad one is refused with status 64") func formats() throws {
     for format in ["jsonl", "shiviz", "mermaid", "svg", "text", "token", "asciicast"] {
       let result = try fastraft("export", "fast-commit", "--format", format)
@@ -57,7 +63,7 @@ import Testing
     let some = try fastraft("export", "fast-commit", "--format", "mermaid", "--from", "20", "--to", "22")
     #expect(some.status == 0 && some.output.split(separator: "\n").count < 15)
     let part = try fastraft("export", "fast-commit", "--format", "text", "--part", "messages", "--from", "20", "--to", "22")
-    #expect(part.status == 0 && part.output.contains("20") && !part.output.contains("19"))
+    #expect(part.status == 0 && part.output.contains("append") && !part.output.contains("request vote"))
     for wrong in [
       ["--format", "jsonl", "--part", "logs"], ["--format", "svg", "--from", "3"], ["--format", "mermaid", "--from", "30", "--to", "20"],
       ["--format", "svg", "--part", "clock"],

@@ -1,11 +1,12 @@
 import Foundation
 import Presentation
 import RaftSession
+import RaftSimulation
 import TerminalUI
 import Testing
 import UserFiles
 
-@Suite("README and documentation keep up with the program") struct ReadmeTests {
+@Suite("The README and the documentation match the program") struct ReadmeTests {
   @Test("the key table is the program's")
   func keys() throws {
     let file = Recording.root.appendingPathComponent("Documentation/UsingFastraft.md")
@@ -21,15 +22,16 @@ import UserFiles
     #expect(String(text[start.upperBound..<end.lowerBound]) == expected)
   }
 
-  /// A picture of the README and what was done before it was taken.
+  /// A picture in the README.
   enum Picture: String, CaseIterable {
     case fastCommit = "fast-commit"
-    case lesson, race, recovery, messages, violation
+    case demo, lesson, race, recovery, messages, violation
 
-    /// The picture as the program makes it now.
+    /// Performs the keys that lead to the picture, and exports it.
     func svg(theme: Theme) throws -> String? {
       let stage = try Stage()
       switch self {
+      case .demo: return try Self.demo(theme: theme)
       case .fastCommit:
         stage.type("p")
         stage.press(.enter)
@@ -55,6 +57,24 @@ import UserFiles
       let size = self == .fastCommit ? Size(width: 120, height: 36) : Size(width: 100, height: 30)
       return stage.application.picture(.svg, of: nil, size: size, glyphs: .unicode, theme: theme)
     }
+
+    /// A fast commit, one delivery per frame.
+    private static func demo(theme: Theme) throws -> String {
+      var run = try Stage().application.run
+      var frames: [(buffer: CellBuffer, milliseconds: Int)] = []
+      func capture(_ milliseconds: Int) {
+        var screen = ClusterScreen(run: run)
+        frames.append((screen.frame(size: Size(width: 120, height: 36), glyphs: .unicode), milliseconds))
+      }
+      try run.perform(line: "propose 2 x")
+      capture(2500)
+      while !run.stepForward().milestones.contains(.commitFast) {
+        try #require(frames.count < 12)
+        capture(1300)
+      }
+      capture(5000)
+      return SVGExport.animation(of: frames, theme: theme, ground: .dark, title: "fastraft: a fast commit, step by step")
+    }
   }
 
   @Test("the README's pictures are what the program shows after the keys that the README names", arguments: Picture.allCases)
@@ -62,13 +82,14 @@ import UserFiles
     let theme = try ThemeLibrary { _ in nil }.theme(named: ThemeLibrary.defaultName)
     let made = try picture.svg(theme: theme)
     let svg = try #require(made)
+    #expect(svg.utf8.count < 150_000)
     let name = "Documentation/\(picture.rawValue).svg"
     let file = Recording.root.appendingPathComponent(name)
     if Recording.isOn {
       try Data(svg.utf8).write(to: file)
       return
     }
-    #expect(try String(contentsOf: file, encoding: .utf8) == svg, "\(name) is not what the program shows")
+    #expect(try String(contentsOf: file, encoding: .utf8) == svg, "\(name) is outdated; FASTRAFT_RECORD=1 regenerates it")
     let readme = try String(contentsOf: Recording.root.appendingPathComponent("README.md"), encoding: .utf8)
     #expect(readme.contains("](\(name))"))
   }

@@ -247,7 +247,7 @@ import Testing
     stage.command("export text logs")
     #expect(stage.effects() == [.picture(path: "logs", .text, of: nil)])
     stage.command("export asciicast votes votes.cast")
-    #expect(stage.effects() == [] && stage.shows("asciicast is no format for votes alone; svg and text are"))
+    #expect(stage.effects() == [] && stage.shows("asciicast cannot show only the votes; use svg or text"))
     stage.command("export html race race.html")
     guard case .save("race.html", let page)? = stage.effects().first else {
       Issue.record("no page was to be saved")

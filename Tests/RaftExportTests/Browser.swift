@@ -1,6 +1,7 @@
 import Foundation
+import TextFormats
 
-/// A browser without a window, where the machine has one: `FASTRAFT_BROWSER`, or Chromium.
+/// A headless browser, if one is installed: `FASTRAFT_BROWSER`, or Chromium.
 enum Browser {
   static let path: String? = {
     let environment = ProcessInfo.processInfo.environment
@@ -12,16 +13,29 @@ enum Browser {
 
   static let skipReason = "no browser: install chromium, or name one with FASTRAFT_BROWSER"
 
-  /// Opens a page, runs a script in it, and returns the document as it is then.
-  static func document(of page: String, after script: String) throws -> String {
+  /// Opens a page and runs a script in it, which can call `press(key)`, `text(selector)` and finally `report(strings)`.
+  static func report(from page: String, script body: String) throws -> [String] {
+    let script = """
+      const press = (key) => document.dispatchEvent(new KeyboardEvent("keydown", { key }));
+      const text = (selector) => document.querySelector(selector).textContent;
+      const report = (strings) => { document.title = encodeURIComponent(JSON.stringify(strings.map(String))); };
+      \(body)
+      """
+    let allowed = page.replacing("script-src ", with: "script-src \(ContentSecurityPolicy.source(for: script)) ", maxReplacements: 1)
+    let document = try document(of: allowed.replacing("</body>", with: "<script>\(script)</script></body>"))
+    let title = document.components(separatedBy: "<title>").dropFirst().first?.prefix { $0 != "<" }.removingPercentEncoding
+    return try JSONDecoder().decode([String].self, from: Data((title ?? "").utf8))
+  }
+
+  private static func document(of page: String) throws -> String {
     let folder = FileManager.default.temporaryDirectory.appending(path: "fastraft-page-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
     let file = folder.appending(path: "run.html")
-    try page.replacing("</body>", with: "<script>\(script)</script></body>").write(to: file, atomically: true, encoding: .utf8)
+    try page.write(to: file, atomically: true, encoding: .utf8)
     let process = Process()
     process.executableURL = URL(filePath: path!)
-    // Time is the browser's own, and does not pass while nothing waits for it. No host has an address: the page has to do without.
+    // Virtual time keeps the tests independent of the machine's speed. No host name resolves.
     process.arguments = [
       "--headless=new", "--no-sandbox", "--disable-gpu", "--user-data-dir=\(folder.path)/profile", "--host-resolver-rules=MAP * ~NOTFOUND",
       "--virtual-time-budget=5000", "--dump-dom", file.absoluteString,

@@ -1,10 +1,9 @@
 import Foundation
 
-/// Reads a sequence diagram as Mermaid's documentation of them describes it, and says what is wrong with the first statement that is none.
+/// Checks a sequence diagram against Mermaid's documented syntax, and reports the first invalid statement.
 ///
-/// Participants and actors with aliases, all arrows with activations, notes, blocks in each other, comments, character references. Stricter than
-/// Mermaid's parser: whoever speaks has to be declared, once, since a name with a mistake in it would silently become one more lifeline; and
-/// what the documentation warns of, a bare `#` and the bare word `end`, is refused.
+/// It is stricter than Mermaid's parser. Each participant must be declared exactly once, because a typo would silently add a lifeline. A bare
+/// `#` and the bare word `end`, which the documentation warns about, are refused.
 struct MermaidChecker {
   private(set) var participants: [String] = []
   private(set) var arrowCount = 0
@@ -12,13 +11,13 @@ struct MermaidChecker {
   private var blocks: [String] = []
   private var active: [String: Int] = [:]
 
-  /// The documented arrows, longest first, so that none is taken for the beginning of another.
+  /// The documented arrows, longest first, because some are prefixes of others.
   private static let arrows = ["<<-->>", "<<->>", "-->>", "->>", "-->", "->", "--x", "-x", "--)", "-)"]
-  /// What opens a block, and what goes on within it.
+  /// The keywords that open a block, and those that continue one.
   private static let openers = ["loop", "alt", "opt", "par", "critical", "break", "rect", "box"]
   private static let continuations = ["else": "alt", "and": "par", "option": "critical"]
 
-  /// What is wrong with a diagram, nil when nothing is.
+  /// Returns nil for a valid diagram.
   static func problem(in text: String) -> String? {
     var checker = MermaidChecker()
     return checker.read(text)
@@ -50,7 +49,7 @@ struct MermaidChecker {
       blocks.append(word)
       return Self.textProblem(rest)
     case _ where Self.continuations[word] != nil && Self.arrow(in: line) == nil:
-      return blocks.last == Self.continuations[word] ? Self.textProblem(rest) : "\(word) stands in no \(Self.continuations[word] ?? "")"
+      return blocks.last == Self.continuations[word] ? Self.textProblem(rest) : "\(word) is outside \(Self.continuations[word] ?? "")"
     default: return message(line)
     }
   }
@@ -69,7 +68,7 @@ struct MermaidChecker {
     let place = text[..<colon].trimmingCharacters(in: .whitespaces)
     let isOver = place.lowercased().hasPrefix("over ")
     guard let side = ["over ", "right of ", "left of "].first(where: { place.lowercased().hasPrefix($0) }) else {
-      return "a note stands over, right of or left of somebody"
+      return "a note must be over, right of or left of a participant"
     }
     let names = place.dropFirst(side.count).split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }
     guard !names.isEmpty, names.count <= (isOver ? 2 : 1) else { return "a note is over one or two" }
@@ -99,7 +98,7 @@ struct MermaidChecker {
     return Self.textProblem(String(rest[rest.index(after: colon)...]), isRequired: true)
   }
 
-  /// The first arrow before any colon: what is behind one is text.
+  /// The first arrow before any colon: everything after a colon is text.
   private static func arrow(in line: String) -> Range<String.Index>? {
     let head = line[..<(line.firstIndex(of: ":") ?? line.endIndex)]
     var place = head.startIndex

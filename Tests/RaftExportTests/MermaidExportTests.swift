@@ -4,13 +4,13 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-@Suite("Sequence diagrams in Mermaid's language") struct MermaidExportTests {
+@Suite("Mermaid export") struct MermaidExportTests {
   @Test("every scenario is a diagram; its arrows are the messages that arrived", arguments: BuiltInScenario.all.map(\.name))
   func scenarios(name: String) throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
     runner.runToEnd()
     var checker = MermaidChecker()
-    let problem = checker.read(MermaidExport.text(of: runner.run))
+    let problem = checker.read(MermaidExport.export(runner.run).text)
     #expect(problem == nil)
     let delivered = (1...runner.run.eventCount).compactMap { runner.run.record(of: $0)?.facts.first }.filter {
       if case .delivered(let item) = $0 { !item.isHeartbeat } else { false }
@@ -31,7 +31,7 @@ import Testing
       var run = Run(settings: ClusterSettings(nodeCount: 1))
       run.act(.campaign(1))
       run.act(.propose(node: 1, value: value))
-      let text = MermaidExport.text(of: run)
+      let text = MermaidExport.export(run).text
       #expect(MermaidChecker.problem(in: text) == nil, "\(value)")
     }
   }
@@ -39,26 +39,31 @@ import Testing
   @Test("the checker accepts what the documentation shows", arguments: accepted)
   func accepts(body: String) { #expect(MermaidChecker.problem(in: "sequenceDiagram\n" + body) == nil) }
 
-  @Test("and refuses what is none, naming line and reason", arguments: refused)
+  @Test("the checker refuses invalid diagrams, naming the line and the reason", arguments: refused)
   func refuses(body: String, reason: String) throws {
     let problem = try #require(MermaidChecker.problem(in: "sequenceDiagram\n" + body), "\(body)")
     #expect(problem.contains(reason), "\(problem)")
   }
 
-  @Test("a run that does not fit ends with a comment, and is a diagram still")
+  @Test("a run that does not fit is cut at an event, and the rest can be exported from there")
   func tooLong() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 5))
     for line in ["campaign 1", "settle"] { try run.perform(line: line) }
-    for number in 1...90 {
-      try run.perform(line: "propose leader value\(number)")
+    for number in 1...60 {
+      try run.perform(line: "propose 2 value\(number)")
       try run.perform(line: "settle")
     }
-    let text = MermaidExport.text(of: run)
-    #expect(text.contains("do not fit"))
-    #expect(MermaidChecker.problem(in: text) == nil)
+    let first = MermaidExport.export(run)
+    let truncation = try #require(first.truncation)
+    #expect(truncation.lastWanted == run.eventCount && truncation.warning.contains("--from and --to"))
+    #expect(first.text.contains("do not fit") && MermaidChecker.problem(in: first.text) == nil)
+    let same = MermaidExport.export(run, events: 1...truncation.lastWritten)
+    #expect(same.truncation == nil && first.text.hasPrefix(same.text))
+    let rest = MermaidExport.export(run, events: truncation.lastWritten + 1...run.eventCount)
+    #expect(rest.text.contains("value60") && !rest.text.contains("‘value1’"))
   }
 
-  /// Both lists were read by Mermaid 11.6 itself, with the same verdicts but where the checker is stricter.
+  /// Mermaid 11.6 gives the same verdicts on both lists, except where the checker is stricter.
   private static let two = "participant A\nparticipant B\n"
   static let accepted = [
     two + "A->>B: hello", two + "A-->>B: hello\nA-xB: lost\nA--xB: lost\nA-)B: async\nA--)B: async\nA->B: line\nA-->B: dotted",
@@ -74,7 +79,7 @@ import Testing
     ("A->>B: hello", "A is not declared"), (two + "A->>B", "a colon"), (two + "A->>B:", "a text is expected"),
     (two + "A=>>B: x", "no statement"), (two + "A->>B: x; y", "semicolon"), (two + "A->>B: #1", "bare #"),
     (two + "A->>B: the end", "word end"), (two + "loop x\nA->>B: y", "has no end"), (two + "A->>B: y\nend", "end without a block"),
-    (two + "alt x\nA->>B: y\nand z\nend", "stands in no par"), (two + "participant A", "declared twice"), ("participant end", "reserved"),
+    (two + "alt x\nA->>B: y\nand z\nend", "is outside par"), (two + "participant A", "declared twice"), ("participant end", "reserved"),
     (two + "Note above A: x", "over, right of or left of"), (two + "Note over A,B,A: x", "one or two"),
     (two + "Note over C: x", "C is not declared"),
     (two + "Note over A", "colon"), (two + "A->>-B: x", "A is not active"), (two + "deactivate A", "A is not active"),

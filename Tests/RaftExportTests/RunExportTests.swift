@@ -5,7 +5,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-@Suite("A run in other people's formats") struct RunExportTests {
+@Suite("Run exports") struct RunExportTests {
   private static let names = BuiltInScenario.all.map(\.name)
 
   private func run(_ name: String) throws -> Run {
@@ -49,7 +49,10 @@ import Testing
   @Test("ShiViz: the whole log parses with the default expression, and the clocks are vector clocks", arguments: names)
   func shiViz(name: String) throws {
     let run = try run(name)
-    let text = ShiVizExport.text(of: run)
+    // ShiViz takes the first two lines of an upload as the event pattern and the delimiter between executions.
+    let upload = ShiVizExport.text(of: run).split(separator: "\n", maxSplits: 2, omittingEmptySubsequences: false).map(String.init)
+    #expect(upload[0] == #"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"# && upload[1].isEmpty)
+    let text = upload[2]
     let expression = try NSRegularExpression(pattern: "(?<event>.*)\\n(?<host>\\S*) (?<clock>\\{.*\\})")
     let whole = NSRange(text.startIndex..., in: text)
     let matches = expression.matches(in: text, range: whole)
@@ -64,17 +67,17 @@ import Testing
       #expect(clock[host] == (last[host]?[host] ?? 0) + 1, "\(host) \(clock)")
       for (other, count) in clock {
         #expect(count >= last[host]?[other] ?? 0, "a clock went back")
-        // Nobody knows more of a host than has happened there.
+        // No clock is ahead of the host's own.
         if other != host { #expect(count <= seen[other] ?? 0, "\(host) knows the future of \(other)") }
       }
       last[host] = clock
       seen[host] = clock[host]
     }
-    // Each knows exactly those of whom a chain of messages has told it.
+    // Each clock names exactly the hosts from which a chain of messages has arrived.
     #expect(last.mapValues { Set($0.keys) } == acquaintances(in: run))
   }
 
-  /// Of whom each host has heard at the end, itself included: found from the deliveries alone.
+  /// The hosts that each host has heard from, including itself, computed from the deliveries alone.
   private func acquaintances(in run: Run) -> [String: Set<String>] {
     var known: [String: Set<String>] = [:]
     var history: [String: [(event: Int, known: Set<String>)]] = [:]
@@ -107,10 +110,20 @@ import Testing
     #expect(lines[2] == "[1.205,\"m\",\"7 commitFast\"]")
   }
 
+  @Test("Message kinds follow the naming scheme, and a value that looks like one does not", arguments: ExportFormat.allCases)
+  func messageNames(format: ExportFormat) throws {
+    var run = Run(settings: ClusterSettings(nodeCount: 3))
+    for line in ["campaign 1", "settle", "propose 2 MsgSnap", "settle"] { try run.perform(line: line) }
+    let text = format.export(run, names: .paper).text
+    #expect(text.contains("AppendEntries") && !text.contains("MsgApp"))
+    #expect(text.contains("MsgSnap") && !text.contains("InstallSnapshot"))
+  }
+
   @Test("The same run gives the same bytes") func deterministic() throws {
     let (one, other) = (try run("contention"), try run("contention"))
     #expect(JSONLinesExport.text(of: one) == JSONLinesExport.text(of: other))
     #expect(ShiVizExport.text(of: one) == ShiVizExport.text(of: other))
-    #expect(MermaidExport.text(of: one) == MermaidExport.text(of: other))
+    #expect(MermaidExport.export(one) == MermaidExport.export(other))
+    #expect(WebPageExport.text(of: one) == WebPageExport.text(of: other))
   }
 }

@@ -1,3 +1,4 @@
+import ClusterView
 import Foundation
 import Raft
 import RaftExplanation
@@ -7,205 +8,167 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-@Suite("A run as a web page") struct WebPageTests {
-  private func run(_ name: String) throws -> Run {
+extension Trait where Self == ConditionTrait {
+  fileprivate static var needsBrowser: Self { .enabled(if: Browser.path != nil, Comment(rawValue: Browser.skipReason)) }
+}
+
+@Suite("Web pages", .serialized) struct WebPageTests {
+  private func scenario(_ name: String) throws -> Run {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
     runner.runToEnd()
     return runner.run
   }
 
-  /// What the page knows of the run.
+  private func elected(then commands: [String], nodeCount: Int = 3) throws -> Run {
+    var run = Run(settings: ClusterSettings(nodeCount: nodeCount))
+    for line in ["campaign 1", "settle"] + commands { try run.perform(line: line) }
+    return run
+  }
+
   private func data(of page: String) throws -> [String: Any] {
-    let start = try #require(page.range(of: "<script id=\"run\" type=\"application/json\">"))
-    let end = try #require(page.range(of: "</script>", range: start.upperBound..<page.endIndex))
-    return try #require(JSONSerialization.jsonObject(with: Data(page[start.upperBound..<end.lowerBound].utf8)) as? [String: Any])
-  }
-
-  /// A cell as the page has it, in words.
-  private func text(_ cell: Any?) -> String {
-    guard let cell = cell as? [Any] else { return cell is Int ? "compacted" : "nothing" }
-    return "\(cell[0]) \(cell[1]) \(cell[2])"
-  }
-
-  private func text(_ cell: CellView) -> String {
-    switch cell {
-    case .missing: return "nothing"
-    case .compacted: return "compacted"
-    case .entry(let entry):
-      let flags =
-        (entry.approval == .leaderApproved ? 1 : 0) + (entry.isCommitted ? 2 : 0) + (entry.track == .fast ? 4 : 0)
-        + (entry.differsFromLeader ? 8 : 0)
-      return "\(entry.tag) \(entry.term) \(flags)"
-    }
-  }
-
-  @Test("What it holds of each node behind each event is what the node holds", arguments: ["partition", "contention", "break-m16"])
-  func logs(name: String) throws {
-    var run = try run(name)
-    let events = try #require(data(of: WebPageExport.text(of: run))["events"] as? [[String: Any]])
-    #expect(events.count == run.eventCount + 1)
-    var roles: [String: String] = [:]
-    var cells: [String: [String: Any]] = [:]
-    run.seek(to: 0)
-    for (number, event) in events.enumerated() {
-      if number > 0 { run.stepForward() }
-      for (node, change) in event["nodes"] as? [String: [String: Any]] ?? [:] {
-        if let role = change["role"] as? String { roles[node] = role }
-        cells[node, default: [:]].merge(change["cells"] as? [String: Any] ?? [:]) { $1 }
-      }
-      let view = run.view()
-      for row in view.rows {
-        let held = row.cells.indices.map { text(cells["S\(row.id)"]?["\((view.indexes?.lowerBound ?? 1) + LogIndex($0))"]) }
-        #expect(held == row.cells.map(text), "event \(number), S\(row.id)")
-        #expect((roles["S\(row.id)"] == "down") == !row.isAlive)
-        #expect((roles["S\(row.id)"] == "leader") == (row.isAlive && row.role == .leader))
-      }
-    }
-  }
-
-  /// A race with an uncontended proposal and two that want the same index.
-  private func race() throws -> Race {
-    var race = Race(settings: ClusterSettings(nodeCount: 5, seed: 1))
-    for line in ["campaign 1", "settle", "propose 2 x", "settle", "contend 2 y 3 z", "settle"] { try race.perform(line: line) }
-    return race
-  }
-
-  @Test("A race's page has each proposal with the times of both lanes, and only messages of its story") func raceData() throws {
-    let race = try race()
-    let page = RacePageExport.text(of: race, title: "a race")
-    let data = try data(of: page)
-    let proposals = try #require(data["proposals"] as? [[String: Any]])
-    #expect(proposals.map { $0["value"] as? String } == ["x", "y", "z"])
-    for (proposal, row) in zip(proposals, race.rows) {
-      #expect((proposal["fast"] as? UInt64) == row.fast.microseconds && (proposal["classic"] as? UInt64) == row.classic.microseconds)
-    }
-    let end = try #require(data["end"] as? Int)
-    let lanes = try #require(data["lanes"] as? [[String: Any]])
-    for lane in lanes {
-      let messages = try #require(lane["messages"] as? [[Any]])
-      #expect(messages.count > 20)
-      #expect(
-        messages.allSatisfy { ($0[3] as? Int ?? -1) >= 0 && ($0[3] as? Int ?? 0) <= end && ($0[4] as? Int ?? -1) >= ($0[3] as? Int ?? 0) })
-    }
-    #expect(!page.contains("{{"))
+    let json = try #require(page.components(separatedBy: "type=\"application/json\">").last?.components(separatedBy: "</script>").first)
+    return try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
   }
 
   @Test(
-    "A race's page opens with who won, and grows its bars from the start when it is played",
-    .enabled(if: Browser.path != nil, Comment(rawValue: Browser.skipReason)))
-  func racePage() throws {
-    let script = """
-      const press = (key) => document.dispatchEvent(new KeyboardEvent("keydown", { key }));
-      const seen = [element("#proposals").textContent];
-      press("Home"); seen.push(element("#proposals").textContent);
-      press("ArrowRight"); seen.push(element("#place").textContent);
-      press("End");
-      // Without a window nothing is painted, and frames may never come.
-      window.requestAnimationFrame = (move) => setTimeout(() => move(performance.now()), 16);
-      element("#play").click();
-      const look = (tries) => {
-        const place = element("#place").textContent;
-        if (place.startsWith("0 ms") && tries > 0) { setTimeout(() => look(tries - 1), 100); return; }
-        document.title = [...seen, place].join("|");
-      };
-      look(40);
-      """
-    let document = try Browser.document(of: RacePageExport.text(of: try race(), title: "a race"), after: script)
-    let title = try #require(document.range(of: "<title>")).upperBound
-    let seen = document[title...].prefix { $0 != "<" }.split(separator: "|").map(String.init)
-    try #require(seen.count == 4, "\(seen)")
-    #expect(seen[0].contains("The fast track wins by 11 ms.") && seen[0].contains("Classic Raft wins by") && seen[0].contains("fell back"))
-    #expect(seen[1].contains("fast: 0 ms …") && !seen[1].contains("wins"))
-    #expect(!seen[2].hasPrefix("0 ms") && !seen[3].hasPrefix("0 ms"), "it steps, and it plays")
+    "Every event shows the terminal's roles, blocks, headline and messages in flight", arguments: ["partition", "contention", "break-m16"])
+  func views(name: String) throws {
+    var run = try scenario(name)
+    let data = try data(of: WebPageExport.text(of: run))
+    let events = try #require(data["events"] as? [[String: Any]])
+    let parts = try #require(data["parts"] as? [Any])
+    func resolved(_ positions: Any?) -> [Any] { (positions as? [Int] ?? []).map { parts[$0] } }
+    func objects(_ positions: Any?) -> [[String: Any]] { resolved(positions).compactMap { $0 as? [String: Any] } }
+    let states: [LogCell.State: String] = [.selfApproved: "self-approved", .leaderApproved: "leader-approved"]
+    #expect(events.count == run.eventCount + 1)
+    var shown: [String: Any] = [:]
+    for (number, event) in events.enumerated() {
+      run.seek(to: number)
+      shown.merge(try #require(event["view"] as? [String: Any])) { $1 }
+      let view = run.clusterView()
+      #expect(objects(shown["nodes"]).map { $0["role"] as? String } == view.nodes.map(\.role.rawValue))
+      let logs = resolved(shown["logs"]).map { log in
+        objects(log).map { cell -> String in "\(cell["state"] ?? "") \(cell["value"] ?? "") \(cell["rival"] != nil)" }
+      }
+      let expected = view.nodes.map { node in
+        node.cells.map { cell -> String in "\(states[cell.state] ?? String(describing: cell.state)) \(cell.value) \(cell.isRival)" }
+      }
+      #expect(logs == expected, "event \(number)")
+      let headline = try #require(shown["headline"] as? Int)
+      if let lead = run.headline(view)?.lead { #expect((parts[headline] as? [String])?[1] == lead) }
+      let statuses = objects(shown["rows"]).flatMap { $0["ends"] as? [[Any]] ?? [] }.map { $0[1] as? String }
+      #expect(statuses.count { $0 != "received" && $0 != "lost" } == view.messages.count, "event \(number)")
+    }
   }
 
-  @Test("No value of a run ends the page, or its title") func escapes() throws {
-    var run = Run(settings: ClusterSettings(nodeCount: 1))
-    run.act(.campaign(1))
-    run.act(.propose(node: 1, value: "</script><!--<script>"))
-    let page = WebPageExport.text(of: run, title: "a < b & </title>")
-    #expect(page.components(separatedBy: "</script>").count == 3 && page.contains("<title>a &lt; b &amp; &lt;/title&gt;</title>"))
-    let last = try #require((data(of: page)["events"] as? [[String: Any]])?.last?["lines"] as? [[String]])
-    #expect(last[0][2] == "is asked to propose ‘</script><!--<script>’")
+  @Test("The page has the colours of the built-in themes", arguments: ["dark", "light"]) func colours(theme: String) throws {
+    let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+    let lines = try String(contentsOf: root.appending(path: "themes/\(theme).toml"), encoding: .utf8).split(separator: "\n")
+    let page = WebPageExport.text(of: Run(settings: ClusterSettings()))
+    let rules = try #require(page.components(separatedBy: "color-scheme: \(theme);").last).prefix { $0 != "}" }
+    for name in Ink.allCases.filter({ $0 != .text }).map(\.rawValue) + ["slot", "bar", "term-3", "term-4"] {
+      let line = try #require(lines.first { $0.hasPrefix("\(name) = { true") })
+      #expect(rules.contains("--\(name): \(line.split(separator: "\"")[1]);"), "\(name)")
+    }
   }
 
-  @Test("It opens where the cursor stands, also at the end") func opening() throws {
-    var run = try run("leader-dies-after-fast-commit")
+  @Test("The page opens at the cursor") func opening() throws {
+    var run = try scenario("fast-commit")
     for event in [run.eventCount, 7] {
       run.seek(to: event)
       #expect(try data(of: WebPageExport.text(of: run))["start"] as? Int == event)
     }
   }
 
-  @Test("A run of a thousand events is less than a megabyte") func size() {
-    var schedule = RandomSchedule(seed: 7)
-    schedule.run(eventCount: 1000)
-    var run = Run(settings: schedule.cluster.settings)
-    for input in schedule.inputs.prefix(1000) { run.act(input) }
-    #expect(WebPageExport.text(of: run).utf8.count < 1_000_000)
+  @Test("The size per event does not grow with the log") func size() throws {
+    let runs = try [30, 60].map { count in try elected(then: (0..<count).flatMap { ["propose 2 v\($0)", "settle"] }) }
+    let empty = WebPageExport.text(of: try elected(then: [])).utf8.count
+    let perEvent = runs.map { (WebPageExport.text(of: $0).utf8.count - empty) / $0.eventCount }
+    #expect(perEvent[1] < 1200 && perEvent[1] < perEvent[0] * 115 / 100, "\(perEvent)")
   }
 
-  @Test(
-    "It is gone through with keys, buttons and clicks, without a network",
-    .enabled(if: Browser.path != nil, Comment(rawValue: Browser.skipReason)))
-  func clicks() throws {
-    var run = try run("leader-dies-after-fast-commit")
+  @Test("A value or a title creates no element, and the policy blocks other scripts", .needsBrowser) func textStaysText() throws {
+    let value = "\u{600}</script><b id=marker>x</b><!--<script>"
+    let title = "\u{600}</title>{{data}} {{script}} <\u{338}"
+    var run = try elected(then: [])
+    run.act(.propose(node: 2, value: value))
+    let page = WebPageExport.text(of: run, title: title).replacing("</head>", with: "<script>window.injected = true</script></head>")
+    let script = #"report([document.querySelector("b#marker"), window.injected, text("h1"), text("li[aria-current]")]);"#
+    let seen = try Browser.report(from: page, script: script)
+    #expect(seen.prefix(3) == ["null", "undefined", title])
+    #expect(Data(seen[3].utf8).range(of: Data(value.utf8)) != nil)
+  }
+
+  @Test("Keys, buttons and clicks step through the run", .needsBrowser) func controls() throws {
+    var run = try scenario("fast-commit")
     run.seek(to: 0)
-    let elected = try #require(run.milestones.first { $0.kind == .election }?.event)
+    let election = try #require(run.milestones.first { $0.kind == .election }?.event)
+    let commit = try #require(run.milestones.first { $0.kind == .commitFast }?.event)
     let script = """
-      const opening = element("#opening").hidden ? "" : element("#opening").textContent;
-      const place = () => element("#place").textContent + " " + element("tbody").textContent;
-      const press = (key) => document.dispatchEvent(new KeyboardEvent("keydown", { key }));
-      const seen = [place()];
-      press("Home"); press("ArrowRight"); press("l"); seen.push(place());
-      document.querySelector("#last").click(); seen.push(place());
-      document.querySelector("li[data-event='33']").click(); seen.push(place());
-      press("t"); seen.push(document.documentElement.dataset.theme);
-      document.querySelector("#play").click();
-      setTimeout(() => { seen.push(place(), opening, element("#opening").hidden); document.title = seen.join("|"); }, 2000);
+      const seen = [text("#place")];
+      press("Home"); press("ArrowRight"); press("l"); seen.push(text("#place"));
+      for (let event = 0; event <= lastEvent; event++) go(event);
+      element("li[data-event='\(commit)']").click();
+      seen.push(text("#headline"), text("[data-node=S1]"), text("[data-node=S2]"), text("#votes"), text("#diagram"));
+      element("#play").click();
+      setTimeout(() => report([...seen, text("#place")]), 2000);
       """
-    let document = try Browser.document(of: WebPageExport.text(of: run), after: script)
-    let title = try #require(document.range(of: "<title>")).upperBound
-    let seen = document[title...].prefix { $0 != "<" }.split(separator: "|").map(String.init)
-    try #require(seen.count == 8, "\(seen)")
-    #expect(seen[0].hasPrefix("event \(elected) of \(run.eventCount)") && seen[0].contains("S1 leader"), "an empty cluster says nothing")
-    #expect(seen[6].contains("opens at event \(elected).") && seen[6].contains("goes to the start") && seen[7] == "true")
-    #expect(seen[1].hasPrefix("event 2 of"))
-    #expect(seen[2].hasPrefix("event \(run.eventCount) of") && seen[2].contains("S5 leader, term 2"))
-    // The leader has committed on the fast track what the others hold self-approved.
-    #expect(seen[3].hasPrefix("event 33 of") && seen[3].contains("x1 !") && seen[3].contains("S1 leader, term 1"))
-    #expect(seen[4] == "dark" || seen[4] == "light")
-    #expect(seen[5].hasPrefix("event 35 of"), "it plays: two events in two seconds")
+    let seen = try Browser.report(from: WebPageExport.text(of: run), script: script)
+    #expect(seen[0] == "event \(election) of \(run.eventCount)" && seen[1].hasPrefix("event 2 of"))
+    #expect(seen[2].hasPrefix("S1 commits ‘x’ on the fast track."))
+    #expect(seen[3].contains("LEADER") && seen[3].hasSuffix("x t1 ✓") && seen[4].hasSuffix("( x )"))
+    #expect(seen[5].contains("4 equal votes: fast commit ✓") && seen[6].contains("S3→all propose x, index 2"))
+    #expect(seen[7].hasPrefix("event \(commit + 2) of"))
   }
 
-  @Test(
-    "A lesson asks, plays what answers the question, and says which answer was right",
-    .enabled(if: Browser.path != nil, Comment(rawValue: Browser.skipReason)))
-  func lesson() throws {
-    let source = try #require(BuiltInLesson.named("the-fast-track"))
-    let lesson = try LessonPlayback(Lesson.parse(source.text, file: source.name), file: source.name)
-    let asking = try #require(lesson.stops.firstIndex { $0.question != nil })
-    let wrong = try #require(lesson.stops[asking].question?.options.firstIndex { !$0.isRight })
-    let script = """
-      const press = (key) => document.dispatchEvent(new KeyboardEvent("keydown", { key }));
-      const seen = [element("aside").textContent];
-      readAt(\(asking), true);
-      press("\(Array("abcdef")[wrong])");
-      setTimeout(() => {
-        seen.push(element("aside").textContent);
-        press("ArrowLeft"); seen.push(element("aside").textContent);
-        press("Enter"); seen.push(element("#place").textContent);
-        document.title = seen.join("|");
-      }, 3000);
+  @Test("A lesson draws the messages in flight, asks a question and reveals the answer", .needsBrowser) func lesson() throws {
+    let text = """
+      # Votes
+      teaches how votes are counted
+      cluster nodes=5 seed=7 fast
+      page Votes
+      campaign 1
+      settle
+      propose 3 x
+      deliver all MsgFastProp
+      | {4|messages MsgFastVote} votes are in flight.
+      ? delays: How many message delays does the commit take?
+      - one
+      + two
+      deliver all MsgFastVote
+      | It takes {two|delays}.
+
       """
-    let document = try Browser.document(of: WebPageExport.text(of: lesson), after: script)
-    let title = try #require(document.range(of: "<title>")).upperBound
-    let seen = document[title...].prefix { $0 != "<" }.split(separator: "|").map(String.init)
-    try #require(seen.count == 4, "\(seen)")
-    let options = try #require(lesson.stops[asking].question?.options)
-    #expect(seen[0].contains(try #require(lesson.stops[0].paragraphs.first?.text)) && seen[0].contains("Go on"))
-    #expect(seen[1].contains("\(options[wrong].text) ✗") && options.filter(\.isRight).allSatisfy { seen[1].contains("\($0.text) ✓") })
-    #expect(seen[1].contains(lesson.stops[asking + 1].paragraphs[0].text))
-    #expect(seen[2].contains("Back to the lesson") && seen[3].hasPrefix("event \(lesson.stops[asking + 1].event) of"))
+    let lesson = try LessonPlayback(Lesson.parse(text, file: "votes"), file: "votes")
+    let script = """
+      const count = (selector) => document.querySelectorAll(selector).length;
+      const seen = [text("aside"), count("#cluster path.self.dashed"), count("#diagram .arrow.self.dashed")];
+      press("a");
+      setTimeout(() => {
+        seen.push(text("aside"));
+        press("ArrowLeft"); seen.push(text("aside"));
+        press("Enter"); report([...seen, text("#place")]);
+      }, 3500);
+      """
+    let seen = try Browser.report(from: WebPageExport.text(of: lesson), script: script)
+    #expect(seen[0].contains("4 votes are in flight.") && seen[1] == "4" && seen[2] == "4")
+    #expect(seen[3].contains("one ✗") && seen[3].contains("two ✓") && seen[3].contains("It takes two."))
+    #expect(seen[4].contains("Back to the lesson") && seen[5].hasPrefix("event \(lesson.stops[1].event) of"))
+  }
+
+  @Test("A race opens with its result, and plays from the start", .needsBrowser) func race() throws {
+    var race = Race(settings: ClusterSettings(nodeCount: 5, seed: 1))
+    for line in ["campaign 1", "settle", "propose 2 x", "settle", "contend 2 y 3 z", "settle"] { try race.perform(line: line) }
+    let script = """
+      const seen = [text("#proposals")];
+      press("Home"); seen.push(text("#proposals"), ...[...document.querySelectorAll(".lane")].map((lane) => lane.textContent));
+      element("#play").click();
+      setTimeout(() => report([...seen, text("#place")]), 1000);
+      """
+    let seen = try Browser.report(from: RacePageExport.text(of: race, title: "a race"), script: script)
+    let ahead = try #require(race.rows.first?.millisecondsAhead)
+    #expect(seen[0].contains("The fast track wins by \(ahead) ms.") && seen[0].contains("fell back") && !seen[1].contains("wins"))
+    #expect(seen[2].contains("S2→all propose x") && seen[3].contains("S2→S1 forward x") && !seen[2].contains("commits x"))
+    #expect(!seen[4].hasPrefix("0 ms"))
   }
 }

@@ -6,5 +6,7 @@ struct Benchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "fastraft-bench",
     abstract: "What the core and the screen cost.",
-    subcommands: [CodingBenchmark.self, CoreBenchmark.self, FrameBenchmark.self, JournalBenchmark.self, RecordingBenchmark.self])
+    subcommands: [
+      CodingBenchmark.self, CoreBenchmark.self, ExportBenchmark.self, FrameBenchmark.self, JournalBenchmark.self, RecordingBenchmark.self,
+    ])
 }

@@ -1,6 +1,6 @@
 import TerminalUI
 
 extension SVGExport.Ground {
-  /// What the terminals have on which a theme is at home.
+  /// The default colours of the terminals that a theme is meant for.
   public static func suiting(_ theme: Theme) -> SVGExport.Ground { theme.name == "light" ? .light : .dark }
 }

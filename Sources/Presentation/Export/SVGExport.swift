@@ -1,113 +1,87 @@
 import TerminalUI
 import TextFormats
 
-/// A screen as a picture in SVG (1.1), which every browser shows and every text program embeds.
+/// Writes screens as SVG 1.1.
 public enum SVGExport {
-  /// The colours that a terminal would bring along: themes leave ordinary text and the background to it.
+  /// The default colours, which themes leave to the terminal.
   public struct Ground: Hashable, Sendable {
-    /// For text without a colour of its own.
     public var foreground: RGB
-    /// Behind everything.
     public var background: RGB
 
-    /// A ground by its two colours.
     public init(foreground: RGB, background: RGB) {
       self.foreground = foreground
       self.background = background
     }
 
-    /// Light on dark.
-    public static let dark = Ground(
+    public static let dark: Ground = Ground(
       foreground: RGB(red: 0xD4, green: 0xD8, blue: 0xDC), background: RGB(red: 0x10, green: 0x14, blue: 0x18))
-    /// Dark on light.
-    public static let light = Ground(
+    public static let light: Ground = Ground(
       foreground: RGB(red: 0x20, green: 0x24, blue: 0x28), background: RGB(red: 0xFF, green: 0xFF, blue: 0xFF))
   }
 
-  private static let cellWidth = 8
-  private static let cellHeight = 17
-  private static let baseline = 13
-
-  /// The file.
   public static func text(of buffer: CellBuffer, theme: Theme, ground: Ground, title: String) -> String {
-    let picture = ScreenPicture(buffer: buffer, theme: theme, depth: .trueColor)
-    let width = buffer.size.width * cellWidth
-    let height = buffer.size.height * cellHeight
-    var lines = [
+    let frame: SVGFrame = SVGFrame(buffer, theme: theme, ground: ground)
+    return document(frame.backgrounds + frame.foregrounds, cells: buffer.size, ground: ground, title: title)
+  }
+
+  /// Shows frames of equal size in a loop. It uses SMIL and no script, so it also plays as an image in a README.
+  ///
+  /// An element that several frames share is written once. A viewer without animation shows the last frame.
+  public static func animation(of frames: [(buffer: CellBuffer, milliseconds: Int)], theme: Theme, ground: Ground, title: String) -> String
+  {
+    let drawn: [SVGFrame] = frames.map { SVGFrame($0.buffer, theme: theme, ground: ground) }
+    let durations: [Int] = frames.map(\.milliseconds)
+    let elements: [String] = animated(drawn.map(\.backgrounds), durations) + animated(drawn.map(\.foregrounds), durations)
+    return document(elements, cells: frames.first?.buffer.size ?? Size(width: 1, height: 1), ground: ground, title: title)
+  }
+
+  /// Groups the elements by the frames in which they appear.
+  private static func animated(_ frames: [[String]], _ durations: [Int]) -> [String] {
+    let contents: [Set<String>] = frames.map { Set($0) }
+    var seen: Set<String> = []
+    var order: [[Bool]] = []
+    var groups: [[Bool]: [String]] = [:]
+    for element in frames.joined() where seen.insert(element).inserted {
+      let presence: [Bool] = contents.map { $0.contains(element) }
+      if groups[presence] == nil { order.append(presence) }
+      groups[presence, default: []].append(element)
+    }
+    let total: Int = max(durations.reduce(0, +), 1)
+    return order.flatMap { (presence: [Bool]) -> [String] in
+      let elements: [String] = groups[presence] ?? []
+      guard presence.contains(false) else { return elements }
+      let changes: [Int] = presence.indices.filter { $0 == 0 || presence[$0] != presence[$0 - 1] }
+      let values: String = changes.map { presence[$0] ? "inline" : "none" }.joined(separator: ";")
+      let starts: [Int] = changes.map { durations.prefix($0).reduce(0, +) * 10_000 / total }
+      let times: String = starts.map { "0." + String(10_000 + $0).dropFirst() }.joined(separator: ";")
+      let animate: String =
+        "<animate attributeName=\"display\" calcMode=\"discrete\" values=\"\(values)\" keyTimes=\"\(times)\" dur=\"\(total)ms\""
+        + " repeatCount=\"indefinite\"/>"
+      return [presence.last == true ? "<g>" : "<g display=\"none\">", animate] + elements + ["</g>"]
+    }
+  }
+
+  private static func document(_ elements: [String], cells: Size, ground: Ground, title: String) -> String {
+    document(
+      elements, width: cells.width * SVGGlyph.cellWidth, height: cells.height * SVGGlyph.cellHeight, fontSize: "13.29", ground: ground,
+      title: title)
+  }
+
+  static func document(_ elements: [String], width: Int, height: Int, fontSize: String, ground: Ground, title: String) -> String {
+    let head: [String] = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width)\" height=\"\(height)\" viewBox=\"0 0 \(width) \(height)\">",
       "<title>\(MarkupText.escaped(title))</title>",
-      "<rect width=\"100%\" height=\"100%\" fill=\"\(hex(ground.background))\"/>",
-      "<g font-family=\"'DejaVu Sans Mono', Menlo, Consolas, 'Liberation Mono', monospace\" font-size=\"13.29\">",
+      "<rect width=\"100%\" height=\"100%\" fill=\"\(ground.background.svgColor)\"/>",
+      "<g font-family=\"'DejaVu Sans Mono', Menlo, Consolas, 'Liberation Mono', monospace\" font-size=\"\(fontSize)\" fill=\"none\">",
     ]
-    for y in 0..<buffer.size.height {
-      let stretches = picture.stretches(ofRow: y).map { Painted($0, ground: ground) }
-      lines += backgrounds(of: stretches, row: y)
-      for stretch in stretches { lines += characters(of: stretch, row: y) }
-    }
-    return (lines + ["</g>", "</svg>"]).map { $0 + "\n" }.joined()
+    return (head + elements + ["</g>", "</svg>\n"]).joined(separator: "\n")
   }
+}
 
-  /// A stretch with its colours.
-  private struct Painted {
-    let stretch: ScreenPicture.Stretch
-    let foreground: RGB
-    let background: RGB?
+extension RGB {
+  var svgColor: String { "#" + String(value | 0x100_0000, radix: 16).dropFirst() }
+}
 
-    init(_ stretch: ScreenPicture.Stretch, ground: Ground) {
-      self.stretch = stretch
-      let foreground = color(stretch.style.foreground) ?? ground.foreground
-      let background = color(stretch.style.background)
-      let isReversed = stretch.style.attributes.contains(.reverse)
-      self.foreground = isReversed ? background ?? ground.background : foreground
-      self.background = isReversed ? foreground : background
-    }
-  }
-
-  /// What lies behind the characters of a row: one rectangle for all neighbours of one colour, with edges on whole pixels, so that no seam
-  /// shows at any scale.
-  private static func backgrounds(of stretches: [Painted], row: Int) -> [String] {
-    var runs: [(column: Int, columns: Int, color: RGB)] = []
-    for painted in stretches {
-      guard let background = painted.background else { continue }
-      let (column, columns) = (painted.stretch.column, painted.stretch.columns)
-      if let last = runs.last, last.color == background, last.column + last.columns == column {
-        runs[runs.count - 1].columns += columns
-      } else {
-        runs.append((column, columns, background))
-      }
-    }
-    return runs.map {
-      "<rect x=\"\($0.column * cellWidth)\" y=\"\(row * cellHeight)\" width=\"\($0.columns * cellWidth)\" height=\"\(cellHeight)\""
-        + " shape-rendering=\"crispEdges\" fill=\"\(hex($0.color))\"/>"
-    }
-  }
-
-  /// The characters of a stretch: lines and blocks as shapes, words as text.
-  private static func characters(of painted: Painted, row: Int) -> [String] {
-    let attributes = painted.stretch.style.attributes
-    let color = hex(painted.foreground)
-    return SVGPiece.pieces(of: painted.stretch.text, isUnderlined: attributes.contains(.underline)).map { piece in
-      let x = (painted.stretch.column + piece.column) * cellWidth
-      if let drawn = piece.drawn {
-        return SVGDrawnCharacter.element(
-          drawn, count: piece.text.count, x: x, y: row * cellHeight, cellWidth: cellWidth, cellHeight: cellHeight, color: color)
-      }
-      // The length is fixed, so that columns stay true in any font.
-      return "<text x=\"\(x)\" y=\"\(row * cellHeight + baseline)\" textLength=\"\(piece.text.columns * cellWidth)\""
-        + " lengthAdjust=\"spacingAndGlyphs\" xml:space=\"preserve\" fill=\"\(color)\"\(Self.attributes(attributes))>"
-        + "\(MarkupText.escaped(piece.text))</text>"
-    }
-  }
-
-  private static func attributes(_ attributes: Attributes) -> String {
-    (attributes.contains(.bold) ? " font-weight=\"bold\"" : "") + (attributes.contains(.underline) ? " text-decoration=\"underline\"" : "")
-      + (attributes.contains(.dim) ? " opacity=\"0.6\"" : "")
-  }
-
-  private static func color(_ color: ResolvedColor) -> RGB? { if case .rgb(let color) = color { color } else { nil } }
-
-  private static func hex(_ color: RGB) -> String {
-    let digits = String(color.value, radix: 16)
-    return "#" + String(repeating: "0", count: 6 - digits.count) + digits
-  }
+extension ResolvedColor {
+  var trueColor: RGB? { if case .rgb(let color) = self { color } else { nil } }
 }

@@ -1,29 +1,31 @@
 import ClusterView
 import RaftExplanation
+import RaftExport
 import RaftSession
 import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// One part of the screen as a picture, as large as what it shows and with nothing around it.
+  /// How many events before the cursor the SVG message diagram covers by default.
+  private static let diagramEventCount: Int = 100
+
+  /// One part of the screen, cropped to its contents.
   ///
   /// - Parameters:
-  ///   - part: Which part.
-  ///   - first: The first event whose messages are drawn; nil for as many of the last as there is width for. The picture gets as wide as it takes.
-  ///   - size: How much room there is.
+  ///   - first: The first event whose messages are drawn. The picture becomes as tall as they need. Nil draws the most recent ones.
+  ///   - size: The available space.
   /// - Returns: Nil for a recording, which has no parts.
   public func picture(
     _ format: PictureFormat, of part: ScreenPart, from first: Int? = nil, size: Size, glyphs: GlyphSet, theme: Theme
   ) -> String? {
-    var glyphs = glyphs
-    glyphs.spellings = Spellings(names.replacements)
-    let buffer = buffer(of: part, from: first, size: size, glyphs: glyphs)
-    switch format {
-    case .asciicast: return nil
-    case .svg:
-      return SVGExport.text(of: buffer, theme: theme, ground: .suiting(theme), title: "\(scenarioTitle ?? "fastraft"): \(part.help)")
-    case .text: return buffer.picture() + "\n"
+    guard format.hasParts else { return nil }
+    let title: String = "\(scenarioTitle ?? "fastraft"): \(part.rawValue)"
+    if format == .svg && part == .messages {
+      let diagram: TimeDiagram = TimeDiagram(run, from: first ?? run.cursor - Self.diagramEventCount + 1, names: names)
+      return TimeDiagramSVG(diagram: diagram, theme: theme, ground: .suiting(theme)).text(title: title)
     }
+    let buffer: CellBuffer = names.render { self.buffer(of: part, from: first, size: size, glyphs: glyphs) }
+    return format == .svg ? SVGExport.text(of: buffer, theme: theme, ground: .suiting(theme), title: title) : buffer.picture() + "\n"
   }
 
   private func buffer(of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet) -> CellBuffer {

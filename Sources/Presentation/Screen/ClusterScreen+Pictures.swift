@@ -4,40 +4,42 @@ import RaftSimulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// What is on the screen or in a part of it, or, as a recording, every event of the run up to its end.
+  private static let millisecondsPerEvent: Int = 300
+  private static let millisecondsPerMilestone: Int = 1200
+  /// A quarter of an hour or more of playing time.
+  private static let recordedEventCountMax: Int = 3000
+
+  /// The screen or one of its parts. A recording covers the whole run.
   public mutating func picture(_ format: PictureFormat, of part: ScreenPart?, size: Size, glyphs: GlyphSet, theme: Theme) -> String? {
     if let part { return picture(format, of: part, from: nil, size: size, glyphs: glyphs, theme: theme) }
-    let title = scenarioTitle ?? "fastraft"
+    let title: String = scenarioTitle ?? "fastraft"
     switch format {
-    case .asciicast: return recording(of: 0...run.eventCount, size: size, theme: theme, glyphs: glyphs)
+    case .asciicast: return recording(of: 0...run.eventCount, size: size, theme: theme, glyphs: glyphs).text
     case .svg: return SVGExport.text(of: frame(size: size, glyphs: glyphs), theme: theme, ground: .suiting(theme), title: title)
     case .text: return frame(size: size, glyphs: glyphs).picture() + "\n"
     }
   }
 
-  /// A recording that steps through some of the run's events, with a marker at each milestone.
-  public func recording(of events: ClosedRange<Int>, size: Size, theme: Theme, glyphs: GlyphSet) -> String {
-    Self.recording(of: run, events: events, title: scenarioTitle ?? "fastraft", size: size, theme: theme, glyphs: glyphs).text
+  /// Where a recording of these events would stop early.
+  package static func truncation(ofRecording events: ClosedRange<Int>) -> ExportedText.Truncation? {
+    let last: Int = events.lowerBound + recordedEventCountMax
+    return last < events.upperBound ? ExportedText.Truncation(lastWritten: last, lastWanted: events.upperBound, limit: "3,000 events") : nil
   }
 
-  /// How long an event stays, and how long one that a timeline marks.
-  private static let millisecondsAnEvent = 300
-  private static let millisecondsAMilestone = 1200
-  private static let eventCountMax = 3000
-
-  private static func recording(
-    of run: Run, events: ClosedRange<Int>, title: String, size: Size, theme: Theme, glyphs: GlyphSet
-  ) -> Asciicast {
-    var recording = ScreenRecording(size: size, theme: theme, title: title)
-    var (time, state) = (0, run)
-    for event in events.prefix(eventCountMax + 1) {
+  /// An asciicast that steps through the events, with a marker at each milestone.
+  public func recording(of events: ClosedRange<Int>, size: Size, theme: Theme, glyphs: GlyphSet) -> ExportedText {
+    let title: String = scenarioTitle ?? "fastraft"
+    let milestones: [Int: [Milestone]] = Dictionary(grouping: run.milestones, by: \.event)
+    var recording: ScreenRecording = ScreenRecording(size: size, theme: theme, title: title)
+    var (time, state): (Int, Run) = (0, run)
+    for event in events.prefix(Self.recordedEventCountMax + 1) {
       state.seek(to: event)
-      let kinds = run.milestones.filter { $0.event == event }.map(\.kind.name)
-      var model = ClusterScreen(run: state, scenarioTitle: title)
-      let marker = kinds.isEmpty ? nil : "\(event) \(kinds.joined(separator: ", "))"
-      recording.add(model.frame(size: size, glyphs: glyphs), atMilliseconds: time, marker: marker)
-      time += kinds.isEmpty ? millisecondsAnEvent : millisecondsAMilestone
+      var screen: ClusterScreen = ClusterScreen(run: state, scenarioTitle: title)
+      if let names = preferences.messageNames { screen.use(names) }
+      let marker: String? = milestones[event].map { "\(event) " + $0.map(\.kind.name).joined(separator: ", ") }
+      recording.add(screen.frame(size: size, glyphs: glyphs), atMilliseconds: time, marker: marker)
+      time += marker == nil ? Self.millisecondsPerEvent : Self.millisecondsPerMilestone
     }
-    return recording.cast
+    return ExportedText(recording.cast.text, truncation: Self.truncation(ofRecording: events))
   }
 }

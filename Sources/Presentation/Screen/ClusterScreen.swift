@@ -25,6 +25,8 @@ public struct ClusterScreen: Sendable {
   var input: InputState = InputState()
   var bookmarks: Bookmarks = Bookmarks()
   var cache: FrameCache = FrameCache()
+  /// Shown once the pending export has been written, if it is incomplete.
+  var exportWarning: String?
 
   public init(
     run: Run, themeName: String = "dark", themeNames: [String] = ["dark"], isMouseOn: Bool = false, keyMap: KeyMap = .standard,
@@ -164,8 +166,10 @@ public struct ClusterScreen: Sendable {
 
   /// Says what was done outside.
   public mutating func report(_ information: String) {
+    let warning: String? = autosave.isSaving ? nil : exportWarning
+    exportWarning = nil
     if autosave.isSaving { autosave.unsavedCount = 0 }
     autosave.isSaving = false
-    notice = Notice(text: information, kind: .information)
+    notice = warning.map { Notice(text: "saved, but \($0)", kind: .problem) } ?? Notice(text: information, kind: .information)
   }
 }

@@ -1,32 +1,37 @@
-import RaftExplanation
 import RaftLessons
 import RaftSession
 import RaftSimulation
 import TextFormats
 
-/// A run as one web page that needs nothing else: no network, no server, no other file.
-///
-/// Whoever opens it goes through the events as on the screen, and sees the nodes' logs, the messages between them and the words for each event.
+/// Writes a run or a lesson as a self-contained web page that steps through the same pictures as the terminal.
 public enum WebPageExport {
-  /// The page.
+  /// The page opens at the run's cursor, or at the first election if the cursor is at the start.
   ///
-  /// - Parameters:
-  ///   - run: The run; the page opens at its cursor. At the start nothing can be seen: there it opens at the first event with a leader.
-  ///   - title: What stands above it; nil stands for the cluster's settings.
-  ///
-  /// Complexity: each event costs what a whole view of the cluster costs.
-  public static func text(of run: Run, title: String? = nil) -> String {
-    page(PackageResources.run_page_html, title: title ?? run.settings.line, data: WebPageData.text(of: run))
+  /// - Parameter title: Defaults to the cluster's settings.
+  /// - Complexity: Linear in the number of events.
+  public static func text(of run: Run, title: String? = nil, names: MessageNames = .etcd) -> String {
+    let start: Int = run.cursor > 0 ? run.cursor : run.milestones.first { $0.kind == .election }?.event ?? run.eventCount
+    let members: [(String, String)] = PageEvents.members(of: run, showing: [start], names: names)
+    return WebPage.run.text(title: title ?? run.settings.line, data: JSONText.object(members + [("start", "\(start)")]))
   }
 
-  /// A lesson as such a page, with its texts and questions beside the run that answers them.
-  public static func text(of lesson: LessonPlayback) -> String {
-    page(PackageResources.run_page_html, title: lesson.lesson.title, data: WebPageData.text(of: lesson.run, stops: lesson.stops))
+  /// The page shows the lesson's text and questions next to its run.
+  public static func text(of lesson: LessonPlayback, names: MessageNames = .paper) -> String {
+    let members: [(String, String)] = PageEvents.members(of: lesson.run, showing: Set(lesson.stops.map(\.event)), names: names)
+    let stops: String = names.render { lesson.stops.jsonArray(json(of:)) }
+    return WebPage.run.text(title: lesson.lesson.title, data: JSONText.object(members + [("start", "0"), ("stops", stops)]))
   }
 
-  /// A page with its look, its title and what it has to know.
-  static func page(_ page: [UInt8], title: String, data: String) -> String {
-    let look = String(decoding: PackageResources.page_look_css, as: UTF8.self)
-    return TextTemplate.fill(page, with: ["look": look, "title": MarkupText.escaped(title), "run": JSONText.embeddedInScript(data)])
+  private static func json(of stop: LessonStop) -> String {
+    var members: [(String, String)] = [
+      ("event", "\(stop.event)"), ("page", "\(stop.pageNumber)"), ("title", stop.title.json),
+      ("commands", stop.commands.joined(separator: " · ").json), ("paragraphs", stop.paragraphs.jsonArray(\.plainText.json)),
+      ("reveals", "\(stop.isReveal)"),
+    ]
+    if let question = stop.question {
+      let options: String = question.options.jsonArray { JSONText.array([$0.text.json, "\($0.isRight)"]) }
+      members.append(("question", JSONText.object([("text", question.text.json), ("options", options)])))
+    }
+    return JSONText.object(members)
   }
 }

@@ -7,10 +7,15 @@ public enum MessageNames: String, CaseIterable, Sendable {
   /// `AppendEntries`, `RequestVote`, `InstallSnapshot`
   case paper
 
-  /// The name of a kind of message.
+  /// The scheme for text that is being rendered. Set it with ``render(_:)``.
+  @TaskLocal public static var current: MessageNames = .etcd
+
+  /// Runs `body` with this scheme. Kinds are translated where they are put into text, so a user's own words never change.
+  public func render<Result>(_ body: () throws -> Result) rethrows -> Result { try Self.$current.withValue(self, operation: body) }
+
   public func name(of kind: MessageKind) -> String {
     guard self == .paper else { return "\(kind)" }
-    // The paper's messages are remote calls: what answers one has no name of its own there.
+    // The paper describes RPCs, so it has no names for responses.
     return switch kind {
     case .append: "AppendEntries"
     case .appendResponse: "AppendEntriesReply"

@@ -8,16 +8,15 @@ import UserFiles
 
 extension ScreenPart: ExpressibleByArgument {}
 
-/// `fastraft export`: a run in other people's formats.
+/// `fastraft export`
 struct ExportCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "export",
-    abstract: "Write a scenario's run as a web page or JSON Lines, for ShiViz, Mermaid or asciinema, or a screen of it as SVG or text.",
+    abstract: "Export a run as a web page, JSON Lines, ShiViz, Mermaid or asciicast, or its screen as SVG or text.",
     usage:
       "fastraft export <file> --format <format> [--part <part>] [--output <path>] [--from <event>] [--to <event>] [--width <columns>] [--height <rows>] [--theme <name|path>] [--ascii] [--names <paper|etcd>]",
     discussion: Format.allCases.map { "\($0): \($0.help)." }.joined(separator: "\n"))
 
-  /// What can be written.
   enum Format: CaseIterable, ExpressibleByArgument, CustomStringConvertible {
     case run(ExportFormat)
     case screen(PictureFormat)
@@ -26,7 +25,7 @@ struct ExportCommand: ParsableCommand {
     static let allCases = ExportFormat.allCases.map(Format.run) + PictureFormat.allCases.map(Format.screen) + [.token]
 
     init?(argument: String) {
-      guard let format = Self.allCases.first(where: { $0.description == argument }) else { return nil }
+      guard let format = Self.allCases.first(where: { $0.description == argument.lowercased() }) else { return nil }
       self = format
     }
 
@@ -42,16 +41,15 @@ struct ExportCommand: ParsableCommand {
 
     /// Whether it is a picture of one moment.
     var isStill: Bool { if case .screen(let format) = self { format != .asciicast } else { false } }
-    /// Whether it is a web page.
     var isPage: Bool { if case .run(.html) = self { true } else { false } }
-    /// Whether it tells of several events, of which some can be left out.
+    /// Whether `--from` and `--to` select a range of events.
     var hasRange: Bool { description == "asciicast" || description == "mermaid" }
 
     var help: String {
       switch self {
       case .run(let format): format.help
       case .screen(let format): format.help
-      case .token: "the run and an event in one line, as fastraft share prints it"
+      case .token: "a one-line share token, as printed by fastraft share"
       }
     }
   }
@@ -76,24 +74,25 @@ struct ExportCommand: ParsableCommand {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The first event of asciicast, mermaid and the messages. (default: the first that fits)", valueName: "event"))
+    help: ArgumentHelp(
+      "The first event of asciicast, mermaid or --part messages. (default: the start, or recent messages)", valueName: "event"))
   var from: Int?
 
   @Option(
     name: [.customLong("to"), .customLong("at")],
     help: ArgumentHelp(
       """
-      The event that svg, text and token show, at which html opens, and with which asciicast and mermaid end. (default: the last, for html the \
-      first with a leader)
+      The event that svg, text and token show, at which html opens, and at which asciicast and mermaid end. (default: the last, or for \
+      html the first election)
       """,
       valueName: "event"))
   var at: Int?
 
   @Option(name: .long, help: ArgumentHelp("The width of asciicast, svg and text.", valueName: "columns"))
-  var width = 120
+  var width: Int = 120
 
   @Option(name: .long, help: ArgumentHelp("The height of asciicast, svg and text.", valueName: "rows"))
-  var height = 36
+  var height: Int = 36
 
   @OptionGroup var naming: NamesOption
 
@@ -110,47 +109,56 @@ struct ExportCommand: ParsableCommand {
       throw ValidationError("export: --from is for asciicast, mermaid, and svg or text with --part messages")
     }
     if look.mouse || look.color != nil {
-      throw ValidationError("export: --mouse and --color are about terminals; accepted are --theme and --ascii")
+      throw ValidationError("export: --mouse and --color only apply to terminals; use --theme or --ascii")
     }
   }
 
   func run() throws {
-    let start = try Start(file: file, settings: ClusterSettings())
+    let start: Start = try Start(file: file, settings: ClusterSettings())
     if let problem = start.problem { throw Failure.failed(problem) }
-    var run = start.run
-    let event = at ?? run.eventCount
+    var run: Run = start.run
+    let event: Int = at ?? run.eventCount
     guard (0...run.eventCount).contains(event) else {
       throw Failure(message: "export: there is no event \(event); expected --at from 0 to \(run.eventCount)", status: 64)
     }
     if let from, !(1...max(event, 1)).contains(from) {
       throw Failure(message: "export: --from \(from): expected an event from 1 to \(event), where the export ends", status: 64)
     }
-    // A page opens where there is something to see, and plays on from there.
+    // With the cursor at the start, a page opens at the first election.
     run.seek(to: format.isPage && part == nil && at == nil ? 0 : event)
-    // Files are looked at on terminals, too.
-    let text = PlainText.harmless(try text(of: run, title: start.title ?? file), isDocument: true)
-    if let output { try TextFile.writeNew(output, text) } else { try Output.document(text) }
+    let exported: ExportedText = try export(run, title: start.title ?? file)
+    if let output { try TextFile.writeNew(output, exported.text) } else { try Output.document(exported.text) }
+    if let truncation = exported.truncation { Output.error("fastraft: warning: the export \(truncation.warning)") }
   }
 
-  private func text(of run: Run, title: String) throws -> String {
+  private func export(_ run: Run, title: String) throws -> ExportedText {
+    let names: MessageNames = naming.names ?? .etcd
     switch format {
-    case .run(.html) where part == .race: return ClusterScreen(run: run, scenarioTitle: title).racePage()
-    case .run(.mermaid) where from != nil || at != nil:
-      return (naming.names ?? .etcd).spell(MermaidExport.text(of: run, events: (from ?? 1)...max(run.cursor, 1)))
-    case .run(let format): return (naming.names ?? .etcd).spell(format.text(of: run, title: title))
-    case .token: return try ShareCommand.token(of: run) + "\n"
-    case .screen(let format): return try screen(of: run, as: format, title: title)
+    case .run(.html) where part == .race: return ExportedText(makeScreen(run, title: title).racePage())
+    case .run(.mermaid): return MermaidExport.export(run, events: (from ?? 1)...max(run.cursor, 1), names: names)
+    case .run(let format): return format.export(run, title: title, names: names)
+    case .token: return ExportedText(try ShareCommand.token(of: run) + "\n")
+    case .screen(let format): return try picture(of: run, as: format, title: title)
     }
   }
 
-  private func screen(of run: Run, as format: PictureFormat, title: String) throws -> String {
-    let setting = try ScreenSetting(look)
-    var model = ClusterScreen(run: run, scenarioTitle: title)
-    if let names = naming.names { model.use(names) }
-    let size = Size(width: width, height: height)
-    let glyphs = setting.options.ascii ? GlyphSet.ascii : .unicode
-    if let part { return model.picture(format, of: part, from: from, size: size, glyphs: glyphs, theme: setting.theme) ?? "" }
-    if format == .asciicast { return model.recording(of: (from ?? 0)...run.cursor, size: size, theme: setting.theme, glyphs: glyphs) }
-    return model.picture(format, of: nil, size: size, glyphs: glyphs, theme: setting.theme) ?? ""
+  private func makeScreen(_ run: Run, title: String) -> ClusterScreen {
+    var screen: ClusterScreen = ClusterScreen(run: run, scenarioTitle: title)
+    if let names = naming.names { screen.use(names) }
+    return screen
+  }
+
+  private func picture(of run: Run, as format: PictureFormat, title: String) throws -> ExportedText {
+    let setting: ScreenSetting = try ScreenSetting(look)
+    var screen: ClusterScreen = makeScreen(run, title: title)
+    let size: Size = Size(width: width, height: height)
+    let glyphs: GlyphSet = setting.options.ascii ? .ascii : .unicode
+    if let part {
+      return ExportedText(screen.picture(format, of: part, from: from, size: size, glyphs: glyphs, theme: setting.theme) ?? "")
+    }
+    if format == .asciicast {
+      return screen.recording(of: min(from ?? 0, run.cursor)...run.cursor, size: size, theme: setting.theme, glyphs: glyphs)
+    }
+    return ExportedText(screen.picture(format, of: nil, size: size, glyphs: glyphs, theme: setting.theme) ?? "")
   }
 }

@@ -65,7 +65,7 @@ struct LessonCommand: ParsableCommand {
       }
       if html {
         let names = try audience.naming.with(ScreenSetting(look).configuration) ?? .paper
-        try Output.document(PlainText.harmless(names.spell(WebPageExport.text(of: playback)), isDocument: true))
+        try Output.document(WebPageExport.text(of: playback, names: names))
         return
       }
       if !check && !text {

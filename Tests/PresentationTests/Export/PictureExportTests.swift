@@ -35,7 +35,7 @@ import Testing
   }
 
   @Test(
-    "SVG: lines and blocks are shapes that fill their cells, words begin at their columns, and one colour behind a row is one rectangle")
+    "SVG: lines and blocks are shapes that fill their cells, words begin at their columns, and equal backgrounds are merged")
   func svgShapes() throws {
     var buffer = CellBuffer(size: Size(width: 20, height: 3))
     buffer.write("╭──╮ a b  c", Style(.text), row: 0, in: buffer.bounds)
@@ -47,9 +47,9 @@ import Testing
     #expect(reader.read(text))
     #expect(reader.texts == ["a b", "c", "one", "two"])
     #expect(text.contains("<text x=\"40\" y=\"13\" textLength=\"24\"") && text.contains("<text x=\"80\" y=\"13\" textLength=\"8\""))
-    #expect(text.contains("d=\"M8.0 8.5H24.0\""), "two neighbours of a level line are one line")
-    #expect(text.contains("d=\"M28.5 17.0V25.5M28.5 25.5V34.0\""), "an upright line goes from edge to edge")
-    #expect(text.components(separatedBy: "y=\"34\" width=\"160\"").count == 2, "one rectangle behind a row")
+    #expect(text.contains("d=\"M8 8.5H24\""), "adjacent horizontal lines are merged")
+    #expect(text.contains("d=\"M28.5 17V34\""), "a vertical line goes from edge to edge")
+    #expect(text.components(separatedBy: "y=\"34\" width=\"160\"").count == 2, "the row has one background")
     #expect(text.contains("fill-opacity=\"0.5\"") && text.contains("fill-opacity=\"0.25\""))
   }
 
@@ -63,25 +63,52 @@ import Testing
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
     #expect(lines.first?.isEmpty == false && lines.last?.isEmpty == false && lines.contains { !$0.hasPrefix(" ") })
     switch part {
-    case .logs: #expect(text.contains("S5  F") && text.contains("]!") && !text.contains("Votes"))
-    case .votes: #expect(text.contains("of 5") && !text.contains("S5  F"))
-    case .messages: #expect(text.contains("S1 L") && text.contains("App"))
-    case .race: #expect(text.contains("FAST by") && text.contains("Classic Raft"))
+    case .logs: #expect(text.contains("S5 follower") && text.contains("x t1 ✓") && !text.contains("Votes"))
+    case .votes: #expect(text.contains("fast commit") && !text.contains("follower"))
+    case .messages: #expect(text.contains("S3→all propose x"))
+    case .race: #expect(text.contains("Classic Raft"))
     }
     let svg = try #require(model.picture(.svg, of: part, size: size, glyphs: .unicode, theme: theme))
-    #expect(SVGReader().read(svg) && svg.contains("height=\"\(17 * lines.count)\""))
+    #expect(SVGReader().read(svg) && (part == .messages || svg.contains("height=\"\(17 * lines.count)\"")))
     #expect(model.picture(.asciicast, of: part, size: size, glyphs: .unicode, theme: theme) == nil)
   }
 
-  @Test("A diagram of some events has all of them, however wide it gets") func stretch() throws {
+  @Test("The message diagram starts at the given event", arguments: [PictureFormat.text, .svg]) func range(format: PictureFormat) throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named("fast-commit")).scenario(), file: "f")
     runner.runToEnd()
     let model = ClusterScreen(run: runner.run)
-    for first in [1, 7, 20] {
-      let text = model.picture(.text, of: .messages, from: first, size: Size(width: 80, height: 24), glyphs: .unicode, theme: theme)
-      let numbers = try #require(text?.split(separator: "\n").first).split(separator: " ").compactMap { Int($0) }
-      #expect(numbers.first == first && numbers.last == runner.run.cursor, "\(numbers)")
+    for first in [1, 26] {
+      let size = Size(width: 100, height: 24)
+      let text = try #require(model.picture(format, of: .messages, from: first, size: size, glyphs: .unicode, theme: theme))
+      #expect(text.contains("propose x, index 2") && text.contains("request vote") == (first == 1))
     }
+  }
+
+  @Test("SVG: no line, block or arrowhead of the screen is left to the font") func svgGlyphs() {
+    let reader = SVGReader()
+    let glyphs = "─━│┃┄┆┊┌┐└┘├┤┬┴┼╌╍═║╔╗╚╝╠╣╦╩╬╭╮╯╰╴╶▀▄▅█▏░▒▓▔■▶▷◀◁◆○●"
+    #expect(reader.read(SVGExport.text(of: buffer(glyphs, width: 60), theme: theme, ground: .dark, title: "t")))
+    #expect(reader.texts.isEmpty && reader.elements.count { $0.name == "path" } == glyphs.count)
+  }
+
+  @Test("SVG: an animation writes each element once, and shows it in its own frames") func animation() {
+    let frames = [(buffer("one    same"), 100), (buffer("two    same"), 200), (buffer("one    same"), 100)]
+    let reader = SVGReader()
+    #expect(reader.read(SVGExport.animation(of: frames, theme: theme, ground: .dark, title: "t")))
+    #expect(reader.texts == ["one", "same", "two"])
+    let timings = reader.elements.filter { $0.name == "animate" }.map(\.attributes)
+    #expect(timings.map { $0["values"] } == ["inline;none;inline", "none;inline;none"])
+    #expect(timings.allSatisfy { $0["keyTimes"] == "0.0000;0.2500;0.7500" && $0["dur"] == "400ms" })
+  }
+
+  @Test("An incomplete recording is reported once it is saved") func truncation() throws {
+    #expect(ClusterScreen.truncation(ofRecording: 500...3500) == nil)
+    #expect(ClusterScreen.truncation(ofRecording: 500...3501)?.lastWritten == 3500)
+    let stage = try Stage()
+    stage.command("tick 400")
+    stage.command("export asciicast run.cast")
+    stage.application.report("saved run.cast")
+    #expect(stage.shows("saved, but stopped after event 3000"))
   }
 
   @Test("SVG: a whole screen has the words that the screen has") func wholeScreen() throws {
@@ -119,7 +146,7 @@ import Testing
     #expect(recording.cast.events.count > 20)
   }
 
-  @Test("A recording writes all rows once, then those that changed, and marks what a player may jump to") func recording() {
+  @Test("A recording writes all rows once, then those that changed, and has markers") func recording() {
     var recording = ScreenRecording(size: Size(width: 12, height: 2), theme: theme, title: "t")
     recording.add(buffer("one"), atMilliseconds: 0)
     recording.add(buffer("one"), atMilliseconds: 100)
@@ -136,7 +163,7 @@ import Testing
   }
 }
 
-/// A terminal that understands what recordings write: places, looks and text.
+/// A terminal that interprets the cursor movements and text of a recording.
 private struct PlayedTerminal {
   private var rows: [[Character]]
   private var x = 0
@@ -173,9 +200,10 @@ private struct PlayedTerminal {
   }
 }
 
-/// Reads the texts of an SVG file with the parser that comes with Foundation.
-private final class SVGReader: NSObject, XMLParserDelegate {
+/// Reads the elements and texts of an SVG file with Foundation's XML parser.
+final class SVGReader: NSObject, XMLParserDelegate {
   private(set) var texts: [String] = []
+  private(set) var elements: [(name: String, attributes: [String: String])] = []
   private var isInText = false
 
   func read(_ text: String) -> Bool {
@@ -187,11 +215,15 @@ private final class SVGReader: NSObject, XMLParserDelegate {
   func parser(
     _ parser: XMLParser, didStartElement name: String, namespaceURI: String?, qualifiedName: String?, attributes: [String: String]
   ) {
-    isInText = name == "text"
-    if isInText { texts.append("") }
+    elements.append((name, attributes))
+    guard name == "text" else { return }
+    isInText = true
+    texts.append("")
   }
 
-  func parser(_ parser: XMLParser, didEndElement name: String, namespaceURI: String?, qualifiedName: String?) { isInText = false }
+  func parser(_ parser: XMLParser, didEndElement name: String, namespaceURI: String?, qualifiedName: String?) {
+    if name == "text" { isInText = false }
+  }
 
   func parser(_ parser: XMLParser, foundCharacters text: String) { if isInText { texts[texts.count - 1] += text } }
 }

@@ -1,0 +1,100 @@
+/// A character that is drawn as a path, because fonts leave gaps between it and its neighbours.
+enum SVGGlyph: Hashable {
+  /// The edges that a line reaches from the centre of the cell.
+  struct Arms: OptionSet, Hashable {
+    let rawValue: Int
+    static let left: Arms = Arms(rawValue: 1)
+    static let right: Arms = Arms(rawValue: 2)
+    static let up: Arms = Arms(rawValue: 4)
+    static let down: Arms = Arms(rawValue: 8)
+    static let across: Arms = [.left, .right]
+    static let upright: Arms = [.up, .down]
+  }
+
+  case line(Arms, width: Int = 1, dashes: String? = nil)
+  case double(Arms)
+  case roundCorner(Arms)
+  /// The top, the height and the width are in eighths of the cell.
+  case block(top: Int = 0, height: Int = 8, width: Int = 8, opacity: Double = 1)
+  /// An outline that starts in the middle of the cell's left edge and spans the cell, so that lines meet it on both sides.
+  case mark(String, isFilled: Bool)
+
+  static let cellWidth: Int = 8
+  static let cellHeight: Int = 17
+
+  private static let rightArrow: String = "v-4.5l8 4.5l-8 4.5z"
+  private static let leftArrow: String = "l8 -4.5v9z"
+  private static let circle: String = "a4 4 0 0 0 8 0a4 4 0 0 0 -8 0z"
+
+  private static let table: [Character: SVGGlyph] = [
+    "─": .line(.across), "│": .line(.upright), "┌": .line([.down, .right]), "┐": .line([.down, .left]), "└": .line([.up, .right]),
+    "┘": .line([.up, .left]), "├": .line([.upright, .right]), "┤": .line([.upright, .left]), "┬": .line([.across, .down]),
+    "┴": .line([.across, .up]), "┼": .line([.across, .upright]), "╴": .line(.left), "╶": .line(.right),
+    "━": .line(.across, width: 3), "┃": .line(.upright, width: 3), "┄": .line(.across, dashes: "2 2"), "╌": .line(.across, dashes: "5 3"),
+    "╍": .line(.across, width: 3, dashes: "5 3"), "┆": .line(.upright, dashes: "3.4 2.27"), "┊": .line(.upright, dashes: "2 2.25"),
+    "═": .double(.across), "║": .double(.upright), "╔": .double([.down, .right]), "╗": .double([.down, .left]),
+    "╚": .double([.up, .right]), "╝": .double([.up, .left]), "╠": .double([.upright, .right]), "╣": .double([.upright, .left]),
+    "╦": .double([.across, .down]), "╩": .double([.across, .up]), "╬": .double([.across, .upright]),
+    "╭": .roundCorner([.down, .right]), "╮": .roundCorner([.down, .left]), "╰": .roundCorner([.up, .right]),
+    "╯": .roundCorner([.up, .left]),
+    "█": .block(), "▓": .block(opacity: 0.75), "▒": .block(opacity: 0.5), "░": .block(opacity: 0.25), "▀": .block(height: 4),
+    "▄": .block(top: 4, height: 4), "▅": .block(top: 3, height: 5), "▔": .block(height: 1), "▏": .block(width: 1),
+    "▶": .mark(rightArrow, isFilled: true), "▷": .mark(rightArrow, isFilled: false), "◀": .mark(leftArrow, isFilled: true),
+    "◁": .mark(leftArrow, isFilled: false), "●": .mark(circle, isFilled: true), "○": .mark(circle, isFilled: false),
+    "■": .mark("v-4h8v8h-8z", isFilled: true), "◆": .mark("l4 -4.5l4 4.5l-4 4.5z", isFilled: true),
+  ]
+
+  init?(_ character: Character) {
+    guard !character.isASCII, let glyph = Self.table[character] else { return nil }
+    self = glyph
+  }
+
+  /// The attributes of one path that draws the glyph in `count` adjacent cells.
+  func attributes(count: Int, x: Int, y: Int, color: String) -> String {
+    let path: String
+    switch self {
+    case .line(.across, _, _), .double(.across), .block(_, _, 8, _): path = self.path(x: x, y: y, width: count * Self.cellWidth)
+    default: path = (0..<count).map { self.path(x: x + $0 * Self.cellWidth, y: y, width: Self.cellWidth) }.joined()
+    }
+    let paint: String =
+      switch self {
+      case .line(_, let width, let dashes):
+        "stroke=\"\(color)\"" + (width == 1 ? "" : " stroke-width=\"\(width)\"") + (dashes.map { " stroke-dasharray=\"\($0)\"" } ?? "")
+      case .double, .roundCorner, .mark(_, isFilled: false): "stroke=\"\(color)\""
+      case .mark: "fill=\"\(color)\""
+      case .block(_, _, _, let opacity):
+        "shape-rendering=\"crispEdges\" fill=\"\(color)\"" + (opacity == 1 ? "" : " fill-opacity=\"\(opacity)\"")
+      }
+    return "d=\"\(path)\" \(paint)"
+  }
+
+  private func path(x: Int, y: Int, width: Int) -> String {
+    let (right, bottom): (Int, Int) = (x + width, y + Self.cellHeight)
+    // Half a pixel keeps a line of odd width sharp.
+    let (centerX, centerY): (Double, Double) = (Double(x) + 4.5, Double(y) + 8.5)
+    switch self {
+    case .line(.across, _, _): return "M\(x) \(centerY)H\(right)"
+    case .line(.upright, _, _): return "M\(centerX) \(y)V\(bottom)"
+    case .line(let arms, _, _):
+      let parts: [(arm: Arms, move: String)] = [(.left, "H\(x)"), (.right, "H\(right)"), (.up, "V\(y)"), (.down, "V\(bottom)")]
+      return parts.filter { arms.contains($0.arm) }.map { "M\(centerX) \(centerY)\($0.move)" }.joined()
+    case .double(.across): return "M\(x) \(centerY - 2)H\(right)M\(x) \(centerY + 2)H\(right)"
+    case .double(let arms):
+      // Each quadrant has one angle. Its legs go out along an arm, or in to close a side that has none.
+      var path: String = ""
+      for (side, edgeX, cornerX) in [(Arms.left, x, centerX - 2), (Arms.right, right, centerX + 2)] {
+        for (end, edgeY, cornerY) in [(Arms.up, y, centerY - 2), (Arms.down, bottom, centerY + 2)] {
+          path += arms.contains(side) ? "M\(edgeX) \(cornerY)" : "M\(cornerX) \(centerY)"
+          path += "L\(cornerX) \(cornerY)" + (arms.contains(end) ? "V\(edgeY)" : "H\(centerX)")
+        }
+      }
+      return path
+    case .roundCorner(let arms):
+      return "M\(arms.contains(.left) ? x : right) \(centerY)Q\(centerX) \(centerY) \(centerX) \(arms.contains(.up) ? y : bottom)"
+    case .block(let top, let height, let eighths, _):
+      let unit: Double = Double(Self.cellHeight) / 8
+      return "M\(x) \(Double(y) + Double(top) * unit)h\(width * eighths / 8)v\(Double(height) * unit)H\(x)z"
+    case .mark(let outline, _): return "M\(x) \(centerY)\(outline)"
+    }
+  }
+}

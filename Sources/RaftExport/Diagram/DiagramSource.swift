@@ -1,0 +1,54 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// The rows of the terminal's sequence diagram for a range of events, with the time of each event.
+struct DiagramSource {
+  let view: ClusterView
+  /// Without heartbeats and messages that were sent before the first event, in order of their events.
+  let rows: [SequenceRow]
+  let firstEvent: Int
+  let times: [UInt64]
+
+  /// Covers the events from `first` up to the cursor.
+  init(_ run: Run, from first: Int) {
+    let first: Int = max(first, 1)
+    firstEvent = first
+    view = run.clusterView(indexes: 1...1, history: run.messageHistory(from: first))
+    times = first <= run.cursor ? run.records(first...run.cursor).map(\.time) : []
+    let rows: [SequenceRow] = view.sequence.compactMap { (row: SequenceRow) -> SequenceRow? in
+      guard let group = row.group else { return row }
+      return group.messages.allSatisfy(\.isRoutine) ? nil : group.filter { $0.sentIn >= first }.map(SequenceRow.messages)
+    }
+    self.rows = rows.indices.sorted { (rows[$0].firstEvent, $0) < (rows[$1].firstEvent, $1) }.map { rows[$0] }
+  }
+
+  func time(of event: Int) -> UInt64 { times[event - firstEvent] }
+
+  var messages: [MessageView] { rows.compactMap(\.group).flatMap(\.messages) }
+
+  /// How long each received message took.
+  var durations: [UInt64] {
+    messages.filter { $0.status == .received }.map { time(of: $0.endedIn ?? $0.sentIn) - time(of: $0.sentIn) }
+  }
+
+  var labelTimes: [UInt64] { rows.map { time(of: $0.firstEvent) } }
+
+  /// Every time at which something is drawn.
+  var drawnTimes: [UInt64] {
+    let messages: [MessageView] = messages
+    let arrivals: [Int] = messages.filter { $0.status == .received }.compactMap(\.endedIn)
+    return labelTimes + (messages.map(\.sentIn) + arrivals).map(time(of:))
+  }
+}
+
+extension SequenceRow {
+  var firstEvent: Int {
+    switch self {
+    case .messages(let group): group.messages[0].sentIn
+    case .note(let note): note.event
+    }
+  }
+}

@@ -1,0 +1,51 @@
+import ClusterView
+
+/// A colour by its meaning. The raw value is its name in the built-in themes and in the pages' style sheet.
+public enum Ink: String, Hashable, Sendable, CaseIterable {
+  case text, quiet, frame, leader, conflict, election, committed, rival
+  case selfApproved = "self"
+
+  init(_ purpose: MessageView.Purpose, isRival: Bool) {
+    switch purpose {
+    case .fastTrack: self = isRival ? .rival : .selfApproved
+    case .replication: self = .leader
+    case .election: self = .election
+    case .other: self = .text
+    }
+  }
+
+  init(_ tone: Headline.Tone) {
+    switch tone {
+    case .neutral: self = .text
+    case .fastTrack: self = .selfApproved
+    case .replication: self = .leader
+    case .election: self = .election
+    case .commit: self = .committed
+    case .fault, .violation: self = .conflict
+    }
+  }
+}
+
+extension MessageView.Content {
+  var ink: Ink { Ink(purpose, isRival: isRival) }
+
+  /// `append x, index 2`
+  var fullText: String { detail.isEmpty ? summary : "\(summary), \(detail)" }
+}
+
+extension SequenceNote.Kind {
+  /// The same marks as in the terminal.
+  var look: (mark: String, ink: Ink) {
+    switch self {
+    case .request: ("+", .text)
+    case .timeout: ("!", .election)
+    case .elected: ("★", .leader)
+    case .decision: ("◆", .leader)
+    case .commit: ("✓", .committed)
+    case .crash, .cut: ("×", .conflict)
+    case .restart, .heal: ("↑", .text)
+    case .violation: ("!!", .conflict)
+    case .other: ("·", .text)
+    }
+  }
+}

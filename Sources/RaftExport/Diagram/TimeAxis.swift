@@ -1,0 +1,64 @@
+/// Maps simulated time to a vertical position in pixels.
+///
+/// The scale is uniform except at breaks, which shorten a long pause or make room for a burst of labels.
+public struct TimeAxis: Hashable, Sendable {
+  public struct Point: Hashable, Sendable {
+    /// Microseconds.
+    public var time: UInt64
+    public var y: Int
+    /// Whether the stretch between the previous point and this one is not to scale.
+    public var followsBreak: Bool = false
+    /// The time in milliseconds, on points that are far enough apart to be labelled.
+    public var label: String?
+  }
+
+  /// The height of a typical message.
+  static let delayHeight: Int = 72
+  static let lineHeight: Int = 17
+  private static let top: Int = 16
+  private static let breakHeight: Int = 44
+  /// How far below its time a label may be pushed before the axis is stretched.
+  private static let driftMax: Int = 102
+
+  /// In ascending order.
+  public private(set) var points: [Point] = []
+  public private(set) var height: Int = 0
+  private var positions: [UInt64: Int] = [:]
+
+  /// - Parameters:
+  ///   - times: The times that need a position.
+  ///   - labelTimes: For each diagram on this axis, the times of its labels.
+  ///   - delay: The duration of a typical message.
+  ///   - origin: The time that is labelled 0 ms.
+  init(times: Set<UInt64>, labelTimes: [[UInt64]], delay: UInt64, origin: UInt64) {
+    let labelCounts: [[UInt64: Int]] = labelTimes.map { Dictionary($0.map { ($0, 1) }, uniquingKeysWith: +) }
+    var labelBottoms: [Int] = labelTimes.map { _ in 0 }
+    var anchor: Point?
+    var lastLabelled: Int = -100
+    for time in times.sorted() {
+      var point: Point = Point(time: time, y: Self.top)
+      if let last = points.last, let anchor {
+        let bottom: Int = labelBottoms.max() ?? 0
+        if (time - last.time) / delay >= 6 {
+          (point.y, point.followsBreak) = (max(last.y + Self.breakHeight, bottom), true)
+        } else {
+          point.y = anchor.y + Int(Double(time - anchor.time) / Double(delay) * Double(Self.delayHeight))
+          if point.y < bottom - Self.driftMax { (point.y, point.followsBreak) = (bottom, true) }
+        }
+      }
+      if anchor == nil || point.followsBreak { anchor = point }
+      if point.y - lastLabelled >= 2 * Self.lineHeight {
+        (point.label, lastLabelled) = ("\((time - min(origin, time)) / 1000) ms", point.y)
+      }
+      for column in labelBottoms.indices {
+        labelBottoms[column] = max(labelBottoms[column], point.y) + labelCounts[column][time, default: 0] * Self.lineHeight
+      }
+      points.append(point)
+      positions[time] = point.y
+    }
+    height = max((points.last?.y ?? 0) + Self.delayHeight * 2 / 3, labelBottoms.max() ?? 0) + Self.top
+  }
+
+  /// The position of one of the times that the axis was made for.
+  func y(at time: UInt64) -> Int { positions[time] ?? Self.top }
+}

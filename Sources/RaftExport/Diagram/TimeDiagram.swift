@@ -1,0 +1,162 @@
+import ClusterView
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// The layout of a message diagram that is to scale in time, in pixels, with time running down. SVG and HTML both draw it.
+public struct TimeDiagram: Hashable, Sendable {
+  public struct Lane: Hashable, Sendable {
+    public var name: String
+    public var x: Int
+    /// Whether the node leads after the last event.
+    public var isLeader: Bool
+  }
+
+  /// One message. If it never arrives, the line ends halfway.
+  public struct Arrow: Hashable, Sendable {
+    public var x1: Int
+    public var y1: Int
+    public var x2: Int
+    public var y2: Int
+    public var ink: Ink
+    public var status: MessageView.Status
+    public var sentIn: Int
+    public var endedIn: Int?
+  }
+
+  /// A few words on one arrow of a broadcast or a set of replies.
+  public struct Caption: Hashable, Sendable {
+    public var x: Int
+    public var y: Int
+    public var text: String
+    public var ink: Ink
+    public var event: Int
+  }
+
+  /// The full description of a row of the terminal's diagram, to the right of the lanes.
+  public struct Label: Hashable, Sendable {
+    /// The position of its time. The text is lower if earlier labels are in the way.
+    public var y: Int
+    public var textY: Int
+    public var ink: Ink
+    public var text: String
+    public var event: Int
+    /// For messages: `delay 2`, both ends, the kind's name, and the event that sent the last of them.
+    public var delay: String = ""
+    public var route: String = ""
+    public var kind: String = ""
+    public var lastEvent: Int = 0
+    /// For a note at a node: its mark and its lane.
+    public var mark: String = ""
+    public var markX: Int = 0
+  }
+
+  /// A stretch of a lane in which the node is down or has not joined.
+  public struct Outage: Hashable, Sendable {
+    public var x: Int
+    public var y1: Int
+    public var y2: Int
+  }
+
+  /// The width of the time labels.
+  public static let gutter: Int = 76
+  private static let laneWidth: Int = 66
+  /// The advance of a character at the labels' font size.
+  private static let characterWidth: Double = 7.3
+
+  public let axis: TimeAxis
+  public let lanes: [Lane]
+  public private(set) var arrows: [Arrow] = []
+  public private(set) var captions: [Caption] = []
+  public private(set) var labels: [Label] = []
+  public private(set) var outages: [Outage] = []
+
+  public var labelX: Int { (lanes.last?.x ?? Self.gutter) + 44 }
+
+  public var width: Int {
+    let lengths: [Int] = labels.map { [$0.delay, $0.route, $0.text, $0.kind].joined(separator: " ").count }
+    return labelX + Int(Double(max(lengths.max() ?? 0, 40)) * Self.characterWidth) + 8
+  }
+
+  /// The messages that were sent from event `first` up to the cursor.
+  public init(_ run: Run, from first: Int, names: MessageNames) {
+    let source: DiagramSource = DiagramSource(run, from: first)
+    self.init(source, axis: Self.axis(for: [source], origin: 0), names: names)
+  }
+
+  /// An axis on which several diagrams can be compared.
+  static func axis(for sources: [DiagramSource], origin: UInt64) -> TimeAxis {
+    let durations: [UInt64] = sources.flatMap(\.durations).filter { $0 > 0 }.sorted()
+    return TimeAxis(
+      times: Set(sources.flatMap(\.drawnTimes)), labelTimes: sources.map(\.labelTimes),
+      delay: durations.isEmpty ? 10_000 : durations[durations.count / 2], origin: origin)
+  }
+
+  init(_ source: DiagramSource, axis: TimeAxis, names: MessageNames) {
+    self.axis = axis
+    let nodes: [NodeView] = source.view.nodes
+    let lanes: [Lane] = nodes.enumerated().map { (position: Int, node: NodeView) -> Lane in
+      Lane(name: node.name, x: Self.gutter + 24 + position * Self.laneWidth, isLeader: node.role == .leader)
+    }
+    self.lanes = lanes
+    let columns: [NodeID: Int] = Dictionary(uniqueKeysWithValues: zip(nodes.map(\.id), lanes.map(\.x)))
+    for row in source.rows {
+      let y: Int = axis.y(at: source.time(of: row.firstEvent))
+      let textY: Int = max(y, labels.last.map { $0.textY + TimeAxis.lineHeight } ?? 0)
+      var label: Label = Label(y: y, textY: textY, ink: .text, text: "", event: row.firstEvent)
+      switch row {
+      case .note(let note):
+        (label.ink, label.text) = (note.kind.look.ink, note.text)
+        if let x = note.node.flatMap({ columns[$0] }) { (label.mark, label.markX) = (note.kind.look.mark, x) }
+      case .messages(let group):
+        (label.ink, label.text, label.kind) = (group.content.ink, group.content.fullText, names.name(of: group.content.kind))
+        (label.delay, label.route) = ("delay \(group.delay)", group.route(in: source.view))
+        label.lastEvent = group.messages.map(\.sentIn).max() ?? 0
+        addArrows(of: group, source, columns)
+      }
+      labels.append(label)
+    }
+    for (node, lane) in zip(nodes, lanes) { addOutages(of: node, x: lane.x, source) }
+  }
+
+  private mutating func addArrows(of group: MessageGroup, _ source: DiagramSource, _ columns: [NodeID: Int]) {
+    var added: [Arrow] = []
+    for message in group.messages {
+      guard let from = columns[message.from], let to = columns[message.to] else { continue }
+      let y: Int = axis.y(at: source.time(of: message.sentIn))
+      var arrow: Arrow = Arrow(
+        x1: from, y1: y, x2: from + (to - from) * 3 / 5, y2: y + TimeAxis.delayHeight * 3 / 5, ink: message.content.ink,
+        status: message.status, sentIn: message.sentIn, endedIn: message.endedIn)
+      if message.status == .received, let event = message.endedIn { (arrow.x2, arrow.y2) = (to, axis.y(at: source.time(of: event))) }
+      added.append(arrow)
+    }
+    arrows += added
+    addCaption(group.content.summary, toOneOf: added.sorted { abs($0.x2 - $0.x1) > abs($1.x2 - $1.x1) })
+  }
+
+  /// Uses the first place that recent captions leave free. If there is none, the label alone names the messages.
+  private mutating func addCaption(_ text: String, toOneOf arrows: [Arrow]) {
+    for arrow in arrows {
+      for percent in [50, 28, 72] {
+        let x: Int = arrow.x1 + (arrow.x2 - arrow.x1) * percent / 100
+        let y: Int = arrow.y1 + (arrow.y2 - arrow.y1) * percent / 100
+        let isTaken: Bool = captions.suffix(12).contains { (other: Caption) -> Bool in
+          abs(other.y - y) < 14 && Double(2 * abs(other.x - x)) < Double(other.text.count + text.count + 2) * Self.characterWidth
+        }
+        if isTaken { continue }
+        captions.append(Caption(x: x, y: y, text: text, ink: arrow.ink, event: arrow.sentIn))
+        return
+      }
+    }
+  }
+
+  private mutating func addOutages(of node: NodeView, x: Int, _ source: DiagramSource) {
+    var start: Int = 0
+    for case .note(let note) in source.rows where note.node == node.id {
+      let y: Int = axis.y(at: source.time(of: note.event))
+      if note.kind == .crash { start = y }
+      if note.kind == .restart { outages.append(Outage(x: x, y1: start, y2: y)) }
+    }
+    if !node.isRunning { outages.append(Outage(x: x, y1: start, y2: axis.height)) }
+  }
+}

@@ -1,0 +1,106 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// Replays a run and encodes each event for the page, with a bounded amount of work per event.
+struct PageEvents {
+  /// How many of the latest log indexes the page shows.
+  private static let indexCount: LogIndex = 24
+  private static let rowCount: Int = 12
+  private static let pendingRowCountMax: Int = 24
+  /// A view costs more with every message in flight. Above this many, only some events get one, and the page steps over the others.
+  private static let busyMessageCount: Int = 256
+
+  private var run: Run
+  private var encoder: ViewEncoder
+  private var history: MessageHistory = MessageHistory()
+  private var lastShown: Int = 0
+  /// The rows of the last view, if it had nothing in flight but heartbeats and no undecided value.
+  private var restingRows: [SequenceRow]?
+
+  /// The members of the page's data that describe the run.
+  ///
+  /// - Parameter required: Events that get a view however busy the network is.
+  static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
+    var page: PageEvents = PageEvents(run: run, encoder: ViewEncoder(names: names))
+    page.run.seek(to: 0)
+    var milestones: ArraySlice<Milestone> = run.milestones[...]
+    var events: [String] = []
+    names.render {
+      events.append(JSONText.object([("time", "0"), ("lines", "[]"), ("view", page.view(isRoutine: false))]))
+      while !page.run.isAtHead {
+        let record: EventRecord = page.run.stepForward()
+        milestones = milestones.drop { $0.event < record.number }
+        let milestone: Milestone? = milestones.first?.event == record.number ? milestones.first : nil
+        events.append(page.json(of: record, milestone: milestone, isRequired: page.run.isAtHead || required.contains(record.number)))
+      }
+    }
+    let diagram: TimeDiagram = TimeDiagram(page.run, from: 1, names: names)
+    return [
+      ("events", JSONText.array(events)), ("parts", JSONText.array(page.encoder.parts)), ("axis", diagram.axis.json),
+      ("diagram", diagram.json),
+    ]
+  }
+
+  private init(run: Run, encoder: ViewEncoder) {
+    self.run = run
+    self.encoder = encoder
+  }
+
+  private mutating func json(of record: EventRecord, milestone: Milestone?, isRequired: Bool) -> String {
+    let isRoutine: Bool = Self.isRoutine(record)
+    if !isRoutine {
+      history.extend(from: record.number, in: run)
+      history.trim(toMessageCount: (Self.rowCount + 4) * run.nodeIDs.count)
+    }
+    let lines: String = run.lines(of: record.number).jsonArray { line in ((line.node.map { nodeName($0) + " " } ?? "") + line.text).json }
+    var members: [(String, String)] = [("time", "\(record.time)"), ("lines", lines)]
+    if isRoutine { members.append(("routine", "true")) }
+    if let milestone { members.append(("milestone", run.label(of: milestone).json)) }
+    // The tallies compare every open index with every message, so the interval grows with the square.
+    let load: Int = run.cluster.network.messages.count / Self.busyMessageCount
+    let distance: Int = record.number - lastShown
+    if isRequired || distance > 4 * load * load { members.append(("view", view(isRoutine: isRoutine && distance == 1))) }
+    return JSONText.object(members)
+  }
+
+  private mutating func view(isRoutine: Bool) -> String {
+    lastShown = run.cursor
+    let isIdle: Bool = run.cluster.network.messages.allSatisfy(\.isHeartbeat)
+    // Most events of a long run are heartbeats, which leave the finished rows as they are.
+    let kept: [SequenceRow]? = isRoutine && isIdle ? restingRows : nil
+    let last: LogIndex = max(run.indexLast, 1)
+    let first: LogIndex = last > Self.indexCount ? last - Self.indexCount + 1 : 1
+    var view: ClusterView = run.clusterView(indexes: first...last, history: kept == nil ? history : MessageHistory())
+    let headline: Headline = run.headline(view) ?? Headline(.neutral, "This is the start of the run.")
+    view.sequence = (kept ?? []) + view.sequence
+    // Telling rival values apart takes the history.
+    let hasOpenVote: Bool = view.tallies.contains { $0.purpose == .fastTrack && $0.outcome == .open }
+    let isUndecided: Bool = hasOpenVote || view.nodes.contains { $0.cells.contains { $0.hasEntry && $0.term == nil } }
+    restingRows = isIdle && !isUndecided ? view.sequence.filter { !$0.isPending }.suffix(Self.rowCount) : nil
+    view.sequence = Self.visible(view.sequence)
+    return encoder.changes(in: view, headline: headline)
+  }
+
+  /// The latest rows, and earlier ones that are still pending.
+  private static func visible(_ rows: [SequenceRow]) -> [SequenceRow] {
+    let earlier: [SequenceRow] = rows.dropLast(rowCount).filter(\.isPending)
+    return Array(earlier.prefix(pendingRowCountMax - rowCount)) + Array(rows.suffix(rowCount))
+  }
+
+  /// Whether nothing happened except ticks and heartbeats.
+  private static func isRoutine(_ record: EventRecord) -> Bool {
+    guard record.milestones.isEmpty, record.violations.isEmpty, !record.facts.isEmpty else { return false }
+    return record.facts.allSatisfy { fact in
+      switch fact {
+      case .ticked: true
+      case .recorded(_, let recorded): recorded.isRoutine
+      case .delivered(let item), .lost(let item, _): item.isHeartbeat
+      default: false
+      }
+    }
+  }
+}

@@ -1,0 +1,180 @@
+import ClusterView
+import Raft
+import RaftSession
+import TextFormats
+
+/// Encodes successive views as JSON.
+///
+/// Consecutive views are nearly equal, so each node, cell, row and tally is stored once in ``parts`` and referred to by its position.
+struct ViewEncoder {
+  private static let tallyCount: Int = 6
+  private static let valueLength: Int = 12
+
+  private(set) var parts: [String] = []
+  private let names: MessageNames
+  /// Keyed by bytes, because strings that differ only in normalization compare equal.
+  private var positions: [[UInt8]: Int] = [:]
+  private var previous: ClusterView?
+  private var previousMembers: [String: String] = [:]
+  private var recentRows: [SequenceRow: String] = [:]
+
+  init(names: MessageNames) { self.names = names }
+
+  /// An object with the members that differ from those of the previous view.
+  mutating func changes(in view: ClusterView, headline: Headline) -> String {
+    let pending: [Int] = [MessageView.Status.inFlight, .held, .blocked].map { status in view.messages.count { $0.status == status } }
+    var members: [(String, String)] = [
+      ("headline", part(JSONText.array([Ink(headline.tone).rawValue.json, headline.lead.json, headline.detail.json]))),
+      ("status", part(Self.status(of: view))), ("nodes", view.nodes.jsonArray { part(Self.json(of: $0)) }),
+      ("rows", rows(of: view)), ("pending", JSONText.array(pending.map { "\($0)" })),
+    ]
+    if view.columns != previous?.columns { members.append(("columns", view.columns.jsonArray { part(Self.json(of: $0)) })) }
+    if view.nodes.map(\.cells) != previous?.nodes.map(\.cells) { members.append(("logs", logs(of: view))) }
+    let tallies: ArraySlice<VoteTally> = view.tallies.prefix(Self.tallyCount)
+    if tallies != previous?.tallies.prefix(Self.tallyCount) { members.append(("tallies", tallies.jsonArray { part(Self.json(of: $0)) })) }
+    previous = view
+    return JSONText.object(members.filter { previousMembers.updateValue($0.1, forKey: $0.0) != $0.1 })
+  }
+
+  /// The position of a part as a JSON number.
+  private mutating func part(_ json: String) -> String {
+    let key: [UInt8] = Array(json.utf8)
+    if let position = positions[key] { return String(position) }
+    positions[key] = parts.count
+    parts.append(json)
+    return String(parts.count - 1)
+  }
+
+  private mutating func rows(of view: ClusterView) -> String {
+    // A row's route depends on the number of nodes.
+    let known: [SequenceRow: String] = view.nodes.count == previous?.nodes.count ? recentRows : [:]
+    let references: [String] = view.sequence.map { known[$0] ?? part(json(of: $0, in: view)) }
+    recentRows = Dictionary(zip(view.sequence, references)) { first, _ in first }
+    return JSONText.array(references)
+  }
+
+  private mutating func logs(of view: ClusterView) -> String {
+    let labels: ValueLabels = ValueLabels(view.nodes.flatMap(\.cells).map(\.value), length: Self.valueLength)
+    var known: [LogCell: String] = [:]
+    var logs: [String] = []
+    for node in view.nodes {
+      for cell in node.cells where known[cell] == nil { known[cell] = part(Self.json(of: cell, label: labels[cell.value])) }
+      logs.append(part(JSONText.array(node.cells.compactMap { known[$0] })))
+    }
+    return JSONText.array(logs)
+  }
+
+  private func json(of row: SequenceRow, in view: ClusterView) -> String {
+    switch row {
+    case .note(let note):
+      return JSONText.object([
+        ("mark", note.kind.look.mark.json), ("ink", note.kind.look.ink.rawValue.json), ("node", note.node.jsonOrNull { "\($0)" }),
+        ("text", note.text.json),
+      ])
+    case .messages(let group):
+      let content: MessageView.Content = group.content
+      let ends: String = group.messages.jsonArray { JSONText.array(["\(group.peer(of: $0))", $0.status.word.json]) }
+      return JSONText.object([
+        ("delay", "\(group.delay)"), ("ink", content.ink.rawValue.json), ("hub", "\(group.hub)"), ("reply", "\(group.isReply)"),
+        ("ends", ends), ("route", group.route(in: view).json), ("text", content.summary.json), ("detail", content.detail.json),
+        ("kind", names.name(of: content.kind).json),
+      ])
+    }
+  }
+
+  private static func status(of view: ClusterView) -> String {
+    let track: String =
+      switch view.fastTrack {
+      case .unsupported: "classic Raft"
+      case .switchedOff: "fast track off"
+      case .open: "fast track open"
+      case .closed: "fast track closed"
+      }
+    let cuts: [String] = view.network.cuts.map { view.name(of: $0.from) + ($0.isBothWays ? "↔" : "→") + view.name(of: $0.to) }
+    var faults: [String] = view.partitionText.map { ["Partitioned: \($0)"] } ?? []
+    if !cuts.isEmpty { faults.append("Cut: " + cuts.joined(separator: ", ")) }
+    if view.network.impairedLinkCount > 0 { faults.append("Slow, lossy or filtered links: \(view.network.impairedLinkCount)") }
+    if let property = view.violatedProperty { faults.append("VIOLATED: \(property)") }
+    let sides: String = view.network.sides.jsonArray { (side: NetworkView.Side) -> String in
+      JSONText.object([("nodes", side.nodes.jsonArray { "\($0)" }), ("quorum", "\(side.hasQuorum)")])
+    }
+    return JSONText.object([
+      ("term", "\(view.term)"), ("track", track.json), ("classic", "\(view.fastTrack == .unsupported)"), ("sides", sides),
+      ("faults", faults.jsonArray(\.json)), ("membership", view.membership.jsonOrNull(\.json)),
+    ])
+  }
+
+  private static func json(of node: NodeView) -> String {
+    JSONText.object([
+      ("id", "\(node.id)"), ("name", node.name.json), ("role", node.role.rawValue.json), ("term", "\(node.term)"),
+      ("timer", node.timer.jsonOrNull { "\(Int($0 * 100))" }), ("writes", node.pendingWrites.prefix(3).jsonArray(\.json)),
+    ])
+  }
+
+  private static func json(of column: LogColumn) -> String {
+    JSONText.array([
+      "\(column.index)", column.track.jsonOrNull { $0 == .fast ? "\"FAST\"" : "\"classic\"" }, column.delays.jsonOrNull { "\($0)" },
+    ])
+  }
+
+  private static func json(of cell: LogCell, label: String) -> String {
+    let state: String =
+      switch cell.state {
+      case .empty: "empty"
+      case .compacted: "compacted"
+      case .selfApproved: "self-approved"
+      case .leaderApproved: "leader-approved"
+      case .committed: "committed"
+      case .conflict: "conflict"
+      }
+    let flags: [(name: String, isSet: Bool)] = [
+      ("rival", cell.isRival), ("volatile", !cell.isDurable), ("new", cell.isNew), ("violation", cell.isViolation),
+    ]
+    let members: [(String, String)] = [("state", state.json), ("value", label.json), ("term", cell.term.jsonOrNull { "\($0)" })]
+    return JSONText.object(members + flags.filter(\.isSet).map { ($0.name, "true") })
+  }
+
+  private static func json(of tally: VoteTally) -> String {
+    let options: String = tally.options.jsonArray { (option: VoteTally.Option) -> String in
+      let marks: [(String, String)] = option.marks.sorted { $0.key < $1.key }.map { ("\($0.key)", $0.value.symbol.json) }
+      let (result, ink): (String, Ink) =
+        switch tally.outcome {
+        case .open: ("\(option.count) of \(option.marks.count)", Ink(tally.purpose, isRival: option.isRival))
+        case .reached(let word): (word, .committed)
+        case .failed(let word): (word, .quiet)
+        }
+      return JSONText.object([
+        ("label", option.label.json), ("ink", ink.rawValue.json), ("marks", JSONText.object(marks)), ("result", result.json),
+      ])
+    }
+    return JSONText.object([
+      ("title", tally.title.json), ("open", "\(tally.outcome == .open)"), ("options", options), ("note", tally.note.jsonOrNull(\.json)),
+      ("thresholds", tally.thresholds.jsonArray { JSONText.array([$0.text.json, "\($0.isReached)"]) }),
+    ])
+  }
+}
+
+extension MessageView.Status {
+  var word: String {
+    switch self {
+    case .inFlight: "in flight"
+    case .held: "held"
+    case .blocked: "blocked"
+    case .received: "received"
+    case .lost: "lost"
+    }
+  }
+}
+
+extension VoteTally.Mark {
+  fileprivate var symbol: String {
+    switch self {
+    case .counted: "●"
+    case .own: "◆"
+    case .inFlight: "○"
+    case .refused: "n"
+    case .unreachable: "×"
+    case .missing: "·"
+    }
+  }
+}

@@ -1,0 +1,38 @@
+import TextFormats
+
+/// A kind of page. All pages share the outer document, the style sheet and the script that draws the pictures.
+struct WebPage: Sendable {
+  static let run: WebPage = WebPage(body: PackageResources.run_page_html, script: PackageResources.run_page_js)
+  static let race: WebPage = WebPage(body: PackageResources.race_page_html, script: PackageResources.race_page_js)
+
+  private let fixedParts: [String: String]
+
+  private init(body: [UInt8], script: [UInt8]) {
+    let script: String = String(decoding: PackageResources.pictures_js + script, as: UTF8.self)
+    let style: String = String(decoding: PackageResources.page_css, as: UTF8.self)
+    fixedParts = [
+      "body": String(decoding: body, as: UTF8.self), "script": script, "style": style,
+      "policy": ContentSecurityPolicy.allowing(script: script, style: style),
+    ]
+  }
+
+  /// - Parameter data: JSON for the script, which inserts strings into the document only as text.
+  func text(title: String, data: String) -> String {
+    var values: [String: String] = fixedParts
+    values["title"] = MarkupText.escaped(title)
+    values["data"] = JSONText.embeddedInScript(data)
+    return TextTemplate.fill(PackageResources.page_html, with: values)
+  }
+}
+
+extension String {
+  var json: String { JSONText.string(self) }
+}
+
+extension Sequence {
+  func jsonArray(_ encode: (Element) -> String) -> String { JSONText.array(map(encode)) }
+}
+
+extension Optional {
+  func jsonOrNull(_ encode: (Wrapped) -> String) -> String { map(encode) ?? "null" }
+}

@@ -1,0 +1,67 @@
+
+// The race page.
+const milliseconds = (time) => `${Math.floor(time / 1000)} ms`;
+const longest = data.proposals.reduce((most, { at, fast, classic }) => Math.max(most, fast.time ?? data.end - at, classic.time ?? data.end - at), 1);
+let now = data.end;
+let animation = null;
+
+// Equal widths give both lanes the same scale.
+const width = Math.max(...data.lanes.map((lane) => lane.diagram.width));
+const lanes = data.lanes.map((lane, position) => {
+  show(document.querySelectorAll("h2 small")[position], lane.traffic);
+  return { ...lane, draw: drawTimeDiagram(document.querySelectorAll(".lane")[position], { ...lane.diagram, width }) };
+});
+
+function drawProposal(proposal) {
+  const passed = Math.max(0, now - proposal.at);
+  const isCommitted = ({ time }) => time !== null && passed >= time;
+  const bars = [["fast", "self"], ["classic", "leader"]].map(([track, ink]) => {
+    const { time, delays } = proposal[track];
+    const bar = html("i", { class: ink });
+    bar.style.width = `${(100 * Math.min(passed, time ?? passed)) / longest}%`;
+    const count = delays === null ? "" : `, ${delays} ${delays === 1 ? "delay" : "delays"}`;
+    const result = isCommitted(proposal[track]) ? span("committed bold", `${milliseconds(time)}${count} ✓`) : span("quiet", `${milliseconds(passed)} …`);
+    return [span(`${ink} bold`, `${track} `), html("div", {}, bar), result];
+  });
+  const verdict = isCommitted(proposal.fast) && isCommitted(proposal.classic) && [span("bold", `${proposal.verdict} `), proposal.reasons.join(" ")];
+  return html("div", { class: "proposal" }, html("b", {}, `‘${proposal.value}’ at ${proposal.node}`), bars, html("p", {}, verdict));
+}
+
+function go(time) {
+  now = Math.max(data.start, Math.min(data.end, time));
+  element("#scrub").value = now;
+  show(element("#place"), `${milliseconds(now - data.start)} of ${milliseconds(data.end - data.start)}`);
+  show(element("#proposals"), data.proposals.map(drawProposal));
+  // The data names only the leader at the end.
+  for (const lane of lanes) lane.draw(lane.firstEvent + lastPassing(lane.times, (other) => other <= now), now, now === data.end ? [lane.leader] : []);
+}
+
+function pause() {
+  clearInterval(animation);
+  animation = null;
+  show(element("#play"), "Play");
+}
+
+// Plays at a hundredth of real time, and skips the breaks of the axis.
+function play() {
+  if (animation !== null) return pause();
+  if (now >= data.end) go(data.start);
+  show(element("#play"), "Pause");
+  animation = setInterval(() => {
+    const [time, , followsBreak] = data.axis.points[lastPassing(data.axis.points, ([other]) => other <= now) + 1] ?? [data.end, 0, true];
+    go(followsBreak ? time : now + 400);
+    if (now >= data.end) pause();
+  }, 40);
+}
+
+const stops = data.axis.points.map(([time]) => time);
+const jump = (target) => () => { pause(); go(target()); };
+const forward = jump(() => stops.find((time) => time > now) ?? data.end);
+const back = jump(() => stops.findLast((time) => time < now) ?? data.start);
+bindControls(
+  { " ": play, ArrowRight: forward, l: forward, ArrowLeft: back, h: back, t: switchTheme, Home: jump(() => data.start), End: jump(() => data.end) },
+  { play, previous: back, next: forward, theme: switchTheme });
+Object.assign(element("#scrub"), { min: data.start, max: data.end });
+element("#scrub").addEventListener("input", jump(() => Number(element("#scrub").value)));
+go(data.end);
+for (const diagram of document.querySelectorAll(".diagram")) diagram.scrollTop = 0;

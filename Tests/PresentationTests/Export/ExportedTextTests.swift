@@ -1,0 +1,109 @@
+import Foundation
+import Presentation
+import Raft
+import RaftExport
+import RaftLessons
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import Testing
+
+/// Puts combining, prepending, control and noncharacter scalars next to every delimiter, as a value and as the title of each export.
+@Suite("A user's text stays text in every export") struct ExportedTextTests {
+  private static let delimiters = [
+    "</script>", "<b id=marker>", "<!--", "</title>", "]]>", "&amp;", "\"", "'", "\\", "{{data}}", "{{script}}", "$$x$$", ";", "#", "%%",
+    "```", " end ", "style:", "\nS1 {\"S1\":9}", "\r\n", "\u{1B}[31m",
+  ]
+  private static let scalars = [
+    "\u{301}", "\u{338}", "\u{E33}", "\u{1F3FD}", "\u{200D}", "\u{FE0F}", "\u{600}", "\u{110BD}", "\u{D4E}", "\u{0}", "\u{7}", "\u{B}",
+    "\u{7F}",
+    "\u{85}", "\u{9B}", "\u{2028}", "\u{202E}", "\u{1FFFE}", "\u{FFFE}", "\u{FFFF}", "\u{10FFFF}",
+  ]
+  private let theme = Theme(name: "test", styles: [:])
+  private let size = Size(width: 120, height: 36)
+
+  /// Every delimiter between two scalars. The pictures shorten a value, so each seed starts with a different delimiter.
+  private func text(seed: Int) -> String {
+    let random = Randomness(seed: UInt64(seed))
+    func scalar(_ ordinal: Int) -> String {
+      Self.scalars[Int(random.draw(.swarm, ordinal: UInt64(ordinal), below: UInt64(Self.scalars.count)))]
+    }
+    return Self.delimiters.indices.map { scalar(2 * $0) + Self.delimiters[($0 + seed) % Self.delimiters.count] + scalar(2 * $0 + 1) }
+      .joined()
+  }
+
+  private func run(_ value: String) throws -> Run {
+    var run = Run(settings: ClusterSettings(nodeCount: 2))
+    for line in ["campaign 1", "settle"] { try run.perform(line: line) }
+    run.act(.propose(node: 2, value: value))
+    try run.perform(line: "settle")
+    return run
+  }
+
+  private func lines(_ text: String) -> [Data] { Array(text.utf8).split(separator: 0x0A).map { Data($0) } }
+
+  private func contains(_ text: String, _ part: String) -> Bool { Data(text.utf8).range(of: Data(part.utf8)) != nil }
+
+  private func strings(in json: Any) -> [String] {
+    if let text = json as? String { return [text] }
+    return ((json as? [String: Any]).map { Array($0.values) } ?? json as? [Any] ?? []).flatMap(strings)
+  }
+
+  /// The tags of a page are all in its markup and its script, so their number shows whether text has added any.
+  private func tagCount(_ page: String) -> Int { page.utf8.count { $0 == UInt8(ascii: "<") } }
+
+  @Test(arguments: delimiters.indices) func runFormats(seed: Int) throws {
+    let value = text(seed: seed)
+    let (awkward, plain) = (try run(value), try run("x"))
+    for format in ExportFormat.allCases {
+      let (text, reference) = (format.export(awkward, title: value).text, format.export(plain, title: "x").text)
+      #expect(PlainText.harmless(text, isDocument: true).utf8.elementsEqual(text.utf8), "\(format) is not safe to print")
+      switch format {
+      case .jsonl:
+        let objects = try lines(text).map { try JSONSerialization.jsonObject(with: $0) }
+        #expect(objects.count == awkward.eventCount + 1 && strings(in: objects).contains { contains($0, value) })
+      case .shiviz: #expect(lines(text).count == lines(reference).count)
+      case .mermaid:
+        #expect(lines(text).count == lines(reference).count)
+        let bare = text.replacingOccurrences(of: "#[0-9]+;|->>", with: "", options: .regularExpression)
+        #expect(!bare.utf8.contains { "#;<>$%`&".utf8.contains($0) } && !contains(bare, " end "))
+      case .html:
+        #expect(tagCount(text) == tagCount(reference))
+        let line = try #require(lines(text).first { $0.starts(with: Data("<script id=\"data\"".utf8)) })
+        let data = try JSONSerialization.jsonObject(with: Data(line.drop { $0 != UInt8(ascii: "{") }.dropLast("</script>".utf8.count)))
+        #expect(strings(in: data).contains { contains($0, value) })
+        #expect(lines(text).count { $0.range(of: Data("use strict".utf8)) != nil } == 1, "a placeholder in the title was filled")
+      }
+    }
+    let pages = [(awkward, value), (plain, "x")].map { ClusterScreen(run: $0.0, scenarioTitle: $0.1).racePage() }
+    #expect(tagCount(pages[0]) == tagCount(pages[1]))
+  }
+
+  @Test(arguments: delimiters.indices) func pictures(seed: Int) throws {
+    let value = text(seed: seed)
+    let run = try run(value)
+    var screen = ClusterScreen(run: run, scenarioTitle: value)
+    for part in [nil, ScreenPart.messages] {
+      let svg = screen.picture(.svg, of: part, size: size, glyphs: .unicode, theme: theme) ?? ""
+      let reader = SVGReader()
+      #expect(reader.read(svg))
+      #expect(Set(reader.elements.map(\.name)).isSubset(of: ["svg", "title", "g", "rect", "path", "circle", "text", "tspan"]))
+    }
+    let text = screen.picture(.text, of: nil, size: size, glyphs: .unicode, theme: theme) ?? ""
+    #expect(PlainText.harmless(text, isDocument: true).utf8.elementsEqual(text.utf8))
+    let cast = screen.recording(of: run.cursor...run.cursor, size: size, theme: theme, glyphs: .unicode).text
+    let objects = try lines(cast).map { try JSONSerialization.jsonObject(with: $0) }
+    #expect(strings(in: objects[0]).contains { $0.utf8.elementsEqual(value.utf8) })
+    #expect(objects.count > 1 && !strings(in: objects[1]).contains { contains($0, "\u{1B}[31m") || contains($0, "\u{9B}") })
+  }
+
+  @Test func lessonPages() throws {
+    let source = "# Title\nteaches escaping\npage One\ncampaign 1\nsettle\n| Text.\n"
+    var lesson = try Lesson.parse(source, file: "lesson")
+    let reference = WebPageExport.text(of: try LessonPlayback(lesson, file: "lesson"))
+    for seed in 0..<3 {
+      (lesson.title, lesson.pages[0].title) = (text(seed: seed), text(seed: seed + 3))
+      #expect(tagCount(WebPageExport.text(of: try LessonPlayback(lesson, file: "lesson"))) == tagCount(reference))
+    }
+  }
+}
