@@ -38,7 +38,8 @@ import Testing
     let burst = (0..<8).map { "propose 2 v\($0)" }
     let (run, first) = try run(["propose 3 x", "settle", "tick 30", "settle", "crash 5"] + burst + ["settle"])
     let diagram = TimeDiagram(run, from: first, names: .etcd)
-    #expect(diagram.axis.points.contains { $0.followsBreak } && diagram.axis.height < 3000)
+    let pause = try #require(zip(diagram.axis.points, diagram.axis.points.dropFirst()).first { $1.time - $0.time > 200_000 })
+    #expect(pause.1.followsBreak && pause.1.y - pause.0.y < 100)
     #expect(zip(diagram.labels, diagram.labels.dropFirst()).allSatisfy { $1.textY - $0.textY >= 16 })
     #expect(diagram.labels.allSatisfy { $0.textY < diagram.axis.height })
     #expect(diagram.outages.map(\.x) == [diagram.lanes[4].x])

@@ -98,7 +98,7 @@ import Testing
   }
 
   @Test func lessonPages() throws {
-    let source = "# Title\nteaches escaping\npage One\ncampaign 1\nsettle\n| Text.\n"
+    let source = "# Title\nteaches escaping\npage One\ncampaign 1\nsettle\n| {S1|leader} leads.\n"
     var lesson = try Lesson.parse(source, file: "lesson")
     let reference = WebPageExport.text(of: try LessonPlayback(lesson, file: "lesson"))
     for seed in 0..<3 {
