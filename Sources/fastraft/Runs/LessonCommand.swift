@@ -66,7 +66,7 @@ struct LessonCommand: ParsableCommand {
       Output.warn(playback.proseWarnings, in: source.file)
       if html {
         let names = try audience.naming.with(ScreenSetting(look).configuration) ?? .paper
-        try Output.document(PlainText.harmless(names.render { WebPageExport.text(of: playback) }, isDocument: true))
+        try Output.document(WebPageExport.text(of: playback, names: names))
         return
       }
       if !check && !text {
