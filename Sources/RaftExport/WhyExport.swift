@@ -47,7 +47,20 @@ public enum WhyExport {
         ("obstacles", JSONText.array(obstacles)), ("opening", strings(answer.opening.map { "\(Command(for: $0))" })),
         ("ways", JSONText.array(ways)), ("isComplete", "\(answer.isComplete)"),
         ("ticks", answer.ticks.map { "\($0)" } ?? "null"),
+        ("claims", JSONText.array(answer.statements.map(json(of:)))),
       ] + rule(answer.rule))
+  }
+
+  private static func json(of claim: WhyNot.Statement) -> String {
+    let fields: [(String, String)] = claim.fields.sorted { $0.key < $1.key }.map { name, value in
+      switch value {
+      case .number(let number): (name, "\(number)")
+      case .numbers(let numbers): (name, JSONText.array(numbers.map { "\($0)" }))
+      case .flag(let flag): (name, "\(flag)")
+      case .text(let text): (name, JSONText.string(text))
+      }
+    }
+    return JSONText.object([("kind", JSONText.string(claim.kind))] + fields + [("text", JSONText.string(claim.text))])
   }
 
   private static func rule(_ rule: Rule?) -> [(String, String)] {

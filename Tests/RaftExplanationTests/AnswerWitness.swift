@@ -1,7 +1,8 @@
 import Raft
-import RaftExplanation
 import RaftSession
 import RaftSimulation
+
+@testable import RaftExplanation
 
 /// Takes an answer to "why not" at its word: what would do it is done, and then it has happened; where nothing would, all that is on its way does not.
 /// It looks at states alone, and knows nothing of how the answer was found.
@@ -11,6 +12,10 @@ struct AnswerWitness {
 
   /// What is false in an answer, if anything is.
   mutating func objection(to answer: WhyNot, in run: Run) -> String? {
+    if let claim = answer.claims.first(where: { !$0.holds(in: run.cluster) }) {
+      return "this is false: \(Wording(explainer: Explainer(run.cluster)).clause(claim))"
+    }
+    counts["claims", default: 0] += answer.claims.count
     guard !answer.hasHappened else {
       return Self.hasHappened(answer.subject, in: run.cluster) ? Self.falseShortage(answer, run) : "it has not happened"
     }
@@ -22,7 +27,7 @@ struct AnswerWitness {
       after.carryOut(way)
       if !Self.hasHappened(answer.subject, in: after.cluster) { return "\(answer.opening) and \(way.text) is not enough" }
       if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) { return "\(way.text) commits \(other) instead" }
-      if let lost = Self.loss(by: answer.subject, run.cluster, after.cluster), !way.text.contains(lost), !way.text.contains(" more") {
+      if let lost = Self.loss(by: answer.subject, run.cluster, after.cluster), !way.text.contains(lost), !way.text.contains(" entries (") {
         return "\(answer.opening) and \(way.text) loses \(lost), and does not say so"
       }
     }
@@ -72,7 +77,7 @@ struct AnswerWitness {
         }
         // What had no future before is not lost by this.
         let standing = [leading?.entry(at: index), before.commits[index]?.entry].compactMap { $0 }
-        if standing.allSatisfy({ $0.data == entry.data }) { return "\(index) \(EntryValue(entry).quoted)" }
+        if standing.allSatisfy({ $0.data == entry.data }) { return EntryValue(entry).phrase }
       }
     }
     return nil
@@ -80,7 +85,7 @@ struct AnswerWitness {
 
   /// What is committed fast, though nothing is said to be able to.
   private static func falseShortage(_ answer: WhyNot, _ run: Run) -> String? {
-    guard answer.subject == .fastTrack, answer.headline.contains("nothing new can commit fast now") else { return nil }
+    guard answer.subject == .fastTrack, answer.headline.contains("would not commit on it") else { return nil }
     for node in run.cluster.nodes where node.isAlive {
       var after = run
       after.act(.propose(node: node.id, value: "new"))
@@ -111,7 +116,7 @@ struct AnswerWitness {
     return record.entry.data == meant.data ? nil : record.tag
   }
 
-  private static func deliverAll(_ run: inout Run) {
+  static func deliverAll(_ run: inout Run) {
     for _ in 0..<2000 {
       let next = run.nextStepInput()
       if next == .tick(nil) { return }

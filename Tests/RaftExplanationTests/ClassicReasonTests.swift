@@ -38,9 +38,9 @@ import Testing
     #expect(!answer.hasHappened && answer.rule == .commitRule)
     #expect(
       answer.headline
-        == "index 2 is not committed: ‘x’ is of term 1, and S1 leads term 2; a leader commits only entries of its own term by counting, so ‘x’ "
-        + "commits together with index 3")
-    #expect(answer.needs.map(\.text) == ["1 of 2 acknowledgements of 3 (S1), 1 more"])
+        == "Index 2 is not committed. The entry at index 2 is from term 1, and a leader counts replicas only for entries of its own term, "
+        + "so S1 will treat it as committed once index 3 commits.")
+    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 3: 1 of the 2 needed (S1)"])
     #expect(!answer.lines.contains { $0.hasSuffix("enough") || $0.contains("fast") })
     // What it says would be enough is.
     var after = try run("nodes=3 classic message=0", figure8)
@@ -74,16 +74,16 @@ import Testing
       """)
     for index: LogIndex in [2, 3] {
       let answer = run.whyNot(.commit(index: index, content: nil))
-      #expect(answer.headline.contains("commits together with index 4"), "\(answer.headline)")
-      #expect(answer.needs[0].text.contains("acknowledgements of 4") && answer.needs[0].short > 0)
+      #expect(answer.headline.contains("once index 4 commits"), "\(answer.headline)")
+      #expect(answer.needs[0].text.contains("Acknowledgements of index 4") && answer.needs[0].short > 0)
     }
   }
 
   @Test("An entry of the leader's own term is counted by itself, without a word of the fast track") func ownTerm() throws {
     let run = try run("nodes=3 classic", "campaign 1\nsettle\npropose 1 x")
     let answer = run.whyNot(.commit(index: 2, content: nil))
-    #expect(answer.headline == "index 2 is not committed" && answer.rule == .commitRule)
-    #expect(answer.needs.map(\.text) == ["1 of 2 acknowledgements of 2 (S1), 1 more"])
+    #expect(answer.headline == "Index 2 is not committed." && answer.rule == .commitRule)
+    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S1)"])
   }
 
   // MARK: - Joint configurations
@@ -121,7 +121,7 @@ import Testing
 
   @Test("What nobody has proposed is said to be missing once, and no member is blamed for it") func nothingProposed() throws {
     let answer = try run("nodes=3 classic", joint).whyNot(.commit(index: 9, content: nil))
-    #expect(answer.needs.map(\.text) == ["S1 has placed nothing at 9 yet"] && answer.obstacles.isEmpty)
+    #expect(answer.needs.map(\.text) == ["S1 has no entry at index 9 yet"] && answer.obstacles.isEmpty)
   }
 
   @Test("A commit in a joint configuration names both quorums") func jointCommit() throws {

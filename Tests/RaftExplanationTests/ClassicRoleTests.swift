@@ -32,12 +32,12 @@ import Testing
     let story = try Story("nodes=4 classic", "campaign 1\ndeliver 1>2 MsgVote")
     let possible = story.run.whyNot(.elect(4))
     #expect(
-      possible.headline.hasPrefix(
-        "S4 does not lead, and has started no election. If it did now, it could not win term 1: S1 voted for itself"))
+      possible.headline.contains(
+        "After `campaign 4`, S4 cannot win term 1: S1 and S2 are no longer free to vote for it"))
     let free = try Story("nodes=3 classic", "").run.whyNot(.elect(3))
-    #expect(free.waysTitle == "after campaign 3, any one of these would do it")
-    #expect(free.obstacles.first?.text.hasPrefix("once it is asked, it grants S3 its vote") == true)
-    #expect(story.run.whyNot(.commit(index: 1, content: nil)).headline.hasSuffix("; S1 has started an election, which has to be won first"))
+    #expect(free.waysTitle == "After `campaign 3`, any one of these is enough:")
+    #expect(free.obstacles.first?.text.hasPrefix("would grant S3 its vote") == true)
+    #expect(story.run.whyNot(.commit(index: 1, content: nil)).headline.contains("S1 has started an election. It would win"))
   }
 
   @Test("A pre-candidate that is refused stays in its term") func preVoteLost() throws {
@@ -63,7 +63,7 @@ import Testing
   @Test("A learner is called a learner") func learner() throws {
     let story = try Story("nodes=3 classic learners=1", "campaign 1\nsettle\ncrash 4\nrestart 4")
     #expect(try story.line { $0.contains("knows no leader") }.text == "is a learner in term 1 and knows no leader")
-    #expect(story.run.whyNot(.elect(4)).headline == "S4 is a learner, and only voters can be elected (add 4 makes it one)")
+    #expect(story.run.whyNot(.elect(4)).headline == "S4 is not the leader. It is a learner, and only voters can be elected.")
   }
 
   // MARK: - Ties
@@ -74,7 +74,8 @@ import Testing
     #expect(line.text == "nobody can win term 1 any more: S1 has 2 votes, S2 has 2 votes; 3 are needed" && line.event == story.run.cursor)
     let answer = story.run.whyNot(.elect(1))
     #expect(
-      answer.headline == "S1 does not lead, and cannot win term 1 any more: S2 voted for itself, S4 voted for S2, and it takes 3 of 4 votes"
+      answer.headline
+        == "S1 is not the leader. It has started an election. It cannot win term 1: S2 and S4 are no longer free to vote for it."
     )
     // Another campaign asks in a new term, in which nobody has voted.
     #expect(answer.opening == [.campaign(1)] && answer.ways.count == 3)

@@ -27,13 +27,15 @@ import Testing
   @Test("is told why the snapshot is kept from it, and what brings a newer one") func withheld() throws {
     let story = try Story("nodes=3 classic slow-disks", joined)
     let answer = story.run.whyNot(.lag(4))
-    #expect(answer.headline == "S4 waits for a newer snapshot: it joined after the one at 2 was taken")
+    #expect(
+      answer.headline
+        == "S4 has not caught up. It lacks indexes 1–3. S1 cannot send its snapshot at index 2, which does not list S4 as a member.")
     #expect(
       answer.needs.map(\.text) == [
-        "S1 has cut its log up to 2, and keeps the snapshot from S4, which is no member in it and would refuse it"
+        "S4 needs a snapshot, because S1 has compacted its log up to index 2"
       ])
     #expect(
-      answer.obstacles.map(\.text) == ["has a newer snapshot ready, at 3, and may use it once its disk has written that 3 is committed"])
+      answer.obstacles.first?.text == "has a newer snapshot at index 3, but cannot use it until the commit index on its disk reaches 3")
     #expect(answer.opening == [.persist(1), .tick(1)] && answer.rule == .snapshots)
     try expectSnapshot(answer, in: story.run)
   }
@@ -41,8 +43,10 @@ import Testing
   @Test("is sent the newer one as soon as the leader hears from it") func ready() throws {
     let story = try Story("nodes=3 classic slow-disks", joined + "\npersist 1")
     let answer = story.run.whyNot(.lag(4))
-    #expect(answer.headline == "S4 lags, and S1 sends it the snapshot at 3 as soon as it hears from it")
-    #expect(answer.needs.map(\.text) == ["S1 has cut its log up to 2, and S4 lacks entries of that"] && answer.obstacles.isEmpty)
+    #expect(answer.headline == "S4 has not caught up. It lacks indexes 1–3.")
+    #expect(
+      answer.needs.map(\.text) == ["S4 needs a snapshot, because S1 has compacted its log up to index 2"]
+        && !answer.obstacles.contains { $0.node == 1 })
     #expect(answer.opening == [.tick(1)])
     try expectSnapshot(answer, in: story.run)
   }
@@ -50,7 +54,7 @@ import Testing
   @Test("is told of the leader's stalled disk, which keeps the newer one back") func leaderStalled() throws {
     let story = try Story("nodes=3 classic slow-disks", joined + "\nstall 1 on")
     let answer = story.run.whyNot(.lag(4))
-    #expect(answer.obstacles.last?.text.hasSuffix("is committed; the disk is stalled (stall 1 off lets it go on)") == true)
+    #expect(answer.obstacles.first?.text.hasSuffix("reaches 3; has a stalled disk (fix: `stall 1 off`)") == true)
     #expect(answer.ways.isEmpty && answer.opening.isEmpty)
   }
 

@@ -30,12 +30,12 @@ import Testing
 
   @Test("A node of a later term does not catch up by a heartbeat") func laterTerm() throws {
     let answer = try story("isolate 3; campaign 3; drop all; propose 1 x; settle; heal").run.whyNot(.lag(3))
-    #expect(answer.obstacles.first?.text.hasPrefix("is in term 2, and takes nothing from a leader of term 1") == true)
+    #expect(answer.obstacles.first?.text.contains("is already in term 2, which is higher than term 1") == true)
   }
 
   @Test("A deposed leader may still commit what was acknowledged") func deposed() throws {
     var story = try story("propose 1 x; deliver 1>2; campaign 2; deliver 2>3; deliver 3>2")
-    #expect(story.run.whyNot(.elect(1)).headline.hasSuffix("nothing new any more"))
+    #expect(story.run.whyNot(.elect(1)).headline.contains("has lost its quorum for term 1"))
     try story.perform("deliver 2>1 MsgAppResp\nexpect committed 2 x")
   }
 }

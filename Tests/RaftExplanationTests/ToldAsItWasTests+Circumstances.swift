@@ -88,21 +88,22 @@ extension ToldAsItWasTests {
       unsaid: ["heard of no leader"]),
     // Writes: who counts itself, and what a disk only says.
     Case(
-      cluster: slow, lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; persist 2", line: "has written 2 ‘x’",
+      cluster: slow, lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; persist 2", line: "has written ‘x’ at index 2",
       said: ["outlives a crash. So what waited for it leaves: MsgAppResp"], unsaid: ["count"]),
     Case(
-      cluster: slow, lines: "campaign 1; settle; propose 1 x; persist 1", line: "has written 2 ‘x’",
+      cluster: slow, lines: "campaign 1; settle; propose 1 x; persist 1", line: "has written ‘x’ at index 2",
       said: ["S1 leads, and counts itself among those that have all up to 2."]),
     Case(cluster: slow, lines: "campaign 1; persist 1", line: "has written its vote", said: ["S1 counts its own vote now."]),
     Case(
-      cluster: slow, lines: lying, line: "has a disk that only pretends to have written 2 ‘x’", said: ["the next crash takes that back"],
+      cluster: slow, lines: lying, line: "has a disk that only pretends to have written ‘x’ at index 2",
+      said: ["the next crash takes that back"],
       unsaid: ["is on S2's disk", "outlives"]),
     Case(
       cluster: slow, lines: lying + "; deliver 2>1 MsgAppResp; persist 1", line: "COMMITS 2",
       said: ["This would be certain if disks kept", "S2's disk had not written"]),
     Case(
       cluster: slow, lines: lying + "; crash 2; restart 2; drop all; campaign 3; settle; propose 3 y; deliver 3>2 MsgApp; persist 2",
-      line: "has written 3 ‘y’",
+      line: "has written ‘y’ at index 3",
       said: ["outlives a crash"]),
     // A disk that has lost an entry has lost no vote, and one that has lost a vote has lost it in that term only.
     Case(

@@ -81,7 +81,8 @@ extension ToldAsItWasTests {
     Case(
       cluster: "nodes=3 classic slow-disks break=acknowledgementBeforeDurable",
       lines: "campaign 1; persist 1; deliver 1>2 MsgVote; persist 2; deliver 2>1 MsgVoteResp; persist 1; deliver 1>2 MsgApp",
-      line: "holds 1 no-op in memory", said: ["So this is not certain: until that is on its disk"], unsaid: ["so does what it promises"]),
+      line: "holds the no-op at index 1 in memory", said: ["So this is not certain: until that is on its disk"],
+      unsaid: ["so does what it promises"]),
     // Each thing is told by the event in which it was, but for the one that is told of.
     Case(
       lines: "campaign 1; settle; propose 1 a; settle; crash 2; wipe 2", line: "S2's disk came back empty;", unsaid: ["(event"]),

@@ -37,7 +37,7 @@ import Testing
     // A crash comes before the write.
     Case(
       cluster: "nodes=3 classic slow-disks",
-      lines: "campaign 1; settle; propose 1 a; crash 2 before write; deliver 1>2 MsgApp; persist 2", line: "begins to write 2 ‘a’",
+      lines: "campaign 1; settle; propose 1 a; crash 2 before write; deliver 1>2 MsgApp; persist 2", line: "begins to write ‘a’ at index 2",
       said: ["crashes before that is on its disk"], unsaid: ["has written", "outlives"]),
     // Why a proposal goes the classic way.
     Case(

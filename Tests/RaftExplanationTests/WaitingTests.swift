@@ -15,13 +15,14 @@ import Testing
     let story = try Story("nodes=3 classic slow-disks", waiting)
     #expect(
       try story.line { $0.contains("in memory") }.text
-        == "holds 2 ‘a’ in memory: the write waits for its disk, and so does what it promises")
+        == "holds ‘a’ at index 2 in memory: the write waits for its disk, and so does what it promises")
     let answer = story.run.whyNot(.commit(index: 2, content: nil))
-    #expect(answer.needs.map(\.text) == ["1 of 2 acknowledgements of 2 (S1), 1 more"])
-    #expect(answer.obstacles.map(\.text) == Array(repeating: "holds 2 ‘a’ in memory only: 1 write waits for its disk", count: 2))
+    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S1)"])
+    #expect(answer.obstacles.map(\.text) == Array(repeating: "has not written ‘a’ at index 2 to disk yet (1 write queued)", count: 2))
     #expect(
       answer.ways.map { $0.steps.map(\.text) } == [
-        ["S2's disk writes 2 ‘a’ (persist 2) and its answer to S1"], ["S3's disk writes 2 ‘a’ (persist 3) and its answer to S1"],
+        ["let S2 write ‘a’ at index 2 (`persist 2`) and deliver its reply"],
+        ["let S3 write ‘a’ at index 2 (`persist 3`) and deliver its reply"],
       ])
     for way in answer.ways {
       var after = story.run
@@ -34,9 +35,9 @@ import Testing
     let story = try Story(
       "nodes=3 classic slow-disks", "campaign 1\nsettle\npropose 1 a\ndeliver 1>2 MsgApp\npersist 2\ndeliver 2>1 MsgAppResp")
     let answer = story.run.whyNot(.commit(index: 2, content: nil))
-    #expect(answer.needs.map(\.text) == ["1 of 2 acknowledgements of 2 (S2), 1 more"])
-    #expect(answer.obstacles.first { $0.node == 1 }?.text == "holds 2 ‘a’ in memory only: 1 write waits for its disk")
-    #expect(answer.ways.first?.steps.map(\.text) == ["S1's disk writes 2 ‘a’ (persist 1)"])
+    #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S2)"])
+    #expect(answer.obstacles.first { $0.node == 1 }?.text == "has not written ‘a’ at index 2 to disk yet (1 write queued)")
+    #expect(answer.ways.first?.steps.map(\.text) == ["let S1 write ‘a’ at index 2 (`persist 1`)"])
   }
 
   @Test("A candidate's own vote has to be written before anybody is asked") func candidateWrites() throws {
@@ -85,12 +86,15 @@ import Testing
   @Test("A follower behind a full window lags until it acknowledges") func fullWindow() throws {
     let story = try Story("nodes=3 classic inflight=1 message=0", "campaign 1\nsettle\npropose 1 a\npropose 1 b\npropose 1 c")
     let answer = story.run.whyNot(.lag(3))
-    #expect(answer.headline == "S3 lags: S1 knows its log to match up to 1 of 4; it lacks 2–4")
+    #expect(answer.headline == "S3 has not caught up. It lacks indexes 2–4.")
     #expect(
-      answer.needs.map(\.text) == ["S1 replicates to it: match 1, next 3, 1 of at most 1 message not acknowledged, so nothing more is sent"]
+      answer.needs.map(\.text) == [
+        "S1 is replicating to S3 (match 1, next 3) and is waiting for a reply",
+        "S1 has filled its window for S3 with 1 unacknowledged append (5 bytes)",
+      ]
     )
-    #expect(answer.obstacles.map(\.text) == ["is sent more when it acknowledges some of that, or answers a heartbeat"])
-    #expect(answer.ways.first?.outcome == "S3 has all of S1's log, up to 4")
+    #expect(answer.obstacles.map(\.text) == ["MsgApp 14 S1>S3 (‘a’ at index 2) is in flight"])
+    #expect(answer.ways.first?.outcome == "S3 catches up with S1 at index 4")
   }
 
   @Test("A follower whose entries are cut is sent a snapshot, and nothing else") func snapshot() throws {
@@ -98,20 +102,20 @@ import Testing
     let story = try Story(
       "nodes=3 classic", "campaign 1\nsettle\nisolate 3\npropose 1 a\npropose 1 b\nsettle\ndrop all\ncompact 1\nheal\ntick\n\(rounds)")
     let answer = story.run.whyNot(.lag(3))
-    #expect(answer.needs.first?.text.hasPrefix("S1 sends it the snapshot at 3, and nothing else: match 1") == true, "\(answer.lines)")
-    #expect(answer.obstacles.first?.text.contains("ReportSnapshot") == true)
+    #expect(answer.needs.first?.text.hasPrefix("S1 is sending S3 a snapshot (match 1") == true, "\(answer.lines)")
+    #expect(answer.obstacles.first?.text.contains("S1>S3 (up to index 3) is in flight") == true)
     #expect(answer.ways.first?.steps.first?.kind == .snapshot)
   }
 
   @Test("Who is cut off, down, no member or up to date is told so") func otherLags() throws {
     var story = try Story("nodes=3 classic", "campaign 1\nsettle")
-    #expect(story.run.whyNot(.lag(2)).hasHappened && story.run.whyNot(.lag(1)).headline.hasPrefix("S1 leads"))
+    #expect(story.run.whyNot(.lag(2)).hasHappened && story.run.whyNot(.lag(1)).headline.hasPrefix("S1 is the leader"))
     try story.perform("cut 1 3\npropose 1 a\nsettle")
-    #expect(story.run.whyNot(.lag(3)).obstacles.map(\.text) == ["is cut off from S1"])
+    #expect(story.run.whyNot(.lag(3)).obstacles.first?.text.contains("the link between S1 and S3 is cut") == true)
     try story.perform("crash 3")
-    #expect(story.run.whyNot(.lag(3)).obstacles.map(\.text) == ["is down"])
+    #expect(story.run.whyNot(.lag(3)).headline.contains("It is down"))
     try story.perform("remove 3\nsettle")
-    #expect(story.run.whyNot(.lag(3)).headline == "S3 is no member of S1's configuration, and is sent nothing")
+    #expect(story.run.whyNot(.lag(3)).headline == "S3 is not a member of S1's configuration.")
   }
 
   @Test("An acknowledgement says what the leader learns from it") func progress() throws {
@@ -123,19 +127,19 @@ import Testing
 
   @Test("A read is followed from the request to the answer") func read() throws {
     var story = try Story("nodes=3 classic", "campaign 1\nsettle\nput 1 k v\nsettle\nread 2 k")
-    #expect(story.run.whyNot(.read(1)).headline.contains("MsgReadIndex S2>S1 is on its way"))
+    #expect(story.run.whyNot(.read(1)).headline.contains("S2>S1 is in flight"))
     try story.perform("deliver MsgReadIndex")
     let answer = story.run.whyNot(.read(1))
-    #expect(answer.headline == "S2's read of ‘k’ is not answered: S1 has to hear from a quorum that it still leads")
-    #expect(answer.needs.map(\.text) == ["1 of 2 confirmations (S1), 1 more"] && answer.ways.count == 2 && answer.rule == .readIndex)
+    #expect(answer.headline == "Read 1 has not been answered. S1 needs a quorum to confirm that it is still the leader.")
+    #expect(answer.needs.map(\.text) == ["Confirmations: 1 of the 2 needed (S1)"] && answer.ways.count == 2 && answer.rule == .readIndex)
     story = try Story("nodes=3 classic", "read 1 k")
-    #expect(story.run.whyNot(.read(1)).headline.hasSuffix("nobody leads, and only a leader knows how far the log is committed"))
+    #expect(story.run.whyNot(.read(1)).headline.hasSuffix("There is no leader."))
   }
 
   @Test("A read before the leader's first commit waits for its no-op") func readBeforeNoop() throws {
     let story = try Story("nodes=3 classic", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp\nread 1 k")
     let answer = story.run.whyNot(.read(1))
-    #expect(answer.rule == .noop && answer.ways.count == 2 && answer.headline.contains("once its no-op at 1 is committed, and commit is 0"))
+    #expect(answer.rule == .noop && answer.ways.count == 2 && answer.headline.contains("until its no-op at index 1 is committed"))
   }
 
   private let overrun = "campaign 1\nsettle\nput 1 k old\nsettle\ntransfer 2\ndeliver MsgTimeoutNow\nisolate 1\nsettle\n"

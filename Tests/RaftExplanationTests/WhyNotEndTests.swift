@@ -27,72 +27,77 @@ import Testing
       cluster: "nodes=3 classic prevote", lines: "campaign 1", subject: .commit(index: 1, content: nil), unsaid: ["has started an election"]
     ),
     Case(
-      cluster: "nodes=3 classic prevote", lines: "campaign 1", subject: .elect(1), said: ["S1 is elected"], unsaid: ["starts its election"]),
+      cluster: "nodes=3 classic prevote", lines: "campaign 1", subject: .elect(1), said: ["S1 is elected"],
+      unsaid: ["has started an election"]),
     Case(cluster: "nodes=5 fast", lines: "campaign 1", subject: .fastTrack),
     Case(lines: "campaign 1", subject: .lag(2)),
     Case(
       lines: "campaign 1; settle; crash 1; read 2 k; tick 10; drop all; campaign 2", subject: .read(1), isPossible: false,
-      said: ["but time does"]),
+      said: ["Waiting is enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; crash 1", subject: .commit(index: 2, content: nil), isPossible: false,
-      said: ["2 = · commits in the place of ‘a’"], unsaid: ["but time does"]),
+      said: ["a no-op commits at index 2 instead of ‘a’"], unsaid: ["Waiting is enough"]),
     // Another value in the place of the one that is asked for is no answer.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
-      said: ["2 = · commits in the place of ‘x’"], unsaid: ["but time does"]),
+      said: ["a no-op commits at index 2 instead of ‘x’", "To unblock it, run `mend 1"], unsaid: ["Waiting is enough"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; propose 1 a; deliver 1>2 MsgApp; cut 1 3; cut 1 4; cut 1 5",
-      subject: .commit(index: 2, content: nil), isPossible: false, said: ["in the place of"], unsaid: ["but time does"]),
+      subject: .commit(index: 2, content: nil), isPossible: false, said: ["instead of ‘a’"], unsaid: ["Waiting is enough"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; campaign 2; deliver 2>3", subject: .commit(index: 2, content: nil),
-      isPossible: false, said: ["in the place of"]),
+      isPossible: false, said: ["instead of ‘x’"]),
     // Entries that are on their way make a log new enough for an election, and let a transfer come to its end.
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", subject: .elect(3),
-      said: ["after transfer 3", "14 MsgApp S1>S3"]),
+      said: ["After `transfer 3`", "MsgApp 14 S1>S3"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; crash 1", subject: .elect(3),
-      said: ["after deliver 14 and campaign 3"]),
+      said: ["After `deliver 14` and `campaign 3`"]),
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; transfer 3", subject: .elect(3),
-      said: ["S1 hands over to it, but it has all of S1's log up to 1 as far as S1 knows", "14 MsgApp S1>S3 with what follows from it"]),
+      said: ["S1 is transferring leadership to S3", "S3: MsgApp 14 S1>S3 (‘x’ at index 2) is in flight"]),
     // What slow disks have to write is a part of what is offered, however much waits there.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2),
-      said: ["after campaign 2 and persist 2 twice", "persist 3 and its answer to S2", "persist 1 twice and its answer to S2"]),
+      said: [
+        "After `campaign 2` and `persist 2` twice", "run `persist 3` and deliver the reply", "run `persist 1` twice and deliver the reply",
+      ]),
     // Time elects too.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 3; deliver 3>2 MsgVote; deliver 3>1 MsgVote",
-      subject: .elect(3), isPossible: false, said: ["but time does"]),
+      subject: .elect(3), isPossible: false, said: ["Waiting is enough"]),
     // One step further is not the end.
     Case(
-      lines: "campaign 1; settle; cut 1 3; propose 1 a; propose 1 b; mend 1 3", subject: .lag(3), said: ["S3 has all of S1's log, up to 3"]),
+      lines: "campaign 1; settle; cut 1 3; propose 1 a; propose 1 b; mend 1 3", subject: .lag(3), said: ["S3 catches up with S1 at index 3"]
+    ),
     Case(
       cluster: "nodes=1 classic learners=1 slow-disks", lines: "campaign 1; settle; propose 1 b; read 2 k", subject: .read(1),
-      said: ["S2 reads that ‘k’ has no value"], unsaid: ["one step further"]),
+      said: ["S2 answers that ‘k’ has no value"], unsaid: ["catches up"]),
     Case(
       lines: "campaign 1; settle; read 2 k; deliver 2>1 MsgReadIndex; campaign 2", subject: .read(1), isPossible: false,
-      said: ["counts for nothing: it is of term 1, and S2 is in term 2"]),
-    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, unsaid: ["1 tick of"]),
-    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, said: ["but time does"]),
+      said: ["S2: is already in term 2, which is higher than term 1"]),
+    Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, unsaid: ["after 1 tick"]),
+    Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, said: ["Waiting is enough"]),
     // A message to another node brings forth what helps.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),
-      said: ["MsgHeartbeat S1>S3"]),
+      said: ["MsgHeartbeat 14 S1>S3"]),
     // What a node knows to be committed on the fast track it knows.
     Case(
       cluster: "nodes=3 fast",
       lines:
         "campaign 1; settle; propose 3 x; deliver 3>1 MsgFastProp; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastVote; deliver 2>1 MsgFastVote; "
         + "deliver 1>2 MsgApp; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
-      subject: .lag(2), unsaid: ["knows only 1"]),
+      subject: .lag(2), unsaid: ["has not caught up"]),
     Case(
       lines: "campaign 1; settle; cut 3>1; propose 1 x; deliver 1>3 MsgApp", subject: .lag(3), isPossible: false,
-      said: ["its answers do not arrive: the link S3>S1 is cut"], unsaid: ["is cut off"]),
+      said: ["S1 has not received its acknowledgement", "the link S3>S1 is cut"], unsaid: ["between"]),
   ]
 
   @Test(
-    "Where something would do it, it does; where nothing would, nothing does", arguments: cases + standingCases + silenceCases + adviceCases
+    "Where something would do it, it does; where nothing would, nothing does",
+    arguments: cases + standingCases + silenceCases + adviceCases + predictionCases
   )
   func ends(_ example: Case) throws {
     let run = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n")).run
@@ -100,6 +105,8 @@ import Testing
     let text = answer.lines.joined(separator: "\n")
     var witness = AnswerWitness()
     #expect(witness.objection(to: answer, in: run) == nil, "\(text)")
+
+    #expect(ClaimTests.incompleteness(of: answer, in: run) == nil, "\(text)")
     #expect(answer.hasHappened || answer.ways.isEmpty != example.isPossible, "\(text)")
     for words in example.said { #expect(text.contains(words), "\(text)") }
     for words in example.unsaid { #expect(!text.contains(words), "\(text)") }

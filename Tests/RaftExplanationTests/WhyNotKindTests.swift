@@ -28,16 +28,16 @@ import Testing
 
   @Test("A stalled disk is named, and keeps nobody waiting for an answer") func stalledDisk() throws {
     let commit = try answer("nodes=3 classic slow-disks", stalled, .commit(index: 2, content: nil))
-    #expect(commit.obstacles.contains { $0.node == 2 && $0.text.hasSuffix("which is stalled (stall 2 off lets it go on)") })
-    #expect(try answer("nodes=3 classic slow-disks", stalled, .lag(2)).obstacles.first?.text.contains("is stalled") == true)
+    #expect(commit.obstacles.contains { $0.node == 2 && $0.text.hasSuffix("has a stalled disk (fix: `stall 2 off`)") })
+    #expect(try answer("nodes=3 classic slow-disks", stalled, .lag(2)).obstacles.first?.text.contains("stalled disk") == true)
     let elect = try answer("nodes=1 classic slow-disks", "stall 1 on; campaign 1", .elect(1))
-    #expect(elect.ways.isEmpty && elect.obstacles.first?.text.contains("is stalled") == true, "\(text(elect))")
+    #expect(elect.ways.isEmpty && elect.obstacles.first?.text.contains("stalled disk") == true, "\(text(elect))")
   }
 
   @Test("The only voter's own vote waits for its disk, and that write elects it") func ownVote() throws {
     let elect = try answer("nodes=1 classic slow-disks", "campaign 1", .elect(1))
-    #expect(elect.headline == "S1 does not lead yet: it is the only voter, and its own vote waits for its disk")
-    #expect(elect.lines.contains("persist 1 would do it") && elect.lines.contains("  S1 is elected"))
+    #expect(elect.headline.contains("has to write its own vote to disk before it can ask for votes or win"))
+    #expect(elect.lines.contains("Running `persist 1` is enough:") && elect.lines.contains("  S1 is elected"))
     #expect(try works("nodes=1 classic slow-disks", "campaign 1", .elect(1)))
     #expect(try works("nodes=1 classic", "", .elect(1)))
   }
@@ -45,7 +45,7 @@ import Testing
   @Test("Of several writes that wait, no more are asked for than it takes") func severalWrites() throws {
     let lines = "campaign 1; persist 1; persist 1; propose 1 a; propose 1 b"
     let commit = try answer("nodes=1 classic slow-disks", lines, .commit(index: 2, content: nil))
-    #expect(commit.ways.count == 1 && !text(commit).contains("its 3 writes"), "\(text(commit))")
+    #expect(commit.ways.count == 1 && !text(commit).contains("finish 3 writes"), "\(text(commit))")
     #expect(try works("nodes=1 classic slow-disks", lines, .commit(index: 2, content: nil)))
     #expect(try works("nodes=1 classic slow-disks", lines, .commit(index: 3, content: nil)))
   }
@@ -55,13 +55,15 @@ import Testing
       "nodes=3 classic slow-disks",
       "campaign 1; settle; propose 1 a; propose 1 b; persist 1; persist 1; deliver 1>2 MsgApp; deliver 1>2 MsgApp; persist 2",
       .commit(index: 2, content: nil))
-    #expect(commit.obstacles.first { $0.node == 2 }?.text.contains("MsgAppResp S2>S1 is on its way") == true, "\(text(commit))")
+    #expect(commit.obstacles.first { $0.node == 2 }?.text.contains("S2>S1 (acknowledges index 2) is in flight") == true, "\(text(commit))")
   }
 
   @Test("A node whose disk has lost what it had acknowledged does not have it", arguments: ["wipe", "rollback"])
   func lostDisk(verb: String) throws {
     let lag = try answer("nodes=3 classic", "campaign 1; settle; backup 3; propose 1 a; settle; crash 3; \(verb) 3; restart 3", .lag(3))
-    #expect(!lag.hasHappened && lag.headline.hasSuffix("its disk has lost what it had acknowledged"), "\(text(lag))")
+    #expect(
+      !lag.hasHappened && lag.headline.contains("has lost entries from its disk") && lag.noWay.contains("`remove 3` and `add 3`"),
+      "\(text(lag))")
     let anew = "crash 3\nwipe 3\nrestart 3\nremove 3\nsettle\nadd 3\nsettle"
     var story = try Story("nodes=3 classic", "campaign 1\nsettle\npropose 1 a\nsettle\n\(anew)")
     #expect(story.run.whyNot(.lag(3)).hasHappened, "\(text(story.run.whyNot(.lag(3))))")
@@ -79,7 +81,7 @@ import Testing
 
   @Test("Seventy sets of four among eight acknowledgements are told as any four of them") func anyOf() throws {
     let commit = try answer("nodes=9 classic", "campaign 1; settle; propose 1 a", .commit(index: 2, content: nil))
-    #expect(commit.waysTitle == "any 4 of these 8 would do it: 2 = a commits" && commit.wayTexts.count == 8)
+    #expect(commit.waysTitle == "Any 4 of these 8 are enough, and ‘a’ commits at index 2:" && commit.wayTexts.count == 8)
   }
 
   @Test("A rejected append, and a proposal on its way to the leader, bring forth what commits") func followers() throws {
@@ -87,7 +89,7 @@ import Testing
       "campaign 1; settle; isolate 3; propose 1 x; settle; drop all; heal; crash 1; campaign 2; deliver 2>3 MsgVote; deliver 3>2"
     #expect(try works("nodes=3 classic", retry, .commit(index: 3, content: nil)))
     let commit = try answer("nodes=3 classic", retry, .commit(index: 3, content: nil))
-    #expect(commit.obstacles.first { $0.node == 3 }?.text.contains("MsgApp S2>S3 is on its way") == true, "\(text(commit))")
+    #expect(commit.obstacles.first { $0.node == 3 }?.text.contains("S2>S3 (the no-op at index 3) is in flight") == true, "\(text(commit))")
     #expect(try works("nodes=3 classic", "campaign 1; settle; propose 2 x", .commit(index: 2, content: nil)))
   }
 
@@ -96,49 +98,49 @@ import Testing
   @Test("A link that lets one kind not pass is named") func blockedKind() throws {
     let lines = "campaign 1; settle; block 1>2 MsgApp; block 1>3 MsgApp; propose 1 x"
     let commit = try answer("nodes=3 classic", lines, .commit(index: 2, content: nil))
-    #expect(commit.obstacles.map(\.text) == [2, 3].map { "the link S1>S\($0) lets no MsgApp pass (unblock 1>\($0) MsgApp ends that)" })
+    #expect(commit.obstacles.map(\.text) == [2, 3].map { "the link S1>S\($0) blocks MsgApp (fix: `unblock 1>\($0) MsgApp`)" })
     #expect(
       try answer("nodes=3 classic", lines, .lag(3)).obstacles.map(\.text) == [
-        "the link S1>S3 lets no MsgApp pass (unblock 1>3 MsgApp ends that)"
+        "the link S1>S3 blocks MsgApp (fix: `unblock 1>3 MsgApp`)"
       ])
     let elect = try answer("nodes=3 classic", "block 1>2 MsgVote; campaign 1", .elect(1))
-    #expect(elect.obstacles.first?.text == "the link S1>S2 lets no MsgVote pass (unblock 1>2 MsgVote ends that)")
+    #expect(elect.obstacles.first?.text == "the link S1>S2 blocks MsgVote (fix: `unblock 1>2 MsgVote`)")
   }
 
   @Test("An application that takes nothing is named") func heldApplication() throws {
     let lag = try answer("nodes=3 classic slow-disks", "campaign 1; settle; apply 2 off; propose 1 x; settle", .lag(2))
-    #expect(lag.headline == "S2 has all entries up to 2, and knows them to be committed, but has applied 1")
-    #expect(lag.obstacles.first?.text.contains("apply 2 on lets it go on") == true)
+    #expect(lag.headline == "S2 has not caught up. It knows of commits up to index 2 and has applied up to index 1.")
+    #expect(lag.obstacles.first?.text.contains("(fix: `apply 2 on`)") == true)
   }
 
   @Test("Entries that will be cut are told as that") func conflict() throws {
     let lag = try answer(
       "nodes=3 classic",
       "campaign 1; settle; isolate 1; propose 1 a; propose 1 b; campaign 2; deliver 2>3; deliver 3>2; heal; deliver 2>1 MsgVote", .lag(1))
-    #expect(lag.headline.hasSuffix("what it holds from 2 on is of another term, and will be cut"))
+    #expect(lag.headline.contains("has entries that conflict with S2's log from index 2 on"))
   }
 
   // MARK: - Old leaders
 
   @Test("A read at a leader that was deposed waits for a quorum that it will not get") func deposedRead() throws {
     let before = try answer("nodes=3 classic", "campaign 1; settle; isolate 1; read 1 k", .read(1))
-    #expect(before.headline.hasSuffix("S1 has to hear from a quorum that it still leads") && before.rule == .readIndex)
+    #expect(before.headline.hasSuffix("S1 needs a quorum to confirm that it is still the leader.") && before.rule == .readIndex)
     let after = try answer("nodes=3 classic", "campaign 1; settle; isolate 1; read 1 k; campaign 2; deliver 2>3; deliver 3>2", .read(1))
-    #expect(after.headline.hasSuffix("that it still leads, but it does not any more: S2 leads term 2") && after.rule == .readIndex)
-    #expect(after.obstacles.map(\.text) == ["is cut off from S1", "is cut off from S1"])
+    #expect(after.headline.hasSuffix("S2 is the leader of term 2.") && after.rule == .readIndex)
+    #expect(after.obstacles.map(\.node) == [2, 3] && after.obstacles.allSatisfy { $0.text.contains("the link between S1 and") })
     let lost = try answer("nodes=3 classic", "campaign 1; settle; read 1 k; crash 1", .read(1))
-    #expect(lost.headline == "read 1 is lost: the node that asked has crashed since")
-    #expect(try answer("nodes=3 classic", "", .read(1)).headline == "there is no read 1")
+    #expect(lost.headline == "Read 1 was lost when the node that received it crashed.")
+    #expect(try answer("nodes=3 classic", "", .read(1)).headline == "There is no read 1.")
   }
 
   @Test("Whom a leader hands over to is elected by its order, whatever the leases") func transfer() throws {
     let setup = "nodes=3 classic checkquorum"
     let elect = try answer(setup, "campaign 1; settle; transfer 2", .elect(2))
-    #expect(elect.headline.contains("S1 hands over to it, and") && elect.ways.count == 2)
+    #expect(elect.headline.contains("S1 is transferring leadership to S2") && elect.ways.count == 2)
     #expect(!text(elect).contains("lease"), "\(text(elect))")
     #expect(try works(setup, "campaign 1; settle; transfer 2", .elect(2)))
     let other = try answer(setup, "campaign 1; settle", .elect(2))
-    #expect(text(other).contains("it leads term 1 itself, and its lease runs"), "\(text(other))")
+    #expect(text(other).contains("the leader's lease has not expired"), "\(text(other))")
   }
 
   @Test("In a joint configuration the rule is that of both halves") func joint() throws {
@@ -159,9 +161,9 @@ import Testing
   @Test("A leader that hands over decides nothing, and time ends that") func handingOver() throws {
     let lines = "campaign 1; settle; crash 4; transfer 4; propose 2 b; deliver all MsgFastProp; deliver all MsgFastVote"
     let commit = try answer("nodes=4 fast", lines, .commit(index: 2, content: nil))
-    #expect(commit.headline.hasSuffix("S1 is handing over to S4, and appends and decides nothing meanwhile"))
-    #expect(commit.ticks != nil && commit.noWay.contains("but time does"), "\(text(commit))")
-    #expect(try answer("nodes=4 fast", lines, .fastTrack).headline.contains("S1 is handing over to S4"))
+    #expect(commit.headline.hasSuffix("S1 is transferring leadership to S4 and accepts no proposals meanwhile."))
+    #expect(commit.ticks != nil && commit.noWay.contains("Waiting is enough"), "\(text(commit))")
+    #expect(try answer("nodes=4 fast", lines, .fastTrack).headline.contains("S1 is transferring leadership to S4"))
   }
 
   @Test("What the leader decides alone after a while is told as that") func overdue() throws {
@@ -172,47 +174,47 @@ import Testing
 
   @Test("An explicit joint configuration ends with leave; a held application is named wherever it is in the way") func commands() throws {
     let joint = try answer("nodes=3 fast", "campaign 1; settle; joint add 4 remove 3 explicit; settle", .fastTrack)
-    #expect(joint.headline.hasSuffix("; the joint configuration ends with leave"))
+    #expect(joint.headline.hasSuffix("The joint configuration lasts until you run `leave`."))
     let held = try answer("nodes=3 classic slow-disks", "campaign 1; settle; apply 2 off; propose 1 x; settle; read 2 k; settle", .read(1))
-    #expect(held.obstacles.first?.text.contains("apply 2 on lets it go on") == true, "\(text(held))")
+    #expect(held.obstacles.first?.text.contains("(fix: `apply 2 on`)") == true, "\(text(held))")
   }
 
   // MARK: - Nodes that do not answer
 
   @Test("A voter that has not heard of its membership is no stranger") func newVoter() throws {
     let elect = try answer("nodes=3 classic", "campaign 1; settle; add 4; deliver all; deliver all", .elect(4))
-    #expect(elect.headline.hasPrefix("S4 is a voter for S1, but has not applied that change yet"), "\(text(elect))")
+    #expect(elect.headline.contains("is a voter in S1's configuration, but has not applied that change yet"), "\(text(elect))")
   }
 
   @Test("A grant that waits for a disk, and a refusal that is on its way, are told as that") func answers() throws {
     let grant = try answer(
       "nodes=3 classic slow-disks", "campaign 1; settle; crash 1; stall 3 on; campaign 2; persist 2; deliver all", .elect(2))
-    #expect(grant.obstacles.first { $0.node == 3 }?.text.contains("which is stalled") == true, "\(text(grant))")
+    #expect(grant.obstacles.first { $0.node == 3 }?.text.contains("stalled disk") == true, "\(text(grant))")
     let refusal = try answer(
       "nodes=3 classic", "campaign 1; settle; isolate 3; propose 1 a; settle; drop all; heal; campaign 3; deliver all", .elect(3))
-    #expect(refusal.obstacles.first { $0.node == 1 }?.text.hasSuffix("is on its way, and refuses") == true, "\(text(refusal))")
+    #expect(refusal.obstacles.first { $0.node == 1 }?.text.contains("(a refusal) is in flight") == true, "\(text(refusal))")
   }
 
   @Test("Who keeps a lease has not answered, and is told with it") func leases() throws {
     let elect = try answer("nodes=3 classic checkquorum", "campaign 1; settle; campaign 2; deliver all", .elect(2))
     #expect(
-      elect.obstacles.first { $0.node == 1 }?.text.hasPrefix("has not answered, and would not now: it leads term 1 itself") == true,
+      elect.obstacles.first { $0.node == 1 }?.text.hasPrefix("ignores vote requests while it is the leader") == true,
       "\(text(elect))")
     #expect(
-      elect.obstacles.first { $0.node == 3 }?.text.hasPrefix("has not answered, and would not now: it follows S1") == true, "\(text(elect))"
+      elect.obstacles.first { $0.node == 3 }?.text.hasPrefix("ignores vote requests until S1's lease expires") == true, "\(text(elect))"
     )
   }
 
   @Test("A node that is down takes nothing before it is restarted") func down() throws {
     let lag = try answer("nodes=3 classic", "campaign 1; settle; crash 3; propose 1 a; settle", .lag(3))
-    #expect(lag.headline == "S3 is down: it lacks 2, and it takes nothing before it is restarted" && lag.ways.isEmpty)
+    #expect(lag.headline == "S3 has not caught up. It is down (fix: `restart 3`). It lacks index 2." && lag.ways.isEmpty)
   }
 
   @Test("A request that cannot arrive, and a node that knows no leader, keep a read waiting") func requests() throws {
     let down = try answer("nodes=3 classic", "campaign 1; settle; crash 1; read 2 k", .read(1))
-    #expect(down.headline.hasSuffix("MsgReadIndex S2>S1 cannot arrive, since S1 is down"), "\(text(down))")
+    #expect(down.headline.contains("S2>S1 cannot be delivered. S1 is down"), "\(text(down))")
     let unknown = try answer("nodes=3 classic", "campaign 1; settle; forget-leader 2; read 2 k", .read(1))
-    #expect(unknown.headline.contains("S2 knows no leader that it could ask"), "\(text(unknown))")
+    #expect(unknown.headline.contains("S2 does not know of a leader"), "\(text(unknown))")
   }
 
   @Test("What a leader of an older term sends is refused for its term alone") func olderLeader() throws {

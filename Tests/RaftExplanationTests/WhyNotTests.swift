@@ -23,15 +23,15 @@ import Testing
       """)
     let answer = run.whyNot(.commit(index: 2, content: nil))
     #expect(!answer.hasHappened)
-    #expect(answer.headline == "index 2 is not committed")
-    #expect(answer.needs[0].text == "fast track: 2 of 4 votes for ‘x’ (S1 and S3), 2 more")
+    #expect(answer.headline == "Index 2 is not committed.")
+    #expect(answer.needs[0].text == "Fast votes for ‘x’: 2 of the 4 needed (S1 and S3)")
     #expect(answer.needs[0].short == 2)
     #expect(answer.isComplete)
     // Three votes are in flight, any two of them are enough.
     #expect(answer.ways.count == 3)
     #expect(answer.ways.allSatisfy { $0.steps.count == 2 && $0.steps.allSatisfy { $0.kind == .fastVote } })
-    #expect(answer.ways[0].outcome == "2 = x commits on the fast track")
-    #expect(answer.waysTitle == "any 2 of these 3 would do it: 2 = x commits on the fast track")
+    #expect(answer.ways[0].outcome == "‘x’ commits at index 2 on the fast track")
+    #expect(answer.waysTitle == "Any 2 of these 3 are enough, and ‘x’ commits at index 2 on the fast track:")
   }
 
   @Test("A closed fast track opens with the acknowledgements of the leader's no-op") func closedTrack() throws {
@@ -42,8 +42,8 @@ import Testing
       deliver all MsgVoteResp
       """)
     let answer = run.whyNot(.fastTrack)
-    #expect(answer.headline == "the fast track is closed at S1: its no-op at 1 is not committed yet, commit is 0")
-    #expect(answer.needs[0].text == "classic track: 1 of 3 acknowledgements of 1 (S1), 2 more")
+    #expect(answer.headline == "The fast track is closed at S1: its no-op at index 1 is not committed yet.")
+    #expect(answer.needs[0].text == "Acknowledgements of index 1: 1 of the 3 needed (S1)")
     // Four appends are in flight; two of them with their answers are enough.
     #expect(answer.ways.count == 6)
     #expect(answer.ways.allSatisfy { $0.steps.allSatisfy { $0.kind == .append && $0.answerTo == 1 } })
@@ -64,10 +64,10 @@ import Testing
       """)
     let answer = run.whyNot(.elect(5))
     #expect(answer.opening == [.campaign(5)])
-    #expect(answer.needs[0].text == "1 of 3 votes (S5), 2 more")
+    #expect(answer.needs[0].text == "Votes after `campaign 5`: 1 of the 3 needed (S5)")
     #expect(answer.ways.isEmpty)
-    #expect(answer.obstacles.first { $0.node == 1 }?.text == "is down")
-    #expect(answer.obstacles.filter { $0.text.contains("refuses S5 its vote") }.map(\.node) == [2, 3, 4])
+    #expect(answer.obstacles.first { $0.node == 1 }?.text == "is down (fix: `restart 1`)")
+    #expect(answer.obstacles.filter { $0.text.contains("would refuse") }.map(\.node) == [2, 3, 4])
     let other = run.whyNot(.elect(4))
     // S2, S3 and S5 would grant; with its own vote any two of them elect it.
     #expect(other.ways.count == 3)
@@ -80,7 +80,7 @@ import Testing
     var run = Run(settings: settings)
     for line in ["campaign 1", "settle", "propose 1 a"] { try run.perform(line: line) }
     let answer = run.whyNot(.commit(index: 2, content: nil))
-    #expect(answer.needs.last?.text == "classic track: 1 of 2 acknowledgements of 2 (S1), 1 more")
+    #expect(answer.needs.last?.text == "Acknowledgements of index 2: 1 of the 2 needed (S1)")
     #expect(answer.ways.allSatisfy { $0.steps.count == 1 } && answer.ways.count == 3)
   }
 
@@ -97,7 +97,7 @@ import Testing
     let loser = try #require(run.cluster.commits.records.first { $0.index > 2 && !$0.entry.data.isEmpty })
     let answer = run.whyNot(.commit(index: 2, content: loser.entry.content))
     #expect(!answer.hasHappened && answer.ways.isEmpty)
-    #expect(answer.headline.contains("no other value can ever be committed there"))
+    #expect(answer.isOutOfQuestion && answer.headline.contains("Index 2 is committed: S1 committed"))
     #expect(run.whyNot(.elect(1)).hasHappened)
     #expect(run.whyNot(.fastTrack).hasHappened)
   }
@@ -116,7 +116,7 @@ import Testing
     let answer = run.whyNot(.commit(index: 2, content: nil))
     #expect(!answer.obstacles.contains { $0.node == 4 })
     // S2 has neither voted nor acknowledged, and the proposal to it helps.
-    #expect(answer.obstacles.first { $0.node == 2 }?.text.hasSuffix("MsgFastProp S3>S2 is on its way") == true)
+    #expect(answer.obstacles.first { $0.node == 2 }?.text.hasSuffix("S3>S2 (‘x’ at index 2) is in flight") == true)
     #expect(answer.ways.allSatisfy { way in way.steps.allSatisfy { $0.link.to != 4 } })
   }
 

@@ -21,21 +21,7 @@ struct WhyNotOverlay: Component {
   private var selected = 0
   private var scrolling = Scrolling()
 
-  /// For the lowest undecided index to commit, for the selected node to catch up and to be elected, for a read to be answered, for the fast track
-  /// to open.
-  private init(_ scene: Scene) {
-    let (run, view) = (scene.run, scene.view)
-    let known = view.rows.map { max($0.commit, $0.fast) }.max() ?? 0
-    let uncommitted = view.indexLast > known ? known + 1 : nil
-    let index = (view.tallies.first?.index ?? uncommitted).map { run.whyNot(.commit(index: $0, content: nil)) }
-    let read = view.reads.first { $0.answer == nil && $0.request.node == scene.selectedNode } ?? view.reads.first { $0.answer == nil }
-    let lag = view.leader.map { $0 != scene.selectedNode } == true ? run.whyNot(.lag(scene.selectedNode)) : nil
-    subjects = [
-      index, lag?.hasHappened == false ? lag : nil, run.whyNot(.elect(scene.selectedNode)),
-      read.map { run.whyNot(.read($0.request.number)) },
-      view.fastPath ? run.whyNot(.fastTrack) : nil,
-    ].compactMap { $0 }
-  }
+  private init(_ scene: Scene) { subjects = scene.run.openQuestions(about: scene.selectedNode).map(scene.run.whyNot) }
 
   var offers: [KeyOffer] { Self.allOffers.filter { $0.actions != [.choose] || !subjects[selected].ways.isEmpty } }
 

@@ -45,7 +45,7 @@ extension Explainer {
 
   /// What a write that has reached a disk leads to: messages that waited for it leave, and a leader or a candidate counts itself.
   func persisted(_ node: NodeID, _ write: StorageWrite, _ waiting: Int) -> String {
-    let (name, what) = (nodeName(node), words(for: write))
+    let (name, what) = (nodeName(node), write.phrase)
     let isLying = circumstances.lyingDisks.contains(node)
     var sentences = [
       isLying
@@ -55,7 +55,7 @@ extension Explainer {
     if !holds(.durability) {
       sentences.append(claim("Messages that promise it leave only after that.", by: .durability))
     } else if !circumstances.released.isEmpty {
-      let released = Self.list(circumstances.released.map { "\($0.kind) \($0.number) to \(nodeName($0.link.to))" })
+      let released = list(circumstances.released.map { "\($0.kind) \($0.number) to \(nodeName($0.link.to))" })
       sentences.append("So what waited for it leaves: \(released).")
     }
     if let own = ownCount(node, write) { sentences.append(own) }

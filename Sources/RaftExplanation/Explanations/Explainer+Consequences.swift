@@ -46,7 +46,7 @@ extension Explainer {
     case .successorDemoted(let node, let successor):
       return Sentence(node, "gives up handing over to \(nodeName(successor)): it is no voter any more", .refused, .leadershipTransfer)
     case .readsLost(let node, let reads):
-      let keys = Self.list(reads.map { "‘\($0.key)’" })
+      let keys = list(reads.map { "‘\($0.key)’" })
       return Sentence(
         node, "loses the \(reads.count == 1 ? "read" : "reads") of \(keys): nobody will answer any more", .fault, .throughLeader)
     case .readRepeated(let read):
@@ -62,11 +62,6 @@ extension Explainer {
     if progress.state == .snapshot { return "does not heed it: \(nodeName(follower)) is being sent a snapshot" }
     if index > progress.match { return "does not heed it: it has sent something else since" }
     return "goes back no further than \(progress.match): \(nodeName(follower)) has acknowledged all up to that before"
-  }
-
-  /// `a`, `a and b`, `a, b and c`.
-  static func list(_ items: [String]) -> String {
-    items.count < 2 ? items.first ?? "" : "\(items.dropLast().joined(separator: ", ")) and \(items[items.count - 1])"
   }
 
   /// `match 0 → 1`, `next 5 → 3, now probed`.

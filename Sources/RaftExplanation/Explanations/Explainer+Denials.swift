@@ -80,7 +80,7 @@ extension Explainer {
     case .committedDiffers(let index, let leader, let faults):
       (
         "does not take the entries of \(nodeName(leader)), \(whichLeads(leader)): it knows another one to be committed at \(index)"
-          + (faults.isEmpty ? "" : "; " + Self.list(faults.map { $0.deed(in: eventNumber) })), faults.isEmpty ? .r7 : .r11
+          + (faults.isEmpty ? "" : "; " + list(faults.map { $0.deed(in: eventNumber) })), faults.isEmpty ? .r7 : .r11
       )
     case .acknowledgedBeyond(let index, let last, let follower, let fault):
       (

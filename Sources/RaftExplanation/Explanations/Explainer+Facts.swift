@@ -82,17 +82,17 @@ extension Explainer {
       let rest = waiting > 1 ? ", behind \(counted(waiting - 1, "other"))" : ""
       let promise = holds(.durability) ? ", and so does what it promises" : ""
       return Sentence(
-        node, "holds \(words(for: write)) in memory: the write waits for its disk\(rest)\(promise)", .neutral, .r11)
+        node, "holds \(write.phrase) in memory: the write waits for its disk\(rest)\(promise)", .neutral, .r11)
     case .persisted(let node, let write, _) where crashesBeforeWriting(node):
-      return Sentence(node, "begins to write \(words(for: write)) to its disk", .neutral, .r11)
+      return Sentence(node, "begins to write \(write.phrase) to its disk", .neutral, .r11)
     case .persisted(let node, let write, _) where write.isEmpty:
       return Sentence(node, "has nothing new to write; what waited behind its disk continues", .neutral, .r11)
     case .persisted(let node, let write, let waiting):
       let rest = waiting == 0 ? "" : "; \(waiting) more \(waiting == 1 ? "waits" : "wait")"
       if circumstances.lyingDisks.contains(node) {
-        return Sentence(node, "has a disk that only pretends to have written \(words(for: write))\(rest)", .fault, .r11)
+        return Sentence(node, "has a disk that only pretends to have written \(write.phrase)\(rest)", .fault, .r11)
       }
-      return Sentence(node, "has written \(words(for: write)) to its disk\(rest)", .neutral, .r11)
+      return Sentence(node, "has written \(write.phrase) to its disk\(rest)", .neutral, .r11)
     case .applicationHeld(let node, let isHeld):
       return isHeld
         ? Sentence(node, "has an application that stops: what is committed from now on waits", .fault)

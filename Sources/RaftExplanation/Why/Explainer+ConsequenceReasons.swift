@@ -48,11 +48,11 @@ extension Explainer {
           + "answered, it led when the read began, and nothing newer was committed then.")
     case .writeWaits(let node, let write, let waiting):
       return Reason(
-        "\(nodeName(node)) holds \(words(for: write)) in memory. "
+        "\(nodeName(node)) holds \(write.phrase) in memory. "
           + claim("Until that is on its disk a crash would take it back, so every message that promises it waits too.", by: .durability)
           + " Its disk is slow: persist \(node) lets the oldest of \(counted(waiting, "write")) through.")
     case .persisted(let node, let write, _) where crashesBeforeWriting(node):
-      return Reason("It is the turn of \(words(for: write)), but \(nodeName(node)) crashes before that is on its disk.")
+      return Reason("It is the turn of \(write.phrase), but \(nodeName(node)) crashes before that is on its disk.")
     case .persisted(let node, let write, _) where write.isEmpty:
       return Reason(
         "Some answers of \(nodeName(node)), also those to itself, wait until all that was to be written before them is on its disk. This time there was "

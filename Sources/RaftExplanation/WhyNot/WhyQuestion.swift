@@ -63,10 +63,9 @@ public enum WhyQuestion: Hashable, Sendable {
 
   /// The node whose log the leader knows least of.
   private static func laggard(in cluster: Cluster) -> NodeID {
-    let builder = WhyNotBuilder(cluster)
     let progress = cluster.leader.flatMap { cluster.running($0)?.replica.tracker.progress }
     let rest = cluster.nodes.map(\.id).filter { $0 != cluster.leader }
-    let members = rest.filter { !builder.isRemoved($0) }
+    let members = rest.filter { !cluster.isRemoved($0) }
     let others = members.isEmpty ? rest : members
     return others.min { (progress?[$0]?.match ?? .max) < (progress?[$1]?.match ?? .max) } ?? 1
   }

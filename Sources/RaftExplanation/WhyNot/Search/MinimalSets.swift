@@ -28,14 +28,14 @@ struct MinimalSets {
   }
 
   private mutating func extend(_ chosen: [Int], _ state: Cluster, size: Int) {
-    for position in positions(behind: chosen, size: size) {
+    for position in positions(after: chosen, size: size) {
       let set = chosen + [position]
       // Fewer writes of a node are a part of more, and one order to a disk is enough.
       if chosen.contains(where: { steps[$0].isWrite(beside: steps[position]) }) { continue }
       if found.contains(where: { known in known.allSatisfy { isPart($0, of: set) } }) { continue }
       if hasGivenUp { return }
       var next = state
-      let isPossible = next.carryOut(steps[position])
+      let isPossible = next.complete(steps[position])
       cost += steps[position].isFollowed ? max(1, next.eventCount - state.eventCount) : 1
       guard isPossible else { continue }
       if set.count < size {
@@ -48,7 +48,7 @@ struct MinimalSets {
 
   /// The steps that may come next. Steps go in the order in which they are on their way, but for two with what follows from each: the later may first have
   /// to depose a leader, say.
-  private func positions(behind chosen: [Int], size: Int) -> [Int] {
+  private func positions(after chosen: [Int], size: Int) -> [Int] {
     if size == 2 && steps[0].isFollowed { return steps.indices.filter { !chosen.contains($0) } }
     let (first, last) = ((chosen.last ?? -1) + 1, steps.count - (size - chosen.count))
     return first <= last ? Array(first...last) : []

@@ -1,0 +1,118 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// `a`, `a and b`, `a, b and c`.
+func list(_ items: [String]) -> String {
+  items.count < 2 ? items.first ?? "" : "\(items.dropLast().joined(separator: ", ")) and \(items[items.count - 1])"
+}
+
+/// `index 6` or `indexes 6–8`.
+func indexRange(_ first: LogIndex, _ last: LogIndex) -> String { (first >= last ? "index " : "indexes ") + indexes(first, last) }
+
+/// `S1 has` or `S1 and S2 have`.
+func subject(_ nodes: [NodeID], _ singular: String, _ plural: String) -> String {
+  "\(nodeNames(nodes)) \(nodes.count == 1 ? singular : plural)"
+}
+
+/// `index 5 (term 2)`, or `the start of the log`.
+func logPosition(_ position: EntryPosition) -> String {
+  position.index == 0 ? "the start of the log" : "index \(position.index) (term \(position.term))"
+}
+
+/// `ends at index 5 (term 2)`, or `is empty`.
+func logEnd(_ position: EntryPosition) -> String { position.index == 0 ? "is empty" : "ends at \(logPosition(position))" }
+
+/// `‘a’ and ‘b’ at indexes 2–3`. A long run is abbreviated, and values at scattered indexes are listed one by one.
+func valuesAt(_ values: [(index: LogIndex, name: String)]) -> String {
+  guard let first = values.first, let last = values.last else { return "no entries" }
+  if values.count > 4 { return "\(values.count) entries (\(first.name) … \(last.name)) at \(indexRange(first.index, last.index))" }
+  guard values.map(\.index).elementsEqual(first.index..<first.index + LogIndex(values.count)) else {
+    return list(values.map { "\($0.name) at index \($0.index)" })
+  }
+  return "\(list(values.map(\.name))) at \(indexRange(first.index, last.index))"
+}
+
+func valuesAt(_ entries: [Entry]) -> String { valuesAt(entries.map { ($0.index, EntryValue($0).phrase) }) }
+
+/// Inputs as commands, with repetitions folded: `` `campaign 2` and `persist 2` twice ``.
+func commands(_ inputs: [Input]) -> String {
+  var runs: [(input: Input, count: Int)] = []
+  for input in inputs {
+    if runs.last?.input == input { runs[runs.count - 1].count += 1 } else { runs.append((input, 1)) }
+  }
+  return list(
+    runs.map { input, count in
+      if input == .tick(nil) && count > 1 { return "`tick \(count)`" }
+      return "`\(Command(for: input))`" + (count == 1 ? "" : count == 2 ? " twice" : " \(count) times")
+    })
+}
+
+extension EntryValue {
+  /// The value as a noun phrase: `‘x’`, `the no-op`, `the removal of S3`.
+  var phrase: String {
+    switch self {
+    case .noop: "the no-op"
+    case .membership("leave"): "the exit from the joint configuration"
+    case .membership(let changes): list(changes.split(separator: ",").map(Self.phrase(forChange:)))
+    case .text, .put, .bytes: quoted
+    }
+  }
+
+  private static func phrase(forChange change: Substring) -> String {
+    switch change.first {
+    case "+": "the addition of \(change.dropFirst())"
+    case "-": "the removal of \(change.dropFirst())"
+    case "l": "the change that makes \(change.dropFirst()) a learner"
+    case "u": "the update of \(change.dropFirst())"
+    default: "a membership change"
+    }
+  }
+}
+
+extension FastTrackClosure {
+  /// Why the fast track is closed at a leader.
+  var phrase: String {
+    switch self {
+    case .notLeader: "it is not the leader"
+    case .noopUncommitted(let noop, _): "its no-op at index \(noop) is not committed yet"
+    case .confChangePending(let index): "the membership change at index \(index) is not applied yet"
+    case .jointConfiguration: "the configuration is joint"
+    case .barrierUncommitted(let barrier, _): "the no-op at index \(barrier), which follows a membership change, is not committed yet"
+    }
+  }
+
+  var rule: Rule {
+    switch self {
+    case .notLeader, .noopUncommitted: .r3
+    case .confChangePending, .jointConfiguration, .barrierUncommitted: .r14
+    }
+  }
+}
+
+extension StorageWrite {
+  /// What the write makes durable: `‘a’ at index 2`, `its vote for S1 in term 2`.
+  var phrase: String {
+    var parts: [String] = snapshot.map { ["the snapshot at index \($0.index)"] } ?? []
+    if !entries.isEmpty { parts.append(valuesAt(entries)) }
+    for case .insert(let entry) in slotWrites { parts.append("\(EntryValue(entry).phrase) in slot \(entry.index)") }
+    guard parts.isEmpty else { return list(parts) }
+    guard let state = hardState else { return slotWrites.isEmpty ? "nothing new" : "the removal of old slots" }
+    if let vote = state.vote { return "its vote for \(nodeName(vote)) in term \(state.term)" }
+    if state.term > 0 { return "its new term (\(state.term))" }
+    return state.incarnation > 0 ? "its incarnation number (\(state.incarnation))" : "its commit index"
+  }
+
+  /// Whether other nodes rely on the write once they hear of it. Nothing depends on a stored commit index.
+  var promises: Bool { snapshot != nil || !entries.isEmpty || !slotWrites.isEmpty || hardState?.term ?? 0 > 0 }
+}
+
+extension String {
+  var asSentence: String { prefix(1).uppercased() + dropFirst() }
+
+  /// The text with its first word in lower case, unless that is a name such as `S1` or `R10`.
+  var afterColon: String {
+    let second: Character? = dropFirst().first
+    return second?.isNumber == true || second?.isUppercase == true ? self : prefix(1).lowercased() + dropFirst()
+  }
+}

@@ -1,0 +1,190 @@
+import Raft
+import RaftSimulation
+
+extension Claim {
+  /// Checks a fact against the state, and a prediction by running the core on a copy of it.
+  func holds(in cluster: Cluster) -> Bool {
+    switch self {
+    case .notYet(let subject): return !Goal(subject: subject).isDecided(in: cluster)
+    case .noSuchNode(let node): return cluster.node(node) == nil
+    case .unrecorded(let node): return cluster.node(node)?.isUnknown == true
+    case .fault(let fault): return cluster.faults.contains(fault)
+    case .ruleOff(let mutant): return cluster.settings.mutants.contains(mutant)
+    case .inFlight(let item): return cluster.network.message(item.number) == item && cluster.network.passage(of: item) == .inFlight
+    case .undeliverable(let item): return cluster.network.message(item.number) == item && cluster.network.passage(of: item) != .inFlight
+    case .nothingInFlight(let node, let receiver, let quorum):
+      return !cluster.network.messages.contains {
+        $0.link.joins(node, receiver) && quorum.concerns($0.message) && cluster.network.passage(of: $0) == .inFlight
+      }
+    case .pendingWrites(let id, let count, let first):
+      guard let node = cluster.node(id), count > 0, node.waitingWrites.count == count else { return false }
+      return first.map((0..<count).map(node.news).contains) ?? true
+    case .count(let receiver, let count): return count.quorum.counts(at: receiver, in: cluster).contains(count)
+
+    case .leads(let node, let term): return cluster.running(node).map { $0.role == .leader && $0.term == term } ?? false
+    case .noLeader: return cluster.leader == nil
+    case .knowsNoLeader(let node): return cluster.replica(of: node)?.leader == noNode
+    case .deposed(let node, let term, let others):
+      return Claim.leads(node: node, term: term).holds(in: cluster) && !others.isEmpty && cluster.deserters(of: node) == others
+    case .higherTerm(let node, let term, let other): return cluster.node(node)?.currentHardState.term == term && term > other
+    case .campaigning(let nodes, let isPreVote):
+      return !nodes.isEmpty && nodes.allSatisfy { cluster.running($0)?.role == (isPreVote ? .preCandidate : .candidate) }
+    case .notCampaigning(let node): return cluster.running(node)?.role == .follower
+    case .cannotCampaign(let node, let denial):
+      return cluster.applying([.campaign(node)]).running(node)?.role == .follower && cluster.replica(of: node)?.denialOfCampaign() == denial
+    case .cannotWin(let node, let term, let opponents):
+      return !opponents.isEmpty && cluster.opponents(of: node) == opponents && cluster.running(node)?.term == term
+        && !Forecast(cluster).facts.contains(.decision(node, .roleChanged(role: .leader, term: term, leader: node)))
+    case .ownVoteUnwritten(let id):
+      return cluster.node(id).map { $0.raft?.role == .candidate && $0.disk.hardState.term < $0.currentHardState.term } ?? false
+    case .refused(let node, let candidate): return cluster.replica(of: candidate)?.campaignVote(of: node) == false
+    case .votedFor(let node, let candidate, let term):
+      return cluster.node(node).map { $0.currentHardState.term == term && $0.currentHardState.vote == candidate } ?? false
+    case .newerLog(let node, let last, let candidate, let candidateLast):
+      return cluster.node(node)?.lastLogPosition == last && cluster.node(candidate)?.lastLogPosition == candidateLast
+        && !candidateLast.isUpToDate(with: last)
+    case .lease(let node, let leader, let ticks):
+      return cluster.replica(of: node).map { $0.leader == leader && NodeStanding($0).leaseTicks == ticks } ?? false
+    case .transferring(let leader, let node): return node != noNode && cluster.replica(of: leader)?.transferee == node
+    case .timeoutNowLost(let leader, let node):
+      return Claim.transferring(leader: leader, to: node).holds(in: cluster) && Claim.notCampaigning(node: node).holds(in: cluster)
+        && cluster.running(node)?.term == cluster.running(leader)?.term
+        && cluster.progress(of: node, at: leader)?.match == cluster.node(leader)?.lastLogIndex
+        && !cluster.network.messages.contains { $0.message.kind == .timeoutNow && $0.message.to == node }
+
+    case .committed(let index, let value, let track, let node, let event):
+      return cluster.commits[index].map { $0.value == value && $0.track == track && $0.committedBy == node && $0.event == event } ?? false
+    case .unaware(let leader, let first, let last):
+      return first <= last && last <= cluster.commits.lastIndex
+        && cluster.running(leader).map { $0.role == .leader && $0.frontier < first } == true
+    case .earlierUncommitted(let first, let last): return first <= last && first > cluster.commits.lastIndex
+    case .olderTerm(let leader, let index, let term, let own):
+      guard let replica = cluster.replica(of: leader), replica.role == .leader else { return false }
+      return replica.log.entry(at: index)?.term == term && term < replica.term && own > max(index, replica.log.committed)
+        && replica.log.entry(at: own)?.term == replica.term
+    case .holds(let node, let index, let value): return cluster.node(node)?.entry(at: index).map(EntryValue.init) == value
+    case .nothingAt(let leader, let index): return cluster.node(leader).map { $0.lastLogIndex < index } ?? false
+    case .appendLost(let id, let leader, let index):
+      // A leader that replicates has sent everything between match and next.
+      guard let progress = cluster.progress(of: id, at: leader), let node = cluster.node(id), id != leader else { return false }
+      return progress.state == .replicate && progress.match < index && index < progress.next && node.lastLogIndex < index
+        && !cluster.network.messages.contains {
+          $0.link == Link(from: leader, to: id) && Quorum.acknowledgements(index: index).concerns($0.message)
+        }
+    case .proposalLost(let request):
+      return cluster.requests.last == request && !cluster.isAlive(request)
+        && !cluster.nodes.contains {
+          cluster.conflictingEntries(of: $0, with: cluster.actingLeader).map(EntryValue.init).contains(request.value)
+        }
+    case .proposalStranded(let request, let id, let index):
+      let entries: [Entry] = cluster.node(id).map { cluster.conflictingEntries(of: $0, with: cluster.actingLeader) } ?? []
+      return !cluster.isAlive(request) && entries.contains { $0.index == index && EntryValue($0) == request.value }
+
+    case .caughtUp(let node, let leader, let last):
+      return Goal(subject: .lag(node)).isDecided(in: cluster) && cluster.actingLeader == leader
+        && cluster.node(leader)?.lastLogIndex == last
+    case .lacks(let node, let leader, let first, let last):
+      return first <= last && cluster.node(node).map { $0.lastLogIndex + 1 } == first && cluster.node(leader)?.lastLogIndex == last
+    case .unacknowledged(let node, let leader, let last):
+      return cluster.node(node)?.lastLogPosition == cluster.node(leader)?.lastLogPosition && cluster.node(node)?.lastLogIndex == last
+        && cluster.progress(of: node, at: leader).map { $0.match < last } == true
+    case .conflict(let node, let leader, let index): return cluster.firstConflict(of: node, with: leader) == index
+    case .unapplied(let node, let commit, let applied):
+      return cluster.node(node).map { $0.knownCommit == commit && $0.application.appliedIndex == applied } ?? false
+    case .progress(let leader, let node, let state, let match, let next, let isPaused):
+      return cluster.progress(of: node, at: leader).map { ($0.state, $0.match, $0.next, $0.isPaused) == (state, match, next, isPaused) }
+        ?? false
+    case .windowFull(let leader, let node, let messages, let bytes):
+      guard let progress = cluster.progress(of: node, at: leader), progress.state == .replicate, progress.isPaused else { return false }
+      return progress.inflights.count == messages && progress.inflights.bytes == bytes
+    case .diskLostEntries(let node, let leader, let last, let match):
+      return last < match && cluster.node(node)?.lastLogIndex == last && cluster.progress(of: node, at: leader)?.match == match
+    case .needsSnapshot(let node, let leader, let compacted):
+      return cluster.replica(of: leader)?.log.firstIndex == compacted + 1 && cluster.node(node).map { $0.knownCommit < compacted } == true
+        && cluster.progress(of: node, at: leader).map { $0.next <= compacted } == true
+    case .snapshotPredates(let node, let leader, let index):
+      return cluster.node(leader).map { $0.disk.snapshot().index == index && !$0.disk.snapshot().confState.names(node) } ?? false
+    case .snapshotUnpublished(let node, let index): return cluster.node(node)?.unpublishedSnapshot?.index == index
+
+    case .notMember(let node, let viewer): return cluster.running(viewer) != nil && cluster.progress(of: node, at: viewer) == nil
+    case .learner(let node): return cluster.replica(of: node)?.isLearner == true
+    case .voterElsewhere(let node, let viewer):
+      // Only a node that has applied more of the log knows better.
+      guard let own = cluster.replica(of: node), let other = cluster.replica(of: viewer) else { return false }
+      return cluster.isVoter(node, at: viewer) && !cluster.isVoter(node, at: node) && other.log.applied > own.log.applied
+    case .pendingChange(let node, let index, let change, let isCommitted):
+      guard let entry = cluster.pendingChange(at: node)?.entry else { return false }
+      return entry.index == index && EntryValue(entry) == change && isCommitted == (cluster.commits[index]?.entry.data == entry.data)
+    case .votersAfterChange(let leader, let incoming, let outgoing):
+      guard let voters = cluster.pendingChange(at: leader)?.config.voters else { return false }
+      return voters.incoming.voters.ids == incoming && voters.outgoing.voters.ids == outgoing
+    case .explicitJoint(let leader):
+      return cluster.replica(of: leader).map { $0.tracker.config.voters.isJoint && !$0.tracker.config.autoLeave } ?? false
+
+    case .readAnswered(let answer): return cluster.readAnswers.contains(answer)
+    case .noSuchRead(let read): return read < 1 || read > cluster.readCount
+    case .readLost(let read):
+      return read >= 1 && read <= cluster.readCount && cluster.pendingRead(read) == nil
+        && Claim.notYet(subject: .read(read)).holds(in: cluster)
+    case .readDropped(let number, let ticks):
+      guard let read = cluster.pendingRead(number), read.index == nil, ticks == cluster.settings.electionTicks else { return false }
+      return cluster.holder(of: read) == nil && !cluster.network.messages.contains { $0.message.carries(read) }
+    case .readAwaitsApply(let number, let node, let index, let applied):
+      return cluster.pendingRead(number).map { $0.node == node && $0.index == index } == true && applied < index
+        && cluster.node(node)?.application.appliedIndex == applied
+    case .readAwaitsNoop(let number, let leader, let noop):
+      return cluster.pendingRead(number).map { cluster.isPostponed($0, at: leader) } == true
+        && cluster.replica(of: leader).map { $0.leadership?.fast.noop == noop && $0.log.committed < noop } == true
+    case .readAwaitsQuorum(let number, let leader):
+      return cluster.pendingRead(number).flatMap { cluster.round(confirming: $0, at: leader) } != nil
+
+    case .fastPathOff: return !cluster.settings.fastPath
+    case .fastProposalsOff: return !cluster.fastProposalsOn
+    case .fastTrack(let leader, let closure):
+      return cluster.settings.fastPath && cluster.running(leader).map { $0.fastStatus.closure == closure } == true
+    case .undecided(let leader, let index, let voted, let needed):
+      guard let replica = cluster.replica(of: leader), replica.log.lastIndex < index else { return false }
+      return (cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []).sorted() == voted
+        && replica.decisionQuorum(voters: replica.tracker.voterNodes.count) == needed
+    case .fastVoted(let node, let leader, let index, let value):
+      return cluster.tally(at: index, of: leader)?.candidates.contains { EntryValue($0.entry) == value && $0.voters.contains(node) } == true
+    case .fastQuorumLost(let leader, let index):
+      // The leader's own vote goes to whichever value it chooses, so it never counts against one.
+      let voted: [NodeID] = cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []
+      let isLost: Bool = Quorum.fastVotes(index: index).counts(at: leader, in: cluster).allSatisfy { count in
+        count.voters.count { $0 == leader || count.counted.contains($0) || !voted.contains($0) } < count.needed
+      }
+      return isLost && Forecast(cluster).end.commits[index].map { $0.track == .fast && $0.committedBy == leader } != true
+
+    case .after(let inputs, let claim): return claim.holds(in: cluster.applying(inputs))
+    case .wouldRespond(let node, let verdict, let overtaking):
+      return Forecast(cluster, first: overtaking).verdicts(of: node).contains(verdict)
+    case .wouldCount(let node, let receiver, let quorum): return Forecast(cluster, counting: quorum, at: receiver).origins[node] != nil
+    case .wouldWin(let candidates, let winner):
+      let forecast: Forecast = Forecast(cluster)
+      return forecast.isComplete && forecast.winner(among: candidates) == winner
+    case .wouldCommit(let entry, let commits): return Forecast(cluster).commits(entry) == commits
+    case .wouldEnd(let goal, let outcome): return goal.outcome(from: cluster, to: Forecast(cluster).end) == outcome
+    case .noFastCommit(let leader, let voters, let needed):
+      let probes: [FastProbe] = FastProbe.all(in: cluster, leader: leader)
+      return !probes.contains(where: \.commitsFast) && FastProbe.best(of: probes)?.voters == voters
+        && cluster.replica(of: leader).map { $0.fastCommitQuorum(voters: $0.tracker.voterNodes.count) } == needed
+    case .enough(let goal, let opening, let way):
+      var end: Cluster = cluster.applying(opening)
+      return way.steps.allSatisfy { end.complete($0) } && goal.isReached(in: end) && goal.outcome(from: cluster, to: end) == way.result
+    case .notEnough(let goal, let opening):
+      var end: Cluster = cluster.applying(opening)
+      end.deliverEverything()
+      return !goal.isReached(in: end)
+    case .wait(let goal, let wait):
+      var end: Cluster = cluster
+      end.deliverEverything()
+      for _ in 0..<wait.ticks {
+        end.apply(.tick(nil))
+        end.deliverEverything()
+      }
+      return goal.outcome(from: cluster, to: end) == wait.result
+    case .remedy(let goal, let remedy): return remedy.replayed(on: cluster, goal: goal) == remedy
+    }
+  }
+}

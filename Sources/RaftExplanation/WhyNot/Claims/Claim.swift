@@ -1,0 +1,138 @@
+import Raft
+import RaftSimulation
+
+/// One checkable statement about a cluster. An answer to "why not" consists of claims and nothing else.
+///
+/// ``holds(in:)`` and ``Wording/phrase(_:)`` switch over all cases without a default, so a new kind of claim does not compile until it
+/// has both a check and a wording. Case names and labels appear in the output of `why --json`.
+indirect enum Claim: Hashable, Sendable {
+  // MARK: Nodes, links and messages
+
+  case notYet(subject: WhyNot.Subject)
+  case noSuchNode(node: NodeID)
+  case unrecorded(node: NodeID)
+  case fault(fault: Fault)
+  case ruleOff(mutant: Mutant)
+  case inFlight(message: InFlightMessage)
+  case undeliverable(message: InFlightMessage)
+  /// No deliverable request or reply for the quorum is in flight between the two nodes.
+  case nothingInFlight(node: NodeID, receiver: NodeID, quorum: Quorum)
+  /// `first` is the first queued write that holds anything new.
+  case pendingWrites(node: NodeID, count: Int, first: StorageWrite?)
+  case count(receiver: NodeID, count: Quorum.Count)
+
+  // MARK: Leaders and elections
+
+  case leads(node: NodeID, term: Term)
+  case noLeader
+  case knowsNoLeader(node: NodeID)
+  case deposed(node: NodeID, term: Term, by: [NodeID])
+  case higherTerm(node: NodeID, term: Term, than: Term)
+  case campaigning(nodes: [NodeID], isPreVote: Bool)
+  case notCampaigning(node: NodeID)
+  case cannotCampaign(node: NodeID, denial: Denial)
+  case cannotWin(node: NodeID, term: Term, opponents: [NodeID])
+  case ownVoteUnwritten(node: NodeID)
+  case refused(node: NodeID, candidate: NodeID)
+  case votedFor(node: NodeID, candidate: NodeID, term: Term)
+  case newerLog(node: NodeID, last: EntryPosition, candidate: NodeID, candidateLast: EntryPosition)
+  case lease(node: NodeID, leader: NodeID, ticks: Int)
+  case transferring(leader: NodeID, to: NodeID)
+  /// The transferee has the whole log, but no MsgTimeoutNow is in flight and it has not campaigned.
+  case timeoutNowLost(leader: NodeID, node: NodeID)
+
+  // MARK: The log
+
+  case committed(index: LogIndex, value: EntryValue, track: CommitTrack, by: NodeID, event: Int)
+  case unaware(leader: NodeID, first: LogIndex, last: LogIndex)
+  case earlierUncommitted(first: LogIndex, last: LogIndex)
+  /// The entry is from an older term, so it commits along with the leader's own entry at `with`.
+  case olderTerm(leader: NodeID, index: LogIndex, term: Term, with: LogIndex)
+  case holds(node: NodeID, index: LogIndex, value: EntryValue)
+  case nothingAt(leader: NodeID, index: LogIndex)
+  case appendLost(node: NodeID, leader: NodeID, index: LogIndex)
+  case proposalLost(request: Request)
+  case proposalStranded(request: Request, node: NodeID, index: LogIndex)
+
+  // MARK: Followers that lag
+
+  case caughtUp(node: NodeID, leader: NodeID, last: LogIndex)
+  case unacknowledged(node: NodeID, leader: NodeID, last: LogIndex)
+  case lacks(node: NodeID, leader: NodeID, first: LogIndex, last: LogIndex)
+  case conflict(node: NodeID, leader: NodeID, index: LogIndex)
+  case unapplied(node: NodeID, commit: LogIndex, applied: LogIndex)
+  case progress(leader: NodeID, node: NodeID, state: ProgressState, match: LogIndex, next: LogIndex, isPaused: Bool)
+  case windowFull(leader: NodeID, node: NodeID, messages: Int, bytes: UInt64)
+  case diskLostEntries(node: NodeID, leader: NodeID, last: LogIndex, match: LogIndex)
+  case needsSnapshot(node: NodeID, leader: NodeID, compacted: LogIndex)
+  case snapshotPredates(node: NodeID, leader: NodeID, index: LogIndex)
+  case snapshotUnpublished(node: NodeID, index: LogIndex)
+
+  // MARK: Membership
+
+  case notMember(node: NodeID, viewer: NodeID)
+  case learner(node: NodeID)
+  case voterElsewhere(node: NodeID, viewer: NodeID)
+  case pendingChange(node: NodeID, index: LogIndex, change: EntryValue, isCommitted: Bool)
+  case votersAfterChange(leader: NodeID, incoming: [NodeID], outgoing: [NodeID])
+  case explicitJoint(leader: NodeID)
+
+  // MARK: Reads
+
+  case readAnswered(answer: ReadAnswer)
+  case noSuchRead(read: Int)
+  case readLost(read: Int)
+  case readDropped(read: Int, retryTicks: Int)
+  case readAwaitsApply(read: Int, node: NodeID, index: LogIndex, applied: LogIndex)
+  case readAwaitsNoop(read: Int, leader: NodeID, noop: LogIndex)
+  case readAwaitsQuorum(read: Int, leader: NodeID)
+
+  // MARK: The fast track
+
+  case fastPathOff
+  case fastProposalsOff
+  case fastTrack(leader: NodeID, closure: FastTrackClosure?)
+  case undecided(leader: NodeID, index: LogIndex, voted: [NodeID], needed: Int)
+  case fastVoted(node: NodeID, leader: NodeID, index: LogIndex, value: EntryValue)
+  case fastQuorumLost(leader: NodeID, index: LogIndex)
+
+  // MARK: Predictions, which are checked by running the core
+
+  /// The claim would hold after these inputs.
+  case after(inputs: [Input], claim: Claim)
+  /// With `overtaking`, that message is delivered before all others.
+  case wouldRespond(node: NodeID, verdict: Verdict, overtaking: MessageNumber?)
+  case wouldCount(node: NodeID, receiver: NodeID, quorum: Quorum)
+  case wouldWin(candidates: [NodeID], winner: NodeID?)
+  case wouldCommit(entry: Entry, commits: Bool)
+  case wouldEnd(goal: Goal, outcome: Outcome)
+  /// No node could get a new proposal committed on the fast track. `voters` is the most that would vote for one.
+  case noFastCommit(leader: NodeID, voters: [NodeID], needed: Int)
+  case enough(goal: Goal, opening: [Input], way: WhyNot.Way)
+  case notEnough(goal: Goal, opening: [Input])
+  case wait(goal: Goal, wait: WhyNot.Wait)
+  case remedy(goal: Goal, remedy: Remedy)
+}
+
+/// How a node responds to a request.
+enum Verdict: Hashable, Sendable {
+  case grants(candidate: NodeID, term: Term, isPreVote: Bool)
+  case refuses(candidate: NodeID, term: Term, VoteRefusal, candidateLast: EntryPosition, ownLast: EntryPosition)
+  case rejectsAppend(leader: NodeID, previous: LogIndex)
+  case refusesProposal(index: LogIndex, SlotRefusal)
+  case follows(leader: NodeID, term: Term)
+
+  init?(_ decision: Decision) {
+    switch decision {
+    case .voteGranted(let candidate, let term, let preVote, _, _, _): self = .grants(candidate: candidate, term: term, isPreVote: preVote)
+    case .voteRefused(let candidate, let term, _, let reason, let candidateLast, let ownLast):
+      self = .refuses(candidate: candidate, term: term, reason, candidateLast: candidateLast, ownLast: ownLast)
+    case .appendRejected(let leader, let previous, _, _): self = .rejectsAppend(leader: leader, previous: previous.index)
+    case .slotRefused(let index, _, let reason): self = .refusesProposal(index: index, reason)
+    case .roleChanged(.follower, let term, let leader?): self = .follows(leader: leader, term: term)
+    default: return nil
+    }
+  }
+
+  var isGrant: Bool { if case .grants = self { true } else { false } }
+}

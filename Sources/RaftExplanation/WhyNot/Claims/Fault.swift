@@ -1,0 +1,67 @@
+import Raft
+import RaftSimulation
+
+/// An injected fault that the user can undo.
+enum Fault: Hashable, Sendable {
+  case down(NodeID)
+  case armedCrash(NodeID)
+  case stalledDisk(NodeID)
+  case pausedApplication(NodeID)
+  case cut(Link)
+  case blocked(Link, MessageKind)
+  case lossy(Link, percent: Int)
+  case held(MessageNumber, Link)
+
+  /// The inputs that remove it.
+  var fix: [Input] {
+    switch self {
+    case .down(let node): [.restart(node)]
+    case .armedCrash(let node): [.crash(node, .now), .restart(node)]
+    case .stalledDisk(let node): [.stallDisk(node, false)]
+    case .pausedApplication(let node): [.holdApplication(node, false)]
+    case .cut(let link): [.mend([link])]
+    case .blocked(let link, let kind): [.unblock([link], kind)]
+    case .lossy(let link, _): [.loseMessages([link], percent: 0)]
+    case .held(let number, _): [.release(number)]
+    }
+  }
+
+  /// The node in whose row it is listed. A link is listed under the end that is not the leader.
+  func node(leader: NodeID?) -> NodeID {
+    switch self {
+    case .down(let node), .armedCrash(let node), .stalledDisk(let node), .pausedApplication(let node): node
+    case .cut(let link), .blocked(let link, _), .lossy(let link, _), .held(_, let link): link.to == leader ? link.from : link.to
+    }
+  }
+}
+
+extension Cluster {
+  /// Every active fault.
+  var faults: [Fault] {
+    let ids: [NodeID] = nodes.map(\.id)
+    let links: [Link] = ids.flatMap { from in ids.map { Link(from: from, to: $0) } }
+    return ids.flatMap(faults(of:)) + links.flatMap { faults(on: $0, MessageKind.allCases) }
+      + network.messages.filter(\.isHeld).map { .held($0.number, $0.link) }
+  }
+
+  func faults(of id: NodeID) -> [Fault] {
+    guard let node = node(id), !node.isUnknown else { return [] }
+    let conditions: [(Bool, Fault)] = [
+      (!node.isAlive, .down(id)), (node.crashPoint != nil, .armedCrash(id)), (node.isDiskStalled, .stalledDisk(id)),
+      (node.isApplicationHeld, .pausedApplication(id)),
+    ]
+    return conditions.filter(\.0).map(\.1)
+  }
+
+  /// The faults that affect these kinds of message on a link.
+  func faults(on link: Link, _ kinds: [MessageKind]) -> [Fault] {
+    let percent: Int = network.lossPercent(on: link)
+    let blocked: [Fault] = network.blocked.filter { $0.link == link && kinds.contains($0.kind) }.map { .blocked(link, $0.kind) }
+    return (network.isCut(link) ? [.cut(link)] : []) + blocked + (percent > 0 ? [.lossy(link, percent: percent)] : [])
+  }
+
+  /// The faults that keep a message from arriving.
+  func faults(stopping item: InFlightMessage) -> [Fault] {
+    faults(on: item.link, [item.message.kind]) + faults(of: item.message.to).filter { $0 == .down(item.message.to) }
+  }
+}

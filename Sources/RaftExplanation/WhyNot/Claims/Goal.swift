@@ -1,0 +1,96 @@
+import Raft
+import RaftSimulation
+
+/// The state that a question asks about. The same test is applied to the present state and to every state that a search tries.
+struct Goal: Hashable, Sendable {
+  var subject: WhyNot.Subject
+  /// The entry that a question about an index refers to. Nil if any value will do.
+  var expected: Entry?
+
+  /// Whether it has happened, even if with another value than the expected one.
+  func isDecided(in cluster: Cluster) -> Bool {
+    switch subject {
+    case .commit(let index, let content): return cluster.commits[index].map { content == nil || $0.entry.content == content } ?? false
+    case .elect(let node): return cluster.running(node)?.role == .leader
+    case .fastTrack:
+      return cluster.settings.fastPath && cluster.actingLeader.flatMap(cluster.running).map { $0.fastStatus.closure == nil } == true
+    case .read(let number): return cluster.readAnswers.contains { $0.request.number == number }
+    case .lag(let id):
+      guard let leader = cluster.actingLeader, let log = cluster.replica(of: leader)?.log else { return false }
+      guard id != leader, let node = cluster.node(id) else { return id == leader }
+      return node.isAlive && node.lastLogIndex >= log.lastIndex && cluster.progress(of: id, at: leader)?.match == log.lastIndex
+        && min(node.knownCommit, node.application.appliedIndex) >= log.frontier
+    }
+  }
+
+  func isReached(in cluster: Cluster) -> Bool { isDecided(in: cluster) && !isReplaced(in: cluster) }
+
+  private func isReplaced(in cluster: Cluster) -> Bool {
+    guard case .commit(let index, _) = subject, let expected, let record = cluster.commits[index] else { return false }
+    return record.entry.data != expected.data
+  }
+
+  /// What has happened between two states. Nil if the question is still open at the end.
+  func outcome(from start: Cluster, to end: Cluster) -> Outcome? {
+    guard isDecided(in: end), let result = result(in: end) else { return nil }
+    var outcome: Outcome = Outcome(result: result, replaced: isReplaced(in: end) ? expected.map(EntryValue.init) : nil)
+    if outcome.replaced != nil { return outcome }
+    if case .elect(let node) = subject {
+      outcome.noteLosses(from: start, to: end, leader: node)
+    } else if let leader = end.actingLeader {
+      outcome.noteLosses(from: start, to: end, leader: leader)
+    }
+    return outcome
+  }
+
+  private func result(in end: Cluster) -> Outcome.Result? {
+    switch subject {
+    case .commit(let index, _): end.commits[index].map { .commits(index, $0.value, end.settings.fastPath ? $0.track : nil) }
+    case .elect(let node): .elected(node)
+    case .fastTrack: .fastTrackOpens
+    case .read(let number):
+      end.readAnswers.last { $0.request.number == number }.map { .reads($0.request.node, key: $0.request.key, value: $0.value) }
+    case .lag(let node):
+      end.actingLeader.map { $0 == node ? .elected(node) : .catchesUp(node, leader: $0, last: end.node($0)?.lastLogIndex ?? 0) }
+    }
+  }
+}
+
+/// How a question ends, and which entries that puts at risk.
+struct Outcome: Hashable, Sendable {
+  enum Result: Hashable, Sendable {
+    case commits(LogIndex, EntryValue, CommitTrack?)
+    case elected(NodeID)
+    case fastTrackOpens
+    case reads(NodeID, key: String, value: String?)
+    case catchesUp(NodeID, leader: NodeID, last: LogIndex)
+  }
+
+  var result: Result
+  /// The expected value, if another one commits instead.
+  var replaced: EntryValue?
+  /// Uncommitted entries that the new leader lacks. Raft allows them to be overwritten.
+  var endangered: [Entry] = []
+  /// Committed entries that the new leader lacks. That takes a disabled rule or a faulty disk.
+  var lost: [Entry] = []
+
+  var severity: Int { lost.isEmpty ? endangered.isEmpty ? 0 : 1 : 2 }
+
+  fileprivate mutating func noteLosses(from start: Cluster, to end: Cluster, leader: NodeID) {
+    let former: NodeID? = start.actingLeader
+    for node in start.nodes {
+      let doomed: [Entry] = start.conflictingEntries(of: node, with: former)
+      for entry in end.conflictingEntries(of: node, with: leader) where !entry.data.isEmpty && entry.index > start.commits.lastIndex {
+        if !doomed.contains(entry), !endangered.contains(where: { $0.index == entry.index && $0.data == entry.data }) {
+          endangered.append(entry)
+        }
+      }
+    }
+    endangered.sort { $0.index < $1.index }
+    let known: LogIndex = start.running(leader)?.frontier ?? 0
+    guard let log = end.replica(of: leader)?.log, known < start.commits.lastIndex else { return }
+    lost = (known + 1...start.commits.lastIndex).compactMap { start.commits[$0]?.entry }.filter { entry in
+      !entry.data.isEmpty && entry.index >= log.firstIndex && log.entry(at: entry.index)?.data != entry.data
+    }
+  }
+}

@@ -1,0 +1,102 @@
+import Raft
+import RaftSimulation
+
+/// The replies that a leader or a candidate is collecting.
+enum Quorum: Hashable, Sendable {
+  case acknowledgements(index: LogIndex)
+  case fastVotes(index: LogIndex)
+  case votes
+  /// Heartbeat replies that confirm a read.
+  case confirmations(round: UInt64)
+
+  /// How far one half of the configuration has come.
+  struct Count: Hashable, Sendable {
+    enum Half: Hashable, Sendable { case all, incoming, outgoing, union }
+
+    var quorum: Quorum
+    var half: Half
+    var voters: [NodeID]
+    var counted: [NodeID]
+    var needed: Int
+    /// The value that fast votes are for.
+    var value: EntryValue?
+    var isPreVote: Bool = false
+  }
+
+  /// The kinds of message that ask for a reply.
+  var requests: [MessageKind] {
+    switch self {
+    case .acknowledgements: [.append, .snapshot]
+    case .fastVotes: [.fastProposal, .append, .snapshot]
+    case .votes: [.preVote, .vote]
+    case .confirmations: [.heartbeat]
+    }
+  }
+
+  var replies: [MessageKind] {
+    switch self {
+    case .acknowledgements: [.appendResponse]
+    case .fastVotes: [.fastVote, .appendResponse]
+    case .votes: [.preVoteResponse, .voteResponse]
+    case .confirmations: [.heartbeatResponse]
+    }
+  }
+
+  /// Whether a message is a request or a reply for this very quorum.
+  func concerns(_ message: Message) -> Bool {
+    guard requests.contains(message.kind) || replies.contains(message.kind) else { return false }
+    return switch self {
+    case .acknowledgements(let index), .fastVotes(let index):
+      message.kind == .appendResponse ? !message.reject && message.index >= index : message.carries(index: index)
+    case .votes: true
+    case .confirmations: !message.context.isEmpty
+    }
+  }
+
+  func hasCounted(_ voter: NodeID, at receiver: NodeID, in cluster: Cluster) -> Bool {
+    guard let replica = cluster.replica(of: receiver) else { return false }
+    switch self {
+    case .acknowledgements(let index): return replica.role == .leader && replica.tracker.progress.hasMatched(index, voter)
+    case .fastVotes(let index):
+      return cluster.tally(at: index, of: receiver)?.candidates.contains { $0.voters.contains(voter) } == true
+        || Quorum.acknowledgements(index: index).hasCounted(voter, at: receiver, in: cluster)
+    case .votes: return replica.campaignVote(of: voter) == true
+    case .confirmations(let round):
+      return replica.leadership.map { voter == receiver || $0.readOnly.acknowledged(by: voter) >= round } ?? false
+    }
+  }
+
+  /// The current counts: one for each half of the configuration, or one for each value that has fast votes.
+  func counts(at receiver: NodeID, in cluster: Cluster) -> [Count] {
+    guard let replica = cluster.replica(of: receiver) else { return [] }
+    guard case .fastVotes(let index) = self else {
+      return halves(of: replica.tracker.config.voters, cluster.settings.mutants.broken).map { half, voters in
+        Count(
+          quorum: self, half: half, voters: voters, counted: voters.filter { hasCounted($0, at: receiver, in: cluster) },
+          needed: replica.decisionQuorum(voters: voters.count), isPreVote: replica.role == .preCandidate)
+      }
+    }
+    let voters: [NodeID] = replica.tracker.config.voters.incoming.voters.ids
+    let none: Count = Count(quorum: self, half: .all, voters: voters, counted: [], needed: replica.fastCommitQuorum(voters: voters.count))
+    let chosen: Entry? = replica.log.entry(at: index)
+    let counts: [Count] = (cluster.tally(at: index, of: receiver)?.candidates ?? []).compactMap { candidate in
+      guard chosen == nil || chosen?.content == candidate.content else { return nil }
+      return Count(
+        quorum: self, half: .all, voters: voters, counted: candidate.voters, needed: none.needed, value: EntryValue(candidate.entry))
+    }
+    return counts.isEmpty ? [none] : counts
+  }
+
+  /// The groups of voters that each need a majority. Mutants count a joint configuration differently.
+  func halves(of config: JointConfig, _ broken: BrokenRules) -> [(Count.Half, [NodeID])] {
+    let incoming: [NodeID] = config.incoming.voters.ids
+    guard config.isJoint else { return [(.all, incoming)] }
+    switch self {
+    case .votes where broken.contains(.electionByUnion), .acknowledgements where broken.contains(.commitByUnion):
+      return [(.union, config.voters.ids)]
+    case .votes where broken.contains(.electionByIncomingHalf), .acknowledgements where broken.contains(.commitByIncomingHalf):
+      return [(.incoming, incoming)]
+    default: return [(.incoming, incoming), (.outgoing, config.outgoing.voters.ids)]
+    }
+  }
+}

@@ -1,0 +1,381 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// Renders claims as English. This is the last step of an answer, and it does not look at the state of the cluster.
+struct Wording {
+  /// A clause. It is split so that a node's row can leave out the node's name.
+  typealias Phrase = (node: NodeID?, text: String)
+
+  /// Supplies the settings of the cluster and the wording that claims share with event lines.
+  let explainer: Explainer
+
+  private static let inOrder: String = "if messages arrive in order"
+
+  /// Claims as sentences, without the final period.
+  func sentences(_ claims: [Claim]) -> String {
+    let phrases: [Phrase] = phrases(claims)
+    return phrases.indices.map { position in
+      let isSameNode: Bool = position > 0 && phrases[position].node != nil && phrases[position].node == phrases[position - 1].node
+      return isSameNode ? "It \(phrases[position].text)" : Self.clause(phrases[position]).asSentence
+    }.joined(separator: ". ")
+  }
+
+  /// Claims as the row of a node. The count above the rows states the assumption that they share.
+  func row(_ claims: [Claim], of node: NodeID) -> String {
+    let inner: [Claim] = claims.map { if case .after(_, let claim) = $0 { claim } else { $0 } }
+    return phrases(inner).map { $0.node == node ? $0.text : Self.clause($0) }.joined(separator: "; ")
+  }
+
+  /// One phrase for each claim, except that the two directions of a cut link share one.
+  private func phrases(_ claims: [Claim]) -> [Phrase] {
+    claims.compactMap { claim in
+      guard case .fault(.cut(let link)) = claim, claims.contains(.fault(fault: .cut(link.reversed))) else { return phrase(claim) }
+      let fix: String = commands([.mend([link, link.reversed])])
+      return link.from < link.to ? (nil, "the link between \(nodeNames([link.from, link.to])) is cut (fix: \(fix))") : nil
+    }
+  }
+
+  func clause(_ claim: Claim) -> String { Self.clause(phrase(claim)) }
+
+  private static func clause(_ phrase: Phrase) -> String { phrase.node.map { "\(nodeName($0)) \(phrase.text)" } ?? phrase.text }
+
+  func phrase(_ claim: Claim) -> Phrase {
+    switch claim {
+    case .notYet(.commit(let index, let content)):
+      (nil, content.map { "\(explainer.quoted($0)) is not committed at index \(index)" } ?? "index \(index) is not committed")
+    case .notYet(.elect(let node)): (node, "is not the leader")
+    case .notYet(.fastTrack): (nil, "the fast track is closed")
+    case .notYet(.read(let number)): (nil, "read \(number) has not been answered")
+    case .notYet(.lag(let node)): (node, "has not caught up")
+    case .noSuchNode(let node): (nil, "there is no \(nodeName(node))")
+    case .unrecorded(let node): (node, "has no recording for this moment, so its state is unknown")
+    case .fault(let fault): Self.phrase(fault)
+    case .ruleOff(let mutant): (nil, String(explainer.switchedOff(mutant).dropLast()))
+    case .inFlight(let item): (nil, "\(Self.name(item)) is \(item.isHeld ? "held back" : "in flight")")
+    case .undeliverable(let item): (nil, "\(Self.name(item)) \(item.isSwallowed ? "was lost on the link" : "cannot be delivered")")
+    case .nothingInFlight(let node, let receiver, let quorum):
+      (nil, "no \(Self.messages(quorum)) is in flight between \(nodeName(receiver)) and \(nodeName(node))")
+    case .pendingWrites(let node, let count, let first):
+      (
+        node,
+        (first.map { "has not written \($0.phrase) to disk yet" } ?? "is waiting for its disk") + " (\(counted(count, "write")) queued)"
+      )
+    case .count(_, let count): (nil, "\(count.title): \(count.progress)")
+
+    case .leads(let node, let term): (node, "is the leader of term \(term)")
+    case .noLeader: (nil, "there is no leader")
+    case .knowsNoLeader(let node): (node, "does not know of a leader")
+    case .deposed(let node, let term, let others):
+      (node, "has lost its quorum for term \(term) without knowing it: \(subject(others, "is", "are")) in a higher term")
+    case .higherTerm(let node, let term, let other): (node, "is already in term \(term), which is higher than term \(other)")
+    case .campaigning(let nodes, let isPreVote):
+      (
+        nodes.count == 1 ? nodes[0] : nil,
+        "\(nodes.count == 1 ? "has" : "\(nodeNames(nodes)) have") started \(isPreVote ? "a pre-vote" : "an election")"
+      )
+    case .notCampaigning(let node): (node, "has not started an election")
+    case .cannotCampaign(let node, let denial): (node, explainer.words(for: denial, at: node).0)
+    case .cannotWin(let node, let term, let others):
+      (node, "cannot win term \(term): \(subject(others, "is", "are")) no longer free to vote for it")
+    case .ownVoteUnwritten(let node): (node, "has to write its own vote to disk before it can ask for votes or win")
+    case .refused(let node, let candidate): (node, "has refused to vote for \(nodeName(candidate))")
+    case .votedFor(let node, let other, let term): (node, "voted for \(other == node ? "itself" : nodeName(other)) in term \(term)")
+    case .newerLog(let node, let last, let candidate, let other):
+      (node, "has a newer log: it \(logEnd(last)), while \(nodeName(candidate))'s \(logEnd(other))")
+    case .lease(let node, let leader, _) where node == leader: (node, "ignores vote requests while it is the leader (check-quorum is on)")
+    case .lease(let node, let leader, let ticks):
+      (node, "ignores vote requests until \(nodeName(leader))'s lease expires in \(counted(ticks, "tick"))")
+    case .transferring(let leader, let node): (leader, "is transferring leadership to \(nodeName(node)) and accepts no proposals meanwhile")
+    case .timeoutNowLost(_, let node): (nil, "the MsgTimeoutNow that tells \(nodeName(node)) to campaign was lost or had no effect")
+
+    case .committed(let index, let value, let track, let node, let event):
+      (nil, "index \(index) is committed: \(nodeName(node)) committed \(value.phrase) there\(explainer.onTrack(track)) in event \(event)")
+    case .unaware(let leader, let first, let last):
+      (nil, "the leader, \(nodeName(leader)), does not know yet that \(indexRange(first, last)) \(first < last ? "are" : "is") committed")
+    case .earlierUncommitted(let first, let last): (nil, "\(indexRange(first, last)) must commit first")
+    case .olderTerm(let leader, let index, let term, let own):
+      (
+        nil,
+        "the entry at index \(index) is from term \(term), and a leader counts replicas only for entries of its own term, so "
+          + "\(nodeName(leader)) will treat it as committed once index \(own) commits"
+      )
+    case .holds(let node, let index, let value): (node, "has \(value.phrase) at index \(index)")
+    case .nothingAt(let leader, let index): (leader, "has no entry at index \(index) yet")
+    case .appendLost(let node, _, let index): (node, "lacks index \(index): the append that carried it was lost or rejected")
+    case .proposalLost(let request):
+      (nil, "\(request.value.phrase), proposed in event \(request.event), is in no log or message, so the client has to propose it again")
+    case .proposalStranded(let request, let node, let index):
+      (
+        nil,
+        "\(request.value.phrase), proposed in event \(request.event), is at index \(index) in a part of \(nodeName(node))'s log that "
+          + "conflicts with another leader's entries, so the client may have to propose it again"
+      )
+
+    case .caughtUp(let node, let leader, let last): (node, "has all of \(nodeName(leader))'s log, up to index \(last)")
+    case .lacks(let node, _, let first, let last): (node, "lacks \(indexRange(first, last))")
+    case .unacknowledged(let node, let leader, let last):
+      (node, "has the whole log, but \(nodeName(leader)) has not received its acknowledgement of index \(last)")
+    case .conflict(let node, let leader, let index):
+      (node, "has entries that conflict with \(nodeName(leader))'s log from index \(index) on")
+    case .unapplied(let node, let commit, let applied):
+      (node, "knows of commits up to index \(commit) and has applied up to index \(applied)")
+    case .progress(let leader, let node, let state, let match, let next, let isPaused):
+      (leader, "is \(Self.activity(state, nodeName(node))) (match \(match), next \(next))\(isPaused ? " and is waiting for a reply" : "")")
+    case .windowFull(let leader, let node, let messages, let bytes):
+      (
+        leader,
+        "has filled its window for \(nodeName(node)) with \(counted(messages, "unacknowledged append")) (\(counted(Int(clamping: bytes), "byte")))"
+      )
+    case .diskLostEntries(let node, let leader, let last, let match):
+      (node, "has lost entries from its disk: it acknowledged index \(match) to \(nodeName(leader)), but its log now ends at index \(last)")
+    case .needsSnapshot(let node, let leader, let compacted):
+      (node, "needs a snapshot, because \(nodeName(leader)) has compacted its log up to index \(compacted)")
+    case .snapshotPredates(let node, let leader, let index):
+      (leader, "cannot send its snapshot at index \(index), which does not list \(nodeName(node)) as a member")
+    case .snapshotUnpublished(let node, let index):
+      (node, "has a newer snapshot at index \(index), but cannot use it until the commit index on its disk reaches \(index)")
+
+    case .notMember(let node, let viewer):
+      (node, "is not a member of \(node == viewer ? "the cluster, as far as it knows" : "\(nodeName(viewer))'s configuration")")
+    case .learner(let node): (node, "is a learner, and only voters can be elected")
+    case .voterElsewhere(let node, let viewer):
+      (node, "is a voter in \(nodeName(viewer))'s configuration, but has not applied that change yet")
+    case .pendingChange(let node, let index, let change, let isCommitted):
+      (
+        nil,
+        "index \(index), \(change.phrase), is \(isCommitted ? "committed, but \(nodeName(node)) has not applied it" : "not committed") yet"
+      )
+    case .votersAfterChange(_, let incoming, let outgoing):
+      (
+        nil,
+        "once that change is applied, a commit needs a majority of \(nodeNames(incoming))"
+          + (outgoing.isEmpty ? "" : ", and a majority of \(nodeNames(outgoing))")
+      )
+    case .explicitJoint: (nil, "the joint configuration lasts until you run \(commands([.leaveJoint]))")
+
+    case .readAnswered(let answer):
+      (answer.request.node, "answered the read in event \(answer.event): \(Outcome.reading(answer.request.key, answer.value))")
+    case .noSuchRead(let read): (nil, "there is no read \(read)")
+    case .readLost(let read): (nil, "read \(read) was lost when the node that received it crashed")
+    case .readDropped(_, let ticks):
+      (nil, "the request was dropped: no leader has it and no message carries it. The client retries every \(counted(ticks, "tick"))")
+    case .readAwaitsApply(_, let node, let index, let applied):
+      (node, "has to apply index \(index) first, and has only applied up to index \(applied)")
+    case .readAwaitsNoop(_, let leader, let noop): (leader, "cannot serve reads until its no-op at index \(noop) is committed")
+    case .readAwaitsQuorum(_, let leader): (leader, "needs a quorum to confirm that it is still the leader")
+
+    case .fastPathOff: (nil, "this cluster runs classic Raft and has no fast track")
+    case .fastProposalsOff: (nil, "fast proposals are switched off (fix: \(commands([.fastProposals(true)])))")
+    case .fastTrack(let leader, let closure):
+      (
+        nil,
+        closure.map { "the fast track is closed at \(nodeName(leader)): \($0.phrase)" } ?? "the fast track is open at \(nodeName(leader))"
+      )
+    case .undecided(let leader, let index, let voted, let needed):
+      (
+        leader,
+        "has not chosen a value for index \(index) yet"
+          + (voted.count < needed ? ": it has \(counted(voted.count, "vote")), and \(needed) are enough to choose" : "")
+          + ". It will count itself for the value it chooses"
+      )
+    case .fastVoted(let node, _, let index, let value): (node, "voted for \(value.phrase) at index \(index)")
+    case .fastQuorumLost(let leader, let index):
+      (leader, "cannot commit index \(index) on the fast track: too many nodes have voted for different values")
+
+    case .after(let inputs, .count(_, let count)): (nil, "\(count.title) after \(commands(inputs)): \(count.progress)")
+    case .after(_, .wouldCommit(let entry, let commits)): (nil, "in that case " + clause(.wouldCommit(entry: entry, commits: commits)))
+    case .after(_, .wouldEnd(_, let outcome)): (nil, "in that case \(outcome.text)")
+    case .after(let inputs, let claim): (nil, "after \(commands(inputs)), \(clause(claim))")
+    case .wouldRespond(let node, let verdict, let overtaking):
+      (node, Self.response(verdict, of: node) + (overtaking == nil ? "" : " if the request overtook the other messages"))
+    case .wouldCount(let node, _, let quorum): (node, "would \(Self.reply(quorum)) \(Self.inOrder)")
+    case .wouldWin(_, let winner?): (winner, "would win \(Self.inOrder)")
+    case .wouldWin(let candidates, nil):
+      candidates.count == 1 ? (candidates[0], "would not win \(Self.inOrder)") : (nil, "none of them would win \(Self.inOrder)")
+    case .wouldCommit(let entry, let commits): (nil, "\(valuesAt([entry])) would \(commits ? "still commit" : "be overwritten")")
+    case .wouldEnd(_, let outcome): (nil, "\(Self.inOrder), \(outcome.text)")
+    case .noFastCommit(_, let voters, let needed):
+      (
+        nil,
+        "however, a value proposed now would not commit on it"
+          + (voters.count >= needed
+            ? " \(Self.inOrder)"
+            : ": that takes \(counted(needed, "vote")), and \(voters.isEmpty ? "none would be counted" : "only \(nodeNames(voters)) would vote")")
+      )
+    case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
+    case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering what is in flight is not enough")
+    case .wait(_, let wait) where wait.ticks == 0: (nil, "if \(wait.condition), \(wait.outcome)")
+    case .wait(_, let wait):
+      (
+        nil,
+        "waiting \(wait.isEnough ? "is enough" : "does not help"): after \(counted(wait.ticks, "tick")) \(wait.outcome), if \(wait.condition)"
+      )
+    case .remedy(_, let remedy): (nil, "to unblock it, \(Self.instructions(remedy)), then let the cluster run until \(remedy.outcome.text)")
+    }
+  }
+}
+
+extension Wording {
+  static func after(_ inputs: [Input]) -> String { inputs.isEmpty ? "" : "after \(commands(inputs)), " }
+
+  private static func instructions(_ remedy: Remedy) -> String {
+    var inputs: [Input] = []
+    for input in remedy.faults.flatMap(\.fix) {
+      if case .mend(let links) = input, case .mend(let earlier)? = inputs.last {
+        inputs[inputs.count - 1] = .mend(earlier + links)
+      } else {
+        inputs.append(input)
+      }
+    }
+    let fixes: [String] = inputs.isEmpty ? [] : ["run \(commands(inputs))"]
+    let pause: String = remedy.actions.count > 1 ? "letting the cluster settle before each" : "once the cluster has settled"
+    let actions: [String] = remedy.actions.isEmpty ? [] : ["run \(commands(remedy.actions)) (\(pause))"]
+    return (fixes + actions).joined(separator: ", ")
+  }
+
+  private static func phrase(_ fault: Fault) -> Phrase {
+    let fix: String = " (fix: \(commands(fault.fix)))"
+    return switch fault {
+    case .down(let node): (node, "is down" + fix)
+    case .armedCrash(let node): (node, "is set to crash at its next write" + fix)
+    case .stalledDisk(let node): (node, "has a stalled disk" + fix)
+    case .pausedApplication(let node): (node, "has stopped applying entries" + fix)
+    case .cut(let link): (nil, "the link \(link) is cut" + fix)
+    case .blocked(let link, let kind): (nil, "the link \(link) blocks \(kind)" + fix)
+    case .lossy(let link, let percent): (nil, "the link \(link) loses \(percent)% of its messages" + fix)
+    case .held(let number, let link): (nil, "message \(number) on \(link) is held back" + fix)
+    }
+  }
+
+  /// A message with what it carries: `MsgApp 13 S1>S2 (‘x’ at index 2)`.
+  private static func name(_ item: InFlightMessage) -> String {
+    let message: Message = item.message
+    let content: String? =
+      switch message.kind {
+      case .append, .fastProposal: valuesAt(message.entries)
+      case .propose: list(message.entries.map { EntryValue($0).phrase })
+      case .fastVote: message.reject ? "a refusal" : "a vote for \(valuesAt(message.entries))"
+      case .appendResponse: message.reject ? "a rejection" : "acknowledges index \(message.index)"
+      case .voteResponse, .preVoteResponse: message.reject ? "a refusal" : "a grant"
+      case .snapshot: message.snapshot.map { "up to index \($0.index)" }
+      default: nil
+      }
+    return "\(message.kind) \(item.number) \(item.link)" + (content.map { " (\($0))" } ?? "")
+  }
+
+  private static func response(_ verdict: Verdict, of node: NodeID) -> String {
+    switch verdict {
+    case .grants(let candidate, let term, let isPreVote):
+      "would grant \(nodeName(candidate)) its \(isPreVote ? "pre-vote" : "vote") for term \(term)"
+    case .refuses(_, _, .leaseNotExpired, _, _): "would ignore the request, because the leader's lease has not expired"
+    case .refuses(let candidate, _, let reason, let candidateLast, let ownLast):
+      "would refuse: \(reason.phrase(voter: node, candidate: candidate, candidateLast, ownLast))"
+    case .rejectsAppend(_, let previous): "would reject an append, because it has no matching entry \(previous)"
+    case .follows(let leader, let term): "would hear from \(nodeName(leader)), the leader of term \(term), and give up its campaign"
+    case .refusesProposal(_, .gateClosed(_, let term)): "cannot vote, because it has no entry from the leader of term \(term) yet"
+    case .refusesProposal(let index, .covered): "would not vote, because it would already have the leader's entry at index \(index)"
+    case .refusesProposal(_, .beyondWindow(let last)): "would not vote, because its window of slots ends at index \(last)"
+    }
+  }
+
+  private static func messages(_ quorum: Quorum) -> String {
+    switch quorum {
+    case .acknowledgements(let index): "append or acknowledgement of index \(index)"
+    case .fastVotes(let index): "proposal or vote for index \(index)"
+    case .votes: "vote request or reply"
+    case .confirmations: "heartbeat for a read"
+    }
+  }
+
+  private static func reply(_ quorum: Quorum) -> String {
+    switch quorum {
+    case .acknowledgements(let index): "acknowledge index \(index)"
+    case .fastVotes(let index): "vote on or acknowledge index \(index)"
+    case .votes: "have its vote counted"
+    case .confirmations: "confirm the leader"
+    }
+  }
+
+  private static func activity(_ state: ProgressState, _ follower: String) -> String {
+    switch state {
+    case .probe: "probing \(follower)'s log"
+    case .replicate: "replicating to \(follower)"
+    case .snapshot: "sending \(follower) a snapshot"
+    }
+  }
+}
+
+extension VoteRefusal {
+  func phrase(voter: NodeID, candidate: NodeID, _ candidateLast: EntryPosition, _ ownLast: EntryPosition) -> String {
+    switch self {
+    case .votedFor(let other): "it has already voted for \(other == voter ? "itself" : nodeName(other))"
+    case .leaderKnown(let leader): leader == voter ? "it is the leader of that term" : "it already follows \(nodeName(leader))"
+    case .logNotUpToDate: "its log, which \(logEnd(ownLast)), is newer than \(nodeName(candidate))'s, which \(logEnd(candidateLast))"
+    case .belowCompacted(let index): "it has compacted its log up to index \(index), and \(nodeName(candidate))'s \(logEnd(candidateLast))"
+    case .leaseNotExpired: "the leader's lease has not expired"
+    case .staleTerm: "it is already in a higher term"
+    }
+  }
+}
+
+extension Quorum.Count {
+  var title: String {
+    let what: String =
+      switch quorum {
+      case .acknowledgements(let index): "acknowledgements of index \(index)"
+      case .fastVotes: "fast votes" + (value.map { " for \($0.phrase)" } ?? "")
+      case .votes: isPreVote ? "pre-votes" : "votes"
+      case .confirmations: "confirmations"
+      }
+    return switch half {
+    case .all: what
+    case .incoming: what + " from the new voters"
+    case .outgoing: what + " from the old voters"
+    case .union: what + " from the old and new voters together"
+    }
+  }
+
+  fileprivate var progress: String {
+    (counted.count > needed ? "\(counted.count), more than the \(needed) needed" : "\(counted.count) of the \(needed) needed")
+      + (counted.isEmpty ? "" : " (\(nodeNames(counted)))")
+  }
+}
+
+extension Outcome {
+  var text: String {
+    let what: String =
+      switch result {
+      case .commits(let index, let value, let track):
+        "\(value == .noop ? "a no-op" : value.phrase) commits at index \(index)"
+          + (track.map { " on the \($0 == .fast ? "fast" : "classic") track" } ?? "")
+      case .elected(let node): "\(nodeName(node)) is elected"
+      case .fastTrackOpens: "the fast track opens"
+      case .reads(let node, let key, let value): "\(nodeName(node)) answers that \(Self.reading(key, value))"
+      case .catchesUp(let node, let leader, let last): "\(nodeName(node)) catches up with \(nodeName(leader)) at index \(last)"
+      }
+    if let replaced { return "\(what) instead of \(replaced.phrase)" }
+    if !lost.isEmpty { return "\(what), but the new leader lacks the committed \(valuesAt(lost)), which violates safety" }
+    return endangered.isEmpty ? what : "\(what), but the new leader lacks \(valuesAt(endangered)), which may be lost"
+  }
+
+  static func reading(_ key: String, _ value: String?) -> String { "‘\(key)’ \(value.map { "is ‘\($0)’" } ?? "has no value")" }
+}
+
+extension WhyNot.Step {
+  /// The step as an instruction: `deliver MsgFastVote 17 S5>S1`.
+  public var text: String {
+    if isEverything { return "deliver everything in flight and all that follows from it" }
+    let rest: String = isFollowed ? " and all that follows from it" : answerTo.map { " and the reply to \(nodeName($0))" } ?? ""
+    guard let message, let kind else {
+      let persist: String = commands(Array(repeating: .persist(link.from), count: writeCount))
+      let what: String = write.map { "write \($0.phrase)" } ?? "finish \(counted(writeCount, "write"))"
+      return "let \(nodeName(link.from)) \(what) (\(persist))"
+        + (rest.isEmpty ? "" : isFollowed ? " and deliver all that follows" : " and deliver its reply")
+    }
+    // A message that does not exist yet has no number that the user could look up.
+    let name: String = "deliver \(kind)\(isSent ? " \(message)" : "") \(link)"
+    guard receiverWriteCount > 0 else { return name + rest }
+    return "\(name), run \(commands(Array(repeating: .persist(link.to), count: receiverWriteCount))) and deliver the reply"
+  }
+}

@@ -1,0 +1,158 @@
+import Raft
+import RaftSimulation
+
+/// A node's state, read from memory while it is up and from its disk while it is down.
+extension SimulatedNode {
+  var currentHardState: HardState { raft?.basicStatus.hardState ?? disk.hardState }
+  var knownCommit: LogIndex { raft?.frontier ?? disk.hardState.commit }
+  var lastLogIndex: LogIndex { raft?.replica.log.lastIndex ?? disk.lastIndex() }
+  var lastLogPosition: EntryPosition {
+    raft?.replica.log.lastPosition ?? EntryPosition(term: (try? disk.term(at: disk.lastIndex())) ?? 0, index: disk.lastIndex())
+  }
+  var slotEntries: [Entry] { raft?.replica.slots.entries ?? disk.slots }
+
+  func logEntries(from first: LogIndex) -> [Entry] {
+    let start: LogIndex = max(first, raft?.replica.log.firstIndex ?? disk.firstIndex())
+    return start > lastLogIndex ? [] : (start...lastLogIndex).compactMap(logEntry)
+  }
+
+  func logEntry(at index: LogIndex) -> Entry? {
+    if let replica = raft?.replica { return replica.log.entry(at: index) }
+    return disk.entry(at: index)
+  }
+
+  /// The entry in the log or, failing that, in a slot.
+  func entry(at index: LogIndex) -> Entry? { logEntry(at: index) ?? slotEntries.first { $0.index == index } }
+}
+
+extension Cluster {
+  func replica(of id: NodeID) -> Replica? { running(id)?.replica }
+
+  func progress(of id: NodeID, at leader: NodeID) -> PeerProgress? { running(leader)?.replica.tracker.progress[id] }
+
+  func tally(at index: LogIndex, of leader: NodeID) -> FastTally? { running(leader)?.fastStatus.tallies.first { $0.index == index } }
+
+  /// The leader, unless it has lost its quorum to a higher term. Its successor may be down, so it may not know yet.
+  var actingLeader: NodeID? { leader.flatMap { deserters(of: $0).isEmpty ? $0 : nil } }
+
+  /// The voters that are in a higher term than the leader. Empty as long as the others still form a quorum.
+  func deserters(of leader: NodeID) -> [NodeID] {
+    guard let replica = replica(of: leader) else { return [] }
+    let count: QuorumCount = replica.count { voter in (node(voter)?.currentHardState.term ?? 0) > replica.term ? false : nil }
+    return count.isOutOfReach ? count.opposing : []
+  }
+
+  /// The node whose view of the membership counts: the leader, or else the live node with the newest log.
+  var referenceNode: NodeID? {
+    actingLeader ?? nodes.filter(\.isAlive).max { !$0.lastLogPosition.isUpToDate(with: $1.lastLogPosition) }?.id
+  }
+
+  func isVoter(_ id: NodeID, at viewer: NodeID) -> Bool { replica(of: viewer)?.tracker.config.voters.contains(id) == true }
+
+  /// The voters that can no longer vote for the candidate in its term. Empty as long as the others could still elect it.
+  func opponents(of id: NodeID) -> [NodeID] {
+    guard settings.mutants.isEmpty, let candidate = replica(of: id), candidate.role == .candidate else { return [] }
+    let count: QuorumCount = candidate.count { voter in
+      if let vote = candidate.campaignVote(of: voter) { return vote }
+      // A grant that is already in flight still counts, and a vote that is not on disk can be undone by a crash.
+      let hasGranted: Bool = network.messages.contains {
+        $0.link == Link(from: voter, to: id) && $0.message.kind == .voteResponse && !$0.message.reject && $0.message.term == candidate.term
+      }
+      guard !hasGranted, let state = node(voter)?.disk.hardState else { return nil }
+      return state.term > candidate.term || state.term == candidate.term && (state.vote ?? id) != id ? false : nil
+    }
+    return count.isOutOfReach ? count.opposing : []
+  }
+
+  /// The first index at which the logs of two nodes both have an entry, but from different terms.
+  func firstConflict(of id: NodeID, with leader: NodeID) -> LogIndex? {
+    guard let node = node(id), let other = self.node(leader) else { return nil }
+    return node.logEntries(from: node.currentHardState.commit + 1).first { entry in
+      other.logEntry(at: entry.index).map { $0.term != entry.term } ?? false
+    }?.index
+  }
+
+  /// The node's entries that conflict with the leader's log or with committed entries. On the fast track a value may be stored under
+  /// different terms, so only the payloads are compared.
+  func conflictingEntries(of node: SimulatedNode, with leader: NodeID?) -> [Entry] {
+    if node.id == leader { return [] }
+    let entries: [Entry] = node.logEntries(from: node.currentHardState.commit + 1)
+    let leading: SimulatedNode? = leader.flatMap(self.node)
+    func rival(of entry: Entry) -> Entry? { leading?.logEntry(at: entry.index) ?? commits[entry.index]?.entry }
+    if settings.fastPath { return entries.filter { entry in rival(of: entry).map { $0.data != entry.data } ?? false } }
+    return Array(entries.drop { entry in rival(of: entry).map { $0.term == entry.term } ?? true })
+  }
+
+  /// Whether a proposal is committed, in flight, being retried, or stored somewhere without a conflict.
+  func isAlive(_ request: Request) -> Bool {
+    func matches(_ entry: Entry) -> Bool { EntryValue(entry) == request.value }
+    if commits.records.contains(where: { $0.event >= request.event && $0.value == request.value }) { return true }
+    if network.messages.contains(where: { $0.message.entries.contains(where: matches) }) { return true }
+    let leader: NodeID? = actingLeader
+    return nodes.contains { node in
+      let conflicting: [Entry] = conflictingEntries(of: node, with: leader)
+      let held: [Entry] = node.logEntries(from: commits.lastIndex + 1).filter { !conflicting.contains($0) } + node.slotEntries
+      return node.raft?.replica.proposer.pending.isEmpty == false || held.contains(where: matches)
+    }
+  }
+
+  /// The first membership change in the node's log that it has not applied, with the configuration that the core derives from it.
+  func pendingChange(at id: NodeID) -> (entry: Entry, config: TrackerConfig)? {
+    guard var raft = running(id)?.raw,
+      let entry = node(id)?.logEntries(from: raft.replica.log.applied + 1).first(where: \.kind.isConfChange),
+      let change = try? entry.confChange(), (try? raft.applyConfChange(change)) != nil
+    else { return nil }
+    return (entry, raft.replica.tracker.config)
+  }
+
+  /// Whether an unapplied membership change, in a log or in a message, mentions the node.
+  func isNamedInChange(_ id: NodeID) -> Bool {
+    let stored: [Entry] = nodes.flatMap { $0.logEntries(from: ($0.raft?.replica.log.applied ?? 0) + 1) }
+    return (stored + network.messages.flatMap(\.message.entries)).contains { $0.changesMembership(of: id) }
+  }
+
+  func isRemoved(_ id: NodeID) -> Bool { referenceNode.map { progress(of: id, at: $0) == nil } == true && !isNamedInChange(id) }
+
+  func pendingRead(_ number: Int) -> ReadRequest? { nodes.lazy.flatMap(\.reads).first { $0.number == number } }
+
+  /// The heartbeat round that has to confirm a read at this leader.
+  func round(confirming read: ReadRequest, at leader: NodeID) -> UInt64? {
+    replica(of: leader)?.leadership?.readOnly.pending.first { $0.request.carries(read) }?.number
+  }
+
+  func isPostponed(_ read: ReadRequest, at leader: NodeID) -> Bool {
+    replica(of: leader).map { $0.role == .leader && $0.postponedReads.contains { $0.carries(read) } } ?? false
+  }
+
+  /// The leader that has queued the read. It may have been deposed without knowing it.
+  func holder(of read: ReadRequest) -> NodeID? {
+    nodes.map(\.id).first { isPostponed(read, at: $0) || round(confirming: read, at: $0) != nil }
+  }
+
+  func canWrite(_ id: NodeID) -> Bool { node(id)?.isWriting == true }
+
+  /// Whether writes are queued for the node's disk, stalled or not.
+  func hasWaitingWrites(_ id: NodeID) -> Bool { settings.hasSlowDisks && node(id)?.waitingWrites.isEmpty == false }
+
+  func applying(_ inputs: [Input]) -> Cluster {
+    var state: Cluster = self
+    for input in inputs { state.apply(input) }
+    return state
+  }
+}
+
+extension Entry {
+  func changesMembership(of id: NodeID) -> Bool { (try? confChange())?.asV2.changes.contains { $0.node == id } == true }
+}
+
+extension Message {
+  func carries(_ read: ReadRequest) -> Bool { (kind == .readIndex || kind == .readIndexResponse) && entries.first?.data == read.context }
+
+  func carries(index: LogIndex) -> Bool { entries.contains { $0.index == index } || (snapshot?.index ?? 0) >= index }
+}
+
+extension MessageKind {
+  var asksForVote: Bool { self == .vote || self == .preVote }
+
+  static let replication: [MessageKind] = [.append, .appendResponse, .snapshot]
+}

@@ -1,0 +1,177 @@
+import Raft
+import RaftSimulation
+
+/// Why an index is not committed.
+struct CommitQuestion: Question {
+  let cluster: Cluster
+  let index: LogIndex
+  let content: ContentID?
+
+  func investigate() -> Findings {
+    let goal: Goal = Goal(subject: .commit(index: index, content: content), expected: content == nil ? expected : nil)
+    if let record = cluster.commits[index] { return committed(record, Goal(subject: goal.subject)) }
+    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: .r6)
+    guard let leader = cluster.actingLeader, let replica = cluster.replica(of: leader) else {
+      // A deposed leader can still commit with acknowledgements that were sent before its term ended.
+      findings.search = goal.ways(in: cluster, isBroad: false, candidates: steps)
+      findings = leaderless(findings)
+      if index <= (cluster.nodes.map(\.lastLogIndex).max() ?? 0) + 1 { findings.summary += lostProposal }
+      return findings
+    }
+    findings.search = goal.search(in: cluster, candidates: steps)
+    let isAppended: Bool = index <= replica.log.lastIndex
+    let isVoting: Bool = addFastTrack(at: leader, to: &findings)
+    if let content, let entry = replica.log.entry(at: index), entry.content != content {
+      findings.summary.append(.holds(node: leader, index: index, value: EntryValue(entry)))
+      findings.rule = .r4
+    }
+    if index > replica.log.frontier + 1 && !cluster.settings.mutants.broken.contains(.fastCommitOutOfOrder) {
+      findings.summary += facts(
+        .unaware(leader: leader, first: replica.log.frontier + 1, last: cluster.commits.lastIndex),
+        .earlierUncommitted(first: cluster.commits.lastIndex + 1, last: index - 1))
+    }
+    guard isAppended else { return missing(findings, at: leader, isVoting: isVoting) }
+    addAcknowledgements(at: leader, to: &findings)
+    let change: [Claim] = pendingChange(at: leader) { $0.index < index && $1.voters != replica.tracker.config.voters }
+    if !change.isEmpty, let voters = cluster.pendingChange(at: leader)?.config.voters {
+      findings.summary +=
+        change + [.votersAfterChange(leader: leader, incoming: voters.incoming.voters.ids, outgoing: voters.outgoing.voters.ids)]
+    }
+    return findings
+  }
+
+  func action(in state: Cluster) -> Input? { state.leader.map { .propose(node: $0, value: "new") } }
+
+  /// The entry that the question refers to: the leader's or, without a leader, the only one that any node has or that is stuck in flight.
+  private var expected: Entry? {
+    if let leader = cluster.leader { return cluster.node(leader)?.logEntry(at: index) }
+    let held: [Entry] = cluster.nodes.compactMap { $0.entry(at: index) }.filter { !$0.data.isEmpty }
+    if held.isEmpty { return stuckProposal?.message.entries.first }
+    return Set(held.map(\.data)).count == 1 ? held.first : nil
+  }
+
+  private func committed(_ record: CommitRecord, _ goal: Goal) -> Findings {
+    let claim: Claim = .committed(index: index, value: record.value, track: record.track, by: record.committedBy, event: record.event)
+    guard goal.isDecided(in: cluster) else {
+      return Findings(goal: goal, status: .impossible, summary: [.notYet(subject: goal.subject), claim], rule: .r4)
+    }
+    var findings: Findings = Findings(goal: goal, status: .happened, summary: [claim], rule: record.track == .fast ? .r5 : .r6)
+    if let leader = cluster.actingLeader, let unaware = facts(.unaware(leader: leader, first: index, last: index)).first {
+      findings.summary.append(unaware)
+      findings.rule = .r6
+      addAcknowledgements(at: leader, to: &findings)
+    }
+    return findings
+  }
+
+  /// The index whose acknowledgements commit this one. A leader counts only entries of its own term (Raft paper, section 5.4.2).
+  private func countedIndex(at leader: NodeID) -> LogIndex {
+    guard !cluster.settings.mutants.broken.contains(.olderTermsCommittedByCount), let node = cluster.node(leader) else { return index }
+    return node.logEntries(from: index).first { $0.term == node.currentHardState.term }?.index ?? index
+  }
+
+  private func addAcknowledgements(at leader: NodeID, to findings: inout Findings) {
+    let counted: LogIndex = countedIndex(at: leader)
+    if counted != index, let term = cluster.node(leader)?.logEntry(at: index)?.term {
+      findings.summary.append(.olderTerm(leader: leader, index: index, term: term, with: counted))
+      findings.rule = .r6
+    }
+    addQuorum(.acknowledgements(index: counted), at: leader, to: &findings)
+  }
+
+  /// The leader has no entry at the index yet.
+  private func missing(_ findings: Findings, at leader: NodeID, isVoting: Bool) -> Findings {
+    var findings: Findings = findings
+    let transfer: [Claim] = transfer(at: leader)
+    findings.summary += transfer + facts(.notMember(node: leader, viewer: leader))
+    if !transfer.isEmpty { findings.rule = .leadershipTransfer }
+    guard isVoting, let replica = cluster.replica(of: leader) else {
+      findings.needs.append(.nothingAt(leader: leader, index: index))
+      if findings.rule == .r6, cluster.replica(of: leader)?.tracker.config.voters.isJoint == true { findings.rule = .jointQuorums }
+      // A proposal can only end up at the next free index.
+      if cluster.node(leader)?.lastLogIndex == index - 1 { findings.summary += lostProposal }
+      let forwarded: InFlightMessage? = cluster.network.messages.first {
+        $0.message.kind == .propose && cluster.network.passage(of: $0) == .inFlight
+      }
+      if let forwarded { findings.add([.inFlight(message: forwarded)], to: forwarded.sender) }
+      return findings
+    }
+    let voters: [NodeID] = replica.tracker.voterNodes
+    let voted: [NodeID] = (cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []).sorted()
+    findings.needs.append(.undecided(leader: leader, index: index, voted: voted, needed: replica.decisionQuorum(voters: voters.count)))
+    addRows(for: voters, .fastVotes(index: index), at: leader, to: &findings)
+    for item in cluster.network.messages where item.message.kind == .fastProposal && item.message.carries(index: index) {
+      if voters.contains(item.message.to), !voted.contains(item.message.to), cluster.node(item.message.to)?.entry(at: index) == nil {
+        findings.add(claims(about: item), to: item.message.to)
+      }
+    }
+    return findings
+  }
+
+  /// Adds the fast votes, or why there are none.
+  ///
+  /// - Returns: whether nodes are voting on the index. They do not vote on what the leader appends by itself.
+  private func addFastTrack(at leader: NodeID, to findings: inout Findings) -> Bool {
+    guard cluster.settings.fastPath else { return false }
+    if let closure = cluster.running(leader)?.fastStatus.closure {
+      findings.needs.append(.fastTrack(leader: leader, closure: closure))
+      findings.rule = closure.rule
+      return false
+    }
+    let candidates: [FastTally.Candidate] = cluster.tally(at: index, of: leader)?.candidates ?? []
+    guard
+      !candidates.isEmpty || cluster.nodes.contains(where: { $0.slotEntries.contains { $0.index == index } })
+        || cluster.network.messages.contains(where: {
+          [.fastProposal, .fastVote].contains($0.message.kind) && $0.message.carries(index: index)
+        })
+    else { return false }
+    findings.rule = .r5
+    findings.needs += Quorum.fastVotes(index: index).counts(at: leader, in: cluster).map { .count(receiver: leader, count: $0) }
+    findings.needs += facts(.fastQuorumLost(leader: leader, index: index))
+    let favorite: ContentID? = cluster.node(leader)?.logEntry(at: index)?.content ?? candidates.first?.content
+    for candidate in candidates where candidate.content != favorite {
+      for voter in candidate.voters where voter != leader {
+        findings.add([.fastVoted(node: voter, leader: leader, index: index, value: EntryValue(candidate.entry))], to: voter)
+      }
+    }
+    return true
+  }
+
+  private var stuckProposal: InFlightMessage? {
+    cluster.network.messages.first { $0.message.kind == .propose && cluster.network.passage(of: $0) != .inFlight }
+  }
+
+  /// A forwarded proposal that cannot arrive, or the latest proposal if it has been lost.
+  private var lostProposal: [Claim] {
+    if let stuckProposal { return claims(about: stuckProposal) }
+    guard let request = cluster.requests.last, !cluster.isAlive(request) else { return [] }
+    for node in cluster.nodes {
+      for entry in cluster.conflictingEntries(of: node, with: cluster.actingLeader) where EntryValue(entry) == request.value {
+        return [.proposalStranded(request: request, node: node.id, index: entry.index)]
+      }
+    }
+    return [.proposalLost(request: request)]
+  }
+
+  /// The steps that change what any leader has counted up to the index. A deposed leader keeps counting, and may commit.
+  private func steps(in state: Cluster) -> [WhyNot.Step] {
+    let leaders: [NodeID] = state.nodes.filter { $0.raft?.role == .leader }.map(\.id)
+    let steps: [WhyNot.Step] = leaders.flatMap { leader -> [WhyNot.Step] in
+      let last: LogIndex = countedIndex(at: leader)
+      // A node that learns of its leader votes for all its slots (L4), so even a heartbeat may trigger a vote.
+      return CandidateSteps(
+        cluster: state, receiver: leader, direct: [.fastVote, .fastProposal, .appendResponse],
+        answered: [.fastProposal, .append, .heartbeat, .snapshot]
+      ).steps { next in
+        guard let raft = next.running(leader), raft.role == .leader else { return [] }
+        let matches: [LogIndex] = raft.replica.tracker.voterNodes.map { raft.replica.tracker.progress[$0]?.match ?? 0 }
+        let votes: [UInt64] = raft.fastStatus.tallies.filter { $0.index <= last }.flatMap { [$0.index, UInt64($0.voteCount)] }
+        return ([raft.replica.log.lastIndex, raft.frontier] + matches).map { min($0, last) } + votes
+      }
+    }
+    guard leaders.count > 1 else { return steps }
+    // Restore the delivery order, with writes first.
+    let order: [MessageNumber?] = state.network.messages.map(\.number)
+    return steps.sorted { order.firstIndex(of: $0.message) ?? -1 < order.firstIndex(of: $1.message) ?? -1 }
+  }
+}

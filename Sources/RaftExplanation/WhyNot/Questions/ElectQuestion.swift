@@ -1,0 +1,308 @@
+import Raft
+import RaftSimulation
+
+/// Why a node is not the leader.
+struct ElectQuestion: Question {
+  let cluster: Cluster
+  let id: NodeID
+
+  private var goal: Goal { Goal(subject: .elect(id)) }
+
+  func investigate() -> Findings {
+    guard let node = cluster.node(id) else { return Findings(goal: goal, status: .impossible, summary: [.noSuchNode(node: id)], rule: .r1) }
+    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: .r1)
+    guard let replica = node.raft?.replica else {
+      findings.summary += facts(.unrecorded(node: id), .fault(fault: .down(id)))
+      return findings
+    }
+    if replica.role == .leader {
+      return Findings(goal: goal, status: .happened, summary: [.leads(node: id, term: replica.term)] + deposal(of: id), rule: .r1)
+    }
+    if replica.role == .follower && !cluster.isVoter(id, at: id) { return nonVoter(findings) }
+    if replica.role == .follower, addTransfer(to: &findings) { return findings }
+    let opening: Script = opening
+    if opening.state.running(id)?.role == .follower {
+      findings.summary += facts(replica.denialOfCampaign().map { .cannotCampaign(node: id, denial: $0) })
+      findings.rule = replica.denialOfCampaign() == .installing ? .snapshots : .oneChange
+      findings.add(pendingWrites(of: id) + claims(cluster.faults(of: id)), to: id)
+      findings.search = goal.search(in: cluster)
+      return findings
+    }
+    findings.search = gentlestSearch(opening.inputs)
+    addProspects(to: &findings)
+    addBallots(to: &findings)
+    if findings.search.opening.contains(.transfer(to: id)) && findings.rule != .jointQuorums { findings.rule = .leadershipTransfer }
+    return findings
+  }
+
+  func action(in state: Cluster) -> Input? {
+    guard let leader = state.leader, state.node(id)?.isAlive == true else { return nil }
+    if state.isVoter(id, at: leader) { return .transfer(to: id) }
+    return state.replica(of: leader)?.tracker.config.voters.isJoint == true ? .leaveJoint : .member(MemberChange(kind: .add, node: id))
+  }
+
+  private func nonVoter(_ findings: Findings) -> Findings {
+    var findings: Findings = findings
+    let promotion: Claim? = cluster.nodes.map { Claim.voterElsewhere(node: id, viewer: $0.id) }.first { $0.holds(in: cluster) }
+    let change: [Claim] = pendingChange(at: cluster.referenceNode) { $0.changesMembership(of: id) && $1.voters.contains(id) }
+    findings.summary += promotion.map { [$0] } ?? facts(.learner(node: id), .notMember(node: id, viewer: id)) + change
+    findings.rule = promotion != nil || !change.isEmpty ? .oneChange : cluster.replica(of: id)?.isLearner == true ? .learners : .majority
+    findings.search = goal.search(in: cluster)
+    return findings
+  }
+
+  /// The MsgTimeoutNow that would make the node campaign.
+  private var timeoutNow: InFlightMessage? {
+    cluster.network.messages.first { $0.message.kind == .timeoutNow && $0.message.to == id && $0.message.term == cluster.running(id)?.term }
+  }
+
+  /// Adds a leadership transfer that is under way.
+  ///
+  /// - Returns: true if that is the whole answer, because the transfer only needs its remaining appends.
+  private func addTransfer(to findings: inout Findings) -> Bool {
+    let leader: NodeID? = timeoutNow?.sender ?? cluster.leader
+    guard let leader, timeoutNow != nil || cluster.replica(of: leader)?.transferee == id else { return false }
+    findings.rule = .leadershipTransfer
+    findings.summary += transfer(at: leader) + (timeoutNow.map(claims(about:)) ?? facts(.timeoutNowLost(leader: leader, node: id)))
+    if let timeoutNow, cluster.network.passage(of: timeoutNow) == .inFlight { return false }
+    let search: SearchResult = goal.search(in: cluster)
+    let isEnough: Bool = !search.ways.isEmpty || search.wait?.ticks ?? .max <= cluster.settings.electionTicks
+    if isEnough { findings.search = search }
+    addRows(for: [id], .acknowledgements(index: cluster.node(leader)?.lastLogIndex ?? 0), at: leader, to: &findings)
+    return isEnough
+  }
+
+  /// What makes the node a candidate whose requests are in flight. With a slow disk they leave only once its own vote is written (R18).
+  private var opening: Script {
+    var script: Script = Script(cluster)
+    if cluster.running(id)?.role == .follower {
+      let order: InFlightMessage? = timeoutNow.flatMap { cluster.network.passage(of: $0) == .inFlight ? $0 : nil }
+      let start: Input = order.map { .deliver($0.number) } ?? .campaign(id)
+      // A node may have to finish writing, for example a snapshot, before it can campaign.
+      if cluster.applying([start]).running(id)?.role == .follower { script.flushDisk(of: id) }
+      script.take(start)
+    }
+    while script.state.canWrite(id), script.state.running(id)?.role != .leader { script.take(.persist(id)) }
+    return script
+  }
+
+  /// Adds how the election would go if nothing else were done.
+  private func addProspects(to findings: inout Findings) {
+    let isRunning: Bool = cluster.running(id)?.role != .follower
+    let script: Script = isRunning ? Script(cluster) : opening
+    func supposing(_ claim: Claim) -> Claim { isRunning ? claim : .after(inputs: script.inputs, claim: claim) }
+    findings.summary += facts(
+      .notCampaigning(node: id), .campaigning(nodes: [id], isPreVote: false), .campaigning(nodes: [id], isPreVote: true),
+      .ownVoteUnwritten(node: id))
+    let forecast: Forecast = Forecast(script.state)
+    let opponents: [NodeID] = script.state.opponents(of: id)
+    if !opponents.isEmpty, let term = script.state.running(id)?.term {
+      findings.summary.append(supposing(.cannotWin(node: id, term: term, opponents: opponents)))
+      findings.rule = .oneVote
+    } else if forecast.isComplete && script.state.running(id)?.role != .leader {
+      findings.summary.append(supposing(.wouldWin(candidates: [id], winner: forecast.winner(among: [id]))))
+    }
+    // A leader of the same term ends a campaign even if every voter would grant it.
+    if forecast.winner(among: [id]) == nil, let term = script.state.running(id)?.term {
+      for case .follows(let leader, term) in forecast.verdicts(of: id).prefix(1) {
+        findings.add([supposing(.wouldRespond(node: id, verdict: .follows(leader: leader, term: term), overtaking: nil))], to: id)
+      }
+    }
+    // A campaign can cost entries that the candidate lacks.
+    if let outcome = goal.outcome(from: script.state, to: forecast.end), outcome.severity > 0 {
+      return findings.summary.append(supposing(.wouldEnd(goal: goal, outcome: outcome)))
+    }
+    guard !isRunning, let leader = cluster.actingLeader.flatMap(cluster.node), let node = cluster.node(id),
+      let entry = leader.logEntries(from: cluster.commits.lastIndex + 1).first(where: {
+        !$0.data.isEmpty && node.entry(at: $0.index)?.data != $0.data
+      }),
+      let commits = forecast.commits(entry)
+    else { return }
+    findings.summary.append(supposing(.wouldCommit(entry: entry, commits: commits)))
+  }
+
+  /// Adds the votes that the node has, and what each other voter does with its request. A follower is assumed to campaign now.
+  func addBallots(to findings: inout Findings) {
+    let isRunning: Bool = cluster.running(id)?.role != .follower
+    let script: Script = opening
+    let state: Cluster = isRunning ? cluster : script.state
+    func supposing(_ claim: Claim) -> Claim { isRunning ? claim : .after(inputs: script.inputs, claim: claim) }
+    findings.add(pendingWrites(of: id) + claims(cluster.faults(of: id).filter { $0 != .pausedApplication(id) }), to: id)
+    guard let candidate = state.replica(of: id), candidate.role == .candidate || candidate.role == .preCandidate else { return }
+    let counts: [Quorum.Count] = Quorum.votes.counts(at: id, in: state)
+    findings.needs += counts.map { supposing(.count(receiver: id, count: $0)) }
+    if candidate.tracker.config.voters.isJoint && findings.rule == .r1 { findings.rule = .jointQuorums }
+    let term: Term = candidate.role == .preCandidate ? candidate.term + 1 : candidate.term
+    let forecast: Forecast = Forecast(state)
+    for voter in Set(counts.flatMap(\.voters)).sorted() where voter != id && candidate.campaignVote(of: voter) != true {
+      let messages: [InFlightMessage] = state.network.messages.filter {
+        $0.link.joins(voter, id) && ($0.sender == id ? Quorum.votes.requests : Quorum.votes.replies).contains($0.message.kind)
+          && $0.message.term >= ($0.message.reject ? candidate.term : term)
+      }
+      let reply: InFlightMessage? = isRunning ? messages.first { $0.sender == voter } : nil
+      if let reply, !reply.message.reject, cluster.network.passage(of: reply) == .inFlight {
+        findings.add([.inFlight(message: reply)], to: voter)
+        continue
+      }
+      let verdicts: [Claim] =
+        reply == nil ? verdicts(of: voter, term: term, in: state, forecast, request: messages.first { $0.sender == id }) : []
+      var row: [Claim] = facts(.refused(node: voter, candidate: id)) + (reply.map(claims(about:)) ?? []) + verdicts.map(supposing)
+      if verdicts.isEmpty { row += reasonsToRefuse(voter, term: term) }
+      row += obstacles(at: voter, .votes, receiver: id, term: term)
+      if row.isEmpty && isRunning && !Claim.ownVoteUnwritten(node: id).holds(in: cluster) {
+        row = messages.first.map(claims(about:)) ?? facts(.nothingInFlight(node: voter, receiver: id, quorum: .votes))
+      }
+      findings.add(row, to: voter)
+    }
+  }
+
+  /// What a voter does with the request if messages arrive in order, and also if it arrives first, where that would win its vote.
+  private func verdicts(of voter: NodeID, term: Term, in state: Cluster, _ forecast: Forecast, request: InFlightMessage?) -> [Claim] {
+    func responses(_ forecast: Forecast) -> [Verdict] {
+      forecast.verdicts(of: voter).filter {
+        switch $0 {
+        case .grants(id, term, _), .refuses(id, term, _, _, _): true
+        default: false
+        }
+      }
+    }
+    let inOrder: Verdict? = responses(forecast).last
+    var claims: [Claim] = inOrder.map { [.wouldRespond(node: voter, verdict: $0, overtaking: nil)] } ?? []
+    if inOrder?.isGrant != true, let request, state.network.passage(of: request) == .inFlight,
+      state.nextStepInput != .deliver(request.number),
+      let first = responses(Forecast(state, first: request.number)).first, first.isGrant
+    {
+      claims.append(.wouldRespond(node: voter, verdict: first, overtaking: request.number))
+    }
+    return claims
+  }
+
+  private func reasonsToRefuse(_ voter: NodeID, term: Term) -> [Claim] {
+    guard let node = cluster.node(voter), !node.isUnknown, let last = cluster.node(id)?.lastLogPosition else { return [] }
+    let standing: NodeStanding? = node.raft.map { NodeStanding($0.replica) }
+    return facts(
+      node.currentHardState.vote.flatMap { $0 == id ? nil : .votedFor(node: voter, candidate: $0, term: term) },
+      node.isAlive ? .newerLog(node: voter, last: node.lastLogPosition, candidate: id, candidateLast: last) : nil,
+      standing.flatMap { standing in standing.leaseTicks.map { .lease(node: voter, leader: standing.leader, ticks: $0) } })
+  }
+}
+
+/// Ways to get elected where a plain campaign fails or costs entries.
+extension ElectQuestion {
+  private struct Approach {
+    var isTransfer: Bool = false
+    /// Release the messages held between the leader and the node first.
+    var releasesHeld: Bool = false
+    /// Deliver the appends in flight to the node first, so that its log is as new as the others'.
+    var takesEntries: Bool = false
+    /// Let the other nodes' leases expire first.
+    var outlastsLeases: Bool = false
+    var campaignCount: Int = 0
+
+    var maySaveEntries: Bool { takesEntries || campaignCount == 0 }
+  }
+
+  /// Of the approaches that win, the one that endangers the fewest entries.
+  private func gentlestSearch(_ opening: [Input]) -> SearchResult {
+    var best: SearchResult = leastHarmful(goal.ways(in: cluster, after: opening, candidates: ballotSteps))
+    // Enough campaigns to reach a term in which no node has voted yet.
+    let highest: UInt64 = cluster.nodes.map(\.currentHardState.term.value).max() ?? 0
+    let fresh: Int = Int(min(max(highest + 1 - (cluster.running(id)?.term.value ?? 0), 2), 9))
+    func attempt(_ approaches: [Approach]) {
+      guard cluster.isQuorumAlive && !cluster.isTooBusyToSearch else { return }
+      for approach in approaches where best.ways.isEmpty || best.severity > 0 && approach.maySaveEntries {
+        guard let script = script(for: approach), script.inputs != opening else { continue }
+        if approach.campaignCount == 0 && !goal.isReached(in: Forecast(script.state).end) { continue }
+        let other: SearchResult =
+          approach.campaignCount == 0
+          ? goal.ways(in: cluster, after: script.inputs)
+          : goal.ways(in: cluster, after: script.inputs, isBroad: false, candidates: ballotSteps)
+        if !other.ways.isEmpty && (best.ways.isEmpty || other.severity < best.severity) { best = leastHarmful(other) }
+      }
+    }
+    attempt([
+      Approach(), Approach(isTransfer: true), Approach(isTransfer: true, releasesHeld: true),
+      Approach(takesEntries: true, campaignCount: 1),
+      Approach(campaignCount: 1), Approach(campaignCount: fresh), Approach(takesEntries: true, campaignCount: fresh),
+    ])
+    if best.ways.isEmpty { best.wait = goal.wait(in: cluster) }
+    guard best.isStuck else { return best }
+    attempt([
+      Approach(outlastsLeases: true, campaignCount: 1), Approach(takesEntries: true, outlastsLeases: true, campaignCount: 1),
+      Approach(outlastsLeases: true, campaignCount: fresh),
+    ])
+    return best
+  }
+
+  /// An election, at a node that has the expected entry or is about to get it, after which that entry commits.
+  static func electionThatCommits(_ goal: Goal, in cluster: Cluster) -> SearchResult? {
+    guard cluster.isQuorumAlive, let expected = goal.expected else { return nil }
+    for approach in [Approach(campaignCount: 1), Approach(takesEntries: true, campaignCount: 1)] {
+      for id in cluster.nodes.map(\.id) where cluster.isVoter(id, at: id) {
+        guard let script = ElectQuestion(cluster: cluster, id: id).script(for: approach),
+          script.state.node(id)?.entry(at: expected.index)?.data == expected.data, goal.isReached(in: Forecast(script.state).end)
+        else { continue }
+        let result: SearchResult = goal.ways(in: cluster, after: script.inputs)
+        if !result.ways.isEmpty { return result }
+      }
+    }
+    return nil
+  }
+
+  /// Nil if the approach does not apply to this state.
+  private func script(for approach: Approach) -> Script? {
+    var script: Script = Script(cluster)
+    if approach.isTransfer {
+      guard let leader = cluster.actingLeader, leader != id, cluster.replica(of: leader)?.transferee != id else { return nil }
+      for item in cluster.network.messages where approach.releasesHeld && item.isHeld && item.link.joins(leader, id) {
+        script.take(.release(item.number))
+      }
+      if approach.releasesHeld && script.inputs.isEmpty { return nil }
+      script.take(.transfer(to: id))
+      return script.state.replica(of: leader)?.transferee == id ? script : nil
+    }
+    if approach.takesEntries {
+      for item in cluster.network.messages where item.message.to == id && [.append, .snapshot].contains(item.message.kind) {
+        let after: EntryPosition? = script.state.applying([.deliver(item.number)]).node(id)?.lastLogPosition
+        if after != script.state.node(id)?.lastLogPosition { script.take(.deliver(item.number)) }
+      }
+      if script.inputs.isEmpty { return nil }
+      script.flushDisk(of: id)
+    }
+    if approach.outlastsLeases {
+      let leases: [Int] = cluster.nodes.filter { $0.id != id }.compactMap { $0.raft.flatMap { NodeStanding($0.replica).leaseTicks } }
+      guard let ticks = leases.max() else { return nil }
+      for _ in 0..<ticks { script.take(.tick(nil)) }
+    }
+    for _ in 0..<approach.campaignCount {
+      script.take(.campaign(id))
+      script.flushDisk(of: id)
+    }
+    return script
+  }
+
+  /// Drops the more harmful ways, and ways that only repeat another with a retransmitted message.
+  private func leastHarmful(_ result: SearchResult) -> SearchResult {
+    var kept: SearchResult = result
+    kept.ways = []
+    for way in result.ways where way.result.severity == result.severity {
+      let isRepeat: Bool = kept.ways.contains {
+        $0.steps.count == 1 && way.steps.count == 1 && $0.steps[0].kind != nil && $0.steps[0].kind == way.steps[0].kind
+          && $0.steps[0].link == way.steps[0].link
+      }
+      if !isRepeat { kept.ways.append(way) }
+    }
+    return kept
+  }
+
+  private func ballotSteps(in state: Cluster) -> [WhyNot.Step] {
+    CandidateSteps(
+      cluster: state, receiver: id, direct: Quorum.votes.replies, answered: Quorum.votes.requests,
+      isFollowed: state.running(id)?.role == .preCandidate
+    ).steps { next in
+      guard let replica = next.replica(of: id) else { return [] }
+      let votes: [UInt64] = replica.tracker.voterNodes.map { voter in replica.campaignVote(of: voter).map { $0 ? 2 : 1 } ?? 0 }
+      return votes + [UInt64(replica.role.rawValue), replica.term.value]
+    }
+  }
+}

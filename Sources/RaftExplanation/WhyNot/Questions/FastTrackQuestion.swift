@@ -1,0 +1,54 @@
+import Raft
+import RaftSimulation
+
+/// Why the fast track is closed, or why nothing commits on it although it is open.
+struct FastTrackQuestion: Question {
+  let cluster: Cluster
+
+  func investigate() -> Findings {
+    let goal: Goal = Goal(subject: .fastTrack)
+    guard cluster.settings.fastPath else { return Findings(goal: goal, status: .impossible, summary: [.fastPathOff], rule: .r17) }
+    guard let leader = cluster.actingLeader, let raft = cluster.running(leader) else {
+      return leaderless(Findings(goal: goal, summary: [.notYet(subject: .fastTrack)], rule: .r3))
+    }
+    let closure: FastTrackClosure? = raft.fastStatus.closure
+    var findings: Findings = Findings(goal: goal, summary: [.fastTrack(leader: leader, closure: closure)], rule: closure?.rule ?? .r3)
+    guard let closure else {
+      findings.status = .happened
+      addShortage(at: leader, raft.replica, to: &findings)
+      findings.summary += facts(.fastProposalsOff) + transfer(at: leader)
+      return findings
+    }
+    findings.summary += facts(.explicitJoint(leader: leader))
+    findings.add(facts(.fault(fault: .pausedApplication(leader))), to: leader)
+    findings.search = goal.search(in: cluster) { CandidateSteps.replication(in: $0, at: leader) }
+    switch closure {
+    case .noopUncommitted(let index, _), .confChangePending(let index), .barrierUncommitted(let index, _):
+      addQuorum(.acknowledgements(index: index), at: leader, to: &findings)
+    case .jointConfiguration where raft.replica.tracker.config.autoLeave:
+      addQuorum(.acknowledgements(index: raft.replica.log.lastIndex), at: leader, to: &findings)
+    case .jointConfiguration, .notLeader: break
+    }
+    return findings
+  }
+
+  func action(in state: Cluster) -> Input? { state.leader.flatMap { Claim.explicitJoint(leader: $0).holds(in: state) ? .leaveJoint : nil } }
+
+  /// Makes trial proposals. If none commits on the fast track, explains the one that came closest.
+  private func addShortage(at leader: NodeID, _ replica: Replica, to findings: inout Findings) {
+    let probes: [FastProbe] = cluster.fastProposalsOn ? FastProbe.all(in: cluster, leader: leader) : []
+    guard probes.allSatisfy({ $0.forecast.isComplete && !$0.commitsFast }), let best = FastProbe.best(of: probes) else { return }
+    let voters: [NodeID] = replica.tracker.voterNodes
+    findings.summary.append(.noFastCommit(leader: leader, voters: best.voters, needed: replica.fastCommitQuorum(voters: voters.count)))
+    for voter in voters where !best.voters.contains(voter) {
+      let refusal: Verdict? = best.forecast.verdicts(of: voter).last { if case .refusesProposal = $0 { true } else { false } }
+      findings.add(
+        refusal.map { [.after(inputs: [best.input], claim: .wouldRespond(node: voter, verdict: $0, overtaking: nil))] } ?? [], to: voter)
+      findings.add(obstacles(at: voter, .fastVotes(index: 0), receiver: leader, term: replica.term), to: voter)
+      findings.add(
+        facts(.knowsNoLeader(node: voter)) + claims(cluster.faults(on: Link(from: best.proposer, to: voter), [.fastProposal])), to: voter)
+    }
+    // The leader has to receive the proposal too.
+    findings.add(claims(cluster.faults(on: Link(from: best.proposer, to: leader), [.fastProposal])), to: best.proposer)
+  }
+}

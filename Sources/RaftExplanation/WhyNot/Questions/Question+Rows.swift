@@ -1,0 +1,73 @@
+import Raft
+import RaftSimulation
+
+/// The rows that say why a voter has not been counted yet.
+extension Question {
+  /// Adds the counts of a quorum, and a row for each voter that they lack.
+  func addQuorum(_ quorum: Quorum, at receiver: NodeID, to findings: inout Findings) {
+    let counts: [Quorum.Count] = quorum.counts(at: receiver, in: cluster)
+    findings.needs += counts.map { .count(receiver: receiver, count: $0) }
+    if counts.contains(where: { $0.half != .all }), [.r1, .r5, .r6].contains(findings.rule) { findings.rule = .jointQuorums }
+    addRows(for: Set(counts.flatMap(\.voters)).sorted(), quorum, at: receiver, to: &findings)
+  }
+
+  func addRows(for voters: [NodeID], _ quorum: Quorum, at receiver: NodeID, to findings: inout Findings) {
+    let forecast: Forecast = Forecast(cluster, counting: quorum, at: receiver)
+    let helpful: [WhyNot.Step] = findings.search.ways.flatMap(\.steps).filter(\.isSent)
+    for voter in voters where !quorum.hasCounted(voter, at: receiver, in: cluster) {
+      if voter == receiver {
+        findings.add(pendingWrites(of: voter) + facts(.fault(fault: .stalledDisk(voter))), to: voter)
+      } else {
+        findings.add(lostAppend(to: voter, from: receiver, quorum) + row(of: voter, quorum, at: receiver, helpful, forecast), to: voter)
+      }
+    }
+  }
+
+  /// Prefers what the search found, so that a row cannot contradict the ways below it.
+  private func row(of voter: NodeID, _ quorum: Quorum, at receiver: NodeID, _ helpful: [WhyNot.Step], _ forecast: Forecast) -> [Claim] {
+    let steps: [WhyNot.Step] = helpful.filter { $0.speaks(for: voter, to: receiver) }
+    let used: [InFlightMessage] = steps.compactMap { $0.message.flatMap(cluster.network.message) }
+    let term: Term = cluster.running(receiver)?.term ?? 0
+    let related: [InFlightMessage] = cluster.network.messages.filter { $0.link.joins(voter, receiver) && quorum.concerns($0.message) }
+    let reply: InFlightMessage? = (used + related).first {
+      $0.sender == voter && $0.message.term >= term && $0.message.kind != .fastProposal
+    }
+    // A reply that is in flight counts, whatever has happened to its sender since.
+    if let reply, cluster.network.passage(of: reply) == .inFlight { return [.inFlight(message: reply)] }
+    let rejections: [Claim] = forecast.verdicts(of: voter).filter {
+      if case .rejectsAppend(receiver, _) = $0 { quorum.requests.contains(.append) } else { false }
+    }.prefix(1).map { .wouldRespond(node: voter, verdict: $0, overtaking: nil) }
+    if steps.contains(where: { $0.message == nil }) { return pendingWrites(of: voter) }
+    if let item = used.first { return [.inFlight(message: item)] + rejections }
+    if case .deliver(let number)? = forecast.origins[voter], let item = cluster.network.message(number),
+      item.link.to == voter || item.sender == voter
+    {
+      return [.inFlight(message: item)] + rejections + pendingWrites(of: voter)
+    }
+    if forecast.origins[voter] != nil { return pendingWrites(of: voter) + [.wouldCount(node: voter, receiver: receiver, quorum: quorum)] }
+    let obstacles: [Claim] =
+      (reply.map { [.undeliverable(message: $0)] } ?? []) + obstacles(at: voter, quorum, receiver: receiver, term: term)
+    if !obstacles.isEmpty { return obstacles }
+    let item: InFlightMessage? = related.first { cluster.network.passage(of: $0) == .inFlight } ?? related.first
+    return item.map(claims(about:)) ?? [.nothingInFlight(node: voter, receiver: receiver, quorum: quorum)]
+  }
+
+  /// What stands between a voter and the receiver: the voter's own state, and faults on the links in both directions.
+  func obstacles(at voter: NodeID, _ quorum: Quorum, receiver: NodeID, term: Term) -> [Claim] {
+    var needsDisk: Bool = true
+    if case .confirmations = quorum { needsDisk = false }
+    let own: [Fault] = cluster.faults(of: voter).filter { needsDisk ? $0 != .pausedApplication(voter) : $0 == .down(voter) }
+    let links: [Fault] =
+      cluster.faults(on: Link(from: receiver, to: voter), quorum.requests)
+      + cluster.faults(on: Link(from: voter, to: receiver), quorum.replies)
+    return facts(.unrecorded(node: voter), cluster.node(voter).map { .higherTerm(node: voter, term: $0.currentHardState.term, than: term) })
+      + (needsDisk ? pendingWrites(of: voter) : []) + claims(own + links)
+  }
+
+  /// The first entry up to the one in question that was sent to the follower and never arrived.
+  private func lostAppend(to id: NodeID, from leader: NodeID, _ quorum: Quorum) -> [Claim] {
+    guard case .acknowledgements(let index) = quorum, let last = cluster.node(id)?.lastLogIndex, last < index else { return [] }
+    let candidates: [Claim] = (last + 1...min(index, last + 64)).map { .appendLost(node: id, leader: leader, index: $0) }
+    return candidates.first { $0.holds(in: cluster) }.map { [$0] } ?? []
+  }
+}

@@ -1,0 +1,176 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// One kind of "why not". It collects claims and never builds text.
+protocol Question {
+  var cluster: Cluster { get }
+
+  func investigate() -> Findings
+
+  /// The command that helps if the cluster has settled without reaching the goal.
+  func action(in state: Cluster) -> Input?
+}
+
+/// An answer before it is put into words.
+struct Findings {
+  enum Status { case happened, impossible, pending }
+
+  var goal: Goal
+  var status: Status = .pending
+  /// The conclusion, followed by its main causes.
+  var summary: [Claim]
+  var rule: Rule?
+  var needs: [Claim] = []
+  var rows: [(node: NodeID, claims: [Claim])] = []
+  var search: SearchResult = SearchResult()
+
+  var stateClaims: [Claim] { summary + needs + rows.flatMap(\.claims) }
+
+  /// Adds claims to a node's row, unless the row or the summary already has them.
+  mutating func add(_ claims: [Claim], to node: NodeID) {
+    for claim in claims where !summary.contains(claim) {
+      guard let position = rows.firstIndex(where: { $0.node == node }) else {
+        rows.append((node, [claim]))
+        continue
+      }
+      if !rows[position].claims.contains(claim) { rows[position].claims.append(claim) }
+    }
+  }
+}
+
+extension Question {
+  func answer() -> WhyNot {
+    var findings: Findings = investigate()
+    let explainer: Explainer = Explainer(cluster)
+    if findings.status == .pending && findings.search.isStuck && !cluster.isTooBusyToSearch { addRemedy(to: &findings) }
+    // The counts follow the rules, so a core that does not has to be pointed out.
+    if findings.status != .happened {
+      findings.summary += cluster.settings.mutants.filter { $0.bears(on: findings.goal.subject) }.map { .ruleOff(mutant: $0) }
+    }
+    if findings.goal.subject != .fastTrack { findings.rule = explainer.cited(findings.rule) }
+    findings.rows.sort { $0.node < $1.node }
+    return WhyNot(findings, Wording(explainer: explainer))
+  }
+
+  /// Finds out what is really in the way by removing it, and names whatever the rows have missed.
+  private func addRemedy(to findings: inout Findings) {
+    let named: [Fault] = findings.stateClaims.compactMap { if case .fault(let fault) = $0 { fault } else { nil } }
+    findings.search.remedy = Remedy.find(
+      in: cluster, goal: findings.goal, suspects: named, isStrict: findings.search.wait != nil, action: action)
+    for fault in findings.search.remedy?.faults ?? [] where !named.contains(fault) {
+      findings.add([.fault(fault: fault)], to: fault.node(leader: cluster.leader))
+    }
+  }
+
+  /// The candidates that are true now.
+  func facts(_ candidates: Claim?...) -> [Claim] { candidates.compactMap { $0 }.filter { $0.holds(in: cluster) } }
+
+  func claims(_ faults: [Fault]) -> [Claim] { faults.map { .fault(fault: $0) } }
+
+  /// A message in flight, with the faults that stop it if it cannot arrive.
+  func claims(about item: InFlightMessage) -> [Claim] {
+    cluster.network.passage(of: item) == .inFlight
+      ? [.inFlight(message: item)] : [.undeliverable(message: item)] + claims(cluster.faults(stopping: item))
+  }
+
+  func pendingWrites(of id: NodeID) -> [Claim] {
+    guard cluster.hasWaitingWrites(id), let node = cluster.node(id) else { return [] }
+    return [
+      .pendingWrites(node: id, count: node.waitingWrites.count, first: node.waitingWrites.indices.map(node.news).first { !$0.isEmpty })
+    ]
+  }
+
+  func transfer(at leader: NodeID) -> [Claim] {
+    facts(cluster.replica(of: leader).map { .transferring(leader: leader, to: $0.transferee) })
+  }
+
+  /// That a leader has been superseded without knowing it.
+  func deposal(of id: NodeID) -> [Claim] {
+    guard let term = cluster.running(id)?.term else { return [] }
+    let successor: NodeID? = cluster.leader == id ? nil : cluster.leader
+    return facts(
+      .deposed(node: id, term: term, by: cluster.deserters(of: id)),
+      successor.flatMap { node in cluster.running(node).map { .leads(node: node, term: $0.term) } })
+  }
+
+  /// The unapplied membership change at a node, if it passes the filter.
+  func pendingChange(at id: NodeID?, where matters: (Entry, TrackerConfig) -> Bool) -> [Claim] {
+    guard let id, let (entry, config) = cluster.pendingChange(at: id), matters(entry, config) else { return [] }
+    let isCommitted: Bool = cluster.commits[entry.index]?.entry.data == entry.data
+    return [.pendingChange(node: id, index: entry.index, change: EntryValue(entry), isCommitted: isCommitted)]
+      + facts(.fault(fault: .pausedApplication(id)))
+  }
+
+  /// The answer to any question that needs a leader, while there is none.
+  func leaderless(_ findings: Findings) -> Findings {
+    var findings: Findings = findings
+    findings.summary += (cluster.leader.map(deposal) ?? [.noLeader]) + elections
+    if findings.search.ways.isEmpty { findings.search = findings.goal.search(in: cluster) }
+    guard findings.search.isStuck && !cluster.isTooBusyToSearch else { return findings }
+    if let election = ElectQuestion.electionThatCommits(findings.goal, in: cluster) {
+      findings.search = election
+      return findings
+    }
+    var later: Cluster = cluster
+    if findings.search.wait == nil, let best = cluster.referenceNode, cluster.isVoter(best, at: best),
+      later.advance(idleTicksMax: 0, until: { $0.actingLeader != nil }) == nil
+    {
+      // Time elects no leader either, so show what the best candidate lacks.
+      ElectQuestion(cluster: cluster, id: best).addBallots(to: &findings)
+    }
+    return findings
+  }
+
+  private var elections: [Claim] {
+    for role in [Role.candidate, .preCandidate] {
+      let nodes: [NodeID] = cluster.nodes.filter { $0.raft?.role == role }.map(\.id)
+      if nodes.isEmpty { continue }
+      let forecast: Forecast = Forecast(cluster)
+      return [.campaigning(nodes: nodes, isPreVote: role == .preCandidate)]
+        + (forecast.isComplete ? [.wouldWin(candidates: nodes, winner: forecast.winner(among: nodes))] : [])
+        + cluster.network.messages.filter { $0.isHeld && Quorum.votes.concerns($0.message) }.flatMap(claims(about:))
+    }
+    return []
+  }
+}
+
+extension Mutant {
+  fileprivate func bears(on subject: WhyNot.Subject) -> Bool {
+    guard case .lag = subject else { return true }
+    let guards: BrokenRules = BrokenRules.acknowledgements.union([
+      .staleRefusalsHeeded, .appendsOfOlderTermsTaken, .compactionBeyondCommit, .olderSnapshotRestored, .matchingLogRebased,
+      .snapshotOfStrangersRestored, .rebasingDropsEntries,
+    ])
+    return rules.contains(where: guards.contains)
+  }
+}
+
+extension Run {
+  /// Why something has not happened at the cursor, or when it did.
+  ///
+  /// - Complexity: runs the core on copies of the cluster, for a bounded number of events.
+  public func whyNot(_ subject: WhyNot.Subject) -> WhyNot {
+    switch subject {
+    case .commit(let index, let content): CommitQuestion(cluster: cluster, index: index, content: content).answer()
+    case .elect(let node): ElectQuestion(cluster: cluster, id: node).answer()
+    case .fastTrack: FastTrackQuestion(cluster: cluster).answer()
+    case .read(let number): ReadQuestion(cluster: cluster, number: number).answer()
+    case .lag(let node): LagQuestion(cluster: cluster, id: node).answer()
+    }
+  }
+
+  /// The questions worth asking at the cursor, the most pressing first. Those about a node or a read refer to this node.
+  public func openQuestions(about node: NodeID) -> [WhyNot.Subject] {
+    let next: LogIndex = (cluster.leader.flatMap(cluster.node)?.knownCommit ?? cluster.commits.lastIndex) + 1
+    let isProposed: Bool =
+      cluster.nodes.contains { $0.lastLogIndex >= next || $0.slotEntries.contains { $0.index >= next } }
+      || cluster.network.messages.contains { $0.message.kind == .propose }
+    let isLagging: Bool = cluster.leader.map { $0 != node } == true && !Goal(subject: .lag(node)).isDecided(in: cluster)
+    let read: ReadRequest? = cluster.node(node)?.reads.first ?? cluster.nodes.flatMap(\.reads).min { $0.number < $1.number }
+    return [
+      isProposed ? .commit(index: next, content: nil) : nil, isLagging ? .lag(node) : nil, .elect(node), read.map { .read($0.number) },
+      settings.fastPath ? .fastTrack : nil,
+    ].compactMap { $0 }
+  }
+}

@@ -1,0 +1,76 @@
+import Raft
+import RaftSimulation
+
+/// Why a read has not been answered. It travels to the leader, waits for the leader's no-op and for a quorum, and then for the application.
+struct ReadQuestion: Question {
+  let cluster: Cluster
+  let number: Int
+
+  func investigate() -> Findings {
+    let goal: Goal = Goal(subject: .read(number))
+    let rule: Rule = cluster.settings.readsByLease ? .leaseReads : .r16
+    if let answer = cluster.readAnswers.last(where: { $0.request.number == number }) {
+      return Findings(goal: goal, status: .happened, summary: [.readAnswered(answer: answer)], rule: rule)
+    }
+    guard let read = cluster.pendingRead(number), let node = cluster.node(read.node) else {
+      return Findings(goal: goal, status: .impossible, summary: facts(.readLost(read: number), .noSuchRead(read: number)), rule: rule)
+    }
+    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: rule)
+    if let index = read.index {
+      findings.summary.append(.readAwaitsApply(read: number, node: node.id, index: index, applied: node.application.appliedIndex))
+      findings.search = goal.search(in: cluster) { steps(in: $0, to: node.id, [.append, .heartbeat, .snapshot]) }
+      let links: [Fault] =
+        cluster.actingLeader.map { cluster.faults(on: Link(from: $0, to: node.id), [.append, .snapshot, .heartbeat]) } ?? []
+      findings.add(pendingWrites(of: node.id) + claims(cluster.faults(of: node.id) + links), to: node.id)
+    } else if let item = cluster.network.messages.first(where: { $0.message.carries(read) }) {
+      findings.summary += claims(about: item)
+      findings.search = goal.search(in: cluster) { steps(in: $0, to: item.message.to, [.readIndex, .readIndexResponse]) }
+      if item.message.kind == .readIndex { addReturnPath(from: item.message.to, to: node.id, &findings) }
+    } else if let leader = cluster.holder(of: read) {
+      addQueued(read, at: leader, to: &findings)
+      addReturnPath(from: leader, to: node.id, &findings)
+    } else {
+      findings.summary += [.readDropped(read: number, retryTicks: cluster.settings.electionTicks)]
+      findings.summary += facts(
+        .notMember(node: node.id, viewer: node.id), cluster.leader == nil ? .noLeader : .knowsNoLeader(node: node.id))
+      findings.rule = .throughLeader
+      findings.search = goal.search(in: cluster)
+    }
+    return findings
+  }
+
+  func action(in state: Cluster) -> Input? {
+    guard let leader = state.leader, let node = state.pendingRead(number)?.node, state.progress(of: node, at: leader) == nil else {
+      return nil
+    }
+    return state.replica(of: leader)?.tracker.config.voters.isJoint == true ? .leaveJoint : .member(MemberChange(kind: .add, node: node))
+  }
+
+  private func addQueued(_ read: ReadRequest, at leader: NodeID, to findings: inout Findings) {
+    guard let round = cluster.round(confirming: read, at: leader) else {
+      let noop: LogIndex = cluster.replica(of: leader)?.leadership?.fast.noop ?? 0
+      findings.summary += facts(.readAwaitsNoop(read: number, leader: leader, noop: noop)) + deposal(of: leader)
+      findings.rule = .noop
+      findings.search = findings.goal.search(in: cluster) { CandidateSteps.replication(in: $0, at: leader) }
+      return addQuorum(.acknowledgements(index: noop), at: leader, to: &findings)
+    }
+    findings.summary += [.readAwaitsQuorum(read: number, leader: leader)] + deposal(of: leader)
+    findings.search = findings.goal.search(in: cluster) { state in
+      CandidateSteps(cluster: state, receiver: leader, direct: [.heartbeatResponse], answered: [.heartbeat]).steps { next in
+        guard let replica = next.replica(of: leader), let reads = replica.leadership?.readOnly else { return [] }
+        return [UInt64(reads.pending.count)] + replica.tracker.voterNodes.map(reads.acknowledged)
+      }
+    }
+    addQuorum(.confirmations(round: round), at: leader, to: &findings)
+  }
+
+  private func addReturnPath(from leader: NodeID, to node: NodeID, _ findings: inout Findings) {
+    findings.add(claims(cluster.faults(on: Link(from: leader, to: node), [.readIndexResponse])), to: node)
+  }
+
+  private func steps(in state: Cluster, to receiver: NodeID, _ kinds: [MessageKind]) -> [WhyNot.Step] {
+    CandidateSteps(cluster: state, receiver: receiver, direct: kinds).steps { next in
+      [next.node(receiver)?.application.appliedIndex ?? 0, UInt64(next.readAnswers.count)]
+    }
+  }
+}

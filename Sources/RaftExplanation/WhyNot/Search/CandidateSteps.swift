@@ -1,0 +1,128 @@
+import Raft
+import RaftSimulation
+
+/// Selects the steps that could bring a node closer to a goal: queued writes, messages to it, and messages whose replies go to it.
+struct CandidateSteps {
+  let cluster: Cluster
+  /// The leader or candidate that is counting.
+  let receiver: NodeID
+  /// The kinds that help by reaching the receiver.
+  let direct: [MessageKind]
+  /// The kinds that help through the reply that they trigger.
+  var answered: [MessageKind] = []
+  /// Whether a step includes all that follows from it. A pre-vote, for example, is only the start of an election.
+  var isFollowed: Bool = false
+
+  /// The steps in delivery order, without those that leave `effect` unchanged.
+  func steps(effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
+    if cluster.isTooBusyToSearch { return [] }
+    // The state after all earlier steps with the same peer: an append may only help once the one before it has arrived.
+    var later: [NodeID: Cluster] = [:]
+    return writeSteps(effect)
+      + cluster.network.messages.compactMap(step).compactMap { step in
+        let peer: NodeID = step.peer(of: receiver)
+        var state: Cluster = later[peer] ?? cluster
+        if later[peer] == nil { state.flushDisk(of: peer) }
+        let helpful: Cluster? = [cluster, state].first { start in
+          var next: Cluster = start
+          return next.complete(step) && effect(next) != effect(start)
+        }
+        state.complete(step)
+        later[peer] = state
+        return helpful.map { countingWrites(of: step, on: $0) }
+      }
+  }
+
+  /// The steps that move a leader's view of its followers, or its commit index, forward.
+  static func replication(in cluster: Cluster, at leader: NodeID) -> [WhyNot.Step] {
+    CandidateSteps(cluster: cluster, receiver: leader, direct: [.appendResponse], answered: [.append]).steps { state in
+      guard let replica = state.replica(of: leader), replica.role == .leader else { return [] }
+      return [replica.log.committed, replica.log.applied] + replica.tracker.voterNodes.map { replica.tracker.progress[$0]?.match ?? 0 }
+    }
+  }
+
+  private func countingWrites(of step: WhyNot.Step, on state: Cluster) -> WhyNot.Step {
+    guard state.settings.hasSlowDisks, step.answerTo != nil, let message = step.message,
+      step.kind?.asksForVote == true || !state.hasWaitingWrites(step.link.to)
+    else { return step }
+    var step: WhyNot.Step = step
+    step.receiverWriteCount = state.applying([.deliver(message)]).node(step.link.to)?.waitingWrites.count ?? 0
+    return step
+  }
+
+  /// One step for each prefix of a node's queued writes whose last write changes `effect`.
+  private func writeSteps(_ effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
+    cluster.nodes.filter(\.isWriting).flatMap { node -> [WhyNot.Step] in
+      let link: Link = Link(from: node.id, to: receiver)
+      if node.id != receiver, cluster.network.isCut(link) { return [] }
+      var before: [UInt64] = effect(cluster)
+      return (1...node.waitingWrites.count).compactMap { count in
+        let step: WhyNot.Step = WhyNot.Step(
+          link: link, answerTo: node.id == receiver ? nil : receiver, writeCount: count, write: count == 1 ? node.news(inWrite: 0) : nil)
+        var next: Cluster = cluster
+        guard next.complete(step) else { return nil }
+        defer { before = effect(next) }
+        return effect(next) == before ? nil : step
+      }
+    }
+  }
+
+  private func step(_ item: InFlightMessage) -> WhyNot.Step? {
+    let isDirect: Bool = item.message.to == receiver
+    guard cluster.network.passage(of: item) == .inFlight, (isDirect ? direct : answered).contains(item.message.kind) else { return nil }
+    if isFollowed || isDirect { return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, isFollowed: isFollowed) }
+    if cluster.network.isCut(Link(from: item.message.to, to: receiver)) { return nil }
+    return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, answerTo: receiver)
+  }
+
+  /// Every message and every disk's queue, each with all that follows from it, unless it cannot affect the destination.
+  static func followed(in cluster: Cluster, to destination: NodeID?) -> [WhyNot.Step] {
+    var sources: [NodeID] = destination.map { [$0] } ?? cluster.nodes.map(\.id)
+    while let next = cluster.nodes.map(\.id).first(where: { node in
+      !sources.contains(node) && sources.contains { cluster.maySend(on: Link(from: node, to: $0)) }
+    }) {
+      sources.append(next)
+    }
+    let writes: [WhyNot.Step] = cluster.nodes.filter { $0.isWriting && sources.contains($0.id) }.map { node in
+      WhyNot.Step(
+        link: Link(from: node.id, to: node.id), writeCount: node.waitingWrites.count, isFollowed: true,
+        write: node.waitingWrites.count == 1 ? node.news(inWrite: 0) : nil)
+    }
+    return writes
+      + cluster.network.messages.filter { cluster.network.passage(of: $0) == .inFlight && sources.contains($0.message.to) }.map {
+        WhyNot.Step(message: $0.number, kind: $0.message.kind, link: $0.link, isFollowed: true)
+      }
+  }
+}
+
+extension Cluster {
+  /// Whether the link is up and its two nodes have a reason to talk.
+  fileprivate func maySend(on link: Link) -> Bool {
+    !network.isCut(link)
+      && (node(link.from)?.mayKnow(link.to) == true || node(link.to)?.mayKnow(link.from) == true
+        || network.messages.contains { $0.link.joins(link.from, link.to) })
+  }
+}
+
+extension SimulatedNode {
+  /// Whether the other node is, or may become, a member for this one. A node that is down, or is a leaderless non-member, sends nothing.
+  fileprivate func mayKnow(_ other: NodeID) -> Bool {
+    guard let replica = raft?.replica, replica.leader != noNode || replica.tracker.progress[id] != nil else { return false }
+    return replica.tracker.progress[other] != nil || logEntries(from: replica.log.applied + 1).contains { $0.changesMembership(of: other) }
+  }
+}
+
+extension WhyNot.Step {
+  func peer(of receiver: NodeID) -> NodeID { link.to == receiver ? link.from : link.to }
+
+  /// Whether the step leads to a reply from the node to the receiver.
+  func speaks(for node: NodeID, to receiver: NodeID) -> Bool {
+    if isEverything { return false }
+    if message == nil { return link.from == node }
+    if isFollowed { return link.joins(node, receiver) }
+    return link.to == receiver ? link.from == node : answerTo == receiver && link.to == node
+  }
+
+  /// Whether both steps complete writes of the same node.
+  func isWrite(beside other: WhyNot.Step) -> Bool { writeCount > 0 && other.writeCount > 0 && link.from == other.link.from }
+}

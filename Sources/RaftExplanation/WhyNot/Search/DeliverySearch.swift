@@ -1,0 +1,163 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// Finds the minimal sets of deliveries and writes that reach a goal, by trying them on copies of the cluster.
+struct DeliverySearch {
+  /// The budget for candidate steps, in deliveries.
+  static let deliveryCountMax: Int = 6000
+  /// The budget for steps that include all that follows from them, in events.
+  static let followedEventCountMax: Int = 600
+  /// The same for pre-votes, each of which may lead to a whole election.
+  static let ballotEventCountMax: Int = 1500
+  /// How many deliveries and writes may follow from one step.
+  static let followerCountMax: Int = 2000
+  /// With more messages and writes than this, nothing is tried: every trial copies them all, and the user is waiting.
+  static let waitingCountMax: Int = 400
+
+  let start: Cluster
+  let steps: [WhyNot.Step]
+  let goal: Goal
+  let isBroad: Bool
+  var isComplete: Bool = true
+  var isDeliveryFutile: Bool = false
+
+  /// The smallest sets first. A few messages that are enough by themselves explain the most. Failing that, each message is tried with
+  /// all that follows from it: first one, then all of them, then several.
+  mutating func run() -> [[WhyNot.Step]] {
+    isComplete = !start.isTooBusyToSearch
+    guard isComplete else { return [] }
+    let budget: Int = steps.first?.isFollowed == true ? Self.ballotEventCountMax : Self.deliveryCountMax
+    var plain: MinimalSets = MinimalSets(from: start, steps: steps, costMax: budget, goal: goal.isReached)
+    let found: [[WhyNot.Step]] = steps.isEmpty ? [] : plain.find(sizes: 1...steps.count)
+    isComplete = !plain.hasGivenUp
+    if !found.isEmpty || !isBroad { return found }
+    let all: [WhyNot.Step] = CandidateSteps.followed(in: start, to: destination)
+    var followed: MinimalSets = MinimalSets(from: start, steps: all, costMax: Self.followedEventCountMax, goal: goal.isReached)
+    let single: [[WhyNot.Step]] = followed.find(sizes: 1...1)
+    let direct: [[WhyNot.Step]] = single.filter { $0.allSatisfy(isDirect) }
+    if !single.isEmpty { return direct.isEmpty ? single : direct }
+    var end: Cluster = start
+    let comesToRest: Bool = end.deliverEverything()
+    if comesToRest && goal.isReached(in: end) { return [[WhyNot.Step(link: Link(from: noNode, to: noNode), isEverything: true)]] }
+    isDeliveryFutile = comesToRest
+    let several: [[WhyNot.Step]] = all.count > 1 ? followed.find(sizes: 2...all.count) : []
+    isComplete = isComplete && comesToRest && !followed.hasGivenUp
+    return several
+  }
+
+  /// The node at which the goal is reached, if there is just one. Messages that cannot affect it need not be tried.
+  private var destination: NodeID? {
+    switch goal.subject {
+    case .elect(let node): node
+    case .read(let number): start.pendingRead(number)?.node
+    case .commit, .fastTrack, .lag: nil
+    }
+  }
+
+  /// Whether a step is about the goal itself, rather than helping by a side effect.
+  private func isDirect(_ step: WhyNot.Step) -> Bool {
+    guard let kind = step.kind else { return true }
+    return switch goal.subject {
+    case .lag(let node): MessageKind.replication.contains(kind) && (step.link.from == node || step.link.to == node)
+    case .commit, .fastTrack: ![.heartbeat, .heartbeatResponse, .readIndex, .readIndexResponse].contains(kind)
+    case .elect(let node): !MessageKind.replication.contains(kind) || step.link.from == node || step.link.to == node
+    case .read: true
+    }
+  }
+}
+
+/// Something that steps can be applied to: a cluster, or a run that records them.
+protocol StepTaker {
+  var state: Cluster { get }
+  mutating func take(_ input: Input)
+}
+
+extension StepTaker {
+  /// Applies a step, including the reply if the step asks for it.
+  ///
+  /// - Returns: false if the step is not possible.
+  @discardableResult
+  mutating func complete(_ step: WhyNot.Step) -> Bool {
+    if step.isEverything { return state.nextStepInput != .tick(nil) && deliverEverything() }
+    let first: Int = state.eventCount + 1
+    let replier: NodeID = step.message == nil ? step.link.from : step.link.to
+    if let message = step.message {
+      guard state.network.message(message) != nil else { return false }
+      deliver(message, to: replier)
+    } else {
+      guard state.canWrite(replier) else { return false }
+      for _ in 0..<step.writeCount where state.canWrite(replier) { take(.persist(replier)) }
+    }
+    func triggered(in state: Cluster) -> [InFlightMessage] {
+      state.network.messages.filter { $0.sentByEvent >= first && state.network.status(of: $0) == .inFlight }
+    }
+    for _ in 0..<(step.isFollowed ? DeliverySearch.followerCountMax : 0) {
+      guard let next = triggered(in: state).first else { break }
+      deliver(next.number, to: next.message.to)
+    }
+    guard let receiver = step.answerTo else { return true }
+    for reply in triggered(in: state) where reply.link == Link(from: replier, to: receiver) { deliver(reply.number, to: receiver) }
+    return true
+  }
+
+  /// Completes writes and delivers messages until only a tick could change anything.
+  ///
+  /// - Returns: false if the nodes keep each other busy.
+  @discardableResult
+  mutating func deliverEverything() -> Bool {
+    for _ in 0..<DeliverySearch.followerCountMax {
+      let next: Input = state.nextStepInput
+      if next == .tick(nil) { return true }
+      take(next)
+    }
+    return false
+  }
+
+  /// Delivers a message and completes the writes that it causes. If earlier writes are queued, those are separate steps, except before a
+  /// vote: no earlier write can decide an election by itself.
+  private mutating func deliver(_ message: MessageNumber, to node: NodeID) {
+    let wasBusy: Bool = state.network.message(message)?.message.kind.asksForVote != true && state.hasWaitingWrites(node)
+    take(.deliver(message))
+    if !wasBusy { flushDisk(of: node) }
+  }
+
+  mutating func flushDisk(of node: NodeID) {
+    while state.canWrite(node) { take(.persist(node)) }
+  }
+}
+
+extension Cluster: StepTaker {
+  var state: Cluster { self }
+  var isTooBusyToSearch: Bool { waitingCount > DeliverySearch.waitingCountMax }
+
+  mutating func take(_ input: Input) { apply(input) }
+}
+
+/// Records the inputs that it applies to a cluster.
+struct Script: StepTaker {
+  private(set) var state: Cluster
+  private(set) var inputs: [Input] = []
+
+  init(_ cluster: Cluster) { state = cluster }
+
+  mutating func take(_ input: Input) {
+    state.apply(input)
+    inputs.append(input)
+  }
+}
+
+extension Run: StepTaker {
+  var state: Cluster { cluster }
+
+  mutating func take(_ input: Input) { act(input) }
+
+  /// Applies a way. Each delivery and each write becomes an event.
+  public mutating func carryOut(_ way: WhyNot.Way) {
+    for step in way.steps { complete(step) }
+  }
+
+  /// Applies one step of a way. Returns false if it is not possible.
+  @discardableResult
+  public mutating func carryOut(_ step: WhyNot.Step) -> Bool { complete(step) }
+}

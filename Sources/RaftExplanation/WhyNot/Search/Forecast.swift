@@ -1,0 +1,111 @@
+import Raft
+import RaftSimulation
+
+/// What the core does if the deliverable messages arrive in order and no clock ticks. Held messages stay where they are.
+struct Forecast {
+  private(set) var end: Cluster
+  private(set) var facts: [Fact] = []
+  /// For each voter that gets counted, the delivery or write available now that sets off the chain leading to its reply.
+  private(set) var origins: [NodeID: Input] = [:]
+  /// False if the cluster was too busy to come to rest.
+  private(set) var isComplete: Bool = false
+
+  /// - Parameter first: a message that overtakes all others.
+  init(_ start: Cluster, first: MessageNumber? = nil, counting quorum: Quorum? = nil, at receiver: NodeID = noNode) {
+    end = start
+    if start.isTooBusyToSearch { return }
+
+    var waiting: [NodeID] = start.nodes.map(\.id).filter { quorum?.hasCounted($0, at: receiver, in: start) == false }
+    var originOfEvent: [Int: Input] = [:]
+    for count in 0..<DeliverySearch.followerCountMax {
+      let input: Input = count == 0 ? first.map(Input.deliver) ?? end.nextStepInput : end.nextStepInput
+      isComplete = input == .tick(nil)
+      if isComplete { return }
+      // Writes always go first, so a write that follows a delivery was caused by it.
+      var origin: Input = input
+      if case .deliver(let number) = input {
+        origin = end.network.message(number).flatMap { originOfEvent[$0.sentByEvent] } ?? input
+      } else if let previous = originOfEvent[end.eventCount], case .deliver = previous {
+        origin = previous
+      }
+      facts += end.apply(input).facts
+      originOfEvent[end.eventCount] = origin
+      for voter in waiting where quorum?.hasCounted(voter, at: receiver, in: end) == true { origins[voter] = origin }
+      waiting.removeAll { origins[$0] != nil }
+    }
+  }
+
+  func verdicts(of node: NodeID) -> [Verdict] {
+    facts.compactMap { if case .decision(node, let decision) = $0 { Verdict(decision) } else { nil } }
+  }
+
+  func winner(among candidates: [NodeID]) -> NodeID? {
+    for case .decision(let node, .roleChanged(.leader, _, _)) in facts where candidates.contains(node) { return node }
+    return nil
+  }
+
+  /// Whether the entry commits at its index when clocks run afterwards. Nil if the index stays undecided.
+  func commits(_ entry: Entry) -> Bool? {
+    var state: Cluster = end
+    guard isComplete, state.advance(idleTicksMax: 0, until: { $0.commits[entry.index] != nil }) != nil else { return nil }
+    return state.commits[entry.index]?.entry.data == entry.data
+  }
+}
+
+/// A trial proposal that shows whether the fast track works.
+struct FastProbe {
+  let proposer: NodeID
+  let forecast: Forecast
+  let commitsFast: Bool
+  /// The voters whose vote for the trial value reaches the leader, and the leader itself.
+  let voters: [NodeID]
+
+  /// A trial from each live node, ending with the first that commits on the fast track.
+  static func all(in cluster: Cluster, leader: NodeID) -> [FastProbe] {
+    var probes: [FastProbe] = []
+    for node in cluster.nodes where node.isAlive && node.id != leader && probes.last?.commitsFast != true {
+      probes.append(FastProbe(at: node.id, in: cluster, leader: leader))
+    }
+    return probes.last?.commitsFast == true ? probes : probes + [FastProbe(at: leader, in: cluster, leader: leader)]
+  }
+
+  static func best(of probes: [FastProbe]) -> FastProbe? { probes.max { $0.voters.count < $1.voters.count } }
+
+  var input: Input { .propose(node: proposer, value: Self.value) }
+
+  private static let value: String = "probe"
+
+  private init(at proposer: NodeID, in cluster: Cluster, leader: NodeID) {
+    self.proposer = proposer
+    forecast = Forecast(cluster.applying([.propose(node: proposer, value: Self.value)]))
+    commitsFast = forecast.end.commits.records.contains {
+      $0.event > cluster.eventCount && $0.value == .text(Self.value) && $0.track == .fast
+    }
+    var voters: Set<NodeID> = cluster.node(leader)?.isDiskStalled == true ? [] : [leader]
+    for case .delivered(let item) in forecast.facts where item.message.kind == .fastVote && item.message.to == leader {
+      if !item.message.reject && item.message.entries.map(EntryValue.init).contains(.text(Self.value)) { voters.insert(item.sender) }
+    }
+    self.voters = voters.filter { cluster.isVoter($0, at: leader) }.sorted()
+  }
+}
+
+extension Cluster {
+  /// One timeout ends a silent leader's term, votes may split, and a leader that checks its quorum takes up to two more to step down.
+  private static let electionTimeoutsMax: Int = 6
+
+  /// Ticks all clocks, delivering everything between two ticks, until the condition holds.
+  ///
+  /// - Parameter idleTicksMax: how long to continue once the cluster has settled or has no quorum.
+  /// - Returns: the number of ticks, or nil if the condition was not met.
+  mutating func advance(idleTicksMax: Int, until condition: (Cluster) -> Bool) -> Int? {
+    var idleTicks: Int = 0
+    for tick in 0...Self.electionTimeoutsMax * settings.electionTicks {
+      if tick > 0 { apply(.tick(nil)) }
+      guard deliverEverything() else { return nil }
+      if condition(self) { return tick }
+      idleTicks = isSettled || !isQuorumAlive ? idleTicks + 1 : 0
+      if idleTicks > idleTicksMax { return nil }
+    }
+    return nil
+  }
+}

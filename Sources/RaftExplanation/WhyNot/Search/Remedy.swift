@@ -1,0 +1,67 @@
+import Raft
+import RaftSimulation
+
+/// What gets a stuck cluster moving again: faults to remove, then commands to give.
+struct Remedy: Hashable, Sendable {
+  var faults: [Fault]
+  /// Each is applied once the cluster has settled.
+  var actions: [Input]
+  var outcome: Outcome
+
+  private static let actionCountMax: Int = 10
+  /// How many events are spent on dropping faults whose removal turns out to be unnecessary.
+  private static let shrinkEventCountMax: Int = 2500
+
+  /// Tries the suspected faults first, then all faults, and drops those that make no difference.
+  ///
+  /// - Parameters:
+  ///   - isStrict: whether only the expected value counts, and not another one at the same index.
+  ///   - action: the next command for a cluster that has settled without reaching the goal.
+  static func find(in cluster: Cluster, goal: Goal, suspects: [Fault], isStrict: Bool, action: (Cluster) -> Input?) -> Remedy? {
+    let all: [Fault] = cluster.faults
+    // Defusing an armed crash restarts the node, which loses its reads and its leadership.
+    let harmless: [Fault] = all.filter { if case .armedCrash = $0 { false } else { true } }
+    var tried: [[Fault]] = []
+    var cost: Int = 0
+    func attempt(_ faults: [Fault]) -> Remedy? {
+      if tried.contains(faults) { return nil }
+      tried.append(faults)
+      let remedy: Remedy? = run(faults, on: cluster, goal: goal, cost: &cost) { state, done in
+        // Only proposals are worth repeating.
+        guard let next = action(state) else { return nil }
+        if case .propose = next { return state.isSettled ? next : nil }
+        return done.last == next ? nil : next
+      }
+      return isStrict && remedy?.outcome.replaced != nil ? nil : remedy
+    }
+    guard var best = attempt(harmless.filter(suspects.contains)) ?? attempt(harmless) ?? attempt(all) else { return nil }
+    cost = 0
+    for fault in best.faults.reversed() where cost < shrinkEventCountMax {
+      if let smaller = attempt(best.faults.filter { $0 != fault }), smaller.actions.count <= best.actions.count,
+        smaller.outcome.replaced == nil || best.outcome.replaced != nil
+      {
+        best = smaller
+      }
+    }
+    return best.faults.isEmpty && best.actions.isEmpty ? nil : best
+  }
+
+  /// What really comes of following this remedy.
+  func replayed(on cluster: Cluster, goal: Goal) -> Remedy? {
+    var cost: Int = 0
+    return Self.run(faults, on: cluster, goal: goal, cost: &cost) { _, done in actions.dropFirst(done.count).first }
+  }
+
+  private static func run(_ faults: [Fault], on start: Cluster, goal: Goal, cost: inout Int, next: (Cluster, [Input]) -> Input?) -> Remedy?
+  {
+    var state: Cluster = start.applying(faults.flatMap(\.fix))
+    var actions: [Input] = []
+    defer { cost += state.eventCount - start.eventCount }
+    while state.advance(idleTicksMax: start.settings.heartbeatTicks + 1, until: goal.isDecided) == nil {
+      guard actions.count < actionCountMax, state.isQuorumAlive, let action = next(state, actions) else { return nil }
+      state.apply(action)
+      actions.append(action)
+    }
+    return goal.outcome(from: start, to: state).map { Remedy(faults: faults, actions: actions, outcome: $0) }
+  }
+}

@@ -1,0 +1,67 @@
+import Raft
+import RaftSimulation
+
+/// What was found by trying things on copies of the cluster.
+struct SearchResult {
+  var opening: [Input] = []
+  var ways: [WhyNot.Way] = []
+  var wait: WhyNot.Wait?
+  var remedy: Remedy?
+  var isComplete: Bool = true
+  /// Whether delivering everything in order was tried, and failed.
+  var isDeliveryFutile: Bool = false
+
+  /// How harmful the least harmful way is.
+  var severity: Int { ways.map(\.result.severity).min() ?? 0 }
+
+  /// Whether neither deliveries nor time reach the goal.
+  var isStuck: Bool { ways.isEmpty && wait?.isEnough != true }
+
+  func claims(about goal: Goal) -> [Claim] {
+    if !ways.isEmpty { return ways.map { .enough(goal: goal, opening: opening, way: $0) } }
+    return [
+      isDeliveryFutile ? .notEnough(goal: goal, opening: opening) : nil, wait.map { .wait(goal: goal, wait: $0) },
+      remedy.map { .remedy(goal: goal, remedy: $0) },
+    ].compactMap { $0 }
+  }
+}
+
+extension Goal {
+  /// Finds the minimal sets of steps that reach the goal after an opening.
+  ///
+  /// - Parameters:
+  ///   - isBroad: whether to try everything else in flight if the candidate steps are not enough.
+  ///   - candidates: the steps that could reach the goal directly, given the state after the opening.
+  func ways(in cluster: Cluster, after opening: [Input] = [], isBroad: Bool = true, candidates: (Cluster) -> [WhyNot.Step] = { _ in [] })
+    -> SearchResult
+  {
+    let start: Cluster = cluster.applying(opening)
+    var search: DeliverySearch = DeliverySearch(start: start, steps: candidates(start), goal: self, isBroad: isBroad)
+    let sets: [[WhyNot.Step]] = isReached(in: start) ? [[]] : search.run()
+    let ways: [WhyNot.Way] = sets.compactMap { steps in
+      var end: Cluster = start
+      var steps: [WhyNot.Step] = steps
+      for position in steps.indices {
+        end.complete(steps[position])
+        steps[position].isSent = steps[position].message ?? 0 <= cluster.network.sentCount
+      }
+      return outcome(from: cluster, to: end).map { WhyNot.Way(steps: steps, result: $0) }
+    }
+    return SearchResult(opening: opening, ways: ways, isComplete: search.isComplete, isDeliveryFutile: search.isDeliveryFutile)
+  }
+
+  /// The same, followed by what time does if there is no way.
+  func search(in cluster: Cluster, candidates: (Cluster) -> [WhyNot.Step] = { _ in [] }) -> SearchResult {
+    var result: SearchResult = ways(in: cluster, candidates: candidates)
+    if result.ways.isEmpty { result.wait = wait(in: cluster) }
+    return result
+  }
+
+  func wait(in cluster: Cluster) -> WhyNot.Wait? {
+    var end: Cluster = cluster
+    guard !cluster.isTooBusyToSearch, let ticks = end.advance(idleTicksMax: 2 * cluster.settings.electionTicks, until: isDecided) else {
+      return nil
+    }
+    return outcome(from: cluster, to: end).map { WhyNot.Wait(ticks: ticks, result: $0, hasSlowDisks: cluster.settings.hasSlowDisks) }
+  }
+}
