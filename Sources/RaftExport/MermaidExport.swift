@@ -56,7 +56,7 @@ public enum MermaidExport {
   private static func isNoteworthy(_ line: EventLine) -> Bool {
     switch line.kind {
     case .decision, .fastCommit, .classicCommit, .recovery, .violation, .membership, .read: true
-    case .election: line.text.hasPrefix("BECOMES") || line.text.hasPrefix("campaigns")
+    case .election: line.text.hasPrefix("becomes the leader") || line.text.hasPrefix("campaigns")
     case .fault, .heal: line.node == nil && !line.text.hasPrefix("Msg")
     default: line.part == 0 && line.text.hasPrefix("is asked")
     }

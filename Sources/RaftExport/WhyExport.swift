@@ -4,13 +4,16 @@ import RaftSession
 import RaftSimulation
 import TextFormats
 
-/// Reasons as JSON, one object on a line: for tests, handouts and other programs.
+/// Exports explanations as JSON Lines.
 ///
-/// A line of an event has `event`, `part`, `node`, `headline`, `paragraph`, `arithmetic`, `causes` (each with `event`, `text`, `message`), `rule` and
-/// `citation`. What is missing has `hasHappened`, `headline`, `needs` (each with `what`, `nodes`, `needed`, `text`), `obstacles`, `opening`, `ways` (each
-/// with `steps` and `outcome`), `isComplete`, `rule` and `citation`. What does not apply is null.
+/// An event line has `event`, `part`, `node`, `headline`, `paragraph`, `arithmetic`, `causes` (each with `event`, `text` and `message`),
+/// `rule` and `citation`.
+///
+/// An answer to "why not" has `hasHappened`, `headline`, `needs` (each with `what`, `nodes`, `needed` and `text`), `obstacles`, `opening`,
+/// `ways` (each with `steps` and `outcome`), `isComplete`, `ticks`, `claims`, `rule` and `citation`. A claim has `kind`, `text` and fields
+/// that depend on its kind. Fields that do not apply are null.
 public enum WhyExport {
-  /// The answer, with a line feed behind each object.
+  /// One object per line.
   public static func json(of answer: WhyAnswer) -> String {
     switch answer {
     case .reasons(let whys): whys.map { json(of: $0) + "\n" }.joined()

@@ -97,12 +97,12 @@ import Testing
 
   @Test("A leader in a joint configuration steps down by halves") func quorumLost() throws {
     let run = try run("nodes=3 classic checkquorum", joint + "\ncut 1-5 1-6\nplay 200")
-    let line = try #require(texts(run).first { $0.contains("steps down") })
-    #expect(line == "hears from 2 of 4 in the incoming half (3 needed), 3 of 3 in the outgoing half (2 needed) and steps down")
+    let line = try #require(texts(run).first { $0.hasPrefix("loses its quorum") })
+    #expect(line == "loses its quorum: it has heard from 2 of the 4 new voters (3 needed), 3 of the 3 old voters (2 needed)")
     let event = try #require((1...run.cursor).first { event in run.lines(of: event).contains { $0.text == line } })
     let part = try #require(run.lines(of: event).firstIndex { $0.text == line })
     let why = try #require(run.explainWhy(event: event, part: part))
-    #expect(why.arithmetic == ["2 < 3 (incoming half)", "3 ≥ 2 (outgoing half)"])
+    #expect(why.arithmetic == ["2 < 3 (new voters)", "3 ≥ 2 (old voters)"])
   }
 
   @Test("A candidate in a joint configuration counts each half, and is elected by both only") func jointElection() throws {
@@ -111,11 +111,10 @@ import Testing
     let text = try #require(texts(run).last { $0.hasPrefix("counts S6's") })
     #expect(
       text
-        == "counts S6's vote: in the incoming half 3 for, 0 against, 3 needed; in the outgoing half 0 for, 0 against, 2 needed; "
-        + "both halves have to agree")
+        == "counts S6's vote: new voters: 3 for, 0 against, 3 needed; old voters: 0 for, 0 against, 2 needed; it needs a majority of both")
     let why = try #require(run.explainWhy(event: run.cursor, part: 1))
-    #expect(why.paragraph.contains("It waits for 2 more grants in the outgoing half."))
-    #expect(why.arithmetic == ["3 ≥ 3 (incoming half)", "0 < 2 (outgoing half)"])
+    #expect(why.paragraph.contains("It needs 2 more votes from the old voters."))
+    #expect(why.arithmetic == ["3 ≥ 3 (new voters)", "0 < 2 (old voters)"])
     #expect(run.cluster.node(4)?.raft?.basicStatus.softState.role == .candidate)
   }
 
@@ -126,9 +125,9 @@ import Testing
 
   @Test("A commit in a joint configuration names both quorums") func jointCommit() throws {
     let run = try run("nodes=3 classic", joint + "\npropose 1 x\nsettle")
-    let text = try #require(texts(run).last { $0.hasPrefix("COMMITS") && $0.contains("= x") })
-    #expect(text.contains("of the incoming half 3 of 4 matched, quorum is ⌊4/2⌋+1 = 3"), "\(text)")
-    #expect(text.contains("of the outgoing half ") && text.contains("of 3 matched, quorum is ⌊3/2⌋+1 = 2"), "\(text)")
+    let text = try #require(texts(run).last { $0.hasPrefix("commits ‘x’") })
+    #expect(text.contains("3 of 4 new voters have it (3 needed)"), "\(text)")
+    #expect(text.contains("of 3 old voters have it (2 needed)"), "\(text)")
   }
 
   // MARK: - Elections that are lost, and conflicts
@@ -152,7 +151,7 @@ import Testing
     let event = run.cursor
     let part = try #require(run.lines(of: event).firstIndex { $0.text.hasPrefix("counts S3's refusal") })
     let why = try #require(run.explainWhy(event: event, part: part))
-    #expect(why.paragraph.hasSuffix("The refusals leave no quorum for it: this election is lost."), "\(why.paragraph)")
+    #expect(why.paragraph.hasSuffix("Too many voters have refused, so the election is lost."), "\(why.paragraph)")
     #expect(run.cluster.node(4)?.raft?.basicStatus.softState.role == .follower)
   }
 
@@ -172,14 +171,14 @@ import Testing
       heal
       settle
       """)
-    let text = try #require(texts(run).last { $0.hasPrefix("cuts ") })
-    #expect(text == "cuts its uncommitted 2 ‘lost1’, 3 ‘lost2’ (term 1): S2, which leads, has other entries there")
+    let text = try #require(texts(run).last { $0.hasPrefix("discards ") })
+    #expect(text == "discards ‘lost1’ and ‘lost2’ at indexes 2–3 (uncommitted, term 1): S2, the leader, has different entries there")
     #expect(run.cluster.violations.isEmpty)
   }
 
   @Test("Nothing is cut where logs only grow") func noConflict() throws {
     let run = try run("nodes=3 classic", "campaign 1\nsettle\npropose 1 x\npropose 2 y\nsettle")
-    #expect(!texts(run).contains { $0.hasPrefix("cuts ") })
+    #expect(!texts(run).contains { $0.hasPrefix("discards ") })
   }
 
   @Test("On the fast track an entry that a new leader only stamps anew is not cut") func restamped() throws {
@@ -197,7 +196,7 @@ import Testing
       restart 1
       settle
       """)
-    #expect(!texts(run).contains { $0.hasPrefix("cuts ") })
+    #expect(!texts(run).contains { $0.hasPrefix("discards ") })
     #expect(run.cluster.commits[2]?.tag == "x")
   }
 

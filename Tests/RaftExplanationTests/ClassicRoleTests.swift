@@ -11,19 +11,19 @@ import Testing
 
   @Test("A deposed leader is told by what deposed it, with both terms") func deposed() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 1>2 1>3\ncampaign 2\nsettle")
-    let line = try story.line { $0.hasPrefix("leads no more") }
-    #expect(line.text == "leads no more, after term 1: it has heard of term 2" && line.node == 1 && line.rule == .terms)
+    let line = try story.line { $0.hasPrefix("steps down") }
+    #expect(line.text == "steps down as leader of term 1: it has seen term 2" && line.node == 1 && line.rule == .terms)
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.hasPrefix("S1 was the leader of term 1 and got a message of term 2.") && why.arithmetic == ["2 > 1"])
+    #expect(why.paragraph.hasPrefix("S1 was the leader of term 1 and received a message from term 2.") && why.arithmetic == ["2 > 1"])
   }
 
   @Test("A candidate that is refused loses, one that hears of a leader gives up") func lost() throws {
     let behind = "campaign 1\nsettle\nisolate 3\npropose 1 x\nsettle\nheal\ncampaign 3\ndeliver all MsgVote\ndeliver all MsgVoteResp"
     let loser = try Story("nodes=3 classic", behind)
-    #expect(try loser.line { $0.contains("counts S2's refusal") }.text.hasSuffix("; it cannot win any more"))
-    #expect(try loser.line { $0.hasPrefix("loses the election") }.text == "loses the election of term 2")
+    #expect(try loser.line { $0.contains("counts S2's refusal") }.text.hasSuffix("; it can no longer win"))
+    #expect(try loser.line { $0.hasPrefix("loses the election") }.text == "loses the election for term 2")
     let other = try Story("nodes=3 classic", "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 3>1 MsgVoteResp\ndeliver 1>2 MsgApp")
-    #expect(try other.line { $0.hasPrefix("gives up") }.text == "gives up its election of term 1: S1 leads term 1")
+    #expect(try other.line { $0.hasPrefix("gives up") }.text == "gives up its campaign for term 1: S1 is the leader of term 1")
   }
 
   @Test("What a node lacks that has started no election is told behind its campaign, and of one that could not win why") func notYetStood()
@@ -44,25 +44,25 @@ import Testing
     let story = try Story(
       "nodes=3 classic prevote",
       "campaign 1\nsettle\nisolate 3\npropose 1 x\nsettle\nheal\ncampaign 3\ndeliver all MsgPreVote\ndeliver all MsgPreVoteResp")
-    #expect(try story.line { $0.hasPrefix("starts no") }.text == "starts no election: a quorum would not vote for it")
+    #expect(try story.line { $0.hasPrefix("loses the pre-vote") }.text == "loses the pre-vote and does not start an election")
     #expect(story.run.cluster.node(3)?.raft?.replica.term == 1)
   }
 
   @Test("Whose lease keeps a node from answering is said: its leader's, or its own") func leases() throws {
     let story = try Story("nodes=3 classic checkquorum", "campaign 1\nsettle\ncampaign 2\ndeliver all MsgVote")
-    let own = try story.line { $0.contains("itself, and its lease") }
+    let own = try story.line { $0.contains("as long as it leads") }
     let leaders = try story.line { $0.contains("whose lease") }
     #expect(
       own.node == 1
-        && own.text.hasPrefix("does not answer S2, which asks for term 2: it leads term 1 itself, and its lease runs as long as it does"))
-    #expect(leaders.node == 3 && leaders.text.contains("it follows S1, whose lease runs for ") && leaders.rule == .leaderLease)
+        && own.text.hasPrefix("ignores S2's request for term 2: it is the leader of term 1"))
+    #expect(leaders.node == 3 && leaders.text.contains("it follows S1, whose lease lasts ") && leaders.rule == .leaderLease)
     // Nothing was answered, as the line says.
     #expect(!story.run.cluster.network.messages.contains { $0.message.kind == .voteResponse })
   }
 
   @Test("A learner is called a learner") func learner() throws {
     let story = try Story("nodes=3 classic learners=1", "campaign 1\nsettle\ncrash 4\nrestart 4")
-    #expect(try story.line { $0.contains("knows no leader") }.text == "is a learner in term 1 and knows no leader")
+    #expect(try story.line { $0.contains("no known leader") }.text == "is a learner in term 1 with no known leader")
     #expect(story.run.whyNot(.elect(4)).headline == "S4 is not the leader. It is a learner, and only voters can be elected.")
   }
 
@@ -70,8 +70,8 @@ import Testing
 
   @Test("A tie that nobody can win is said when the last vote is given, before any refusal has arrived") func tie() throws {
     let story = try Story("nodes=4 classic", "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 2>4 MsgVote")
-    let line = try story.line { $0.hasPrefix("nobody can win") }
-    #expect(line.text == "nobody can win term 1 any more: S1 has 2 votes, S2 has 2 votes; 3 are needed" && line.event == story.run.cursor)
+    let line = try story.line { $0.hasPrefix("no candidate can win") }
+    #expect(line.text == "no candidate can win term 1: S1 has 2 votes, S2 has 2 votes; 3 are needed" && line.event == story.run.cursor)
     let answer = story.run.whyNot(.elect(1))
     #expect(
       answer.headline
@@ -91,12 +91,12 @@ import Testing
       ? "campaign 1\ncampaign 2\ncampaign 3"
       : "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 1>4 MsgVote\ndeliver 2>5 MsgVote\ndeliver 2>6 MsgVote"
     let story = try Story("nodes=\(nodes) classic", lines)
-    #expect(try story.line { $0.hasPrefix("nobody can win") }.text.contains("S1 has \(votes), S2 has \(votes)"))
+    #expect(try story.line { $0.hasPrefix("no candidate can win") }.text.contains("S1 has \(votes), S2 has \(votes)"))
   }
 
   @Test("As long as one vote is left that decides, nothing is said of a tie") func noTie() throws {
     let story = try Story("nodes=5 classic", "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 2>4 MsgVote")
-    #expect(!story.texts.contains { $0.hasPrefix("nobody can win") })
+    #expect(!story.texts.contains { $0.hasPrefix("no candidate can win") })
   }
 
   // MARK: - Members without a leader

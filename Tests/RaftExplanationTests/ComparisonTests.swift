@@ -15,11 +15,11 @@ import Testing
     let run = try run("propose 2 a", "deliver 2>3 MsgFastProp")
     let comparison = run.compare(run.cursor - 1, run.cursor)
     let first = try #require(comparison.differences.first)
-    #expect(first.text == "S3 slot 2: nothing against (a1)")
+    #expect(first.text == "S3 slot 2: nothing vs. (a1)")
     #expect(comparison.parting == nil)
-    #expect(comparison.headline.hasPrefix("event \(run.cursor - 1) of main against event \(run.cursor) of main: S3 slot 2: nothing"))
+    #expect(comparison.headline.hasPrefix("event \(run.cursor - 1) of main vs. event \(run.cursor) of main: S3 slot 2: nothing"))
     #expect(run.compare(5, 5).differences.isEmpty)
-    #expect(run.compare(5, 5).headline == "event 5 of main and event 5 of main are the same in every respect")
+    #expect(run.compare(5, 5).headline == "event 5 of main and event 5 of main are identical")
   }
 
   @Test("Two branches part at the first event after which their states differ, and it says what each did") func branches() throws {
@@ -34,12 +34,12 @@ import Testing
     let parting = try #require(comparison.parting)
     #expect(parting.event == fork + 1)
     #expect(parting.one == "crash 3" && parting.other?.hasPrefix("deliver ") == true)
-    #expect(parting.differences.first?.text == "S3 process: down against up")
+    #expect(parting.differences.first?.text == "S3 process: down vs. up")
     #expect(comparison.one.branchName == "branch 1" && comparison.other.branchName == "main")
     #expect(run.compare(branch: 9) == nil)
   }
 
-  @Test("Branches are compared at the same event: the one where a person is, or the last that both have") func sameMoment() throws {
+  @Test("Branches are compared at the same event: the one where a person is, or the last one they both have") func sameMoment() throws {
     var run = try run("propose 2 a", "settle")
     let (end, fork) = (run.eventCount, run.eventCount - 9)
     run.seek(to: fork)
@@ -54,7 +54,7 @@ import Testing
     #expect(try moment(at: fork + 2) == [fork + 2, fork + 2])
     #expect(run.compare(branch: 0)?.momentText == "both at event \(fork + 2), where you are")
     #expect(try moment(at: fork) == [fork + 5, fork + 5], "there they are still one")
-    #expect(run.compare(branch: 0)?.momentText == "both at event \(fork + 5), the last that both have")
+    #expect(run.compare(branch: 0)?.momentText == "both at event \(fork + 5), the last one they both have")
     run.checkout(0)
     #expect(run.cursor == end && run.compare(branch: 1)?.one.event == fork + 5)
     #expect(run.compare(1, 2).momentText == nil)

@@ -22,37 +22,54 @@ import Testing
     // Answers that a candidate does not count.
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle",
-      said: ["does not need the answer: a quorum has said already that it would vote for S1"], unsaid: ["election is over, and"]),
+      said: ["ignores the reply: it has already won the pre-vote"], unsaid: ["election is over, and"]),
     Case(
       cluster: "nodes=5 fast message=0",
       lines: "campaign 1; settle; propose 2 a; propose 2 b; deliver all MsgFastProp 2; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; "
         + "deliver 5>2 MsgVote; deliver all MsgVoteResp; deliver all MsgVoteResp",
-      said: ["gets part 1 of 2 of S2's answer; the vote counts once all parts are there"], unsaid: ["election is over"]),
+      said: ["has part 1 of 2 of S2's reply; the vote counts once all parts have arrived"], unsaid: ["election is over"]),
     // A snapshot that has arrived, and whose sender cannot hear of it.
     Case(
       lines: snapshot,
       said: [
-        "cannot hear how its snapshot to S3 has ended", "The snapshot stands for all of them up to 2",
-        "S3 lacks what S1 has cut from its log, so S1 sends a snapshot",
-      ], unsaid: ["did not reach", "so it sends"]),
+        "gets no confirmation of its snapshot from S3", "The snapshot covers all of them up to index 2",
+        "S3 needs entries that S1 has compacted, so S1 sends a snapshot",
+      ], unsaid: ["did not reach"]),
     // A follower takes no more than its log is known to match, whatever its leader has said.
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; settle; add 4; settle",
-      said: ["S1 leads, and said that it has committed up to 2. S4's log is known to be the leader's up to 1"],
-      unsaid: ["said how far it has committed: 1. S4"]),
+      said: ["S1 is the leader, and reported commits up to index 2. S4's log is only known to match the leader's up to index 1"],
+      unsaid: ["reported commits up to index 1. S4"]),
     // A message without entries brings none.
     Case(
-      lines: "campaign 1; settle; isolate 1; propose 1 x; tick 12; settle", said: ["sends no entry, and asks whether S"]),
+      lines: "campaign 1; settle; isolate 1; propose 1 x; tick 12; settle", said: ["sent no entries and only checked"]),
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; deliver 5>2 MsgVote; "
         + "deliver all MsgVoteResp",
-      said: ["any reported value will do: the one with most reports, and of several the one with the lowest identifier"]),
+      said: ["any reported value is safe. The one with the most reports wins, and ties go to the lowest identifier"]),
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; propose 2 a; deliver all MsgFastProp; deliver all MsgFastVote; compact 1",
       said: ["S1 cannot drop its log yet: a snapshot would be at 2, and may be used only once commit, now 1, has reached it"],
       unsaid: ["nothing to drop"]),
+    // A proposer that yields sends its retry to the leader alone.
+    Case(
+      cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 w; settle; contend 1 y 2 x; step 10; settle",
+      said: ["to S1 only (attempt 2)", "sent this proposal to the leader only"], unsaid: ["to all nodes (attempt 2)"]),
+    // Votes are counted out of all voters, not out of those that have voted.
+    Case(
+      cluster: "nodes=5 fast",
+      lines: "campaign 1; settle; propose 2 x; deliver 2>3 MsgFastProp; deliver 2>4 MsgFastProp; deliver all MsgFastVote",
+      said: ["puts ‘x’ at index 2: 3 of 5 voters have voted"], unsaid: ["3 of 3 vote"]),
+    // A membership change has no content identifier to look up.
+    Case(
+      cluster: "nodes=3 fast", lines: "campaign 1; settle; remove 3; propose 2 x; deliver 2>1 MsgFastVote",
+      said: ["S1 has already put the removal of S3 at that index"], unsaid: ["‘none’"]),
+    // A snapshot replaces the whole log, including entries that conflict with it.
+    Case(
+      lines: "campaign 1; settle; isolate 1; propose 1 a; drop all; campaign 2; play until commit 3 2; compact 2; heal; drop all; settle",
+      said: ["replaces its log with the snapshot at index 2 (term 2) and discards ‘a’ at index 2"]),
   ]
 
   @Test("Each says what is so", arguments: cases) func reasons(example: Case) throws {

@@ -16,29 +16,29 @@ import Testing
 
   @Test("A fast commit gives its numbers and its rule") func fastCommit() throws {
     let lines = try log(["campaign 1", "settle", "propose 3 a", "settle"])
-    let commit = try #require(find("COMMITS 2 = a on the fast track", in: lines))
-    #expect(commit.text == "COMMITS 2 = a on the fast track: 4 of 5 voted for ‘a’, fast quorum is ⌈3·5/4⌉ = 4")
+    let commit = try #require(find("commits ‘a’ at index 2 on the fast track", in: lines))
+    #expect(commit.text == "commits ‘a’ at index 2 on the fast track: 4 of 5 voters voted for it (4 needed)")
     #expect(commit.node == 1)
     #expect(commit.kind == .fastCommit)
     #expect(commit.rule == .r5)
-    let slot = try #require(find("stores ‘a’ there, self-approved", in: lines))
-    #expect(slot.text == "finds index 2 free and its log current (term 1): stores ‘a’ there, self-approved, and votes for it")
+    let slot = try #require(find("stores ‘a’", in: lines))
+    #expect(slot.text == "stores ‘a’ in slot 2 and votes for it")
     #expect(slot.kind == .selfApproved)
     #expect(slot.rule == .r2)
-    let decision = try #require(find("DECIDES 2", in: lines))
-    #expect(decision.text == "DECIDES 2: ‘a’ has 3 of 3 votes, classic quorum is ⌊5/2⌋+1 = 3; appends ‘a’ leader-approved")
+    let decision = try #require(find("puts ‘a’", in: lines))
+    #expect(decision.text == "puts ‘a’ at index 2: 3 of 5 voters have voted, enough to choose. ‘a’ has every vote so far")
   }
 
   @Test("What a leader appends is named before its slow disk has written it") func unwritten() throws {
     var settings = ClusterSettings(nodeCount: 3, seed: 7)
     settings.hasSlowDisks = true
     let lines = try log(["campaign 1", "settle", "add 4"], settings: settings)
-    #expect(find("appends the membership change", in: lines)?.text == "appends the membership change +S4 at 2, term 1")
+    #expect(find("appends the addition", in: lines)?.text == "appends the addition of S4 at index 2 (term 1)")
   }
 
   @Test("A classic commit names the values that it commits") func classicCommit() throws {
     let lines = try log(["campaign 1", "settle", "propose 1 a", "propose 1 b", "settle"])
-    #expect(find("COMMITS 2 = a on the classic track: 3 of 5 matched, classic quorum is ⌊5/2⌋+1 = 3", in: lines)?.kind == .classicCommit)
+    #expect(find("commits ‘a’ at index 2 on the classic track: 3 of 5 voters have it (3 needed)", in: lines)?.kind == .classicCommit)
   }
 
   @Test("A recovery tells who reported the value, and whether it had to be taken") func recovery() throws {
@@ -47,18 +47,18 @@ import Testing
       "campaign 5",
       "settle",
     ])
-    let recovery = try #require(find("RECOVERS 2 = a", in: lines))
-    #expect(recovery.text.contains("3 of 3 grants report it"))
-    #expect(recovery.text.hasSuffix("a strict majority, so it must be taken"))
+    let recovery = try #require(find("recovers ‘a’ at index 2", in: lines))
+    #expect(recovery.text.contains("all 3 voters reported it"))
+    #expect(recovery.text.hasSuffix("so it must be kept"))
     #expect(recovery.kind == .recovery)
-    #expect(find("reports the 1 entry it holds above 1", in: lines)?.rule == .r9)
+    #expect(find("reports 1 entry above index 1", in: lines)?.rule == .r9)
   }
 
   @Test("In classic mode values are named too, though nothing carries an identifier") func classicValues() throws {
     let lines = try log(
       ["campaign 1", "settle", "propose 3 a", "settle"], settings: ClusterSettings(nodeCount: 3, seed: 7, fastPath: false))
-    #expect(find("appends ‘a’ at 2, term 1", in: lines) != nil)
-    #expect(find("COMMITS 2 = a", in: lines) != nil)
+    #expect(find("appends ‘a’ at index 2 (term 1)", in: lines) != nil)
+    #expect(find("commits ‘a’ at index 2", in: lines) != nil)
     #expect(!lines.contains { $0.text.contains("?") })
   }
 
@@ -125,7 +125,7 @@ import Testing
       let record = EventRecord(number: 1, input: .heal, time: 0, facts: [.decision(1, decision)])
       let line = try #require(Explainer(run.cluster).lines(of: record).first)
       #expect(line.text != "\(decision)", "\(decision) has no sentence")
-      #expect(!line.text.contains("ContentID"))
+      #expect(!line.text.contains("ContentID") && !line.text.contains { "⌊⌈·".contains($0) })
       #expect(!line.text.contains("3.1.1"), "\(line.text) shows an identifier where the value is known")
       #expect(texts.insert(line.text).inserted, "\(line.text) is said twice")
     }
@@ -161,9 +161,11 @@ import Testing
       "crash 4 before write", "deliver 3>4 MsgFastProp", "restart 4", "fast off", "snapshot 1", "read 2 k", "settle",
     ])
     for text in [
-      "is dropped: 2 a", "is held back: 2 a", "may travel again", "cut: S1-S2", "mended: S1-S2", "is going to crash before its next write",
-      "CRASHES before it writes: the write is lost, and no message leaves", "RESTARTS from its disk", "new proposals use the classic track",
-      "has a snapshot of all up to 1", "READS nothing under ‘k’",
+      "is dropped: ‘a’ at index 2", "is held back: ‘a’ at index 2", "is released", "cut: S1-S2", "link restored: S1-S2",
+      "will crash before its next write",
+      "crashes before its write: the write is lost, and no message is sent", "restarts from its disk",
+      "new proposals use the classic track",
+      "takes a snapshot at index 1", "‘k’ has no value",
     ] {
       #expect(find(text, in: lines) != nil, "nothing says \(text)")
     }
@@ -173,9 +175,10 @@ import Testing
   func otherCommits() throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named("break-m1")).scenario(), file: "break-m1")
     runner.runToEnd()
-    let commits = runner.run.lines(of: 1...runner.run.eventCount).filter { $0.text.hasPrefix("COMMITS 2") }.map(\.plainText)
+    let commits = runner.run.lines(of: 1...runner.run.eventCount).filter { $0.text.hasPrefix("commits") && $0.text.contains("at index 2") }
+      .map(\.plainText)
     #expect(commits.count == 2)
-    #expect(commits.first?.contains("S1  COMMITS 2 = x on the classic track: 2 of 4 matched, classic quorum is 2") == true)
-    #expect(commits.last?.contains("S2  COMMITS 2 = · on the classic track: 2 of 4 matched, classic quorum is 2") == true)
+    #expect(commits.first?.contains("S1  commits ‘x’ at index 2 on the classic track: 2 of 4 voters have it (2 needed)") == true)
+    #expect(commits.last?.contains("S2  commits the no-op at index 2 on the classic track: 2 of 4 voters have it (2 needed)") == true)
   }
 }

@@ -62,7 +62,7 @@ import Testing
   @Test("A wiped disk, and an old one", arguments: ["wipe 2", "rollback 2"]) func replaced(verb: String) throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nbackup 2\npropose 1 x\nsettle\ncrash 2\n\(verb)\nrestart 2")
     #expect(story.run.cluster.node(2)?.disk.lastIndex() == (verb == "wipe 2" ? 0 : 1))
-    #expect(story.run.cluster.diskFaults.count == 1 && story.texts.contains { $0.contains("disks keep what they have acknowledged") })
+    #expect(story.run.cluster.diskFaults.count == 1 && story.texts.contains { $0.contains("disks never lose acknowledged writes") })
     #expect(throws: CommandFailure.self) { try Story("nodes=3 classic", "wipe 2") }
     #expect(throws: CommandFailure.self) { try Story("nodes=3 classic", "crash 2\nrollback 2") }
   }
@@ -83,8 +83,8 @@ import Testing
 
   @Test("An old leader can be asked, and says what it makes of it") func oldLeader() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nisolate 1\ncampaign 2\nsettle\nadd 4 at 1\ntransfer 3 from 1")
-    #expect(story.texts.contains { $0.hasPrefix("appends the membership change +S4 at 2, term 1") })
-    #expect(try story.line { $0.contains("hand leadership over to S3") }.node == 1 && story.run.cluster.leader == 2)
+    #expect(story.texts.contains { $0.hasPrefix("appends the addition of S4 at index 2 (term 1)") })
+    #expect(try story.line { $0.contains("transferring leadership to S3") }.node == 1 && story.run.cluster.leader == 2)
     let follower = try Story("nodes=3 classic", "campaign 1\nsettle\ntransfer 3 from 2")
     #expect(follower.run.cluster.leader == 1)
   }
@@ -94,9 +94,9 @@ import Testing
   @Test("A link that loses messages loses the same ones in each run, and the cluster makes up for it") func loss() throws {
     let lines = "campaign 1\nsettle\nloss 1>3 60\npropose 1 a\npropose 1 b\npropose 1 c\nplay 300"
     let story = try Story("nodes=3 classic", lines)
-    let lost = story.texts.filter { $0.hasSuffix("is lost: the link loses some messages") }
+    let lost = story.texts.filter { $0.hasSuffix("is lost: the link is lossy") }
     let again = try Story("nodes=3 classic", lines)
-    #expect(!lost.isEmpty && lost == again.texts.filter { $0.hasSuffix("the link loses some messages") })
+    #expect(!lost.isEmpty && lost == again.texts.filter { $0.hasSuffix("the link is lossy") })
     #expect(lost.allSatisfy { $0.contains("S1>S3") } && story.run.cluster.node(3)?.raft?.replica.log.lastIndex == 4)
     let healed = try Story("nodes=3 classic", lines + "\nheal\nsettle\nloss 1-2 100%\nloss 1-2 0")
     #expect(!healed.run.cluster.network.isImpaired)
@@ -115,7 +115,7 @@ import Testing
 
   @Test("A clock that runs too fast starts elections; one that stands still never does") func clock() throws {
     let fast = try Story("nodes=3 classic election=10 heartbeat=5", "campaign 1\nsettle\nclock 3 1000\nplay until role 3 candidate")
-    #expect(fast.texts.contains("has a fast clock, which ticks 10 times"))
+    #expect(fast.texts.contains("ticks 10 times, because its clock is fast"))
     let still = try Story("nodes=2 classic", "clock 1 0\nclock 2 50\ntick 100")
     #expect(still.run.cluster.node(1)?.raft?.replica.term == 0 && (still.run.cluster.node(2)?.raft?.replica.term ?? 0) > 0)
   }
@@ -123,12 +123,13 @@ import Testing
   @Test("A node has settings of its own once it has been started with them") func configure() throws {
     var story = try Story("nodes=3 classic", "configure 3 prevote=on\nconfigure 1 inflight=1\ncampaign 3")
     #expect(
-      story.texts.contains("will run with prevote=on once it has been restarted")
+      story.texts.contains("will run with prevote=on after a restart")
         && story.run.cluster.node(3)?.raft?.replica.role == .candidate)
     try story.perform("crash all\nrestart all\ncampaign 3")
     #expect(story.run.cluster.node(3)?.raft?.replica.role == .preCandidate)
     try story.perform(
-      "configure 3 checkquorum=on\nconfigure 3 uncommitted=20\ncrash 3\nrestart 3\ncampaign 3\nsettle\nisolate 3\nplay until not role 3 leader"
+      "configure 3 checkquorum=on\nconfigure 3 uncommitted=20\ncrash 3\nrestart 3\ncampaign 3\nsettle\nisolate 3\nplay until "
+        + "not role 3 leader"
     )
     for line in ["configure 3 prevote=1", "configure 3 speed=2", "configure 3 inflight=0", "clock 3 fast", "loss 1-2 101"] {
       #expect(throws: CommandFailure.self) { try story.perform(line) }

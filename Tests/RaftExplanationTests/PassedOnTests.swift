@@ -13,9 +13,15 @@ import Testing
   @Test(
     "A request travels on the link of who passes it on, whomever it names",
     arguments: [
-      ("transfer 3 from 2", "2>1 MsgTransferLeader", "S2 passes on the wish that S3 shall lead"),
-      ("propose 2 x; \(succession); deliver 2>1 MsgProp", "1>3 MsgProp", "S1 does not lead, and passes on what the client at S2"),
-      ("read 2 k; \(succession); deliver 2>1 MsgReadIndex", "1>3 MsgReadIndex", "S1 does not lead, and passes on what the client at S2"),
+      ("transfer 3 from 2", "2>1 MsgTransferLeader", "S2 forwards the request to make S3 the leader"),
+      (
+        "propose 2 x; \(succession); deliver 2>1 MsgProp", "1>3 MsgProp",
+        "S1 is not the leader, so it forwards the request from the client at S2"
+      ),
+      (
+        "read 2 k; \(succession); deliver 2>1 MsgReadIndex", "1>3 MsgReadIndex",
+        "S1 is not the leader, so it forwards the request from the client at S2"
+      ),
     ])
   func link(lines: String, message: String, reason: String) throws {
     let run = try story("\(lines); deliver \(message)").run
@@ -26,7 +32,7 @@ import Testing
   @Test(
     "Whatever request ends a transfer says so",
     arguments: ["transfer 1", "transfer 3 from 3; deliver 3>1", "transfer 1 from 3; deliver 3>1"])
-  func endedTransfer(lines: String) throws { #expect(try story("transfer 2; \(lines)").texts.contains("gives up handing over to S2")) }
+  func endedTransfer(lines: String) throws { #expect(try story("transfer 2; \(lines)").texts.contains("abandons the transfer to S2")) }
 
   @Test("A node of a later term does not catch up by a heartbeat") func laterTerm() throws {
     let answer = try story("isolate 3; campaign 3; drop all; propose 1 x; settle; heal").run.whyNot(.lag(3))

@@ -21,7 +21,7 @@ import Testing
     let report = try #require(run.recovery())
     #expect(report.candidate == 5)
     #expect(report.term == 2)
-    #expect(report.headline == "S5 won term 2 with 3 grants: 1 index recovered")
+    #expect(report.headline == "S5 won term 2 with 3 votes and recovered 1 entry")
     // S2's grant came when the election was decided: it is shown, and does not count.
     #expect(report.grants.map(\.voter) == [5, 3, 4, 2])
     #expect(report.grants.map(\.isLate) == [false, false, false, true])
@@ -41,7 +41,7 @@ import Testing
     #expect(slot.reports[2].message == nil)
     #expect(slot.isByMajority)
     #expect(slot.newTerm == 2)
-    #expect(slot.text == "2: 3 of 3 reports for ‘x’, a strict majority is 2: ‘x’ may be committed and must be kept, with term 2")
+    #expect(slot.text == "‘x’ is kept at index 2 with term 2: 3 of 3 voters reported it, and a majority is 2. It may already be committed")
     #expect(report.endIndex == 3)
   }
 
@@ -49,7 +49,7 @@ import Testing
     var run = try run("leader-dies-with-minority", until: "deliver 4>2 MsgVote")
     var report = try #require(run.recovery())
     #expect(report.isRunning)
-    #expect(report.headline == "S4 stands for term 2: 2 grants of the 3 it needs")
+    #expect(report.headline == "S4 is a candidate in term 2 and has 2 of the 3 votes it needs")
     #expect(report.slots.isEmpty)
     try run.perform(line: "deliver 4>2 MsgVote")
     try run.perform(line: "deliver 2>4 MsgVoteResp")
@@ -60,7 +60,8 @@ import Testing
     #expect(!slot.isByMajority)
     #expect(
       slot.text
-        == "2: 1 of 3 reports for ‘x’, a strict majority is 2: nothing can be committed there, ‘x’ has most reports and is taken, with term 2"
+        == "‘x’ is kept at index 2 with term 2: 1 of 3 voters reported it, and a majority is 2. Nothing can have been committed "
+        + "there, so the value with the most reports wins"
     )
   }
 

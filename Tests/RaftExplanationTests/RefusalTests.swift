@@ -20,83 +20,88 @@ import Testing
   }
 
   static let cases = [
-    Case("nodes=3 classic", "propose 2 x", "drops it: it knows no leader in term 0", .throughLeader),
-    Case("nodes=3 classic", "read 2 k", "drops it: it knows no leader in term 0", .throughLeader),
-    Case("nodes=3 classic", "campaign 1\npropose 1 x", "drops it: it knows no leader in term 1", .throughLeader),
+    Case("nodes=3 classic", "propose 2 x", "drops the request: it does not know of a leader in term 0", .throughLeader),
+    Case("nodes=3 classic", "read 2 k", "drops the request: it does not know of a leader in term 0", .throughLeader),
+    Case("nodes=3 classic", "campaign 1\npropose 1 x", "drops the request: it does not know of a leader in term 1", .throughLeader),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\ntransfer 2\npropose 1 x",
-      "drops the proposal: it is handing over to S2, and takes none meanwhile", .leadershipTransfer),
+      "drops the proposal: it is transferring leadership to S2", .leadershipTransfer),
     Case(
       "nodes=3 classic uncommitted=20", "campaign 1\nsettle\npropose 1 first-long-value\npropose 1 second-long-value",
-      "drops the proposal: its 21 bytes and the 20 that are uncommitted make 41, and 20 is the limit", .flowControl),
+      "drops the proposal: 20 bytes are uncommitted, and another 21 would exceed the limit of 20", .flowControl),
     Case(
       "nodes=3 classic leads-when-removed", "campaign 1\nsettle\nremove 1\ndeliver all\ndeliver all\ndeliver all\npropose 1 x",
-      "drops the proposal: it still leads, but is no member any more", .oneChange),
-    Case("nodes=3 classic", "campaign 1\nsettle\ncampaign 1", "has nothing to do: it leads term 1 already", .oneVote),
+      "drops the proposal: it is still the leader but has been removed from the cluster", .oneChange),
+    Case("nodes=3 classic", "campaign 1\nsettle\ncampaign 1", "does not campaign: it is already the leader of term 1", .oneVote),
     Case(
-      "nodes=3 classic learners=1", "campaign 1\nsettle\ncampaign 4", "starts no election: it is a learner, and cannot lead",
+      "nodes=3 classic learners=1", "campaign 1\nsettle\ncampaign 4", "cannot campaign: it is a learner",
       .learners),
-    Case("nodes=3 classic learners=1", "campaign 1\nsettle\ntransfer 4", "remains the leader: S4 is a learner, and cannot lead", .learners),
+    Case("nodes=3 classic learners=1", "campaign 1\nsettle\ntransfer 4", "remains the leader: S4 is a learner and cannot lead", .learners),
     Case(
-      "nodes=3 classic", "campaign 1\nsettle\ntransfer 1", "is the leader already, so there is nothing to hand over", .leadershipTransfer),
+      "nodes=3 classic", "campaign 1\nsettle\ntransfer 1", "is already the leader, so there is nothing to transfer", .leadershipTransfer),
     Case(
-      "nodes=3 classic", "campaign 1\nsettle\nremove 3\nsettle\ntransfer 3", "remains the leader: S3 is no member of its configuration",
+      "nodes=3 classic", "campaign 1\nsettle\nremove 3\nsettle\ntransfer 3", "remains the leader: S3 is not in its configuration",
       .majority
     ),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nisolate 2\ntransfer 2\ntick 10",
-      "gives up handing over to S2, which was not elected within 10 ticks, and remains the leader", .leadershipTransfer),
+      "abandons the transfer to S2, which did not take over within 10 ticks", .leadershipTransfer),
     Case(
-      "nodes=3 classic", "campaign 1\nsettle\nforget-leader 2", "forgets that S1 leads, until it hears from a leader again", .throughLeader),
+      "nodes=3 classic", "campaign 1\nsettle\nforget-leader 2", "forgets that S1 is the leader until it hears from a leader again",
+      .throughLeader),
     Case(
-      "nodes=3 classic checkquorum", "campaign 1\nsettle\nforget-leader 2", "forgets that S1 leads, and may vote for another", .leaderLease),
-    Case("nodes=3 classic", "forget-leader 2", "knows no leader that it could forget", .terms),
-    Case("nodes=3 classic", "campaign 1\nsettle\npropose 2 x", "passes the proposal on to S1, its leader", .throughLeader),
-    Case("nodes=3 classic", "campaign 1\nsettle\nread 2 k", "asks S1, its leader, at which index it may read", .throughLeader),
+      "nodes=3 classic checkquorum", "campaign 1\nsettle\nforget-leader 2",
+      "forgets that S1 is the leader and may now vote for another node", .leaderLease),
+    Case("nodes=3 classic", "forget-leader 2", "has no leader to forget", .terms),
+    Case("nodes=3 classic", "campaign 1\nsettle\npropose 2 x", "forwards the proposal to its leader, S1", .throughLeader),
+    Case("nodes=3 classic", "campaign 1\nsettle\nread 2 k", "asks its leader, S1, for a read index", .throughLeader),
     Case(
-      "nodes=3 classic", "campaign 1\nsettle\nread 1 k", "asks a quorum whether it still leads; then the read may be answered at index 1",
+      "nodes=3 classic", "campaign 1\nsettle\nread 1 k", "asks a quorum to confirm its leadership before serving the read at index 1",
       .readIndex),
     Case(
-      "nodes=3 classic", "campaign 1\nsettle\nsnapshot 1\nsnapshot 1", "has a snapshot at 1 already, and nothing was applied since",
+      "nodes=3 classic", "campaign 1\nsettle\nsnapshot 1\nsnapshot 1", "already has a snapshot at index 1 and has applied nothing since",
       .snapshots),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\ncompact 1 to 9",
       "nothing happens: S1 may drop its log up to 1 only: it has applied 1, and commit is 1", .snapshots),
     Case(
-      "nodes=3 classic", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp", "does not need the answer: it leads term 1 already",
+      "nodes=3 classic", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp", "ignores the reply: it has already won term 1",
       .majority),
-    Case("nodes=3 classic", "campaign 1\nsettle\ntransfer 2\ntransfer 3", "gives up handing over to S2", .leadershipTransfer),
+    Case("nodes=3 classic", "campaign 1\nsettle\ntransfer 2\ntransfer 3", "abandons the transfer to S2", .leadershipTransfer),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nadd 2",
-      "has its members that way already: the change goes through the log, and changes nothing", .oneChange),
-    Case("nodes=3 classic", "campaign 1\nsettle\nremove 2 at 3", "passes the proposal on to S1, its leader", .throughLeader),
-    Case("nodes=3 classic", "campaign 1\nsettle\nadd 2 at 3", "passes the proposal on to S1, its leader", .throughLeader),
+      "already has that membership: the change goes through the log but has no effect", .oneChange),
+    Case("nodes=3 classic", "campaign 1\nsettle\nremove 2 at 3", "forwards the proposal to its leader, S1", .throughLeader),
+    Case("nodes=3 classic", "campaign 1\nsettle\nadd 2 at 3", "forwards the proposal to its leader, S1", .throughLeader),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nlearner 2\ntransfer 2\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp",
-      "gives up handing over to S2: it is no voter any more", .leadershipTransfer),
+      "abandons the transfer to S2, which is no longer a voter", .leadershipTransfer),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nremove 2\ntransfer 2\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp",
-      "gives up handing over to S2: it is no voter any more", .leadershipTransfer),
+      "abandons the transfer to S2, which is no longer a voter", .leadershipTransfer),
     Case(
-      "nodes=1 classic", "campaign 1\nremove 1", "keeps its members: the committed change at 2 would leave nobody who votes", .majority),
+      "nodes=1 classic", "campaign 1\nremove 1", "keeps its configuration: the committed change at index 2 would leave no voters", .majority
+    ),
     Case(
-      "nodes=1 classic", "campaign 1\nlearner 1", "keeps its members: the committed change at 2 would leave nobody who votes", .majority),
+      "nodes=1 classic", "campaign 1\nlearner 1", "keeps its configuration: the committed change at index 2 would leave no voters",
+      .majority),
     Case(
-      "nodes=3 classic", "campaign 1\nsettle\nread 1 k\nread 1 l\ncrash 1", "loses the reads of ‘k’ and ‘l’: nobody will answer any more",
+      "nodes=3 classic", "campaign 1\nsettle\nread 1 k\nread 1 l\ncrash 1", "loses the pending reads of ‘k’ and ‘l’",
       .throughLeader),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nread 1 k\nremove 1\ndeliver 1>2 MsgApp\ndeliver 2>1 MsgAppResp\ntick 10 at 1",
-      "drops it: it knows no leader in term 1", .throughLeader),
+      "drops the request: it does not know of a leader in term 1", .throughLeader),
     Case(
       "nodes=3 classic prevote", "campaign 1\nsettle\nisolate 1\ncampaign 2\nsettle\nheal\ntick\ndeliver 1>2 MsgHeartbeat",
       "ignores MsgHeartbeat from S1: term 1 is older than 2, and it answers with its own", .terms),
     Case(
       "nodes=3 classic prevote",
       "campaign 1\nsettle\nisolate 1\ncampaign 2\nsettle\nheal\ntick\ndeliver 1>2 MsgHeartbeat\ndeliver 1>3 MsgHeartbeat\nsettle",
-      "does not need the answer: it does not lead in term 2", .terms),
+      "ignores the reply: it is not the leader of term 2", .terms),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nadd 4\nadd 5",
-      "puts an empty entry in place of the membership change: an earlier change, at 2 or before, may not be applied yet: applied is 1",
+      "replaces the membership change with a no-op: an earlier change may still be pending, since it has applied index 1 but "
+        + "not yet index 2",
       .oneChange),
   ]
 

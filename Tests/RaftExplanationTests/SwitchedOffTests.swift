@@ -16,36 +16,41 @@ import Testing
 
   static let cases = [
     Case(
-      name: "break-logs-not-compared", line: "grants S3 its vote in term 2: S3's log ends at 1 of term 1, its own ends at 2",
+      name: "break-logs-not-compared",
+      line: "grants S3 its vote for term 2: S3's log ends at index 1 (term 1), and its own ends at index 2",
       paragraph: [
-        "The candidate's is older, and may lack what is committed. The rule “election restriction” is switched off here: ",
-        "With that rule S2 would refuse.",
+        "The candidate's log is older and may lack committed entries. The rule “election restriction” is switched off here: ",
+        "With that rule, S2 would refuse.",
       ]),
     Case(
-      name: "break-vote-forgotten", line: "grants S2 its vote in term 1",
+      name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
-        "The rule “one vote a term” is switched off here: a restart forgets the vote. So this is not certain: S3 has voted for nobody else"
+        "The rule “one vote a term” is switched off here: a restart forgets the vote. So this is not guaranteed: S3 has not "
+          + "voted for another node"
       ]),
     Case(
       name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",
-      paragraph: ["The rule “read index” is switched off here: ", "So this is not certain: a quorum confirmed"]),
+      paragraph: ["The rule “read index” is switched off here: ", "So this is not guaranteed: a quorum confirmed"]),
     Case(
-      name: "break-commit-by-union", line: "COMMITS 3 = x",
-      paragraph: ["The rule “joint quorums” is switched off here: ", "index 3 would wait for 1 more acknowledgement in the outgoing half."]),
+      name: "break-commit-by-union", line: "commits ‘x’ at index 3",
+      paragraph: ["The rule “joint quorums” is switched off here: ", "index 3 would wait for 1 more acknowledgement from the old voters."]),
     Case(
-      name: "break-older-terms-committed-by-count", line: "COMMITS 2 = x",
+      name: "break-older-terms-committed-by-count", line: "commits ‘x’ at index 2",
       paragraph: [
-        "The entry at 2 is of term 1, and S1 leads term 3", "With that rule S1 would wait until an entry of its own term is committed",
+        "The entry at index 2 is from term 1, but S1 is the leader of term 3",
+        "With that rule, S1 would wait until an entry from its own term commits",
       ]),
     Case(
-      name: "break-m14", line: "RECOVERS 2 = 2x",
-      paragraph: ["R10 is switched off here: ", "With that rule S2 would have to take ‘2y’, which a majority reported."]),
+      name: "break-m14", line: "recovers ‘2x’ at index 2",
+      paragraph: ["R10 is switched off here: ", "With that rule, S2 would have to keep ‘2y’, which a majority reported."]),
     Case(
-      name: "break-m8", line: "hears of no value at 2",
-      paragraph: ["R9 is switched off here: voters report nothing. So this is not certain: none of S2, S3 and S4"]),
-    Case(name: "break-m12", line: "RECOVERS 2 = 2y", paragraph: ["So this is not certain: nothing can", "The entry keeps its old term."]),
+      name: "break-m8", line: "ends recovery at index 2",
+      paragraph: ["R9 is switched off here: voters report nothing. So this is not guaranteed: none of its voters (S2, S3 and S4)"]),
     Case(
-      name: "break-m9", line: "COMMITS 2 = 2y on the fast track",
+      name: "break-m12", line: "recovers ‘2y’ at index 2",
+      paragraph: ["So this is not guaranteed: without a majority, nothing can", "The entry keeps its old term."]),
+    Case(
+      name: "break-m9", line: "commits ‘2y’ at index 2 on the fast track",
       paragraph: ["R2 is switched off here: a newer proposal overwrites a slot."]),
   ]
 
@@ -67,7 +72,7 @@ import Testing
         + "deliver 5>4 MsgVoteResp\ndeliver 6>4 MsgVoteResp\ndeliver 2>4 MsgVoteResp")
     let line = try story.line { $0.hasPrefix("counts S2's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.hasSuffix("So S4 is elected here, where it would have to wait for 1 more grant in the outgoing half."))
+    #expect(why.paragraph.hasSuffix("So S4 is elected, although a correct node would wait for 1 more vote from the old voters."))
     #expect(story.run.cluster.leader == 4)
   }
 
@@ -77,7 +82,7 @@ import Testing
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
     #expect(why.paragraph.contains("R1 is switched off here: half of the voters is a classic quorum."))
     #expect(why.paragraph.contains("any two quorums of 3 share a voter"))
-    #expect(why.paragraph.hasSuffix("So S2 is elected here, where it would have to wait for 1 more grant."), "\(why.paragraph)")
+    #expect(why.paragraph.hasSuffix("So S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }
 
   @Test("In a classic cluster a broken property is told without the numbers of the fast track") func classicNames() throws {

@@ -12,9 +12,9 @@ extension TextWitness {
       ?? hold("causes", (!why.causes.contains { $0.event == why.event }, "the event is its own cause"))
   }
 
-  /// `DECIDES 2: ‘x’ has 2 of 3 votes`: whoever has voted has something there on its disk.
+  /// `puts ‘x’ at index 2: 2 of 3 voters have voted`: whoever has voted has something there on its disk.
   private mutating func decision(_ why: Why, _ before: Cluster, _ after: Cluster) -> String? {
-    guard let match = why.headline.firstMatch(of: Patterns.once(/^DECIDES (\d+).*? has \d+ of (\d+) votes?/)) else { return nil }
+    guard let match = why.headline.firstMatch(of: Patterns.once(/^puts .* at index (\d+): (\d+) of \d+ voters? ha/)) else { return nil }
     let (index, votes) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0)
     // Where no vote has arrived, the last one is the leader's own, whose slot was written in this very event.
     let hasVoteArrived = before.network.messages.contains {
@@ -25,46 +25,50 @@ extension TextWitness {
     return hold("decisions", (votes <= holders, "only \(holders) can have voted"))
   }
 
-  /// `counts S3's vote at 3 for ‘y’: 3 of 3 for ‘y’, 3 voted`: a quorum leads to a decision, or the text says why not.
+  /// `So far 3 of the 3 voters have voted there`: a quorum leads to a decision, or the text says why not.
   private mutating func idleVotes(_ why: Why, _ leader: NodeID, _ after: Cluster) -> String? {
-    guard let match = why.headline.firstMatch(of: Patterns.once(/^counts .* vote at (\d+) for .*: \d+ of (\d+) for .*, (\d+) voted$/))
+    guard let match = why.paragraph.firstMatch(of: Patterns.once(/at index (\d+)\. So far (\d+) of the (\d+) voters/)),
+      why.headline.hasSuffix("needed)")
     else { return nil }
-    let (index, voters, votes) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0, Int(match.3) ?? 0)
+    let (index, votes, voters) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0, Int(match.3) ?? 0)
     let isDecided = (after.node(leader)?.raft?.replica.log.lastIndex ?? 0) >= index
     return hold("votes", (votes < voters / 2 + 1 || isDecided, "a quorum has voted, and nothing is decided"))
   }
 
-  /// `S1 leads term 1 and sends …`, `S1, which leads, has …`.
+  /// `S1 is the leader of term 1 and sends …`, `S1, the leader, has …`.
   private mutating func leaders(_ why: Why, _ before: Cluster) -> String? {
     let text = "\(why.headline). \(why.paragraph)"
-    for match in text.matches(of: Patterns.once(/S(\d+)(?: leads term \d+ and sends| leads, and said|, which leads, has)/)) {
+    for match in text.matches(
+      of: Patterns.once(/S(\d+)(?: is the leader of term \d+ and sends| is the leader, and reported|, the leader, has)/))
+    {
       let leader = before.node(NodeID(match.1) ?? 0)?.raft?.replica
       if let problem = hold("leaders", (leader?.role == .leader, "S\(match.1) leads no more")) { return problem }
     }
     return nil
   }
 
-  /// `learns from S1 that all up to 2 is committed`, and what the node does with that.
+  /// `learns from S1 that the log is committed up to index 2`, and what the node does with that.
   private mutating func learned(_ why: Why, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
     guard why.headline.hasPrefix("learns from "), let was = before.node(node), let now = after.node(node) else { return nil }
     let known = now.raft?.replica.log.frontier ?? 0
-    if why.paragraph.hasSuffix("So it applies them.") {
+    if why.paragraph.hasSuffix("It can now apply them.") {
       return hold("applied", (now.application.appliedIndex >= known, "it has applied \(now.application.appliedIndex)"))
     }
-    if let match = why.paragraph.firstMatch(of: Patterns.once(/has applied all up to (\d+) before/)) {
+    if let match = why.paragraph.firstMatch(of: Patterns.once(/had already applied the entries up to index (\d+)/)) {
       return hold(
         "applied before", (was.application.appliedIndex >= LogIndex(match.1) ?? 0, "it had applied \(was.application.appliedIndex)"))
     }
-    if let match = why.paragraph.firstMatch(of: Patterns.once(/its log ends at (\d+) there/)) {
+    if let match = why.paragraph.firstMatch(of: Patterns.once(/where its log ends at index (\d+)/)) {
       let end = now.disk.lastIndex()
       return hold("unwritten", (end == LogIndex(match.1) && end < known, "its disk ends at \(end)"))
     }
     return hold("not applied", (now.isApplicationHeld || now.application.appliedIndex < known, "it has applied all"))
   }
 
-  /// `accepts 2–3 from S1`: there is something new in it; `has 2 from S1 already`: there is not.
+  /// `accepts indexes 2–3 from S1`: there is something new in it; `already has index 2 from S1`: there is not.
   private mutating func accepted(_ why: Why, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
-    guard let match = why.headline.firstMatch(of: Patterns.once(/^(accepts|has) (?:\d+–)?(\d+) from S\d+/)), let last = LogIndex(match.2),
+    guard let match = why.headline.firstMatch(of: Patterns.once(/^(accepts|already has) index(?:es)? (?:\d+–)?(\d+) from S\d+/)),
+      let last = LogIndex(match.2),
       let (was, now) = before.node(node)?.raft.flatMap({ was in after.node(node)?.raft.map { (was.replica.log, $0.replica.log) } })
     else { return nil }
     // Entries that give way to others are new too.

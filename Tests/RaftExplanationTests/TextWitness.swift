@@ -17,14 +17,14 @@ struct TextWitness {
   /// What is false in the reason of a message that nothing more came of, if anything is.
   mutating func objection(toReason reason: String, of message: Message, before: Cluster, after: Cluster) -> String? {
     guard let was = before.node(message.to)?.raft?.replica, let now = after.node(message.to)?.raft?.replica else { return nil }
-    if reason.hasSuffix("Nothing else came of it."), let problem = silence(after) { return problem }
-    if reason.contains("waits a whole election timeout again") {
+    if reason.hasSuffix("Nothing else happens."), let problem = silence(after) { return problem }
+    if reason.contains("resets its election timer") {
       return hold(
         "heartbeats", (now.electionElapsed == 0 && now.leader == message.from, "\(now.electionElapsed) ticks have gone by"),
         (Self.halves(of: message.to, in: after).contains { $0.contains(message.to) }, "it has no vote"))
     }
-    if reason.contains("which leads and counts") { return hold("signs of life", (now.role == .leader, "it does not lead")) }
-    if reason.contains("knew already") {
+    if reason.contains("counts it as active") { return hold("signs of life", (now.role == .leader, "it does not lead")) }
+    if reason.contains("already knew") {
       let match = was.tracker.progress[message.from]?.match ?? 0
       return hold("old news", (now.role == .leader && match >= message.index, "it knew of \(match)"))
     }
@@ -57,12 +57,13 @@ struct TextWitness {
     return config.isJoint ? [config.incoming.voters.ids, config.outgoing.voters.ids] : [config.incoming.voters.ids]
   }
 
-  /// `COMMITS 5 = x: 2 of 3 matched, quorum is … = 2`, once for each half.
+  /// `commits ‘x’ at index 5: 2 of 3 voters have it (2 needed)`, once for each half.
   private mutating func commit(_ text: String, _ leader: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
-    let counts = text.matches(of: Patterns.once(/(\d+) of (\d+) matched, (?:classic )?quorum is [^=;]*?(?:= )?(\d+)(?:;|$)/)).map { match in
+    let counts = text.matches(of: Patterns.once(/(\d+) of (\d+) (?:new |old )?voters? ha(?:s|ve) (?:it|them) \((\d+) needed\)/)).map {
+      match in
       (agreeing: Int(match.1) ?? 0, voters: Int(match.2) ?? 0, needed: Int(match.3) ?? 0)
     }
-    guard !counts.isEmpty, let index = text.firstMatch(of: Patterns.once(#/(?:COMMITS )?(?:\d+–)?(\d+) = /#)).flatMap({ LogIndex($0.1) })
+    guard !counts.isEmpty, let index = text.firstMatch(of: Patterns.once(/at index(?:es)? (?:\d+–)?(\d+)/)).flatMap({ LogIndex($0.1) })
     else {
       return nil
     }
@@ -98,19 +99,21 @@ struct TextWitness {
     return hold(
       "ballots", (zip(counts, halves).allSatisfy { $0.needed == $1.count / 2 + 1 }, "a quorum is another number of \(halves)"),
       (isPreVote || zip(counts, possible).allSatisfy { $0.granted <= $1 }, "only \(possible) can have voted for it"),
-      (text.hasSuffix("cannot win any more") == isLost, "it \(isLost ? "cannot" : "can") win"))
+      (text.hasSuffix("can no longer win") == isLost, "it \(isLost ? "cannot" : "can") win"))
   }
 
-  /// `hears from 1 of 3 only and steps down`.
+  /// `loses its quorum: it has heard from only 1 of 3 voters`.
   private mutating func quorumLost(_ text: String) -> String? {
-    guard text.hasSuffix("and steps down") else { return nil }
-    let counts = text.matches(of: Patterns.once(/(\d+) of (\d+)/)).map { (Int($0.1) ?? 0, Int($0.2) ?? 0) }
+    guard text.hasPrefix("loses its quorum") else { return nil }
+    let counts = text.matches(of: Patterns.once(/(\d+) of (?:the )?(\d+)/)).map { (Int($0.1) ?? 0, Int($0.2) ?? 0) }
     return hold("quorum lost", (counts.contains { $0.0 < $0.1 / 2 + 1 }, "a quorum was heard"))
   }
 
-  /// `leads no more, after term 1: it has heard of term 2`.
+  /// `steps down as leader of term 1: it has seen term 2`.
   private mutating func deposed(_ text: String, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
-    guard let match = text.firstMatch(of: Patterns.once(/^leads no more, after term (\d+)(?:: (?:it has heard of|S\d+ leads) term (\d+))?/))
+    guard
+      let match = text.firstMatch(
+        of: Patterns.once(/^steps down as leader of term (\d+)(?:: (?:it has seen|S\d+ is the leader of) term (\d+))?/))
     else {
       return nil
     }
@@ -124,9 +127,9 @@ struct TextWitness {
       (new.map { $0 > old && (isDown || now >= $0) } ?? true, "its term is \(now)"))
   }
 
-  /// `does not answer S2, which asks for term 2`.
+  /// `ignores S2's request for term 2`.
   private mutating func silence(_ text: String, _ node: NodeID, _ before: Cluster, _ after: Cluster) -> String? {
-    guard text.hasPrefix("does not answer ") else { return nil }
+    guard text.contains("'s request for term ") else { return nil }
     let sent = after.network.messages.contains {
       $0.sentByEvent == after.eventCount && $0.message.from == node && $0.message.kind == .voteResponse
     }
@@ -134,9 +137,10 @@ struct TextWitness {
       "silent", (!sent, "it answers"), (Self.state(node, in: before).term == Self.state(node, in: after).term, "it takes the term over"))
   }
 
-  /// `nobody can win term 1 any more: …`: tries every node with every vote that is left.
+  /// `no candidate can win term 1: …`: tries every node with every vote that is left.
   private mutating func split(_ text: String, _ after: Cluster) -> String? {
-    guard let term = text.firstMatch(of: Patterns.once(/^nobody can win term (\d+)/)).flatMap({ UInt64($0.1) }).map({ Term($0) }) else {
+    guard let term = text.firstMatch(of: Patterns.once(/^no candidate can win term (\d+)/)).flatMap({ UInt64($0.1) }).map({ Term($0) })
+    else {
       return nil
     }
     let winner = after.nodes.first { node in

@@ -51,6 +51,10 @@ import Testing
       }
     }
     #expect(witness.counts["commits", default: 0] > 0 && witness.counts["ballots", default: 0] > 10, "\(witness.counts)")
+    // A reworded sentence must not silently escape its check.
+    for name in ["accepted", "leaders"] + (kind == .fast ? ["decisions", "votes", "applied"] : []) {
+      #expect(witness.counts[name, default: 0] > 0, "\(name)")
+    }
     #expect(answers.ways > 0 && answers.none > 0, "\(answers)")
     print(
       "\(kind): sentences counted again: \(witness.counts.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }), answers \(answers)")

@@ -23,65 +23,68 @@ import Testing
   static let cases = [
     // Messages of terms that are over, and answers to a leader that leads no more.
     Case(
-      lines: deposed + "tick 1; deliver 1>3 MsgApp", line: "gets MsgApp", said: ["sent this MsgApp in term 1, and S3 does not heed it"],
-      unsaid: ["compares"]),
-    Case(lines: deposed + "deliver 2>1 MsgAppResp", line: "gets MsgAppResp", said: ["does not heed it"], unsaid: ["knew already"]),
-    Case(lines: deposed + "deliver 2>1 MsgHeartbeatResp", line: "gets MsgHeartbeatResp", unsaid: ["which leads"]),
+      lines: deposed + "tick 1; deliver 1>3 MsgApp", line: "receives MsgApp", said: ["sent this MsgApp in term 1, and S3 ignores it"],
+      unsaid: ["checks its own entry"]),
+    Case(lines: deposed + "deliver 2>1 MsgAppResp", line: "receives MsgAppResp", said: ["ignores it"], unsaid: ["already knew"]),
+    Case(lines: deposed + "deliver 2>1 MsgHeartbeatResp", line: "receives MsgHeartbeatResp", unsaid: ["counts it as active"]),
     // News that lets the leader commit, after which it keeps no more count of itself or of the follower.
     Case(
-      lines: "campaign 1; settle; remove 1; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", line: "gets MsgAppResp", unsaid: ["knew already"]),
+      lines: "campaign 1; settle; remove 1; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", line: "receives MsgAppResp",
+      unsaid: ["already knew"]),
     Case(
       cluster: "nodes=2 classic", lines: "campaign 1; settle; remove 2; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
-      line: "gets MsgAppResp",
-      unsaid: ["knew already"]),
+      line: "receives MsgAppResp",
+      unsaid: ["already knew"]),
     // A crash comes before the write.
     Case(
       cluster: "nodes=3 classic slow-disks",
-      lines: "campaign 1; settle; propose 1 a; crash 2 before write; deliver 1>2 MsgApp; persist 2", line: "begins to write ‘a’ at index 2",
-      said: ["crashes before that is on its disk"], unsaid: ["has written", "outlives"]),
+      lines: "campaign 1; settle; propose 1 a; crash 2 before write; deliver 1>2 MsgApp; persist 2", line: "starts writing ‘a’ at index 2",
+      said: ["crashes before it has written"], unsaid: ["survive"]),
     // Why a proposal goes the classic way.
     Case(
-      cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 b", line: "hands the proposal",
-      said: ["after 1 proposal in a row that met nobody else's, and has made 0 so far"], unsaid: ["Others propose"]),
+      cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 b", line: "forwards the proposal",
+      said: ["after 1 uncontended proposal in a row, and has had 0 so far"], unsaid: ["Others propose"]),
     Case(
-      cluster: "nodes=3 fast proposals=1", lines: "campaign 1; settle; propose 2 b; propose 2 c", line: "hands the proposal",
-      said: ["1 of its fast proposals may be under way"], unsaid: ["window"]),
+      cluster: "nodes=3 fast proposals=1", lines: "campaign 1; settle; propose 2 b; propose 2 c", line: "forwards the proposal",
+      said: ["its limit of 1 pending fast proposal"], unsaid: ["window"]),
     Case(
-      cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 2; deliver 2>1 MsgVote", line: "does not answer S2",
-      said: ["its lease runs as long as it does"], unsaid: ["more tick"]),
+      cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 2; deliver 2>1 MsgVote", line: "ignores S2's request",
+      said: ["ignores vote requests as long as it leads"], unsaid: ["more tick"]),
     // What is sent, given up or lost without anybody's asking.
     Case(
-      cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3", line: "sends its proposal ‘a’ for index 2",
-      said: ["has not heard yet what is committed at 2"]),
+      cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 2 a; drop all; tick 3", line: "resends its proposal of ‘a’ for index 2",
+      said: ["does not know yet what is committed at index 2"]),
     Case(
       cluster: "nodes=3 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; deliver 2>1 MsgFastProp; deliver 2>1 MsgFastVote; deliver 1>3 MsgApp",
-      line: "gives up ‘b’, which it held self-approved in slot 2", said: ["S1 leads"]),
+      line: "discards ‘b’ from slot 2", said: ["S1 is the leader"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; lie 3; propose 2 x; deliver 2>3 MsgFastProp; crash 3",
       line: "S3's disk had not written", said: ["its fast vote for ‘x’ at 2 is lost"], unsaid: ["ends at 1 now"]),
     Case(
-      cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 a 3 b; settle", line: "proposes ‘b’ again",
-      said: ["went to another value"], unsaid: ["messages can be lost"]),
+      cluster: "nodes=3 fast", lines: "campaign 1; settle; contend 2 a 3 b; settle",
+      line: "proposes ‘b’ for index 3 to all nodes (attempt 2)",
+      said: ["went to another value"], unsaid: ["may have been lost"]),
     Case(
-      cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "finds index 2 free",
-      said: ["It is a learner, so it has no vote that counts"], unsaid: ["votes for it", "may count"]),
+      cluster: "nodes=5 fast learners=1", lines: "campaign 1; settle; propose 6 v", line: "stores ‘v’ in slot 2",
+      said: ["It is a learner, so its vote does not count"], unsaid: ["votes for it", "may vote"]),
     Case(
       cluster: "nodes=5 classic prevote",
       lines: "campaign 1; settle; cut 1 5; cut 2 5; propose 1 a; settle; campaign 5; deliver 5>4 MsgPreVote; deliver 4>5 MsgPreVoteResp",
-      line: "gets MsgPreVoteResp", said: ["would not vote for it; is in term 1"], unsaid: ["refuses term 1"]),
+      line: "receives MsgPreVoteResp", said: ["refuses the pre-vote, in term 1"], unsaid: ["refuses its vote"]),
     // What a core counts that has a rule switched off.
     Case(
       cluster: "nodes=5 fast break=M2 message=0",
       lines: "campaign 1; settle; propose 3 x; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastProp; deliver 3>1 MsgFastVote",
-      line: "counts S3's vote", said: ["3 for the same value commit", "2 of 3 to commit fast"]),
+      line: "counts S3's vote", said: ["3 for the same value to commit", "2 of 3 for a fast commit"]),
     Case(
       cluster: "nodes=3 classic break=electionByUnion",
       lines:
-        "campaign 1; settle; joint add 4 add 5 remove 2 remove 3 explicit; deliver 1>2 MsgApp 2; deliver 2>1 MsgAppResp 2; deliver 1>3 MsgApp 2; "
+        "campaign 1; settle; joint add 4 add 5 remove 2 remove 3 explicit; deliver 1>2 MsgApp 2; deliver 2>1 MsgAppResp 2; "
+        + "deliver 1>3 MsgApp 2; "
         + "deliver 1>3 MsgApp; deliver 1>2 MsgApp; campaign 2",
-      line: "counts its own vote", said: ["here a majority of both together is enough", "It waits for 2 more grants, from either half"],
-      unsaid: ["both halves have to agree"]),
+      line: "counts its own vote", said: ["here a majority of both groups together is enough", "It needs 2 more votes from either group"],
+      unsaid: ["needs a majority of both"]),
   ]
 
   @Test("The line and its reason", arguments: ToldAsItWasTests.cases + ToldAsItWasTests.circumstances + ToldAsItWasTests.moments) func told(

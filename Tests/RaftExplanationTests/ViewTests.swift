@@ -101,7 +101,7 @@ import Testing
     let lost = try #require(view.flow.first { $0.to == 4 })
     #expect(lost.statusText == "S4 is down")
     #expect(lost.delayText == "1st delay")
-    #expect(lost.text == "2 e")
+    #expect(lost.text == "‘e’ at index 2")
     #expect(view.links.downNodes == [4])
     run.act(.tick(nil))
     #expect(run.view().flow.contains { $0.isHeartbeat })

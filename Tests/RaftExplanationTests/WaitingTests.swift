@@ -14,8 +14,8 @@ import Testing
   @Test("Entries that followers hold in memory are told so, and each write that commits them is named") func followersWrite() throws {
     let story = try Story("nodes=3 classic slow-disks", waiting)
     #expect(
-      try story.line { $0.contains("in memory") }.text
-        == "holds ‘a’ at index 2 in memory: the write waits for its disk, and so does what it promises")
+      try story.line { $0.hasPrefix("queues") }.text
+        == "queues ‘a’ at index 2 for its disk; replies that depend on it have to wait")
     let answer = story.run.whyNot(.commit(index: 2, content: nil))
     #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S1)"])
     #expect(answer.obstacles.map(\.text) == Array(repeating: "has not written ‘a’ at index 2 to disk yet (1 write queued)", count: 2))
@@ -120,7 +120,7 @@ import Testing
 
   @Test("An acknowledgement says what the leader learns from it") func progress() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\npropose 1 a\ndeliver 1>2 MsgApp\ndeliver 2>1 MsgAppResp")
-    #expect(try story.line { $0.contains("MsgAppResp") }.text.hasSuffix("has all up to 2 (match 1 → 2)"))
+    #expect(try story.line { $0.contains("MsgAppResp") }.text.hasSuffix("acknowledges index 2 (match 1 → 2)"))
   }
 
   // MARK: - Reads
@@ -148,12 +148,13 @@ import Testing
     throws
   {
     var story = try Story("nodes=3 classic checkquorum lease-reads", overrun + "put 2 k new\nsettle\nread 1 k\nexpect read 1 k old")
-    let line = try story.line { $0.hasPrefix("the answer is of the past") }
+    let line = try story.line { $0.hasPrefix("the read is stale") }
     let record = try #require(story.run.cluster.commits.records.last)
     #expect(
       line.text
-        == "the answer is of the past: S2 leads term 2, and ‘new’ was committed at \(record.index) in event \(record.event), before the read began; "
-        + "leases do not promise otherwise")
+        == "the read is stale: S2 is already the leader of term 2, and ‘new’ was committed at index \(record.index) in event "
+        + "\(record.event), before the read began. Lease reads can be stale"
+    )
     #expect(line.rule == .leaseReads && story.run.cluster.violations.isEmpty)
     try story.perform("expect violation lease-reads-current")
   }
@@ -161,9 +162,9 @@ import Testing
   @Test("A lease that was over does no harm where nothing was missed, and one that holds is not mentioned") func freshRead() throws {
     let story = try Story("nodes=3 classic checkquorum lease-reads", overrun + "read 1 k")
     #expect(
-      try story.line { $0.hasPrefix("the lease") }.text.hasSuffix("the answer is no older for that") && story.run.cluster.unpromised.isEmpty
+      try story.line { $0.hasPrefix("the lease") }.text.hasSuffix("the read did not miss any write") && story.run.cluster.unpromised.isEmpty
     )
     let usual = try Story("nodes=3 classic checkquorum lease-reads", "campaign 1\nsettle\nput 1 k v\nsettle\nread 1 k\nexpect read 1 k v")
-    #expect(!usual.texts.contains { $0.contains("the past") || $0.contains("the lease") })
+    #expect(!usual.texts.contains { $0.contains("stale") || $0.contains("the lease") })
   }
 }

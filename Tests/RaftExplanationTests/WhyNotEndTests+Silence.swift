@@ -87,7 +87,8 @@ extension WhyNotEndTests {
     // What cannot reach the node that asks is no reason to doubt.
     Case(
       lines:
-        "campaign 1; settle; partition 1 | 2 3; campaign 2; settle; transfer 3 from 1; add 4 at 1; propose 1 z; read 1 k; transfer 2 from 1; tick 10",
+        "campaign 1; settle; partition 1 | 2 3; campaign 2; settle; transfer 3 from 1; add 4 at 1; propose 1 z; read 1 k; "
+        + "transfer 2 from 1; tick 10",
       subject: .read(1), isPossible: false, unsaid: ["too many messages", "No way forward"]),
   ]
 

@@ -87,7 +87,8 @@ import Testing
     Case(
       cluster: "nodes=3 fast",
       lines:
-        "campaign 1; settle; propose 3 x; deliver 3>1 MsgFastProp; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastVote; deliver 2>1 MsgFastVote; "
+        "campaign 1; settle; propose 3 x; deliver 3>1 MsgFastProp; deliver 3>2 MsgFastProp; deliver 3>1 MsgFastVote; deliver "
+        + "2>1 MsgFastVote; "
         + "deliver 1>2 MsgApp; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
       subject: .lag(2), unsaid: ["has not caught up"]),
     Case(

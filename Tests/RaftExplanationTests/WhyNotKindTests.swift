@@ -220,6 +220,6 @@ import Testing
   @Test("What a leader of an older term sends is refused for its term alone") func olderLeader() throws {
     let story = try Story(
       "nodes=3 classic", "campaign 1\nsettle\nisolate 1\npropose 1 red\ncampaign 2\nsettle\nheal\ndeliver 1>3 MsgApp")
-    #expect(!story.texts.contains { $0.contains("does not take the entries") })
+    #expect(!story.texts.contains { $0.contains("rejects the entries") })
   }
 }

@@ -28,16 +28,17 @@ import Testing
     #expect(why.node == 1)
     #expect(
       why.paragraph
-        == "S1, S3, S4 and S5, 4 of 5 voters, hold exactly ‘x’ at 2, by votes of this term, and fast quorum is ⌈3·5/4⌉ = 4. Everything below 2 "
-        + "was committed before. The next leader hears from 3 voters at least, and 3 + 4 − 5 = 2 of those hold ‘x’: a strict majority "
-        + "of the reports, so it must be recovered.")
+        == "4 of the 5 voters (S1, S3, S4 and S5) have ‘x’ at index 2, as shown by their votes in this term, and a fast quorum is "
+        + "4. All earlier indexes are already committed. Any later leader hears from at least 3 voters, and at least 2 of those "
+        + "will report ‘x’. That is a majority of them, so the value will be recovered."
+    )
     #expect(why.arithmetic == ["4 ≥ 4", "2·2 > 3"])
     #expect(why.rule == .r5)
     #expect(why.citation?.hasPrefix("R5, the fast commit: ") == true)
     // Each cause is a real event: a vote that S1 counted, its decision, and the sending of the last vote.
     let texts = why.causes.map(\.text)
-    for voter in ["S3", "S4", "S5"] { #expect(texts.contains("\(voter) voted for ‘x’ at 2")) }
-    #expect(texts.contains("S1 decided 2"))
+    for voter in ["S3", "S4", "S5"] { #expect(texts.contains("\(voter) voted for ‘x’ at index 2")) }
+    #expect(texts.contains("S1 chose the value for index 2"))
     for cause in why.causes {
       #expect(cause.event > 0)
       #expect(cause.event < why.event)
@@ -46,9 +47,9 @@ import Testing
 
   @Test("A recovery is explained by the reports and the messages that carried them") func recovery() throws {
     let run = try run("leader-dies-after-fast-commit")
-    let why = try why(run) { $0.text.hasPrefix("RECOVERS") }
-    #expect(why.paragraph.contains("S3, S4 and S5 reported ‘x’ at 2: 3 of 3, and a strict majority is 2."))
-    #expect(why.causes.filter { $0.text.contains("reported ‘x’ at 2") }.count == 3)
+    let why = try why(run) { $0.text.hasPrefix("recovers") }
+    #expect(why.paragraph.contains("S3, S4 and S5 reported ‘x’ at index 2. That is 3 of 3, and a majority is 2."))
+    #expect(why.causes.filter { $0.text.contains("reported ‘x’ at index 2") }.count == 3)
     for cause in why.causes where cause.text.contains("reported") && !cause.text.hasPrefix("S5") {
       let number = try #require(cause.message)
       // The report that the event itself brings is told where it was sent.

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// All that a node holds, in its log and in its slots.
+/// The entries in a node's log and slots.
 struct HeldEntries {
   /// An entry, and who approved it.
   struct Held: Hashable {
@@ -9,7 +9,7 @@ struct HeldEntries {
     var isSlot: Bool
   }
 
-  /// The first index that is not cut away.
+  /// The first index that is not compacted.
   let first: LogIndex
   private let approved: [Entry]
   private let slots: [Entry]
@@ -23,10 +23,8 @@ struct HeldEntries {
     slots = node.raft?.replica.slots.entries ?? disk.slots
   }
 
-  /// The last index at which something stands.
   var last: LogIndex { max(approved.last?.index ?? 0, slots.last?.index ?? 0) }
 
-  /// What stands at an index.
   func entry(at index: LogIndex) -> Held? {
     if let start = approved.first?.index, index >= start, index - start < LogIndex(approved.count) {
       return Held(entry: approved[Int(index - start)], isSlot: false)
@@ -34,11 +32,11 @@ struct HeldEntries {
     return slots.first { $0.index == index }.map { Held(entry: $0, isSlot: true) }
   }
 
-  /// Two different entries as a log matrix writes them, told apart by their names where they look alike.
+  /// Two different entries in the notation of the log matrix, with their identifiers if they look alike.
   static func texts(_ one: Held?, _ other: Held?) -> (String, String) {
     let texts = (text(of: one), text(of: other))
     guard texts.0 == texts.1, let one, let other else { return texts }
-    return ("\(texts.0) named \(one.entry.content)", "\(texts.1) named \(other.entry.content)")
+    return ("\(texts.0) with ID \(one.entry.content)", "\(texts.1) with ID \(other.entry.content)")
   }
 
   private static func text(of held: Held?) -> String {

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// What two states of one node are compared by, beside its log.
+/// The fields by which two states of a node are compared, apart from its log.
 struct NodeFacts {
   private let node: SimulatedNode
 
@@ -9,11 +9,10 @@ struct NodeFacts {
     self.node = node
   }
 
-  /// Something with a name.
   struct Field {
     var name: String
     var value: String
-    /// What tells two values apart that have no words.
+    /// Distinguishes values whose text is the same.
     var key: UInt64
 
     init(_ name: String, _ value: String, key: UInt64 = 0) {
@@ -25,13 +24,12 @@ struct NodeFacts {
 
   private var hardState: HardState { node.raft?.basicStatus.hardState ?? node.disk.hardState }
 
-  /// What it keeps on its disk beside the log.
   var diskFields: [Field] {
-    let vote = hardState.vote.map(nodeName) ?? "nobody"
+    let vote = hardState.vote.map(nodeName) ?? "none"
     return [Field("term", "\(hardState.term)"), Field("vote", vote), Field("commit", "\(hardState.commit)")]
   }
 
-  /// What it has in memory only, as a screen shows it.
+  /// The volatile state that the screen shows.
   var memoryFields: [Field] {
     guard let replica = node.raft?.replica else { return [] }
     return [
@@ -40,25 +38,24 @@ struct NodeFacts {
     ]
   }
 
-  /// What its application has.
   var applicationFields: [Field] {
     let pairs = node.application.pairs.map { "\($0.key)=\($0.value)" }.joined(separator: " ")
     return [
       Field("applied", "\(node.application.appliedIndex)"), Field("stored values", pairs.isEmpty ? "none" : pairs),
-      Field("what it applied", "one order of values", key: node.application.history),
+      Field("applied entries", "one sequence of values", key: node.application.history),
       Field("members", Explainer.words(for: node.confState)),
       Field("snapshot", "\(node.disk.snapshot().index)"), Field("incarnation", "\(hardState.incarnation)"),
       Field("starts", "\(node.startCount)"),
     ]
   }
 
-  /// What lies deeper in memory.
+  /// The volatile state that the screen does not show.
   var innerFields: [Field] {
     guard let replica = node.raft?.replica else { return [] }
     return [
       Field("votes counted", tallies(replica)), Field("acknowledged", matches(replica)),
-      Field("writes that wait", "\(node.waitingWrites.count)"),
-      Field("election clock", "\(replica.electionElapsed) of \(replica.randomizedElectionTimeout) ticks"),
+      Field("queued writes", "\(node.waitingWrites.count)"),
+      Field("election timer", "\(replica.electionElapsed) of \(replica.randomizedElectionTimeout) ticks"),
     ]
   }
 

@@ -3,17 +3,17 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// Compares the states behind two events of the current branch. Events beyond its end stand for the end.
+  /// Compares the states after two events of the current branch. Events past the end are clamped to it.
   public func compare(_ event: Int, _ other: Int) -> StateComparison {
     compare((branch, event), (branch, other))
   }
 
-  /// Compares the current branch and another at the same moment, and finds the event at which they part. Nil when there is no such branch.
+  /// Compares the current branch with another and finds where they diverge. Nil if there is no such branch.
   ///
-  /// The moment is the event under the cursor. Where the branches have not parted there yet, or one of them has ended, it is the last event that
-  /// both have.
+  /// They are compared at the cursor. If they have not diverged by then, or one has ended, they are compared at the last event that both
+  /// have.
   ///
-  /// Complexity: compares state by state from where one leaves the other until they differ, which is nearly always the first event.
+  /// - Complexity: compares state by state from the fork until they differ, which is almost always at the first event.
   public func compare(branch other: Branch.ID) -> StateComparison? {
     guard branches.indices.contains(other) else { return nil }
     let lastOfBoth = min(eventCount, branches[other].eventCount)
@@ -67,7 +67,7 @@ extension Run {
     return until.min() ?? 0
   }
 
-  /// A branch and those that it came from, each with the last of its events that belongs to the line.
+  /// A branch and its ancestors, each with the last of its events that the branch inherits.
   private func lineage(of branch: Branch.ID) -> [(branch: Branch.ID, until: Int)] {
     var line = [(branch: branch, until: branches[branch].eventCount)]
     var current = branches[branch]

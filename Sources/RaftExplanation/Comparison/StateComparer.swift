@@ -1,8 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// Lists in what two states of a cluster differ: node by node in the order in which a row of the screen reads, then the network, then the
-/// clock, which differs nearly always.
+/// Lists the differences between two cluster states: each node in the order of the screen's columns, then the network, then the time, which
+/// almost always differs.
 struct StateComparer {
   let one: Cluster
   let other: Cluster
@@ -17,9 +17,9 @@ struct StateComparer {
     note(nil, "cut links", links(one), links(other))
     note(nil, "new proposals", one.fastProposalsOn ? "fast" : "classic", other.fastProposalsOn ? "fast" : "classic")
     note(nil, "time", milliseconds(one.time), milliseconds(other.time))
-    // What has no words, such as the delays that messages will be given: whoever finds no difference may rely on it.
+    // Catch differences that have no field, such as future latencies, so that an empty list really means identical.
     if differences.isEmpty && one.digest != other.digest {
-      note(nil, "what follows", "one course", "another course: links, delays or counts differ")
+      note(nil, "future events", "one schedule", "another schedule (links, delays or counters differ)")
     }
   }
 
@@ -35,20 +35,20 @@ struct StateComparer {
 extension StateComparer {
   private mutating func compareNodes(_ id: NodeID, _ one: SimulatedNode?, _ other: SimulatedNode?) {
     guard let one, let other else {
-      note(id, "process", one == nil ? "not started" : "there", other == nil ? "not started" : "there")
+      note(id, "process", one == nil ? "not started" : "started", other == nil ? "not started" : "started")
       return
     }
     let countBefore = differences.count
     note(id, "process", one.isAlive ? "up" : "down", other.isAlive ? "up" : "down")
     let (mine, theirs) = (NodeFacts(one), NodeFacts(other))
     note(id, mine.diskFields, theirs.diskFields)
-    // What is in memory differs anyway when one of the two has none.
+    // Volatile state is not comparable if one of the two is down.
     if one.isAlive == other.isAlive { note(id, mine.memoryFields, theirs.memoryFields) }
     compareLogs(id, one, other)
     note(id, mine.applicationFields, theirs.applicationFields)
     if one.isAlive == other.isAlive { note(id, mine.innerFields, theirs.innerFields) }
-    // The encoding says what belongs to a node; the fields above are only those that have words.
-    if differences.count == countBefore && one.fingerprint() != other.fingerprint() { note(id, "inner state", "one", "another") }
+    // The fields above cover only part of a node's state; the fingerprint covers all of it.
+    if differences.count == countBefore && one.fingerprint() != other.fingerprint() { note(id, "internal state", "one", "another") }
   }
 
   private mutating func note(_ id: NodeID, _ mine: [NodeFacts.Field], _ theirs: [NodeFacts.Field]) {

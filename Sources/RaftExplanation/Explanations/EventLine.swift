@@ -3,25 +3,64 @@ import RaftSimulation
 
 /// One line of the event log.
 public struct EventLine: Hashable, Sendable {
-  /// The event.
   public var event: Int
-  /// 0 for the input itself, then one for each thing that it set off.
+  /// 0 for the input itself, then one number for each of its effects.
   public var part: Int
-  /// Whose line it is; nil for the cluster's.
+  /// Nil if the line is about the cluster as a whole.
   public var node: NodeID?
   /// What happened, without the node's name.
   public var text: String
-  /// What it is about.
   public var kind: LineKind
-  /// The rule to cite.
   public var rule: Rule?
 
   /// The number of the line: `41` or `41.2`.
   public var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
 
-  /// The line as plain text: `41.2  S1  COMMITS 6 = d …`.
+  /// The line as plain text: `41.2  S1  commits ‘d’ at index 6 …`.
   public var plainText: String {
     let who = node.map { nodeName($0) + "  " } ?? ""
     return "\(label)  \(who)\(text)"
+  }
+}
+
+/// The category of an event line, which determines its color.
+public enum LineKind: UInt8, Hashable, Sendable, CaseIterable {
+  case neutral
+  /// Something self-approved: a slot, a vote.
+  case selfApproved
+  /// Something leader-approved: an entry appended or accepted.
+  case leaderApproved
+  /// A leader chose the value of an index.
+  case decision
+  case fastCommit
+  case classicCommit
+  /// Campaigns, votes and new leaders.
+  case election
+  /// A new leader recovers entries from earlier terms.
+  case recovery
+  /// Something was refused or ignored.
+  case refused
+  /// A node went down, a link was cut, a message was lost.
+  case fault
+  /// A node restarted or a link was restored.
+  case heal
+  case read
+  case membership
+  /// A safety property was violated.
+  case violation
+}
+
+/// An event line before it is numbered.
+struct Sentence: Hashable, Sendable {
+  var node: NodeID?
+  var text: String
+  var kind: LineKind
+  var rule: Rule?
+
+  init(_ node: NodeID?, _ text: String, _ kind: LineKind = .neutral, _ rule: Rule? = nil) {
+    self.node = node
+    self.text = text
+    self.kind = kind
+    self.rule = rule
   }
 }

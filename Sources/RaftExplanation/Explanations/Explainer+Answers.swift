@@ -1,73 +1,74 @@
 import Raft
 import RaftSimulation
 
-/// Answers to a candidate that it does not count, and what a message said beside what its receiver took from it.
+/// Replies that a candidate does not count, and commit indexes that a follower learns.
 extension Explainer {
-  /// The message whose arrival began the event.
+  /// The message whose delivery started the event.
   var arrived: Message? { if case .delivered(let item)? = happened.first { item.message } else { nil } }
 
-  /// What an answer is to a node that counts it no more, or not yet.
-  func uncounted(_ node: NodeID, _ role: Role, _ term: Term) -> (text: String, reason: String) {
+  /// Why a node does not count a vote reply, or not yet.
+  func uncountedReply(_ node: NodeID, _ role: Role, _ term: Term) -> (text: String, reason: String) {
     let name = nodeName(node)
     let voter = arrived.map { nodeName($0.from) } ?? "the voter"
     switch role {
     case .leader:
       return (
-        "does not need the answer: it leads term \(term) already",
-        "The election that the answer belongs to is over for \(name): a quorum had voted for it. More answers change nothing."
+        "ignores the reply: it has already won term \(term)",
+        "\(name) already has a quorum of votes, so further replies change nothing."
       )
     case .candidate where arrived?.kind == .preVoteResponse:
       return (
-        "does not need the answer: a quorum has said already that it would vote for \(name)",
-        "The answer belongs to the question before the election. \(name) has started its election of term \(term) since, and waits for votes."
+        "ignores the reply: it has already won the pre-vote",
+        "This reply belongs to the pre-vote. \(name) has since started the election for term \(term) and is waiting for real "
+          + "votes."
       )
     case .candidate where (arrived?.hintPartCount ?? 0) > 1:
       let (part, count) = ((arrived?.hintPart ?? 0) + 1, arrived?.hintPartCount ?? 0)
       return (
-        "gets part \(part) of \(count) of \(voter)'s answer; the vote counts once all parts are there",
-        "\(voter) reports more than fits into one message. \(name) may need all of it to recover what is committed, so it counts the vote only with the whole "
-          + "report."
+        "has part \(part) of \(count) of \(voter)'s reply; the vote counts once all parts have arrived",
+        "\(voter)'s report does not fit into one message. \(name) may need all of it to recover committed entries, so it counts "
+          + "the vote only when the report is complete."
       )
     case .candidate, .preCandidate:
       return (
-        "does not need the answer: it has \(voter)'s already", "A voter is counted once, whether its answer arrives once or several times."
+        "ignores the reply: it has already counted \(voter)", "Each voter is counted once, however often its reply arrives."
       )
     case .follower where arrived?.kind == .preVoteResponse:
       return (
-        "does not need the answer: it asks no more, and follows in term \(term)",
-        "\(name) had asked how the others would vote. It is a follower in term \(term) now, so the answer changes nothing."
+        "ignores the reply: its pre-vote is over, and it is a follower in term \(term)",
+        "The reply is too late. \(name) has ended its pre-vote and is a follower in term \(term)."
       )
     case .follower:
       return (
-        "does not need the answer: its election is over, and it follows in term \(term)",
-        "The election that the answer belongs to is over for \(name): it is a follower in term \(term). More answers change nothing."
+        "ignores the reply: its election is over, and it is a follower in term \(term)",
+        "The reply is too late. \(name) has ended its campaign and is a follower in term \(term)."
       )
     }
   }
 
-  /// What a follower takes from its leader's word on what is committed: no more than its own log is known to match.
+  /// A follower adopts the leader's commit index only as far as its log is known to match.
   func learned(_ node: NodeID, _ leader: NodeID, commit: LogIndex, fast: LogIndex) -> String {
     let (name, track) = (nodeName(node), onTrack(.classic))
     guard let said = arrived?.commit, said > commit, fast <= commit else {
-      return "\(leading(leader)), and said how far it has committed: \(commit)\(track)"
-        + (fast > commit ? ", \(fast) on the fast track" : "") + ". "
-        + claim("\(name) has these entries.", by: .frontiers) + " " + application(node, upTo: max(commit, fast))
+      return "\(leading(leader)), and reported commits up to index \(commit)\(track)"
+        + (fast > commit ? " and up to index \(fast) on the fast track" : "") + ". "
+        + guarantee("\(name) has these entries.", by: .frontiers) + " " + application(node, upTo: max(commit, fast))
     }
-    return "\(leading(leader)), and said that it has committed up to \(said)\(track). "
-      + claim("\(name)'s log is known to be the leader's up to \(commit), and no further.", by: .frontiers) + " "
+    return "\(leading(leader)), and reported commits up to index \(said)\(track). "
+      + guarantee("\(name)'s log is only known to match the leader's up to index \(commit).", by: .frontiers) + " "
       + application(node, upTo: commit)
   }
 
-  /// What a node does with entries that it knows to be committed.
+  /// Whether the node can apply the entries that it now knows to be committed.
   private func application(_ node: NodeID, upTo last: LogIndex) -> String {
     let name = nodeName(node)
     if let applied = circumstances.standing(of: node)?.applied, applied >= last {
-      let track = settings.fastPath ? ", when it was committed on the fast track. From now on \(name) may also cut it from its log" : ""
-      return "It has applied all up to \(last) before\(track)."
+      let track = settings.fastPath ? ", when they committed on the fast track. Now \(name) may also compact them" : ""
+      return "It had already applied the entries up to index \(last)\(track)."
     }
-    guard let backlog = circumstances.backlogs[node], backlog.applied < last else { return "So it applies them." }
-    if backlog.isHeld { return "It applies nothing now: its application is held up." }
-    if backlog.written < last { return "It applies only what is on its disk, and its log ends at \(backlog.written) there." }
-    return "It has applied all up to \(backlog.applied)."
+    guard let backlog = circumstances.backlogs[node], backlog.applied < last else { return "It can now apply them." }
+    if backlog.isHeld { return "It cannot apply them now, because its application is paused." }
+    if backlog.written < last { return "It only applies entries that are on its disk, where its log ends at index \(backlog.written)." }
+    return "So far it has applied the entries up to index \(backlog.applied)."
   }
 }

@@ -1,36 +1,36 @@
 import Raft
 import RaftSimulation
 
-/// What an event means by what was so around it: who led, whose disk lied, which messages left.
+/// Wording that depends on the context of an event: who was the leader, whose disk was lying and which messages were sent.
 extension Explainer {
-  /// `S2 has been elected in term 2 since, and S1 has not heard of that yet.`; nil where nobody has.
+  /// A sentence saying that the node has been replaced as leader without knowing it, if that is so.
   func successor(of node: NodeID) -> String? {
     guard let leader = circumstances.successor(of: node) else { return nil }
-    return "\(nodeName(leader.node)) has been elected in term \(leader.term) since, and \(nodeName(node)) has not heard of that yet."
+    return "\(nodeName(leader.node)) has since been elected in term \(leader.term), but \(nodeName(node)) does not know that yet."
   }
 
-  /// The same behind a reason that tells of what only a leader does.
+  /// The same, for appending to the explanation of a leader's action.
   func unaware(_ node: NodeID) -> String { successor(of: node).map { " \($0)" } ?? "" }
 
-  /// Whether a node led a term when the event began; without a term, that of the message that arrived.
+  /// Whether the node was the leader of the term when the event began. The term defaults to that of the delivered message.
   func leads(_ node: NodeID, _ term: Term? = nil) -> Bool {
     guard let term = term ?? arrived?.term, term > 0 else { return true }
     return circumstances.standing(of: node).map { $0.role == .leader && $0.term == term } ?? false
   }
 
-  /// `which leads`, or `which led term 1` of a leader that is down or leads no more.
-  func whichLeads(_ leader: NodeID) -> String { formerTerm(of: leader).map { "which led term \($0)" } ?? "which leads" }
+  /// `the leader`, or `the former leader of term 1`.
+  func leaderTitle(_ leader: NodeID) -> String { formerTerm(of: leader).map { "the former leader of term \($0)" } ?? "the leader" }
 
-  /// `S1 leads`, or `S1 led term 1 when it sent this`.
+  /// `S1 is the leader`, or `S1 was the leader of term 1 when it sent this`.
   func leading(_ leader: NodeID) -> String {
-    "\(nodeName(leader)) " + (formerTerm(of: leader).map { "led term \($0) when it sent this" } ?? "leads")
+    "\(nodeName(leader)) " + (formerTerm(of: leader).map { "was the leader of term \($0) when it sent this" } ?? "is the leader")
   }
 
-  /// The term of the message that arrived, if its leader leads it no more.
+  /// The term of the delivered message, if its sender no longer leads that term.
   private func formerTerm(of leader: NodeID) -> Term? { leads(leader) ? nil : arrived?.term }
 
-  /// What left in the event, sender by sender and kind by kind: `S1 sends MsgHeartbeat to S2 and S3`.
-  func sendings(where fits: (Circumstances.Sending) -> Bool = { _ in true }) -> String? {
+  /// The messages sent in the event, grouped by sender and kind: `S1 sends MsgHeartbeat to S2 and S3`.
+  func sentMessages(where fits: (Circumstances.Sending) -> Bool = { _ in true }) -> String? {
     var groups: [(from: NodeID, kind: MessageKind, to: [NodeID])] = []
     for sending in circumstances.sent where fits(sending) {
       if let position = groups.firstIndex(where: { $0.from == sending.link.from && $0.kind == sending.kind }) {
@@ -43,48 +43,48 @@ extension Explainer {
     return groups.map { "\(nodeName($0.from)) sends \($0.kind) to \(nodeNames($0.to))" }.joined(separator: ". ")
   }
 
-  /// What a write that has reached a disk leads to: messages that waited for it leave, and a leader or a candidate counts itself.
+  /// The effects of a completed write: dependent messages are sent, and a leader or candidate counts itself.
   func persisted(_ node: NodeID, _ write: StorageWrite, _ waiting: Int) -> String {
     let (name, what) = (nodeName(node), write.phrase)
     let isLying = circumstances.lyingDisks.contains(node)
     var sentences = [
       isLying
-        ? "\(name)'s disk says that it has written \(what), but the next crash takes that back. \(name) cannot know it."
-        : "\(what.asSentence) is on \(name)'s disk now, and outlives a crash."
+        ? "\(name)'s disk claims to have written \(what), but the next crash will lose it. \(name) cannot detect that."
+        : "\(name) has written \(what) to disk, so it will survive a crash."
     ]
     if !holds(.durability) {
-      sentences.append(claim("Messages that promise it leave only after that.", by: .durability))
+      sentences.append(guarantee("Messages that depend on a write are sent only after it completes.", by: .durability))
     } else if !circumstances.released.isEmpty {
       let released = list(circumstances.released.map { "\($0.kind) \($0.number) to \(nodeName($0.link.to))" })
-      sentences.append("So what waited for it leaves: \(released).")
+      sentences.append("It can now send what was waiting for the write: \(released).")
     }
     if let own = ownCount(node, write) { sentences.append(own) }
-    sentences.append(waiting == 0 ? "Nothing else waits." : "\(counted(waiting, "more write")) \(waiting == 1 ? "waits" : "wait").")
+    sentences.append(
+      waiting == 0 ? "No other writes are queued." : "\(counted(waiting, "more write")) \(waiting == 1 ? "is" : "are") queued.")
     return sentences.joined(separator: " ")
   }
 
-  /// What a node counts itself when a write of it has reached its disk. Followers count nothing.
   private func ownCount(_ node: NodeID, _ write: StorageWrite) -> String? {
     guard let standing = circumstances.standing(of: node), standing.isVoter else { return nil }
     let name = nodeName(node)
     if standing.role == .leader, let last = write.entries.last, last.term == standing.term {
-      return "\(name) leads, and counts itself among those that have all up to \(last.index)."
+      return "As the leader, \(name) now counts itself as having the entries up to index \(last.index)."
     }
     if standing.role == .candidate, let state = write.hardState, state.vote == node, state.term == standing.term {
-      return "\(name) counts its own vote now."
+      return "\(name) can now count its own vote."
     }
     return nil
   }
 
-  /// What becomes of the answer to a leader whose term is over.
+  /// What happens to the reply that a node sends to a leader of an older term.
   func answerToOldTerm(from node: NodeID, to leader: NodeID) -> String {
     let (name, who) = (nodeName(node), nodeName(leader))
-    guard let standing = circumstances.standing(of: leader) else { return "\(name) answers with its own term, but \(who) is down." }
+    guard let standing = circumstances.standing(of: leader) else { return "\(name) replies with its own term, but \(who) is down." }
     if circumstances.isReceiverMember == false {
-      return "\(name) answers with its own term. But \(name) is no member for \(who), which takes no answer from it and carries on."
+      return "\(name) replies with its own term. But \(name) is not in \(who)'s configuration, so \(who) will ignore the reply."
     }
     return standing.role == .leader && standing.term == arrived?.term
-      ? "The answer tells \(who) of the newer term, so that it stops leading."
-      : "\(name) answers with its own term, but \(who) does not lead that old term any more."
+      ? "The reply tells \(who) about the newer term, which will make it step down."
+      : "\(name) replies with its own term, but \(who) is no longer the leader of the old term anyway."
   }
 }

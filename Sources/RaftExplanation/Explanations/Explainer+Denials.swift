@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// What a node says to something that comes to nothing.
+/// Lines for requests that a node rejects.
 extension Explainer {
   func denied(_ node: NodeID, _ denial: Denial) -> Sentence {
     let (text, rule) = words(for: denial, at: node)
@@ -12,88 +12,94 @@ extension Explainer {
     let state = committed == 0 ? "uncommitted" : committed == bytes ? "committed but not applied" : "not yet committed or applied"
     if bytes + proposed <= bytesMax {
       return
-        "drops the proposal: what it holds has to be appended first, and does not fit; \(bytes) bytes are \(state), and \(bytesMax) is the limit"
+        "drops the proposal: the values in its slots must be appended first and do not fit. \(bytes) bytes are \(state), and "
+        + "the limit is \(bytesMax)"
     }
     return
-      "drops the proposal: its \(counted(Int(clamping: proposed), "byte")) and the \(bytes) that are \(state) make \(bytes + proposed), and "
-      + "\(bytesMax) is the limit"
+      "drops the proposal: \(bytes) bytes are \(state), and another \(proposed) would exceed the limit of \(bytesMax)"
   }
 
-  /// What a leader says to a transfer that it does not begin.
   func words(for refusal: TransferRefusal, successor: NodeID, at node: NodeID) -> (String, Rule?) {
     switch refusal {
-    case .alreadyLeader: ("is the leader already, so there is nothing to hand over", .leadershipTransfer)
+    case .alreadyLeader: ("is already the leader, so there is nothing to transfer", .leadershipTransfer)
     case .learner: words(for: Denial.learner(successor), at: node)
     case .stranger: words(for: Denial.successorUnknown(successor), at: node)
     case .underWay: words(for: Denial.underWay(successor), at: node)
-    case .noLeader: ("knows no leader that could hand over", .throughLeader)
+    case .noLeader: ("drops the transfer request: it does not know of a leader", .throughLeader)
     }
   }
 
-  /// What a node says to something that comes to nothing, and the rule behind it.
   func words(for denial: Denial, at node: NodeID) -> (String, Rule?) {
     switch denial {
-    case .noLeader(let term): ("drops it: it knows no leader in term \(term)", .throughLeader)
+    case .noLeader(let term): ("drops the request: it does not know of a leader in term \(term)", .throughLeader)
     case .handingOver(let successor):
-      ("drops the proposal: it is handing over to \(nodeName(successor)), and takes none meanwhile", .leadershipTransfer)
-    case .removed: ("drops the proposal: it still leads, but is no member any more", .oneChange)
+      ("drops the proposal: it is transferring leadership to \(nodeName(successor))", .leadershipTransfer)
+    case .removed: ("drops the proposal: it is still the leader but has been removed from the cluster", .oneChange)
     case .tailFull(let bytes, let committed, _, let proposed, let bytesMax):
       (Self.words(forTailOf: bytes, committed: committed, proposed, bytesMax), .flowControl)
     case .leads(let term):
       circumstances.successor(of: node).map {
-        ("starts no election: it leads term \(term), and has not heard that \(nodeName($0.node)) was elected in term \($0.term)", .terms)
-      } ?? ("has nothing to do: it leads term \(term) already", .oneVote)
+        (
+          "does not campaign: it still acts as leader of term \(term), unaware that \(nodeName($0.node)) was elected in term "
+            + "\($0.term)", .terms
+        )
+      } ?? ("does not campaign: it is already the leader of term \(term)", .oneVote)
     case .promotionUnapplied(let leader):
-      ("starts no election: it is a voter for \(nodeName(leader)), but has not applied that change yet", .oneChange)
+      ("cannot campaign: it is a voter in \(nodeName(leader))'s configuration, but has not applied that change yet", .oneChange)
     case .learner(let learner):
       learner == node
-        ? ("starts no election: it is a learner, and cannot lead", .learners)
-        : ("remains the leader: \(nodeName(learner)) is a learner, and cannot lead", .learners)
+        ? ("cannot campaign: it is a learner", .learners)
+        : ("remains the leader: \(nodeName(learner)) is a learner and cannot lead", .learners)
     case .stranger(let stranger):
       stranger == node
-        ? ("starts no election: it is no member of its configuration", .majority)
-        : ("ignores it: \(nodeName(stranger)) is no member of its configuration", .majority)
-    case .successorUnknown(let successor): ("remains the leader: \(nodeName(successor)) is no member of its configuration", .majority)
-    case .installing: ("starts no election: a snapshot is on its way to its disk", .snapshots)
+        ? ("cannot campaign: it is not a member of the cluster", .majority)
+        : ("ignores the message: \(nodeName(stranger)) is not in its configuration", .majority)
+    case .successorUnknown(let successor): ("remains the leader: \(nodeName(successor)) is not in its configuration", .majority)
+    case .installing: ("cannot campaign: it is still writing a snapshot to disk", .snapshots)
     case .unappliedChange(let applied, let commit):
       (
-        "starts no election: a membership change is committed that it has not applied (applied \(applied), commit \(commit))",
+        "cannot campaign: it has not applied a committed membership change yet (applied \(applied), commit \(commit))",
         .oneChange
       )
-    case .underWay(let successor): ("is handing over to \(nodeName(successor)) already", .leadershipTransfer)
-    case .followsItself(let term): ("has nobody to forget: it leads term \(term) itself", .oneVote)
-    case .forgetsNobody: ("knows no leader that it could forget", .terms)
-    case .leaseHolds: ("does not forget its leader: reads are answered by lease, which rests on followers that keep to it", .leaseReads)
-    case .snapshotCurrent(let index): ("has a snapshot at \(index) already, and nothing was applied since", .snapshots)
-    case .noVoterLeft(let index): ("keeps its members: the committed change at \(index) would leave nobody who votes", .majority)
-    case .halted: ("does nothing: it has stopped itself", nil)
+    case .underWay(let successor): ("is already transferring leadership to \(nodeName(successor))", .leadershipTransfer)
+    case .followsItself(let term): ("has no leader to forget: it is the leader of term \(term) itself", .oneVote)
+    case .forgetsNobody: ("has no leader to forget", .terms)
+    case .leaseHolds: ("refuses to forget its leader, because lease reads depend on followers remembering it", .leaseReads)
+    case .snapshotCurrent(let index): ("already has a snapshot at index \(index) and has applied nothing since", .snapshots)
+    case .noVoterLeft(let index): ("keeps its configuration: the committed change at index \(index) would leave no voters", .majority)
+    case .halted: ("does nothing: it has halted", nil)
     case .logLost, .committedDiffers, .acknowledgedBeyond: loss(denial)
     }
   }
 
-  /// What a node says that has lost what it had acknowledged, or that hears from one.
+  /// Lines for a node that has lost acknowledged entries, or hears from one that has.
   private func loss(_ denial: Denial) -> (String, Rule?) {
     switch denial {
     case .logLost(let commit, let last, let fault?):
-      ("has lost what it had acknowledged: \(commit) is committed, and its log ends at \(last); \(fault.deed(in: eventNumber))", .r11)
-    case .logLost(let commit, let last, nil): ("refuses that \(commit) is committed: its own log ends at \(last)", .r15)
+      (
+        "has lost entries that it acknowledged: index \(commit) is committed, but its log ends at index \(last); "
+          + "\(fault.deed(in: eventNumber))", .r11
+      )
+    case .logLost(let commit, let last, nil): ("rejects commit index \(commit): its own log ends at index \(last)", .r15)
     case .committedDiffers(let index, let leader, let faults):
       (
-        "does not take the entries of \(nodeName(leader)), \(whichLeads(leader)): it knows another one to be committed at \(index)"
+        "rejects the entries from \(nodeName(leader)), \(leaderTitle(leader)): it has a different entry committed at index "
+          + "\(index)"
           + (faults.isEmpty ? "" : "; " + list(faults.map { $0.deed(in: eventNumber) })), faults.isEmpty ? .r7 : .r11
       )
     case .acknowledgedBeyond(let index, let last, let follower, let fault):
       (
-        "lacks what \(nodeName(follower)) has acknowledged: that is \(index), and its own log ends at \(last)"
+        "lacks entries that \(nodeName(follower)) has acknowledged: \(nodeName(follower)) has index \(index), but its own log "
+          + "ends at index \(last)"
           + (fault.map { "; \($0.deed(in: eventNumber))" } ?? ""), .r11
       )
-    default: ("refuses it", nil)
+    default: ("rejects it", nil)
     }
   }
 }
 
 extension Denial {
-  /// Whether a disk has brought it about.
+  /// Whether a disk fault caused it.
   fileprivate var isFault: Bool {
     switch self {
     case .logLost(_, _, let fault), .acknowledgedBeyond(_, _, _, let fault): fault != nil

@@ -5,88 +5,89 @@ extension Explainer {
   func leadership(_ decision: Decision, of node: NodeID) -> Sentence? {
     switch decision {
     case .decided(let index, let content, let votesForContent, let votes, let ownSlot, let voters, let cause):
-      let support = support(for: content, votesForContent, of: votes, ownSlot, node)
-      return decided(node, index, content, support, voters, cause)
+      let support: String = support(for: content, votesForContent, of: votes, ownSlot, node)
+      return decided(node, index, content, support, votes: votes, voters, cause)
     case .recovered(let index, let content, let reports, let grants, let byMajority):
       return recovered(node, index, content, reports, grants, byMajority)
     case .recoveryEnded(let index, _) where !holds([.recoveryStopsWithoutMajority]):
-      return Sentence(node, "ends its recovery before \(index), so its no-op goes there", .recovery, .r10)
-    case .recoveryEnded(let index, let grants):
+      return Sentence(node, "ends recovery at index \(index), where its no-op will go", .recovery, .r10)
+    case .recoveryEnded(let index, _):
       return Sentence(
-        node, "hears of no value at \(index) from its \(grants.count == 1 ? "voter" : "\(grants.count) voters"), so its no-op goes there",
+        node, "ends recovery at index \(index): no voter reported a value there, so its no-op goes there",
         .recovery, .r10)
     case .fastTrackOpened(let commit, let barrier):
-      if !holds(.fastTrackGates) { return Sentence(node, "opens the fast track: commit is \(commit)", .leaderApproved, .r3) }
+      if !holds(.fastTrackGates) { return Sentence(node, "opens the fast track at commit index \(commit)", .leaderApproved, .r3) }
       if barrier == 0 {
         return Sentence(
-          node, "opens the fast track: its no-op is committed on the classic track, commit is \(commit)", .leaderApproved, .r3)
+          node, "opens the fast track: its no-op is committed", .leaderApproved, .r3)
       }
-      return Sentence(node, "opens the fast track: commit \(commit) has reached the barrier at \(barrier)", .leaderApproved, .r14)
+      return Sentence(
+        node, "opens the fast track: the no-op at index \(barrier), which follows the membership change, is committed", .leaderApproved,
+        .r14)
     case .fastTrackClosed(let reason):
-      return Sentence(node, "closes the fast track: \(reason.words)", .refused, reason.rule)
+      return Sentence(node, "closes the fast track: \(reason.phrase)", .refused, reason.rule)
     case .quorumLost(let count):
       let heard = count.words(joinedBy: ", ") { half, name in
         count.outgoing == nil
-          ? "\(half.agreeing.count) of \(half.voters.count) only"
-          : "\(half.agreeing.count) of \(half.voters.count) in the \(name) half (\(half.needed) needed)"
+          ? "only \(half.agreeing.count) of \(half.voters.count) voters"
+          : "\(half.agreeing.count) of the \(half.voters.count) \(name) voters (\(half.needed) needed)"
       }
-      return Sentence(node, "hears from \(heard) and steps down", .fault, .checkQuorum)
+      return Sentence(node, "loses its quorum: it has heard from \(heard)", .fault, .checkQuorum)
     case .transferStarted(let to):
-      return Sentence(node, "begins to hand leadership over to \(nodeName(to))", .election, .leadershipTransfer)
+      return Sentence(node, "starts transferring leadership to \(nodeName(to))", .election, .leadershipTransfer)
     case .transferRefused(let to, let reason):
       let (text, rule) = words(for: reason, successor: to, at: node)
       return Sentence(node, text, .refused, rule)
     case .readIndexed(let index, let from):
       let whose = from == node ? "its own read" : from == noNode ? "a read" : "\(nodeName(from))'s read"
-      let how = settings.readsByLease ? ", by its lease" : ""
+      let how = settings.readsByLease ? ", relying on its lease" : ""
       return Sentence(node, "assigns read index \(index) to \(whose)\(how)", .read, settings.readsByLease ? .leaseReads : .r16)
-    case .readPostponed(let noop, let commit):
-      return Sentence(node, "lets a read wait until its no-op at \(noop) is committed; commit is \(commit)", .read, .r16)
+    case .readPostponed(let noop, _):
+      return Sentence(node, "postpones a read until its no-op at index \(noop) is committed", .read, .r16)
     default: return nil
     }
   }
 
-  /// Who is for the value that a leader chooses: `‘x’ has 2 of 3 votes`. What its own slot holds takes part, though that is no vote yet.
+  /// The support for the chosen value: `‘x’ leads 2–1`. The leader's own slot affects the choice even before it is counted as a vote.
   private func support(for content: ContentID, _ votesForContent: Int, of votes: Int, _ ownSlot: ContentID, _ node: NodeID) -> String {
-    let own = ownSlot.isNone ? nil : "\(nodeName(node)) itself holds \(quoted(ownSlot))"
-    if votes == 0 { return own ?? "nobody has voted there" }
-    return "\(quoted(content)) has \(votesForContent) of \(counted(votes, "vote"))" + (own.map { " (\($0))" } ?? "")
+    let own: String? = ownSlot.isNone ? nil : "its own slot has \(quoted(ownSlot))"
+    if votes == 0 { return (own ?? "there are no votes").asSentence }
+    let (value, others): (String, Int) = (quoted(content).asSentence, votes - votesForContent)
+    let lead: String =
+      others == 0
+      ? "\(value) has \(votes == 1 ? "the only vote" : "every vote so far")"
+      : votesForContent > others
+        ? "\(value) leads \(votesForContent)–\(others)" : "\(value) has \(votesForContent) of the \(counted(votes, "vote")) cast"
+    return lead + (own.map { ", and \($0)" } ?? "")
   }
 
   private func decided(
-    _ node: NodeID, _ index: LogIndex, _ content: ContentID, _ numbers: String, _ voters: Int, _ cause: DecisionCause
+    _ node: NodeID, _ index: LogIndex, _ content: ContentID, _ support: String, votes: Int, _ voters: Int, _ cause: DecisionCause
   ) -> Sentence {
-    let tag = quoted(content)
-    switch cause {
-    case .quorum(let quorum):
-      return Sentence(
-        node, "DECIDES \(index): \(numbers), \(classicQuorumWords(quorum, voters: voters)); appends \(tag) leader-approved", .decision, .r4)
-    case .overdue(let ticks):
-      return Sentence(
-        node, "DECIDES \(index) alone after \(counted(ticks, "tick")): \(numbers); appends \(tag) leader-approved", .decision, .l3)
-    case .classicFollows:
-      return Sentence(
-        node, "DECIDES \(index), since a classic entry follows: \(numbers); appends \(tag) leader-approved", .decision, .l3)
-    case .askedAlone:
-      return Sentence(
-        node, "DECIDES \(index) at once for a proposer that has lost its index: \(numbers); appends \(tag) leader-approved", .decision, .l1)
-    case .fastTrackClosed:
-      return Sentence(
-        node, "DECIDES \(index) at once, since the fast track is closed: \(numbers); appends \(tag) leader-approved", .decision, .l3)
-    }
+    let (why, rule): (String, Rule) =
+      switch cause {
+      case .quorum: (": \(votes) of \(counted(voters, "voter")) \(votes == 1 ? "has" : "have") voted, enough to choose", .r4)
+      case .overdue(let ticks): (" after waiting \(counted(ticks, "tick")) for a quorum", .l3)
+      case .classicFollows: (" now, because a classic entry has to follow it", .l3)
+      case .askedAlone: (" at once, because its proposer lost an earlier index", .l1)
+      case .fastTrackClosed: (" at once, because the fast track is closed", .l3)
+      }
+    return Sentence(node, "puts \(quoted(content)) at index \(index)\(why). \(support)", .decision, rule)
   }
 
   private func recovered(
     _ node: NodeID, _ index: LogIndex, _ content: ContentID, _ reports: [HintReport], _ grants: [NodeID], _ byMajority: Bool
   ) -> Sentence {
-    let tag = tag(content)
-    let supporters = reports.filter { $0.content == content }.map(\.voter)
-    let share = "\(supporters.count) of \(counted(grants.count, "grant")) report it (\(nodeNames(supporters)))"
-    let why =
+    let supporters: [NodeID] = reports.filter { $0.content == content }.map(\.voter)
+    let share: String =
+      supporters.count < grants.count
+      ? "\(supporters.count) of \(grants.count) voters"
+      : grants.count == 1 ? "its only voter" : grants.count == 2 ? "both voters" : "all \(grants.count) voters"
+    let why: String =
       byMajority
-      ? "a strict majority, so it must be taken"
-      : rival(of: content, reports, grants.count).map { "though a majority reports \(quoted($0))" }
-        ?? "no majority, so any reported value may be taken"
-    return Sentence(node, "RECOVERS \(index) = \(tag): \(share), \(why)", .recovery, .r10)
+      ? ", so it must be kept"
+      : rival(of: content, reports, grants.count).map { ", although a majority reported \(quoted($0))" }
+        ?? ". No value has a majority, so any of them is safe"
+    return Sentence(node, "recovers \(quoted(content)) at index \(index): \(share) reported it\(why)", .recovery, .r10)
   }
 }

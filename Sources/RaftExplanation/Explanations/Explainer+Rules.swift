@@ -1,29 +1,20 @@
 import Raft
 import RaftSimulation
 
-/// Without the fast track nothing is said of it: neither its rules nor its words.
+/// A classic cluster is explained without the rules and terms of the fast track.
 extension Explainer {
-  /// The rule to cite: without the fast track the one of Raft itself, or none.
+  /// The rule to cite. In a classic cluster that is the equivalent Raft rule, if there is one.
   func cited(_ rule: Rule?) -> Rule? { settings.fastPath ? rule : rule?.ofRaft }
 
-  /// A log, where slots are told apart from it and where there are none.
-  var log: String { !settings.fastPath ? "log" : holds([.slotsCountAsLog]) ? "leader-approved log" : "log with its slots" }
+  /// The name of the log that voters compare.
+  var log: String { !settings.fastPath ? "log" : holds([.slotsCountAsLog]) ? "leader-approved log" : "log, including its slots," }
 
-  /// What an entry is that stands in the log.
-  var approved: String { settings.fastPath ? " leader-approved" : "" }
-
-  /// Which way something was committed, where there are two.
+  /// Names the track, unless the cluster has only one.
   func onTrack(_ track: CommitTrack) -> String {
     settings.fastPath ? " on the \(track == .fast ? "fast" : "classic") track" : ""
   }
 
-  /// `classic quorum is ⌊5/2⌋+1 = 3`, or, where there is no other, `quorum is ⌊5/2⌋+1 = 3`.
-  func quorumWords(_ quorum: Int, voters: Int) -> String {
-    let words = classicQuorumWords(quorum, voters: voters)
-    return settings.fastPath ? words : String(words.dropFirst("classic ".count))
-  }
-
-  /// The rule behind a safety property that was broken: one that is switched off, if it can be, else the first that the property rests on.
+  /// The rule to cite for a violation: preferably a disabled one, or else the first that the property depends on.
   func rule(of violation: Violation) -> Rule? {
     let rules = Self.rules(named: violation.rule).compactMap(cited)
     let off = settings.mutants.flatMap(\.switchedOff).compactMap(cited)
@@ -32,7 +23,6 @@ extension Explainer {
 
   private static func rules(named names: String) -> [Rule] { names.split(separator: ", ").compactMap { Rule(name: String($0)) } }
 
-  /// What a broken safety property says, with the rule that is switched off.
   func sentence(for violation: Violation) -> Sentence {
     let rule = rule(of: violation)
     let off = switchedOffWords(rule).map { " (\($0))" } ?? ""

@@ -2,20 +2,24 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Turns facts into sentences. It looks up values by the names that the core's records give them, in what the simulation has learnt.
+/// Turns the facts of an event into English. The core records content identifiers, so values are looked up in the simulation's registry.
 package struct Explainer: Sendable {
   let values: ValueRegistry
   let commits: CommitHistory
-  /// How the cluster was set up: without the fast track nothing is said of it.
   let settings: ClusterSettings
-  /// What disks did.
   let diskFaults: [DiskFault]
-  /// What happened in the event that is told of. A line is often told by what else there was.
+  /// The facts of the event being explained. A line often depends on the other facts of its event.
   private(set) var happened: [Fact] = []
-  /// The number of that event.
   private(set) var eventNumber = Int.max
-  /// What was so around that event.
   private(set) var circumstances = Circumstances()
+
+  /// The run that the events belong to, for the few lines that depend on the state before their event.
+  private var run: Run?
+
+  init(_ run: Run) {
+    self.init(run.cluster)
+    self.run = run
+  }
 
   package init(_ cluster: Cluster) {
     values = cluster.values
@@ -24,16 +28,16 @@ package struct Explainer: Sendable {
     diskFaults = cluster.diskFaults
   }
 
-  /// The same for one event.
-  func telling(_ record: EventRecord) -> Explainer {
+  /// A copy that explains this event.
+  func explaining(_ record: EventRecord) -> Explainer {
     var explainer = self
     (explainer.happened, explainer.eventNumber, explainer.circumstances) = (record.facts, record.number, record.circumstances)
     return explainer
   }
 
-  /// The lines of an event: the input, then what it set off.
+  /// The lines of an event: the input, then its effects.
   package func lines(of record: EventRecord) -> [EventLine] {
-    var sentences = telling(record).located().map(\.sentence)
+    var sentences = explaining(record).sentences().map(\.sentence)
     if record.facts.isEmpty { sentences.append(sentence(for: record.input)) }
     sentences += record.violations.map { sentence(for: $0) }
     return sentences.enumerated().map { part, sentence in
@@ -42,14 +46,14 @@ package struct Explainer: Sendable {
     }
   }
 
-  /// An input that leaves no fact is told in the words of its verb.
+  /// An input that produced no facts is described by the help text of its command.
   private func sentence(for input: Input) -> Sentence {
     let command = Command(for: input)
     return Sentence(nil, "\(command): \(command.verb.help)")
   }
 
-  /// One sentence a fact of the event that is told of, with the facts that it tells; facts that belong together share one.
-  func located() -> [(sentence: Sentence, facts: Range<Int>)] {
+  /// One sentence for each fact of the event, with the range of facts that it covers. Related facts share a sentence.
+  func sentences() -> [(sentence: Sentence, facts: Range<Int>)] {
     var sentences: [(Sentence, Range<Int>)] = []
     var position = 0
     while position < happened.count {
@@ -65,13 +69,12 @@ package struct Explainer: Sendable {
 
   private func sentence(at position: Int, in facts: [Fact]) -> (Sentence?, Int) {
     switch facts[position] {
-    case .applied(let node, let first, _):
-      let run = appliedRun(from: position, in: facts)
-      let last = first + LogIndex(run.count) - 1
-      return (Sentence(node, "applies \(indexes(first, last)): \(run.joined(separator: ", "))"), run.count)
-    case .decision(let node, .slotFilled(let index, let content, _, let lastLeaderTerm, let term)):
+    case .applied(let node, _, _):
+      let applied: [(index: LogIndex, name: String)] = appliedEntries(from: position, in: facts)
+      return (Sentence(node, "applies \(valuesAt(applied))"), applied.count)
+    case .decision(let node, .slotFilled(let index, let content, _, _, _)):
       let isVoted = voteFollows(position, in: facts, node: node, index: index)
-      return (slotFilled(node, index, content, lastLeaderTerm, term, isVoted: isVoted), isVoted ? 2 : 1)
+      return (slotFilled(node, index, content, isVoted: isVoted), isVoted ? 2 : 1)
     case .decision(let node, .slotTaken(let index, let held, let proposed)):
       let isVoted = voteFollows(position, in: facts, node: node, index: index)
       return (slotTaken(node, index, held, proposed, isVoted: isVoted), isVoted ? 2 : 1)
@@ -88,11 +91,11 @@ package struct Explainer: Sendable {
       return (hasMembers(node, state, by: source(ofMembersAt: position, in: facts, of: node)), 1)
     case .decision(_, .classicProposed(nil, .noLeader)) where isDenied(position + 1, in: facts): return (nil, 1)
     case .was(let node, let before) where slotFollows(position, in: facts):
-      guard case .decision(_, .slotFilled(let index, let content, _, let lastLeaderTerm, let term)) = facts[position + 1] else {
+      guard case .decision(_, .slotFilled(let index, let content, _, _, _)) = facts[position + 1] else {
         return (nil, 1)
       }
       let isVoted = voteFollows(position + 1, in: facts, node: node, index: index)
-      let sentence = slotFilled(node, index, content, lastLeaderTerm, term, isVoted: isVoted, before)
+      let sentence = slotFilled(node, index, content, isVoted: isVoted, before)
       return (sentence, isVoted ? 3 : 2)
     case .was(let node, let before):
       guard position + 1 < facts.count, case .decision(node, let decision) = facts[position + 1] else { return (nil, 1) }
@@ -102,44 +105,55 @@ package struct Explainer: Sendable {
     }
   }
 
-  /// Whether the next fact says that the node drops something for want of a leader.
+  /// Whether the fact at this position says that the node dropped a request because it has no leader.
   private func isDenied(_ position: Int, in facts: [Fact]) -> Bool {
     if facts.indices.contains(position), case .denied(_, .noLeader) = facts[position] { true } else { false }
   }
 
-  /// What a node applied in a row, in words.
-  private func appliedRun(from position: Int, in facts: [Fact]) -> [String] {
+  /// The entries that a node applied in consecutive facts.
+  private func appliedEntries(from position: Int, in facts: [Fact]) -> [(index: LogIndex, name: String)] {
     guard case .applied(let node, _, _) = facts[position] else { return [] }
-    var words: [String] = []
+    var entries: [(index: LogIndex, name: String)] = []
     for fact in facts[position...] {
       guard case .applied(node, let index, let effect) = fact else { break }
-      words.append(word(for: effect, at: index))
+      entries.append((index, name(of: effect, at: index)))
     }
-    return words
+    return entries
   }
 
-  private func word(for effect: Effect, at index: LogIndex) -> String {
+  private func name(of effect: Effect, at index: LogIndex) -> String {
     switch effect {
-    // Where a safety rule is broken, what is applied here may not be what was committed first.
-    case .none: commits[index].flatMap { $0.entry.data.isEmpty || $0.entry.kind.isConfChange ? $0.tag : nil } ?? "·"
-    case .foreign: commits[index]?.tag ?? "·"
-    case .recorded(let value): value.isEmpty ? "\"\"" : value
-    case .stored(let pair): "\(pair.key)=\(pair.value)"
-    case .duplicate(let request): "nothing (\(request) took effect before)"
+    // With a safety rule switched off, the node may apply something other than what was committed first.
+    case .none: (commits[index].flatMap { $0.entry.kind.isConfChange ? $0.value : nil } ?? .noop).phrase
+    case .foreign: commits[index]?.value.phrase ?? "an entry"
+    case .recorded(let value): EntryValue.text(value).phrase
+    case .stored(let pair): EntryValue.put(pair).phrase
+    case .duplicate(let request): "nothing (\(request) is a duplicate)"
     }
   }
 
-  /// Where the log of the leader ends that made a node cut its own, as the fact before says.
+  /// The uncommitted entries that a node loses by restoring a snapshot, as a clause. Empty if there are none.
+  func discarded(by snapshot: EntryPosition, at id: NodeID) -> String {
+    guard var before = run else { return "" }
+    before.seek(to: eventNumber - 1)
+    guard let node = before.cluster.node(id) else { return "" }
+    let covered: [Entry] = node.slotEntries.filter { $0.index <= snapshot.index }
+    let lost: [Entry] = (node.logEntries(from: node.currentHardState.commit + 1) + covered).filter { entry in
+      let isDemoted: Bool = happened.contains(.decision(id, .demoted(index: entry.index, content: entry.content, term: entry.term)))
+      return !isDemoted && (entry.index > snapshot.index || before.cluster.commits[entry.index].map { $0.entry.data != entry.data } == true)
+    }
+    return lost.isEmpty ? "" : " and discards \(valuesAt(lost)), which it had not committed"
+  }
+
+  /// The end of the leader's log, which the fact before a truncation records.
   private func reach(ofLeaderBefore position: Int, in facts: [Fact]) -> LogIndex? {
     if position > 0, case .leaderReaches(_, let last) = facts[position - 1] { last } else { nil }
   }
 
-  /// Whether a node fills a slot in the next fact.
   private func slotFollows(_ position: Int, in facts: [Fact]) -> Bool {
     if facts.indices.contains(position + 1), case .decision(_, .slotFilled) = facts[position + 1] { true } else { false }
   }
 
-  /// Whether the node's vote for the slot is the next fact.
   private func voteFollows(_ position: Int, in facts: [Fact], node: NodeID, index: LogIndex) -> Bool {
     guard position + 1 < facts.count, case .decision(node, .fastVoteSent(_, _, index, index)) = facts[position + 1] else { return false }
     return true
@@ -147,39 +161,47 @@ package struct Explainer: Sendable {
 }
 
 extension Explainer {
-  /// The value behind a content identifier.
+  /// The short form of a value.
   func tag(_ content: ContentID) -> String {
     values.value(of: content)?.tag ?? content.description
   }
 
-  /// The value behind a content identifier, as a sentence names it.
+  /// A value as a noun phrase.
   func quoted(_ content: ContentID) -> String {
-    values.value(of: content)?.quoted ?? "‘\(content)’"
+    values.value(of: content)?.phrase ?? (content.isNone ? "an entry" : "‘\(content)’")
   }
 
-  /// The value of an entry that may have no content identifier, as a sentence names it.
+  /// The same for an entry that may have no content identifier.
   func quoted(_ content: ContentID, at position: EntryPosition) -> String {
     if !content.isNone { return quoted(content) }
-    return (values.value(at: position) ?? commits[position.index]?.value)?.quoted ?? "an entry"
+    return (values.value(at: position) ?? commits[position.index]?.value)?.phrase ?? "an entry"
   }
 
-  /// The values that a node commits in a range, few of them by name.
-  func committedTags(_ first: LogIndex, _ last: LogIndex, by node: NodeID) -> String {
-    guard first <= last else { return "" }
-    if last - first >= 5 { return "\(committedTag(at: first, by: node)) … \(committedTag(at: last, by: node))" }
-    return (first...last).map { committedTag(at: $0, by: node) }.joined(separator: ", ")
+  /// The values that a node commits in a range, with their indexes.
+  func committedValues(_ first: LogIndex, _ last: LogIndex, by node: NodeID) -> String {
+    valuesAt(
+      stride(from: first, through: last, by: 1).map { index in
+        for case .committedOtherwise(node, index, let value) in happened { return (index, value.phrase) }
+        return (index, commits[index]?.value.phrase ?? "an entry")
+      })
   }
 
-  private func committedTag(at index: LogIndex, by node: NodeID) -> String {
-    for case .committedOtherwise(node, index, let value) in happened { return value.tag }
-    return commits[index]?.tag ?? "?"
-  }
-
-  /// Whether a node commits in a range what was committed there before, all of it on the fast track.
+  /// Whether every index in the range was already committed on the fast track, with the same value.
   func confirmsFastCommits(_ first: LogIndex, _ last: LogIndex, by node: NodeID) -> Bool {
     (first...last).allSatisfy { index in
       for case .committedOtherwise(node, index, _) in happened { return false }
       return commits[index]?.track == .fast
     }
+  }
+}
+
+extension Explainer {
+  /// The line for a decision of the core.
+  ///
+  /// - Parameter before: the node's state before the decision, if known.
+  func sentence(for decision: Decision, of node: NodeID, _ before: NodeStanding? = nil) -> Sentence {
+    election(decision, of: node, before) ?? replication(decision, of: node) ?? fastTrack(decision, of: node, before) ?? leadership(
+      decision, of: node)
+      ?? membership(decision, of: node) ?? Sentence(node, "\(decision)")
   }
 }

@@ -2,13 +2,13 @@ import Raft
 import RaftSimulation
 
 extension Mutant {
-  /// The rules that it switches off, as texts cite them.
+  /// The rules that it disables.
   var switchedOff: [Rule] {
     let numbered = rule.split(separator: ", ").compactMap { Rule(name: String($0.prefix { $0 != "." })) }
     return numbered + rules.compactMap(Self.ofRaft)
   }
 
-  /// The rule of Raft itself whose guard is missing; nil for guards of the fast track, and those against broken peers.
+  /// The Raft rule that a guard belongs to. Nil for guards of the fast track and guards against faulty peers.
   private static func ofRaft(_ broken: BrokenRule) -> Rule? { electionRule(broken) ?? logRule(broken) ?? memberRule(broken) }
 
   private static func electionRule(_ broken: BrokenRule) -> Rule? {
@@ -53,7 +53,7 @@ extension Mutant {
 }
 
 extension Mutant {
-  /// Whether it switches a rule off, whichever of its two names that has.
+  /// Whether it disables this rule, under either its number or its Raft name.
   func bears(on rule: Rule?) -> Bool {
     guard let rule else { return false }
     return switchedOff.contains { $0 == rule || $0.ofRaft == rule || rule.ofRaft == $0 }
@@ -61,13 +61,13 @@ extension Mutant {
 }
 
 extension Explainer {
-  /// The words that a rule is switched off in this cluster, if it is.
+  /// A clause saying that the rule is disabled in this cluster, if it is.
   func switchedOffWords(_ rule: Rule?) -> String? {
     guard let rule, let mutant = settings.mutants.first(where: { $0.bears(on: rule) }) else { return nil }
     return "\(rule.isOfRaft ? "the rule “\(rule.name)”" : rule.name) is switched off here: \(mutant.title)"
   }
 
-  /// The rules that a mutant switches off, by the names that they have in this cluster; its own words where they have none.
+  /// The names of the rules that a mutant disables, as this cluster cites them.
   func rulesWords(of mutant: Mutant) -> String {
     var names: [String] = []
     for rule in mutant.switchedOff.compactMap(cited) where !names.contains(rule.name) { names.append(rule.name) }

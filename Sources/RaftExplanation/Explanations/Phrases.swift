@@ -116,3 +116,27 @@ extension String {
     return second?.isNumber == true || second?.isUppercase == true ? self : prefix(1).lowercased() + dropFirst()
   }
 }
+
+extension QuorumCount {
+  /// Describes each half, the incoming one first. The closure gets the half and its name, `new` or `old`.
+  func words(joinedBy separator: String = " and ", _ half: (Half, String) -> String) -> String {
+    let names = ["new", "old"]
+    return zip(halves, names).map { half($0, $1) }.joined(separator: separator)
+  }
+
+  /// Each half's count against its quorum: `2 ≥ 2`, or `3 ≥ 3 (new voters)` and `1 < 2 (old voters)`.
+  var comparisons: [String] {
+    let names = outgoing == nil ? [""] : [" (new voters)", " (old voters)"]
+    return zip(halves, names).map { half, name in "\(half.agreeing.count) \(half.isReached ? "≥" : "<") \(half.needed)\(name)" }
+  }
+
+  /// What is missing for a true majority, whatever a mutant accepts: `1 more vote from the old voters`. Nil if nothing is.
+  func missing(_ noun: String) -> String? {
+    let names = outgoing == nil ? [""] : [" from the new voters", " from the old voters"]
+    let parts = zip(halves, names).compactMap { half, name -> String? in
+      let missing = QuorumSize.classic(voters: half.voters.count) - half.agreeing.count
+      return missing > 0 ? counted(missing, "more \(noun)") + name : nil
+    }
+    return parts.isEmpty ? nil : parts.joined(separator: " and ")
+  }
+}

@@ -1,5 +1,5 @@
 extension Rule {
-  /// What people call the rule; of a rule of Raft, where it stands.
+  /// The title of a numbered rule, or the source of a Raft rule.
   public var title: String { text.title }
 
   /// What the rule says, in one sentence.
@@ -13,48 +13,62 @@ extension Rule {
   private var safetyText: (title: String, sentence: String) {
     switch self {
     case .r1:
-      ("quorums", "a classic quorum is ⌊n/2⌋+1 voters, a fast quorum ⌈3n/4⌉; more than half of any classic quorum belongs to any fast one.")
+      (
+        "quorums",
+        "a classic quorum is a majority and a fast quorum is three quarters, so a fast quorum includes most of any classic quorum."
+      )
     case .r2:
       (
         "the voter's gate",
-        "a node votes only for the value in its slot, and only while its last leader-approved entry is of its current term."
+        "a node votes only for the value in its slot, and only if its last leader-approved entry is from the current term."
       )
     case .r3: ("the leader's gate", "a leader counts fast votes only after its own no-op is committed on the classic track.")
     case .r4:
-      ("deciding", "with a classic quorum of votes in, the value with most votes is appended leader-approved, once per index and term.")
+      ("deciding", "once a classic quorum has voted, the leader appends the value with the most votes. It does so once per index and term.")
     case .r5:
       (
         "the fast commit",
-        "an index commits fast once a fast quorum has voted, in this term, for the leader's value there and all below it is committed."
+        "an index commits once a fast quorum has voted for the leader's value in this term and all earlier indexes are "
+          + "committed."
       )
     case .r6:
       (
         "the classic commit",
-        "an entry of the leader's term that a classic quorum has in its log is committed; whichever track is first wins."
+        "an entry from the leader's term commits once a classic quorum has it in its log. Whichever track finishes first wins."
       )
-    case .r7: ("appending", "logs match by index and term; an entry that a conflict cuts is kept in a slot, and slots above are never cut.")
+    case .r7: ("appending", "logs are matched by index and term. A truncated entry moves to a slot, and slots above it are kept.")
     case .r8: ("up-to-date", "candidates are compared by their last leader-approved entry only; slots do not count.")
-    case .r9: ("hints", "a granted vote reports every entry that the voter holds above the candidate's log, whole and none left out.")
+    case .r9: ("hints", "with its vote, a node reports every entry that it has above the candidate's log, in full.")
     case .r10:
-      ("recovery", "a new leader takes what a strict majority of its grants reports, re-stamps it with its own term, then adds a no-op.")
-    case .r11: ("durability", "a vote or an acknowledgement leaves only after what it promises, and all before it, is on disk.")
+      ("recovery", "a new leader keeps each value that a majority of its voters report, gives it the new term, and then appends a no-op.")
+    case .r11: ("durability", "a vote or an acknowledgement is sent only after everything that it depends on is on disk.")
     case .r12:
-      ("compaction", "a log is cut only up to what is applied and committed on the classic track; voters refuse those who end below that.")
-    case .r13: ("membership changes stay classic", "they never enter slots, are not demoted, not reported and not recovered.")
+      (
+        "compaction",
+        "only applied entries up to the classic commit index are compacted. Voters refuse a candidate whose log ends before that."
+      )
+    case .r13: ("membership changes stay classic", "they are never stored in slots, demoted, reported or recovered.")
     case .r14:
-      ("membership", "one change at a time, by the leader; until it and the no-op behind it are committed, the fast track is closed.")
+      (
+        "membership",
+        "the leader makes one change at a time. The fast track stays closed until the change and the no-op after it are committed."
+      )
     case .r15:
-      ("two frontiers", "a fast commit fixes a value and not its term, so it moves a frontier of its own and never the commit index.")
-    case .r16: ("reads", "a new leader serves no read before its own no-op is committed; the read index is the higher of both frontiers.")
+      (
+        "two frontiers",
+        "a fast commit fixes an entry's value but not its term, so it advances a separate fast frontier, not the commit index."
+      )
+    case .r16: ("reads", "a new leader serves no reads until its no-op is committed. The read index is the higher of the two frontiers.")
     case .r18:
       (
         "vote requests",
-        "a request for a vote leaves only after all that it claims is on disk: the term, the candidate's own vote, its log and its slots."
+        "a vote request is sent only after the candidate's term, vote, log and slots are on disk."
       )
     case .r17:
       (
         "one setting",
-        "the fast path is set for the whole cluster and the life of its storage; switching it off live only stops new fast proposals."
+        "the fast path is fixed for the whole cluster and the life of its storage. Switching it off at run time only stops new "
+          + "fast proposals."
       )
     default: preconditionFailure("the rule \(rawValue) has no text")
     }
@@ -65,24 +79,30 @@ extension Rule {
     case .l1:
       (
         "one index at a time",
-        "a fast proposal is live at one index; its proposer sends it again until that index is known to be committed."
+        "a fast proposal targets one index at a time, and is resent until that index is known to be committed."
       )
     case .l2:
       ("one track at a time", "a proposal never uses both tracks under one identifier; the state machine removes duplicates.")
     case .l3:
       (
-        "nothing waits for ever",
-        "a slot that stays undecided for too long is decided by the leader alone, and so is all below a classic entry."
+        "no waiting forever",
+        "the leader decides an index without a quorum if it has waited too long or a classic entry has to follow it."
       )
     case .l4:
-      ("votes again", "a node votes for all it holds when it learns the leader; later votes repeat the lowest slots, duplicates theirs.")
-    case .l5: ("the window", "a node fills slots only within a fixed window above its log; other proposers are told what is there instead.")
+      (
+        "repeated votes",
+        "a node votes for all its slots when it learns of a leader, repeats its lowest slots in later votes, and answers "
+          + "duplicate proposals again."
+      )
+    case .l5:
+      ("the window", "a node fills slots only within a fixed window above its log, and tells other proposers which indexes are taken.")
     case .l6:
       (
         "pipelining",
-        "a proposer aims at the first index beyond all that it holds, has in flight or knows to be taken; early ones wait in their slots."
+        "a proposer targets the first index after all those that it knows to be in use; proposals that arrive early wait in "
+          + "their slots."
       )
-    case .l7: ("who is behind", "a node that does not share the leader's prefix does not vote; the classic track brings it up.")
+    case .l7: ("lagging nodes", "a node whose log does not match the leader's does not vote until the classic track has caught it up.")
     default: preconditionFailure("the rule \(rawValue) has no text")
     }
   }

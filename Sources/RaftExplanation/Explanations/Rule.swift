@@ -1,16 +1,16 @@
-/// The rules that texts cite. Those of the fast track have numbers: safety rules R1 to R18, and rules of liveness and identity L1 to L7. Those of
-/// Raft itself have the names that its paper, its thesis and etcd/raft give them; without the fast track only they are cited.
+/// The rules that explanations cite. Fast Raft's are numbered: R1 to R18 for safety, L1 to L7 for liveness and identity. Classic Raft's are
+/// named as in its paper, its thesis and etcd/raft. A classic cluster cites only those.
 public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
-  /// The rule with this number, under which it is cited everywhere.
+  /// The numbered rules of Fast Raft.
   // swift-format-ignore
   case r1, r2, r3, r4, r5, r6, r7, r8, r9, r10, r11, r12, r13, r14, r15, r16, r17, r18, l1, l2, l3, l4, l5, l6, l7
-  /// The rule of Raft with this name, about terms and elections.
+  /// Raft's rules for terms and elections.
   // swift-format-ignore
   case majority, terms, oneVote, electionTimeout, electionRestriction, preVote, checkQuorum, leaderLease, leadershipTransfer
-  /// The rule of Raft with this name, about the log.
+  /// Raft's rules for the log.
   // swift-format-ignore
   case throughLeader, leaderAppendOnly, logMatching, commitRule, commitIndex, noop, durability, snapshots, flowControl
-  /// The rule of Raft with this name, about the membership or reads.
+  /// Raft's rules for membership and reads.
   // swift-format-ignore
   case jointQuorums, oneChange, learners, readIndex, leaseReads
 
@@ -20,7 +20,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
     return rawValue < Self.l1.rawValue ? "R\(rawValue + 1)" : "L\(rawValue - Self.l1.rawValue + 1)"
   }
 
-  /// The rule with this number or name, however it is written: `r14`, `Election-Restriction`.
+  /// Looks a rule up by number or name, ignoring case and punctuation: `r14`, `Election-Restriction`.
   public init?(name: String) {
     let wanted = Self.folded(name)
     guard let rule = Self.allCases.first(where: { Self.folded($0.name) == wanted }) else { return nil }
@@ -29,15 +29,15 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
 
   private static func folded(_ name: String) -> String { name.lowercased().filter { $0.isLetter || $0.isNumber } }
 
-  /// Number, title and sentence, as a screen cites the rule; of a rule of Raft its name, where it stands, and the sentence.
+  /// The rule as it is cited on the screen.
   public var citation: String { "\(name), \(title): \(sentence)" }
 }
 
 extension Rule {
-  /// Whether it is a rule of Raft itself, and holds without the fast track too.
+  /// Whether it is a rule of classic Raft.
   public var isOfRaft: Bool { raftText != nil }
 
-  /// The rule of Raft itself that says the same where there is no fast track; nil for what only the fast track has.
+  /// The equivalent rule of classic Raft. Nil if only the fast track needs it.
   public var ofRaft: Rule? {
     switch self {
     case .r1: .majority

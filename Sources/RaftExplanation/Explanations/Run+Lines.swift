@@ -2,20 +2,20 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// The lines of an event of the current branch: the input, then what it set off.
+  /// The lines of an event on the current branch: the input, then its effects.
   public func lines(of event: Int) -> [EventLine] {
-    record(of: event).map { Explainer(cluster).lines(of: $0) } ?? []
+    record(of: event).map { Explainer(self).lines(of: $0) } ?? []
   }
 
-  /// The lines of some events of the current branch, in order. Old events are computed again once for all of them, not one by one.
+  /// The lines of a range of events, in order. Old events are replayed once for the whole range.
   public func lines(of events: ClosedRange<Int>) -> [EventLine] {
     let range = max(events.lowerBound, 1)...max(min(events.upperBound, eventCount), 1)
-    return records(range).flatMap(Explainer(cluster).lines)
+    return records(range).flatMap(Explainer(self).lines)
   }
 
-  /// The last lines up to an event, at most so many; the newest is the last.
+  /// The last `countMax` lines up to an event, oldest first.
   public func lines(endingAt event: Int, countMax: Int) -> [EventLine] {
-    let explainer = Explainer(cluster)
+    let explainer = Explainer(self)
     var lines: [EventLine] = []
     var number = min(event, eventCount)
     while number > 0 && lines.count < countMax {
@@ -28,14 +28,14 @@ extension Run {
 }
 
 extension Run {
-  /// The lines of some events of the current branch without those that only keep a cluster going: clocks and heartbeats.
+  /// The lines of a range of events, without plain ticks and heartbeats.
   package func newsLines(of events: ClosedRange<Int>) -> [EventLine] {
-    records(events).filter { !$0.isRoutine }.flatMap(Explainer(cluster).lines)
+    records(events).filter { !$0.isRoutine }.flatMap(Explainer(self).lines)
   }
 }
 
 extension EventRecord {
-  /// Whether nothing happened but that a clock went on or a heartbeat arrived.
+  /// Whether the event was just a tick or a heartbeat.
   fileprivate var isRoutine: Bool {
     violations.isEmpty
       && facts.allSatisfy { fact in
@@ -46,5 +46,18 @@ extension EventRecord {
         default: false
         }
       }
+  }
+}
+
+extension Run {
+  /// Completions for a command line, with messages described by their contents.
+  public func suggestions(for line: String) -> [Suggestion] {
+    suggestions(for: line, describing: Explainer(cluster).text)
+  }
+}
+
+extension ScenarioRunner {
+  public init(explaining scenario: Scenario, file: String) {
+    self.init(scenario: scenario, file: file) { events, run in run.lines(of: events).map(\.plainText) }
   }
 }

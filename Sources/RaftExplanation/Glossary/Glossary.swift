@@ -1,21 +1,15 @@
 import RaftSession
 
-/// What the words of this program mean, each in a few sentences.
+/// Short definitions of the terms that the program uses.
 public struct Glossary: Hashable, Sendable {
-  /// One word.
   public struct Entry: Hashable, Sendable {
-    /// The word, as people look it up.
     public var word: String
-    /// Other names for the same.
     public var aliases: [String]
-    /// What it means.
     public var text: String
-    /// Words that belong to it.
     public var related: [String]
-    /// The rules that it comes from.
     public var rules: [Rule]
 
-    /// The rules to cite in a cluster: without the fast track only those of Raft itself.
+    /// The rules to cite. A classic cluster gets only Raft's own.
     public func rules(fastPath: Bool) -> [Rule] {
       var cited: [Rule] = []
       for rule in rules.compactMap({ fastPath ? $0 : $0.ofRaft }) where !cited.contains(rule) { cited.append(rule) }
@@ -31,18 +25,18 @@ public struct Glossary: Hashable, Sendable {
     }
   }
 
-  /// All words, in alphabetical order.
+  /// All entries, in alphabetical order.
   public static let entries: [Entry] = (clusterWords + logWords + fastWords + recoveryWords + membershipWords + simulationWords)
     .sorted { $0.word < $1.word }
 
-  /// The word that is asked for, whatever its capital letters, spaces and hyphens; a rule's number or name gives the rule.
+  /// Looks up a term or a rule, ignoring case, spaces and hyphens.
   public static func entry(for asked: String) -> Entry? {
-    // Entries know messages by etcd/raft's names; people may ask by the paper's.
+    // Entries use etcd/raft's message names, but users may type the paper's.
     let wanted = folded(asked)
     if let found = named(wanted) ?? MessageNames.kind(asked).flatMap({ named(folded("\($0)")) }) { return found }
     if wanted.hasSuffix("s"), let found = entry(for: String(wanted.dropLast())) { return found }
     guard let rule = Rule(name: wanted) else { return nil }
-    if let sources = rule.sources { return Entry("rule: \(rule.name)", "\(rule.citation) It stands in: \(sources).") }
+    if let sources = rule.sources { return Entry("rule: \(rule.name)", "\(rule.citation) Sources: \(sources).") }
     return Entry("rule \(rule.name)", rule.citation, rules: [rule])
   }
 
@@ -50,7 +44,7 @@ public struct Glossary: Hashable, Sendable {
     entries.first { entry in ([entry.word] + entry.aliases).contains { folded($0) == wanted } }
   }
 
-  /// Words that begin with what was typed, or else contain it: for completion, and for "did you mean".
+  /// Terms that start with the text, or else contain it. Used for completion and for "did you mean".
   public static func suggestions(for typed: String) -> [String] {
     let wanted = folded(typed)
     let beginning = entries.filter { folded($0.word).hasPrefix(wanted) }

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Makes a screen's report of an election from the core's records of it.
+/// Builds a ``RecoveryReport`` from the core's records of an election.
 struct RecoveryReporter {
   let cluster: Cluster
   let explainer: Explainer
@@ -28,7 +28,7 @@ struct RecoveryReporter {
       headline: headline(of: election, grantCount: counted, slotCount: slots.count))
   }
 
-  /// What the core would take over if the campaign were won with the answers that have come so far.
+  /// What the core would recover if it won with the replies received so far.
   private func preview(of election: Election) -> ([Election.Recovery], LogIndex?) {
     guard let replica = cluster.running(election.candidate)?.replica, replica.role == .candidate, replica.term == election.term,
       cluster.settings.fastPath
@@ -55,7 +55,7 @@ struct RecoveryReporter {
     }
   }
 
-  /// How many entries a voter reported. The candidate's own are those that it has in slots: they are in the core's records.
+  /// How many entries a voter reported. The candidate's own slots arrive in no message, so they come from the core's records.
   private func reportedCount(by voter: NodeID, _ answers: [Election.Answer], _ election: Election) -> Int {
     if voter != election.candidate { return Set(answers.flatMap(\.indexes)).count }
     if election.isRunning { return cluster.running(voter)?.replica.slots.entries.count ?? 0 }
@@ -75,7 +75,7 @@ extension RecoveryReporter {
       newTerm: election.term, text: text(of: recovery, choice, reports, election))
   }
 
-  /// What the late grants held, each entry once.
+  /// The entries in late grants, without duplicates.
   private func lateReports(of election: Election) -> [RecoveryReport.Report] {
     let answers = election.answers.filter { $0.isLate && $0.isGrant && !election.grants.contains($0.voter) }
     var reports: [RecoveryReport.Report] = []
@@ -119,35 +119,35 @@ extension RecoveryReporter {
   ) -> String {
     let majority = QuorumSize.reports(grants: reports.count)
     let share =
-      "\(choice.voters.count) of \(counted(reports.count, "report")) for \(EntryValue.quoted(tag: choice.tag)), a strict majority is \(majority)"
-    let verb = election.isRunning ? "would be taken" : "taken"
+      "\(choice.voters.count) of \(counted(reports.count, "voter")) reported it, and a majority is \(majority)"
+    let verb = election.isRunning ? "would be kept" : "is kept"
     let why =
       recovery.isByMajority
-      ? "\(EntryValue.quoted(tag: choice.tag)) may be committed and must be \(election.isRunning ? "taken" : "kept")"
-      : "nothing can be committed there, \(EntryValue.quoted(tag: choice.tag)) has most reports and is \(verb)"
-    return "\(recovery.index): \(share): \(why), with term \(election.term)"
+      ? "It may already be committed"
+      : "Nothing can have been committed there, so the value with the most reports wins"
+    return "\(EntryValue.quoted(tag: choice.tag)) \(verb) at index \(recovery.index) with term \(election.term): \(share). \(why)"
   }
 
   private func headline(of election: Election, grantCount: Int, slotCount: Int) -> String {
     let name = nodeName(election.candidate)
-    let share = "\(counted(grantCount, "grant")) of the \(election.quorum) it needs"
+    let share = "\(grantCount) of the \(counted(election.quorum, "vote")) it needs"
     switch election.outcome {
-    case .running: return "\(name) stands for term \(election.term): \(share)"
+    case .running: return "\(name) is a candidate in term \(election.term) and has \(share)"
     case .lost(_, let reason): return "\(name) did not win term \(election.term): \(Self.words(for: reason))"
     case .won:
-      if !cluster.settings.fastPath { return "\(name) won term \(election.term) with \(counted(grantCount, "grant"))" }
-      let taken = slotCount == 0 ? "nothing was reported" : "\(counted(slotCount, "index", "indexes")) recovered"
-      return "\(name) won term \(election.term) with \(counted(grantCount, "grant")): \(taken)"
+      if !cluster.settings.fastPath { return "\(name) won term \(election.term) with \(counted(grantCount, "vote"))" }
+      let taken = slotCount == 0 ? "had nothing to recover" : "recovered \(counted(slotCount, "entry", "entries"))"
+      return "\(name) won term \(election.term) with \(counted(grantCount, "vote")) and \(taken)"
     }
   }
 
   static func words(for reason: Election.Defeat) -> String {
     switch reason {
-    case .higherTerm(let term): "it learnt of term \(term)"
+    case .higherTerm(let term): "it saw term \(term)"
     case .otherLeader(let leader): "\(nodeName(leader)) won it"
-    case .refused: "too many refused"
-    case .campaignedAgain: "it began another campaign"
-    case .crashed: "it went down"
+    case .refused: "too many voters refused"
+    case .campaignedAgain: "it started another campaign"
+    case .crashed: "it crashed"
     }
   }
 }

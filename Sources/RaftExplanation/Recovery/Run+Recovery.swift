@@ -1,15 +1,13 @@
 import RaftSession
 
 extension Run {
-  /// The elections up to the cursor, in the order in which the campaigns began, each with what was reported and recovered.
+  /// The elections up to the cursor, in the order in which they started.
   public var recoveries: [RecoveryReport] {
     let reporter = RecoveryReporter(cluster)
     return cluster.elections.elections.map(reporter.report)
   }
 
-  /// The latest election whose campaign began at or before an event of the current branch; nil stands for the cursor.
-  ///
-  /// It is shown as it stood right after the event: while it runs, the reports are those that have come so far.
+  /// The latest election that started at or before an event, as it was right after that event. The default is the cursor.
   public func recovery(at event: Int? = nil) -> RecoveryReport? {
     var state = self
     if let event { state.seek(to: event) }

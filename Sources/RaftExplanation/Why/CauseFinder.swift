@@ -2,16 +2,15 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Finds what had to happen before something could: the sending of the message that brought it, the votes that were counted, the answers
-/// that elected a leader.
+/// Finds the earlier events that led to a line: the sending of its message, the votes that were counted, the replies that elected a leader.
 struct CauseFinder {
-  /// How many events it looks back.
+  /// How far back it searches.
   static let eventCountMax = 4096
 
   let run: Run
   let record: EventRecord
 
-  /// The causes of what these facts of the record tell, the oldest first. The event itself is none: what its message said is told where that was sent.
+  /// The causes of these facts, oldest first. An event is never its own cause: its message is attributed to the event that sent it.
   func causes(of facts: [Fact]) -> [Why.Cause] {
     var found: [Why.Cause] = []
     for fact in facts {
@@ -28,10 +27,10 @@ struct CauseFinder {
     return seen.sorted { $0.event < $1.event }
   }
 
-  /// The sending of the message whose arrival the event is.
+  /// The event that sent the delivered message.
   private var arrival: Why.Cause? {
     guard case .delivered(let item)? = record.facts.first else { return nil }
-    let copy = item.copyOf.map { "\($0), which the network has doubled: \(item.number) is the copy" }
+    let copy = item.copyOf.map { "\($0), which the network duplicated as message \(item.number)" }
     return Why.Cause(
       text: "\(nodeName(item.sender)) sent \(item.message.kind) \(copy ?? "\(item.number)")", event: item.sentByEvent,
       message: item.number)
@@ -51,7 +50,7 @@ struct CauseFinder {
 }
 
 extension CauseFinder {
-  /// The votes that a leader had counted at an index when the event had happened.
+  /// The votes that the leader had counted at an index by the end of the event.
   private func votes(at index: LogIndex, counted leader: NodeID, where fits: (ContentID) -> Bool) -> [Why.Cause] {
     var causes: [Why.Cause] = []
     search { record in
@@ -59,7 +58,7 @@ extension CauseFinder {
         guard case .decision(leader, let decision) = fact else { continue }
         if case .roleChanged = decision { return false }
         guard case .fastVoteCounted(index, let voter, let content, _, _, _) = decision, fits(content) else { continue }
-        let text = "\(nodeName(voter)) voted for \(Explainer(run.cluster).quoted(content)) at \(index)"
+        let text = "\(nodeName(voter)) voted for \(Explainer(run.cluster).quoted(content)) at index \(index)"
         causes.append(Why.Cause(text: text, event: record.number, message: Self.arrival(in: record)))
       }
       return true
@@ -67,17 +66,17 @@ extension CauseFinder {
     return causes
   }
 
-  /// Where the leader had placed the value.
+  /// The event in which the leader appended the value.
   private func placement(_ index: LogIndex, _ leader: NodeID) -> [Why.Cause] {
     var cause: Why.Cause?
     search { record in
       for fact in record.facts.reversed() {
         guard case .decision(leader, let decision) = fact else { continue }
         if case .decided(index, _, _, _, _, _, _) = decision {
-          cause = Why.Cause(text: "\(nodeName(leader)) decided \(index)", event: record.number)
+          cause = Why.Cause(text: "\(nodeName(leader)) chose the value for index \(index)", event: record.number)
         }
         if case .appended(index, _, _, _) = decision {
-          cause = Why.Cause(text: "\(nodeName(leader)) appended \(index)", event: record.number)
+          cause = Why.Cause(text: "\(nodeName(leader)) appended index \(index)", event: record.number)
         }
         if case .roleChanged = decision { return false }
       }
@@ -86,7 +85,7 @@ extension CauseFinder {
     return cause.map { [$0] } ?? []
   }
 
-  /// The acknowledgements by which a leader knew that members hold its log up to an index.
+  /// The acknowledgements that told the leader that these nodes have its log up to an index.
   private func acknowledgements(of index: LogIndex, by holders: [NodeID], to leader: NodeID) -> [Why.Cause] {
     var missing = holders.filter { $0 != leader }
     var causes: [Why.Cause] = []
@@ -95,7 +94,7 @@ extension CauseFinder {
         !item.message.reject, item.message.index >= index, let position = missing.firstIndex(of: item.sender)
       {
         missing.remove(at: position)
-        let text = "\(nodeName(item.sender)) acknowledged all up to \(item.message.index)"
+        let text = "\(nodeName(item.sender)) acknowledged index \(item.message.index)"
         causes.append(Why.Cause(text: text, event: record.number, message: item.number))
       }
       return !missing.isEmpty && !Self.hasRoleChange(record, of: leader)
@@ -103,7 +102,7 @@ extension CauseFinder {
     return causes
   }
 
-  /// The answers to a candidate, up to the event.
+  /// The replies to a candidate, up to the event.
   private func answers(to candidate: NodeID) -> [Why.Cause] {
     guard let election = run.election(of: candidate, at: record.number) else { return [] }
     let answers = election.answers.filter { !$0.isLate && $0.event <= record.number }
@@ -113,14 +112,14 @@ extension CauseFinder {
     }
   }
 
-  /// The answers that carried these reports.
+  /// The replies that carried these reports.
   private func carriers(_ reports: [HintReport], at index: LogIndex, to candidate: NodeID) -> [Why.Cause] {
     guard let election = run.election(of: candidate, at: record.number) else { return [] }
     let explainer = Explainer(run.cluster)
     return reports.compactMap { report in
       guard let source = election.source(of: report.voter, at: index) else { return nil }
       let what = report.content.isNone ? "nothing" : explainer.quoted(report.content)
-      return Why.Cause(text: "\(nodeName(report.voter)) reported \(what) at \(index)", event: source.event, message: source.message)
+      return Why.Cause(text: "\(nodeName(report.voter)) reported \(what) at index \(index)", event: source.event, message: source.message)
     }
   }
 
@@ -132,7 +131,7 @@ extension CauseFinder {
     record.facts.contains { if case .decision(node, .roleChanged) = $0 { true } else { false } }
   }
 
-  /// Goes back from the event until the body has seen enough and returns false.
+  /// Walks backwards from the event until the body returns false.
   private func search(_ body: (EventRecord) -> Bool) {
     let pageSize = 64
     let lowest = max(1, record.number - Self.eventCountMax)
@@ -146,7 +145,7 @@ extension CauseFinder {
 }
 
 extension Run {
-  /// The latest election that a node stood in up to an event of the current branch.
+  /// The node's latest election up to an event of the current branch.
   func election(of candidate: NodeID, at event: Int) -> Election? {
     var state = self
     if cursor < event { state.seek(to: event) }

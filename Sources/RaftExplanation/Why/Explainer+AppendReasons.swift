@@ -2,9 +2,9 @@ import Raft
 import RaftSimulation
 
 extension Explainer {
-  /// Why entries were appended, refused or committed.
+  /// Why entries were appended, rejected or committed.
   ///
-  /// - Parameter before: what the node was when it decided, as far as that is known.
+  /// - Parameter before: the node's state before the decision, if known.
   func appendReason(_ decision: Decision, _ node: NodeID, _ before: NodeStanding?) -> Reason? {
     let name = nodeName(node)
     switch decision {
@@ -13,59 +13,63 @@ extension Explainer {
     case .committedClassic(let from, let to, let count): return committedClassic(name, from + 1, to, count, before)
     case .entriesCut(let leader, _, _):
       return Reason(
-        "\(leading(leader)), and \(name)'s log differs from its log. A follower's log is cut from the first entry that differs, with all that stands "
-          + "behind it, and becomes what its leader's is. \(name) did not know any of these entries to be committed. "
-          + claim("What is committed, every later leader has.", by: anyGuard, disks: .all))
+        "\(leading(leader)), and \(name)'s log conflicts with its log. A follower discards the first conflicting entry and "
+          + "everything after it, then takes the leader's entries. \(name) did not know any of these entries to be committed. "
+          + guarantee("Every later leader has all committed entries.", by: allSafetyGuards, disks: .all))
     case .frontiersLearned(let leader, let commit, let fast):
       return Reason(learned(node, leader, commit: commit, fast: fast))
     case .appendAccepted(let leader, let previous, _, 0) where previous.index > 0 && holds([.previousEntryUnchecked]):
       return Reason(
-        "\(nodeName(leader)) sends no entry, and asks whether \(name) has the one at \(place(previous)). It has. Logs that agree on one entry agree on all before "
-          + "it. So \(name)'s log is the leader's up to there.")
-    case .appendAccepted(let leader, let previous, let last, _) where knew(last, node):
+        "\(name)'s log matches the leader's up to \(logPosition(previous)). \(nodeName(leader)) sent no entries and only "
+          + "checked for that one. Logs that share an entry are identical up to it.")
+    case .appendAccepted(let leader, let previous, let last, _) where alreadyHad(last, node):
       return Reason(
-        "\(nodeName(leader)) sent what follows \(previous.index == 0 ? "the start of the log" : place(previous)), up to \(last). \(name) has taken all of that "
-          + "before, so nothing changes. It only says again that it has it.")
+        "Nothing changes, because \(name) already had the entries up to index \(last) that \(nodeName(leader)) sent after "
+          + "\(logPosition(previous)). It just acknowledges them again.")
     case .appendAccepted(let leader, let previous, let last, _):
       if previous.index == 0 {
-        return Reason("\(nodeName(leader)) sends its log from the start, so nothing before can differ. \(name) takes it up to \(last).")
+        return Reason(
+          "\(name) accepts the entries up to index \(last). \(nodeName(leader)) sent its log from the start, so there is no "
+            + "earlier entry that could conflict.")
       }
       if !holds([.previousEntryUnchecked]) {
         return Reason(
-          "\(name) takes \(nodeName(leader))'s entries up to \(last). "
-            + claim(
-              "\(name) has the entry at \(place(previous)), just before what \(nodeName(leader)) sent.", by: [.previousEntryUnchecked]))
+          "\(name) accepts \(nodeName(leader))'s entries up to index \(last). "
+            + guarantee(
+              "\(name) has the entry at \(logPosition(previous)), which comes just before them.", by: [.previousEntryUnchecked]))
       }
       return Reason(
-        "\(name) has the entry at \(place(previous)), just before what \(nodeName(leader)) sent. Logs that agree on one entry agree on all "
-          + "before it. So it takes the leader's entries up to \(last).")
+        "\(name) accepts \(nodeName(leader))'s entries up to index \(last), because it has the entry just before them, at "
+          + "\(logPosition(previous)). Logs that share an entry are identical up to it.")
     case .appendRejected(let leader, let previous, let ownTerm, let hint):
       return Reason(
-        "\(nodeName(leader)) sent what follows \(place(previous)), but \(name) holds \(ownTerm == 0 ? "nothing" : "term \(ownTerm)") there: "
-          + "\(ownTerm == 0 ? "its log ends before" : "the logs part before"). It suggests to go back to \(hint == 0 ? "the start of the log" : "\(hint)").",
+        "\(nodeName(leader))'s append continues from \(logPosition(previous)), but "
+          + "\(name)\(ownTerm == 0 ? "'s log ends before that" : " has an entry from term \(ownTerm) there"). It asks the leader to "
+          + "go back to \(hint == 0 ? "the start of the log" : "index \(hint)").",
         ownTerm == 0 ? [] : ["\(ownTerm) ≠ \(previous.term)"])
     case .demoted(let index, let content, let term):
       return Reason(
-        "The leader's log differs from \(name)'s, whose entry \(quoted(content)) of term \(term) at \(index) is cut. It may be committed "
-          + "fast, with \(name) as a witness, so \(name) keeps it in a slot. " + claim("It will report it.", by: .reports))
+        "\(name)'s entry \(quoted(content)) at index \(index) (term \(term)) has to leave its log, which conflicts with the "
+          + "leader's. It may be part of a fast commit that counted \(name), so \(name) keeps it in a slot. "
+          + guarantee("It will report the entry in the next election.", by: .reports))
     case .readPostponed(let noop, let commit):
       return Reason(
-        "A new leader may not know yet how far the old one had committed. Once its own no-op at \(noop) is committed, it does. So far "
-          + "all up to \(commit) is committed.", ["\(commit) < \(noop)"])
+        "A new leader may not know how far its predecessor had committed until its own no-op, at index \(noop), commits. Its "
+          + "commit index is still \(commit).", ["\(commit) < \(noop)"])
     default: return nil
     }
   }
 }
 
 extension Explainer {
-  /// Another value than the one that was taken, which a majority of the grants reported. With all rules there is none.
+  /// A value that a majority reported but that was not recovered. Only a mutant can cause that.
   func rival(of content: ContentID, _ reports: [HintReport], _ grantCount: Int) -> ContentID? {
     reports.map(\.content).first { other in
       other != content && !other.isNone && reports.count { $0.content == other } >= QuorumSize.reports(grants: grantCount)
     }
   }
 
-  /// Why a new leader took a value over, or stopped.
+  /// Why a new leader recovered a value, or stopped recovering.
   func recoveryReason(_ decision: Decision, _ name: String) -> Reason? {
     switch decision {
     case .recovered(let index, let content, let reports, let grants, let byMajority):
@@ -75,31 +79,33 @@ extension Explainer {
       let rest = others.isEmpty ? "" : " \(nodeNames(others.map(\.voter))) reported something else."
       let why =
         byMajority
-        ? "If \(quoted(content)) was committed fast, at least \(majority) of any \(grants.count) voters hold it, so it must be taken."
-        : "Nothing can have been committed fast at \(index) then, so any reported value will do: the one with most reports, and of several the one with the lowest "
-          + "identifier."
+        ? "If \(quoted(content)) was committed on the fast track, at least \(majority) of any \(grants.count) voters have it, so "
+          + "it must be kept."
+        : "Without a majority, nothing can have been committed on the fast track at index \(index), so any reported value is "
+          + "safe. The one with the most reports wins, and ties go to the lowest identifier."
       let basis =
         rival(of: content, reports, grants.count).flatMap { rival in
-          mutant(amongst: BrokenRules.recovery.union(anyGuard)).map {
-            "\(switchedOff($0)) With that rule \(name) would have to take \(quoted(rival)), which a majority reported."
+          mutant(among: BrokenRules.recovery.union(allSafetyGuards)).map {
+            "\(switchedOff($0)) With that rule, \(name) would have to keep \(quoted(rival)), which a majority reported."
           }
-        } ?? claim(why, by: BrokenRules.recovery.union(anyGuard), disks: .all)
+        } ?? guarantee(why, by: BrokenRules.recovery.union(allSafetyGuards), disks: .all)
       let end = holds([.recoveredKeepOldTerm]) ? "The entry gets the new term." : "The entry keeps its old term."
       return Reason(
-        "\(name) won with \(counted(grants.count, "grant")) (\(nodeNames(grants))). \(nodeNames(supporters)) reported \(quoted(content)) at "
-          + "\(index): \(supporters.count) of \(grants.count), and a strict majority is \(majority).\(rest) "
-          + "\(basis) \(end)",
+        "\(name) won with \(counted(grants.count, "vote")) (\(nodeNames(grants))). \(nodeNames(supporters)) reported "
+          + "\(quoted(content)) at index \(index). That is \(supporters.count) of \(grants.count), and a majority is "
+          + "\(majority).\(rest) \(basis) \(end)",
         ["\(supporters.count) \(supporters.count >= majority ? "≥" : "<") \(majority)"])
     case .recoveryEnded(let index, let grants) where !holds(BrokenRules.recovery.union([.fastCommitOutOfOrder])):
       return Reason(
-        "\(name) takes over nothing from \(index) on, and its no-op goes there. "
-          + claim(
-            "None of \(nodeNames(grants)) holds anything at \(index), and nothing above can be committed fast either.",
+        "\(name) recovers nothing from index \(index) on and puts its no-op there. "
+          + guarantee(
+            "None of its voters (\(nodeNames(grants))) has a value at index \(index), so no later index can have been committed "
+              + "on the fast track either.",
             by: BrokenRules.recovery.union([.fastCommitOutOfOrder])))
     case .recoveryEnded(let index, let grants):
       return Reason(
-        "None of \(nodeNames(grants)) holds anything at \(index). Fast commits are in order, so nothing above can be committed fast either: "
-          + "\(name)'s no-op goes there.", ["0 of \(grants.count)"])
+        "None of \(name)'s voters (\(nodeNames(grants))) reported a value at index \(index), so its no-op goes there. Fast "
+          + "commits happen in order, so no later index can have been committed either.", ["0 of \(grants.count)"])
     default: return nil
     }
   }

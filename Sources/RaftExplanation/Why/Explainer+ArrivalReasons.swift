@@ -2,93 +2,103 @@ import Raft
 import RaftSimulation
 
 extension Explainer {
-  /// What the arrival of a message or a tick means, where nothing more was decided by it.
+  /// Explains the line for a delivery or a tick.
   ///
-  /// - Parameter isAll: whether nothing else came of it.
-  func arrivalReason(_ fact: Fact, isAll: Bool) -> Reason? {
+  /// - Parameter isOnlyLine: whether it is the only line of its event.
+  func arrivalReason(_ fact: Fact, isOnlyLine: Bool) -> Reason? {
     switch fact {
     case .delivered(let item):
-      if let words = unheeded(item.message) { return Reason(words) }
-      return Reason((passing(item) ?? meaning(of: item.message, isAll: isAll)) + (isAll ? " " + end(of: item.message) : ""))
+      if let words = ignoredMessage(item.message) { return Reason(words) }
+      return Reason(
+        (forwarding(item) ?? meaning(of: item.message, isOnlyLine: isOnlyLine)) + (isOnlyLine ? " " + end(of: item.message) : ""))
     case .ticked(let node):
-      let whose = node.map { "\(nodeName($0))'s clock moves" } ?? "All clocks move"
-      return Reason("\(whose) on by one tick.\(sent(byTick: isAll))")
+      let whose = node.map { "\(nodeName($0))'s clock advances" } ?? "All clocks advance"
+      return Reason("\(whose) by one tick.\(sent(byTick: isOnlyLine))")
     default: return nil
     }
   }
 
-  /// What a request means that names another node than its sender.
-  private func passing(_ item: InFlightMessage) -> String? {
+  /// Explains a forwarded request.
+  private func forwarding(_ item: InFlightMessage) -> String? {
     let (sender, named) = (nodeName(item.sender), nodeName(item.message.from))
-    if item.message.kind == .transferLeader { return "\(sender) passes on the wish that \(named) shall lead: only a leader hands over." }
-    return item.passedOnBy.map { _ in "\(sender) does not lead, and passes on what the client at \(named) has asked for." }
-  }
-
-  /// What a tick has let nodes send, where no other line tells of it.
-  private func sent(byTick isAll: Bool) -> String {
-    if let heartbeats = sendings(where: { $0.kind == .heartbeat }) {
-      let interval = settings.heartbeatTicks == 1 ? "tick" : "\(settings.heartbeatTicks) ticks"
-      return " \(heartbeats). A leader does so every \(interval), so that its followers start no election."
+    if item.message.kind == .transferLeader {
+      return "\(sender) forwards the request to make \(named) the leader, because only the leader can transfer leadership."
     }
-    if !isAll { return "" }
-    return sendings().map { " \($0)." } ?? " Nobody starts an election by it, and no message is sent."
+    return item.passedOnBy.map { _ in "\(sender) is not the leader, so it forwards the request from the client at \(named)." }
   }
 
-  /// What came of a message that no other line tells of.
+  /// The messages that a tick caused, which no other line mentions.
+  private func sent(byTick isOnlyLine: Bool) -> String {
+    if let heartbeats = sentMessages(where: { $0.kind == .heartbeat }) {
+      let interval = settings.heartbeatTicks == 1 ? "tick" : "\(settings.heartbeatTicks) ticks"
+      return " \(heartbeats). A leader does this every \(interval) to keep its followers from starting an election."
+    }
+    if !isOnlyLine { return "" }
+    return sentMessages().map { " \($0)." } ?? " No election starts, and no message is sent."
+  }
+
+  /// The effect of a message that has no further lines.
   private func end(of message: Message) -> String {
-    if let answers = sendings() { return "\(answers)." }
+    if let answers = sentMessages() { return "\(answers)." }
     let waits = happened.contains { if case .writeWaits(message.to, _, _) = $0 { true } else { false } }
-    return waits ? "What \(nodeName(message.to)) says to it waits for its disk." : "Nothing else came of it."
+    return waits ? "\(nodeName(message.to))'s reply is waiting for its disk." : "Nothing else happens."
   }
 
-  /// What a message was, where its receiver did not heed it: what it would have meant does not hold then.
-  private func unheeded(_ message: Message) -> String? {
+  /// Explains a message that its receiver ignored, to which the usual meaning does not apply.
+  private func ignoredMessage(_ message: Message) -> String? {
     let (from, to) = (nodeName(message.from), nodeName(message.to))
     for fact in happened {
       switch fact {
       case .decision(message.to, .messageIgnored(message.kind, message.from, _)):
-        return "\(from) sent this \(message.kind) in term \(message.term), and \(to) does not heed it."
+        return "\(from) sent this \(message.kind) in term \(message.term), and \(to) ignores it."
       case .unneeded(message.to, .acknowledgement(_, let term, let hasLed)):
         return
-          "\(from) answers what \(to) sent when it led. \(to) \(hasLed ? "leads term \(term) no more" : "does not lead in term \(term)")."
+          "\(from) is replying to a message that \(to) sent as leader, but \(to) \(hasLed ? "is no longer" : "is not") the "
+          + "leader of term \(term)."
       default: continue
       }
     }
     return nil
   }
 
-  private func meaning(of message: Message, isAll: Bool) -> String {
+  private func meaning(of message: Message, isOnlyLine: Bool) -> String {
     let (from, to) = (nodeName(message.from), nodeName(message.to))
     switch message.kind {
     case .heartbeat:
       let standing = circumstances.standing(of: message.to)
       let end =
         standing?.isVoter != false
-        ? "so \(to) waits a whole election timeout again before it would start an election."
-        : "and \(to) follows. \(to) is \(standing?.isLearner == true ? "a learner" : "no member as far as it knows"), and never starts an election."
-      return "\(from) says that it leads term \(message.term), \(end)"
-    case .heartbeatResponse: return "\(from) has answered a heartbeat of \(to), which leads and counts \(from) as active."
+        ? "so \(to) resets its election timer."
+        : "and \(to) follows it. \(to) is \(standing?.isLearner == true ? "a learner" : "not a member, as far as it knows"), so "
+          + "it never starts an election."
+      return "\(from) announces that it is the leader of term \(message.term), \(end)"
+    case .heartbeatResponse: return "\(from) has answered a heartbeat, so its leader \(to) counts it as active."
     case .append:
-      let sends = leads(message.from) ? "leads term \(message.term) and sends" : "led term \(message.term) when it sent this:"
-      return "\(from) \(sends) what follows index \(message.index). \(to) compares what it holds there."
+      let sends =
+        leads(message.from) ? "is the leader of term \(message.term) and sends" : "was the leader of term \(message.term) when it sent"
+      return "\(from) \(sends) an append that continues from index \(message.index). \(to) checks its own entry at that index."
     case .appendResponse:
       return message.reject
-        ? "\(from) does not hold what \(to) expected at \(message.index), and suggests \(message.rejectHint == 0 ? "the start of the log" : "\(message.rejectHint)")."
+        ? "\(from) does not have the entry that \(to) expected at index \(message.index), and asks it to go back to "
+          + "\(message.rejectHint == 0 ? "the start of the log" : "index \(message.rejectHint)")."
         : message.index == 0
-          ? "\(from) is in term \(message.term)\(isAll ? ", and has nothing of \(to)'s log yet" : ", and says so to \(to)")."
-          : "\(from) says that it has \(to)'s log on its disk up to \(message.index)\(isAll ? ", which \(to) knew already" : "")."
+          ? "\(from) is in term \(message.term)\(isOnlyLine ? " and has none of \(to)'s entries yet" : " and tells \(to) so")."
+          : "\(from) confirms that it has \(to)'s log on disk up to index "
+            + "\(message.index)\(isOnlyLine ? ", which \(to) already knew" : "")."
     case .vote: return "\(from) asks for \(to)'s vote in term \(message.term)."
     case .preVote: return "\(from) asks whether \(to) would vote for it in term \(message.term)."
-    case .voteResponse: return "\(from) answers \(to), which asked for its vote."
-    case .preVoteResponse: return "\(from) answers \(to), which asked how \(from) would vote."
-    case .snapshot: return "\(from) sends its state instead of entries that it has cut from its log."
-    case .timeoutNow: return "\(from) hands leadership over, and tells \(to) to start an election at once."
-    case .propose: return "\(from) passes on what its client proposes: only a leader appends."
-    case .readIndex: return "\(from) asks at which index its client may read."
+    case .voteResponse: return "\(from) replies to \(to)'s vote request."
+    case .preVoteResponse: return "\(from) replies to \(to)'s pre-vote request."
+    case .snapshot: return "\(from) sends a snapshot in place of entries that it has compacted."
+    case .timeoutNow: return "\(from) is transferring leadership and tells \(to) to start an election at once."
+    case .propose: return "\(from) forwards its client's proposal, because only the leader appends to the log."
+    case .readIndex: return "\(from) asks for the index at which it may serve its client's read."
     case .readIndexResponse:
-      return "\(from) has fixed the index of the read as a leader. \(to) may answer it once \(message.index) is applied."
-    case .fastProposal: return "\(from) proposes straight to all nodes."
-    case .fastVote: return "\(from) says what it holds."
+      return "\(from) has assigned the read index as leader. \(to) may answer the read once it has applied index \(message.index)."
+    case .fastProposal:
+      return "\(from) "
+        + "\(message.context.isEmpty ? "sent this proposal directly to all nodes" : "sent this proposal to the leader only, because its value lost an earlier index")."
+    case .fastVote: return "\(from) reports what it has stored at that index."
     default: return "\(from) sent it to \(to)."
     }
   }

@@ -1,41 +1,46 @@
 import Raft
 import RaftSimulation
 
-/// Why a leader committed, by its numbers. Where they do not suffice, a rule is switched off.
+/// Why a leader committed. If the counts fall short, a rule is disabled.
 extension Explainer {
   func committedClassic(_ name: String, _ first: LogIndex, _ to: LogIndex, _ count: QuorumCount, _ before: NodeStanding?) -> Reason {
     let held = count.words(joinedBy: ". ") { half, side in
-      let place = count.outgoing == nil ? "" : " of the \(side) half"
+      let place = count.outgoing == nil ? "" : "\(side) "
       let verb = half.agreeing.count == 1 ? "has" : "have"
       return
-        "\(nodeNames(half.agreeing)), \(half.agreeing.count) of \(half.voters.count) voters\(place), \(verb) \(name)'s log up to \(to) on disk, and "
-        + quorumWords(half.needed, voters: half.voters.count)
+        "\(half.agreeing.count) of the \(half.voters.count) \(place)voters (\(nodeNames(half.agreeing))) \(verb) \(name)'s log "
+        + "on disk up to index \(to), and a quorum is \(half.needed)"
+
     }
-    let both = count.outgoing == nil ? "" : " Both halves of the joint configuration have to agree."
+    let both = count.outgoing == nil ? "" : " A joint configuration needs both quorums."
     let missing = shortfall(to, count).map { " \($0)" } ?? ""
     return Reason(
-      "\(claim("\(held).", by: .acknowledgements, disks: .entries(count.agreeing, to)))\(both)\(missing) \(term(name, first, to, before))",
+      "\(guarantee("\(held).", by: .acknowledgements, disks: .entries(count.agreeing, to)))\(both)\(missing) "
+        + "\(term(name, first, to, before))",
       count.comparisons)
   }
 
-  /// What a leader does not wait for that counts otherwise than by a quorum of the voters.
+  /// The acknowledgements that a mutant with a wrong quorum did not wait for.
   private func shortfall(_ to: LogIndex, _ count: QuorumCount) -> String? {
-    guard let mutant = mutant(amongst: .quorums) else { return nil }
-    let missing = count.missing("acknowledgement").map { "With that rule index \(to) would wait for \($0)." }
+    guard let mutant = mutant(among: .quorums) else { return nil }
+    let missing = count.missing("acknowledgement").map { "With that rule, index \(to) would wait for \($0)." }
     return switchedOff(mutant) + (missing.map { " \($0)" } ?? "")
   }
 
-  /// What the term of the last entry that is committed says.
+  /// Why the term of the last committed entry matters.
   private func term(_ name: String, _ first: LogIndex, _ to: LogIndex, _ before: NodeStanding?) -> String {
-    let all = indexes(first, to)
-    if let before, let entry = commits[to]?.entry, entry.term < before.term, let mutant = mutant(amongst: [.olderTermsCommittedByCount]) {
+    let all = indexRange(first, to)
+    if let before, let entry = commits[to]?.entry, entry.term < before.term, let mutant = mutant(among: [.olderTermsCommittedByCount]) {
       return
-        "The entry at \(to) is of term \(entry.term), and \(name) leads term \(before.term), so a later leader may lack it. \(switchedOff(mutant)) With that "
-        + "rule \(name) would wait until an entry of its own term is committed, and \(all) with it."
+        "The entry at index \(to) is from term \(entry.term), but \(name) is the leader of term \(before.term), so a later "
+        + "leader may lack it. \(switchedOff(mutant)) With that rule, \(name) would wait until an entry from its own term "
+        + "commits, and \(all) with it."
     }
-    let own = "The entry at \(to) is of \(name)'s own term"
-    if holds(anyGuard, disks: .all) { return "\(own), so no later leader can lack it, and with it \(all) is committed." }
-    return "\(own), and with it \(all) is committed."
+    let own = "The entry at index \(to) is from \(name)'s own term"
+    if holds(allSafetyGuards, disks: .all) {
+      return "\(own), so every later leader will have it\(first < to ? ", and the entries before it commit with it" : "")."
+    }
+    return "\(own), so it commits \(all)."
   }
 
   func committedFast(
@@ -44,26 +49,29 @@ extension Explainer {
   ) -> Reason {
     let classic = QuorumSize.classic(voters: voters)
     let witnesses = classic + quorum - voters
-    // With a broken rule of quorums the argument fails, and the text says so.
-    let isSeen = witnesses >= QuorumSize.reports(grants: classic)
+    // With a wrong quorum size the argument fails, and the text says so.
+    let isRecoverable = witnesses >= QuorumSize.reports(grants: classic)
     let end =
-      isSeen ? "a strict majority of the reports, so it must be recovered" : "no majority of the reports, so a later leader may miss it"
+      isRecoverable
+      ? "That is a majority of them, so the value will be recovered" : "That is not a majority of them, so a later leader may miss it"
     let arithmetic = [
-      "\(holders.count) \(holders.count >= quorum ? "≥" : "<") \(quorum)", "2·\(witnesses) \(isSeen ? ">" : "≤") \(classic)",
+      "\(holders.count) \(holders.count >= quorum ? "≥" : "<") \(quorum)", "2·\(witnesses) \(isRecoverable ? ">" : "≤") \(classic)",
     ]
-    let count = "\(nodeNames(holders)), \(holders.count) of \(voters) voters,"
-    let own = votesForContent < holders.count ? ", or by \(name)'s decision" : ""
-    let votes = "hold exactly \(quoted(content)) at \(index), by votes of this term\(own)"
-    let below = "Everything below \(index) was committed before."
+    let count = "\(holders.count) of the \(voters) voters (\(nodeNames(holders)))"
+    let own = votesForContent < holders.count ? " or because \(name) chose it" : ""
+    let votes = "have \(quoted(content)) at index \(index), as shown by their votes in this term\(own)"
+    let below = "All earlier indexes are already committed."
     guard holds(.fastVotes) || !holds([.classicQuorumCommitsFast]) else {
       return Reason(
-        "\(name) counts \(count) for \(quoted(content)) at \(index), and \(fastQuorumWords(quorum, voters: voters)). "
-          + claim("They \(votes). \(below)", by: .fastVotes), [arithmetic[0]])
+        "\(name) counts \(count) for \(quoted(content)) at index \(index), and a fast quorum is \(quorum). "
+          + guarantee("They \(votes). \(below)", by: .fastVotes), [arithmetic[0]])
     }
     let next =
-      "The next leader hears from \(classic) voters at least, and \(classic) + \(quorum) − \(voters) = \(witnesses) of those hold \(quoted(content)): \(end)."
+      "Any later leader hears from at least \(classic) voters, and at least \(witnesses) of those will report "
+      + "\(quoted(content)). \(end)."
     return Reason(
-      "\(count) \(votes), and \(fastQuorumWords(quorum, voters: voters)). \(below) \(isSeen ? claim(next, by: anyGuard, disks: .all) : next)",
+      "\(count) \(votes), and a fast quorum is \(quorum). \(below) "
+        + "\(isRecoverable ? guarantee(next, by: allSafetyGuards, disks: .all) : next)",
       arithmetic)
   }
 }

@@ -2,45 +2,49 @@ import Raft
 import RaftSimulation
 
 extension Explainer {
-  /// Why the fast track did what it did.
+  /// Explains the decisions of the fast track.
   ///
-  /// - Parameter before: what the node was when it decided, as far as that is known.
+  /// - Parameter before: the node's state before the decision, if known.
   func fastReason(_ decision: Decision, _ node: NodeID, _ before: NodeStanding?) -> Reason? {
     let name = nodeName(node)
     switch decision {
     case .slotFilled(let index, let content, _, let lastLeaderTerm, let term) where lastLeaderTerm != term:
       return Reason(
-        "\(name)'s last leader-approved entry is of term \(lastLeaderTerm), and its term is \(term), so it may lack what the leader has. It stores "
-          + "\(quoted(content)) at \(index) all the same. "
-          + claim("A node in this state stores nothing, and does not vote.", by: [.voterGateAlwaysOpen]),
+        "\(name) stores \(quoted(content)) in slot \(index), although it may lack entries that the leader has: it is in term "
+          + "\(term), but its last leader-approved entry is from term \(lastLeaderTerm). "
+          + guarantee("A node in this state neither stores proposals nor votes.", by: [.voterGateAlwaysOpen]),
         ["\(lastLeaderTerm) ≠ \(term)"])
     case .slotFilled(let index, let content, _, let lastLeaderTerm, let term) where !holds([.slotOverwritten, .coveredSlotFilled]):
       return Reason(
-        "\(name) stores \(quoted(content)) at \(index). "
-          + claim("\(name) held nothing at \(index), and what it takes there first stays.", by: [.slotOverwritten, .coveredSlotFilled]),
+        "\(name) stores \(quoted(content)) in slot \(index). "
+          + guarantee(
+            "\(name)'s slot \(index) was empty, and the first value to arrive stays there.", by: [.slotOverwritten, .coveredSlotFilled]),
         ["\(lastLeaderTerm) = \(term)"])
     case .slotFilled(let index, let content, let proposer, let lastLeaderTerm, let term):
       return Reason(
-        "\(name)'s last leader-approved entry is of term \(lastLeaderTerm), and its term is \(term): it shares the leader's log so far"
-          + "\(voteWords(before)). It held nothing at \(index), so it takes \(nodeName(proposer) == name ? "its own" : "\(nodeName(proposer))'s") \(quoted(content)) there and keeps it: the "
-          + "first that comes stays.", ["\(lastLeaderTerm) = \(term)"])
+        "Slot \(index) was empty, so \(name) stores \(nodeName(proposer) == name ? "its own" : "\(nodeName(proposer))'s") "
+          + "\(quoted(content)) there; the first value to arrive stays. Its last leader-approved entry is from the current term, "
+          + "\(term), so its log is a prefix of the leader's\(voteWords(before)).", ["\(lastLeaderTerm) = \(term)"])
     case .slotTaken(let index, let held, let proposed):
       let same = held == proposed
-      let end = same ? "It says again what it said before." : "A vote that changed could count twice, so it answers with what it holds."
+      let end =
+        same
+        ? "It repeats its earlier answer."
+        : "A node that changed its vote could be counted twice, so it answers with the value that it has."
       return Reason(
-        "\(name) holds \(quoted(held)) at \(index) already, and a slot is never overwritten by a proposal. "
-          + claim(end, by: [.votesForWhatIsProposed]))
+        "\(name) already has \(quoted(held)) in slot \(index), and a proposal never overwrites a slot. "
+          + guarantee(end, by: [.votesForWhatIsProposed]))
     case .slotReplaced(let index, let content, let leader):
       return Reason(
-        "\(leading(leader)), so it decides what stands at \(index): another value. \(name) had only approved \(quoted(content)) itself. A proposer that still "
-          + "waits for that value sends it again, for another index.")
+        "\(leading(leader)), and it chose another value for index \(index). \(quoted(content).asSentence) was only "
+          + "self-approved at \(name). If its proposer is still waiting, it will propose it again for another index.")
     case .slotRefused(let index, let content, let reason): return notInserted(name, index, content, reason)
     case .fastVoteCounted(let index, let voter, let content, _, _, _) where before?.isJoint == true:
       return Reason(
-        "\(nodeName(voter)) holds \(quoted(content)) at \(index), and \(name) notes it. "
-          + claim(
-            "The configuration is joint. A fast quorum of the union is none of each half, so the fast track stays closed. \(name) waits for no votes there: it "
-              + "places what it knows of at once.", by: .fastTrackGates))
+        "\(name) notes that \(nodeName(voter)) has \(quoted(content)) at index \(index). "
+          + guarantee(
+            "The fast track is closed, because in a joint configuration a fast quorum of all voters need not be one of both the "
+              + "old and the new voters. \(name) does not wait for votes and appends the values it knows of at once.", by: .fastTrackGates))
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
       let tally = CountedVotes(index: index, content: content, votesForContent: votesForContent, votes: votes, voters: voters)
       return countedReason(tally, voter, node)
@@ -48,26 +52,28 @@ extension Explainer {
     case .decided(let index, let content, let votesForContent, let votes, let ownSlot, let voters, let cause):
       return decided(name, index, choice(of: content, votesForContent, of: votes, ownSlot, name), votes, voters, cause)
     case .fastTrackOpened(let commit, let barrier):
-      let what = barrier == 0 ? "Its own no-op" : "The barrier at \(barrier) behind the last membership change"
+      let what = barrier == 0 ? "Its no-op" : "The no-op at index \(barrier), which follows the last membership change,"
       let conditions =
-        "\(what) is committed on the classic track (commit is \(commit)), no membership change waits, and the configuration is not joint. "
-        + "So a classic quorum shares \(name)'s log, and votes may count."
+        "\(what) is committed on the classic track (the commit index is \(commit)), no membership change is pending, and the "
+        + "configuration is not joint. So a classic quorum shares \(name)'s log, and fast votes can count."
       return Reason(
-        claim(conditions, by: .fastTrackGates), barrier == 0 ? [] : ["\(commit) \(commit >= barrier ? "≥" : "<") \(barrier)"])
+        guarantee(conditions, by: .fastTrackGates), barrier == 0 ? [] : ["\(commit) \(commit >= barrier ? "≥" : "<") \(barrier)"])
     case .fastTrackClosed(let closure):
-      return Reason("\(name) may not count fast votes: \(closure.words). Until it opens again \(name) decides each index alone.")
+      return Reason(
+        "\(name) may not count fast votes: \(closure.phrase). Until the fast track reopens, it decides each index without waiting "
+          + "for votes.")
     default: return nil
     }
   }
 
-  /// What the vote of a node is worth that stores a value.
+  /// Whether a node that has stored a value can vote for it.
   private func voteWords(_ before: NodeStanding?) -> String {
-    if before?.isLearner == true { return ". It is a learner, so it has no vote that counts" }
+    if before?.isLearner == true { return ". It is a learner, so its vote does not count" }
     return before?.leader == noNode
-      ? ". But it knows no leader whom it could tell, and votes once it has heard from one" : ", and its vote may count"
+      ? ". It does not know the leader yet and will vote once it does" : ", and it may vote"
   }
 
-  /// Whether a node sends its own proposal again in the event.
+  /// Whether this event resends the proposal.
   private func isRepeated(_ index: LogIndex, _ content: ContentID) -> Bool {
     happened.contains { if case .decision(_, .fastProposalRepeated(index, content)) = $0 { true } else { false } }
   }
@@ -76,67 +82,75 @@ extension Explainer {
     switch reason {
     case .covered(let last, by: content):
       Reason(
-        "\(quoted(content)) has reached \(name) in the leader's log before, which \(name) has up to \(last). So this proposal comes late, and there is nothing to "
-          + "store or to vote for.", ["\(index) ≤ \(last)"])
+        "The proposal is late. \(name) already has \(quoted(content)) from the leader, whose log it has up to index \(last), so "
+          + "there is nothing to store or vote for.", ["\(index) ≤ \(last)"])
     case .covered(let last, _):
       Reason(
-        "\(name)'s leader-approved log reaches \(last) and covers \(index). A proposal never replaces what a leader placed there. \(quoted(content)) is not "
+        "A proposal never replaces an entry from the leader, and \(name)'s log already reaches index \(last). "
+          + "\(quoted(content).asSentence) is "
           + (isRepeated(index, content)
-            ? "taken. It is \(name)'s own: once \(index) is known to be committed, \(name) sees what became of it."
-            : "taken, and its proposer is told."),
+            ? "rejected. It is \(name)'s own proposal, and \(name) will learn the outcome once index \(index) is committed."
+            : "rejected, and its proposer is notified."),
         ["\(index) ≤ \(last)"])
     case .gateClosed(let lastLeaderTerm, let term):
       Reason(
-        "\(name)'s last leader-approved entry is of term \(lastLeaderTerm), but the term is \(term): it may lack what the leader has, so its "
-          + "vote must not count. The classic track brings it up first.", ["\(lastLeaderTerm) ≠ \(term)"])
-    case .beyondWindow(let last): Reason("\(name) keeps slots up to \(last) only, so that they cannot pile up.", ["\(index) > \(last)"])
+        "\(name) must not vote, because it may lack entries that the leader has: it is in term \(term), but its last "
+          + "leader-approved entry is from term \(lastLeaderTerm). The classic track has to catch it up first.",
+        ["\(lastLeaderTerm) ≠ \(term)"])
+    case .beyondWindow(let last):
+      Reason("\(name) only fills slots up to index \(last), so that they cannot pile up.", ["\(index) > \(last)"])
     }
   }
 
   private func notCounted(_ name: String, _ voter: NodeID, _ index: LogIndex, _ reason: FastVoteRefusal) -> Reason {
     switch reason {
-    case .notVoter: Reason("\(nodeName(voter)) is no voter of \(name)'s configuration. Only voters count.")
-    case .repeated: Reason("\(nodeName(voter)) voted at \(index) before. Its first vote there counts, and no later one.")
+    case .notVoter: Reason("Only voters count, and \(nodeName(voter)) is not a voter in \(name)'s configuration.")
+    case .repeated: Reason("\(nodeName(voter)) has already voted at index \(index), and only its first vote counts.")
     case .outOfRange:
       isCommitted(index)
-        ? Reason("Index \(index) is committed already: there is nothing left to count.")
-        : Reason("Index \(index) is beyond the window, and \(name) keeps no count so far ahead.")
+        ? Reason("Index \(index) is already committed, so there is nothing left to count.")
+        : Reason("Index \(index) is beyond the window, and \(name) does not count votes that far ahead.")
     }
   }
 
-  /// Why a leader chose this value. What its own slot holds counts like a vote for that, before its own vote has come.
+  /// Why the leader chose this value. Its own slot counts toward the choice even before its own vote does.
   private func choice(of content: ContentID, _ votesForContent: Int, of votes: Int, _ ownSlot: ContentID, _ name: String) -> String {
     if votes == 0 {
       return ownSlot.isNone
-        ? "nobody has voted there, so it puts an empty entry" : "no vote has come, and it holds \(quoted(ownSlot)) there itself"
+        ? "there are no votes, so it appends a no-op" : "no vote has arrived, and its own slot has \(quoted(ownSlot))"
     }
-    let share = "\(quoted(content)) has \(votesForContent) of the \(votes) votes"
+    let share = "\(quoted(content)) has \(votesForContent) of the \(counted(votes, "vote")) cast"
     if ownSlot.isNone { return "\(share), and no value has more (ties go to the lowest identifier)" }
     return
-      "\(share). \(name)'s own vote has not come, but what it holds itself counts for the choice, and that is \(quoted(ownSlot)). No value has more (ties go "
-      + "to the lowest identifier)"
+      "\(share). \(name)'s own vote is not counted yet, but the value in its slot, \(quoted(ownSlot)), counts toward the "
+      + "choice. No value has more (ties go to the lowest identifier)"
   }
 
   private func decided(_ name: String, _ index: LogIndex, _ choice: String, _ votes: Int, _ voters: Int, _ cause: DecisionCause) -> Reason {
     switch cause {
     case .quorum(let quorum):
       return Reason(
-        "\(votes) of \(voters) voters have told \(name) what they hold at \(index), and \(quorum) are a classic quorum. \(choice.asSentence). Deciding "
-          + "only places the value in \(name)'s log: it is committed when \(QuorumSize.fast(voters: voters, broken: settings.mutants.broken)) vote for it, or a classic "
-          + "quorum has appended it.", ["\(votes) ≥ \(quorum)"])
+        "\(votes) of the \(voters) voters have voted at index \(index), and \(quorum) are enough to choose. "
+          + "\(choice.asSentence). Choosing only puts the value in \(name)'s log. It commits when it has "
+          + "\(QuorumSize.fast(voters: voters, broken: settings.mutants.broken)) votes or a classic quorum has appended it.",
+        ["\(votes) ≥ \(quorum)"])
     case .overdue(let ticks):
       return Reason(
-        "Index \(index) waited for \(counted(ticks, "tick")) without a quorum of votes. A decision is never put off for ever, so \(name) decides alone: \(choice)."
+        "Index \(index) has waited \(counted(ticks, "tick")) for a quorum of votes. A leader does not wait forever, so \(name) "
+          + "chooses now: \(choice)."
       )
     case .classicFollows:
-      return Reason("A classic entry is about to go behind \(index), and a log has no gaps. So \(name) decides \(index) now: \(choice).")
+      return Reason(
+        "A classic entry has to be appended after index \(index), and a log cannot have gaps. So \(name) chooses now: \(choice).")
     case .askedAlone:
       return Reason(
-        "A value that had lost another index was sent to \(name) alone. Nobody else will vote for it, so \(name) decides \(index) at once: \(choice)."
+        "A value that lost an earlier index was sent to \(name) only. No other node will vote for it, so \(name) chooses the "
+          + "value for index \(index) at once: \(choice)."
       )
     case .fastTrackClosed:
       return Reason(
-        "The fast track is closed, so no vote can commit \(index). Waiting would gain nothing, and \(name) decides at once: \(choice).")
+        "The fast track is closed, so votes cannot commit index \(index) and waiting would gain nothing. \(name) chooses at "
+          + "once: \(choice).")
     }
   }
 }

@@ -1,36 +1,36 @@
 import Raft
 import RaftSimulation
 
-/// Why messages are lost, and what makes up for them.
+/// Why messages are lost, and how the protocol recovers.
 extension Explainer {
   func lost(_ item: InFlightMessage, _ status: MessageStatus) -> String {
     let (sender, receiver) = (nodeName(item.sender), nodeName(item.message.to))
     let why =
       switch status {
-      case .receiverDown: "\(receiver) is down, and a message that reaches nobody is lost."
-      case .cutOff: "No message passes this link now."
-      default: "Networks may lose any message."
+      case .receiverDown: "\(receiver) is down, so the message is lost."
+      case .cutOff: "The link does not let this message through."
+      default: "A network may lose any message."
       }
     let isReported = happened.contains { if case .snapshotReported(item.sender, item.message.to, _) = $0 { true } else { false } }
-    let report = isReported ? "A snapshot is large, so its transport tells \(sender) how the transfer has ended." : "\(sender) is not told."
+    let report = isReported ? "Snapshots are large, so the transport reports the failure to \(sender)." : "\(sender) is not notified."
     return "\(why) \(report) \(remedy(for: item.message, sender, receiver))"
   }
 
-  /// What comes in the place of a message that is lost, by its kind.
   private func remedy(for message: Message, _ sender: String, _ receiver: String) -> String {
     switch message.kind {
     case .timeoutNow:
-      "It is not sent again: where \(receiver) is not elected within an election timeout, \(sender) gives up handing over, and remains the leader."
-    case .transferLeader, .propose: "It is not sent again: who wanted it has to ask once more."
+      "It is not resent. If \(receiver) does not take over within an election timeout, \(sender) abandons the transfer and "
+        + "remains the leader."
+    case .transferLeader, .propose: "It is not resent, so the client has to retry."
     case .vote, .voteResponse, .preVote, .preVoteResponse:
-      "It is not sent again: where too few votes come, the next election timeout begins another election."
-    case .append, .snapshot: "What \(receiver) lacks shows with a later answer, and is sent again."
-    case .appendResponse: "A later answer of \(sender) says the same."
+      "It is not resent. If too few votes arrive, the next election timeout starts another election."
+    case .append, .snapshot: "A later reply will show what \(receiver) lacks, and the leader will resend it."
+    case .appendResponse: "A later reply from \(sender) carries the same information."
     case .heartbeat, .heartbeatResponse: "The next heartbeat makes up for it."
-    case .readIndex, .readIndexResponse: "The node where the client waits asks again."
-    case .fastProposal: "It is sent again until it is known what is committed at its index."
-    case .fastVote: "Later votes repeat it, and a leader that waits too long for votes decides alone."
-    default: "What matters is sent again, or is made good by a later message."
+    case .readIndex, .readIndexResponse: "The node where the client is waiting will retry."
+    case .fastProposal: "The proposer resends it until it knows what is committed at that index."
+    case .fastVote: "Later votes repeat it, and a leader that has waited too long chooses without a quorum."
+    default: "Anything important is resent or superseded by a later message."
     }
   }
 }

@@ -3,22 +3,21 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// Why a line of the event log happened: rule, arithmetic and causes. Nil when the event or the part does not exist.
+  /// Explains a line of the event log. Nil if the event or the part does not exist.
   ///
   /// - Parameters:
   ///   - event: an event of the current branch.
-  ///   - part: a part of it; 0 is the event itself.
-  ///
-  /// Complexity: causes are looked for backwards until all are found, at most over ``CauseFinder/eventCountMax`` events.
+  ///   - part: a line of it; 0 is the input itself.
+  /// - Complexity: searches at most ``CauseFinder/eventCountMax`` earlier events for causes.
   public func explainWhy(event: Int, part: Int = 0) -> Why? {
     guard let record = record(of: event) else { return nil }
-    let explainer = Explainer(cluster).telling(record)
-    let located = explainer.located()
-    guard located.indices.contains(part) else { return explainer.whyViolated(record, part: part - located.count).map(contrasted) }
-    let (sentence, range) = located[part]
+    let explainer = Explainer(self).explaining(record)
+    let sentences = explainer.sentences()
+    guard sentences.indices.contains(part) else { return explainer.whyViolated(record, part: part - sentences.count).map(contrasted) }
+    let (sentence, range) = sentences[part]
     let facts = record.facts[range]
     let reason =
-      explainer.reason(for: facts) ?? facts.first.flatMap { explainer.arrivalReason($0, isAll: located.count == 1) }
+      explainer.reason(for: facts) ?? facts.first.flatMap { explainer.arrivalReason($0, isOnlyLine: sentences.count == 1) }
       ?? Reason(explainer.plainReason(sentence))
     let off = explainer.switchedOff(behind: facts, sentence.rule, unnamedIn: reason.paragraph)
     return Why(
@@ -30,7 +29,7 @@ extension Run {
 }
 
 extension Run {
-  /// Why the first safety property broke that is broken at the cursor, and what would have kept it.
+  /// Explains the first safety violation up to the cursor, and what would have prevented it.
   public func explainViolation() -> Why? {
     cluster.violations.first.flatMap { explainWhy(event: $0.event, part: sentences(of: $0.event).count) }
   }
@@ -39,22 +38,22 @@ extension Run {
     guard let contrast = Contrast(self, brokenAt: why.event) else { return why }
     var why = why
     why.paragraph += " " + contrast.text
-    if let parting = contrast.parting { why.causes.append(parting) }
+    if let divergence = contrast.divergence { why.causes.append(divergence) }
     return why
   }
 
-  /// What an event's lines say, and the reasons that are more than the line; without causes, which are lines themselves.
+  /// The lines of an event with their explanations, without causes.
   package func sentences(of event: Int) -> [(line: String, reason: String?)] {
     guard let record = record(of: event) else { return [] }
-    let explainer = Explainer(cluster).telling(record)
-    return explainer.located().map { sentence, range in
+    let explainer = Explainer(self).explaining(record)
+    return explainer.sentences().map { sentence, range in
       ((sentence.node.map { "\(nodeName($0)) " } ?? "") + sentence.text, explainer.reason(for: record.facts[range])?.paragraph)
     }
   }
 }
 
 extension Explainer {
-  /// The reason of facts that is more than what their line says.
+  /// Nil if there is nothing to add to the line itself.
   func reason(for facts: ArraySlice<Fact>) -> Reason? {
     if case .applied(let node, let first, _)? = facts.first, case .applied(_, let last, _)? = facts.last {
       return appliedReason(node, first, last)
@@ -70,12 +69,12 @@ extension Explainer {
         ?? recoveryReason(
           decision, name)
         ?? logReason(decision, name) ?? proposalReason(decision, node)
-      if let reason { return Reason(reason.paragraph + (decision.isOfLeader ? unaware(node) : ""), reason.arithmetic) }
+      if let reason { return Reason(reason.paragraph + (decision.needsLeadership ? unaware(node) : ""), reason.arithmetic) }
     }
     return nil
   }
 
-  /// For what needs no numbers: the line as a sentence.
+  /// The line as a full sentence, for facts that need no explanation.
   func plainReason(_ sentence: Sentence) -> String {
     let who = sentence.node.map { nodeName($0) + " " } ?? ""
     return "\(who)\(sentence.text)."
@@ -87,21 +86,22 @@ extension Explainer {
     let claim = Invariants.claim(of: violation.checker, fastPath: settings.fastPath)
     let sentence = sentence(for: violation)
     let off = settings.mutants.map {
-      " \($0.name) switches a rule off (\(rulesWords(of: $0))): \($0.title). What follows: \($0.consequence)."
+      " \($0.name) switches a rule off (\(rulesWords(of: $0))): \($0.title). As a result, \($0.consequence)."
     }
     .joined()
     return Why(
-      event: record.number, part: located().count + part, node: nil, headline: sentence.text,
+      event: record.number, part: sentences().count + part, node: nil, headline: sentence.text,
       paragraph:
-        "\(violation.explanation). What is claimed: \(claim) It rests on \(violation.rule)\(violation.diskFault == nil ? "" : ", and on disks that keep what they have acknowledged").\(off)",
+        "\(violation.explanation). The invariant is: \(claim) It depends on "
+        + "\(violation.rule)\(violation.diskFault == nil ? "" : ", and on disks that never lose acknowledged writes").\(off)",
       arithmetic: [], causes: [],
       rule: sentence.rule)
   }
 }
 
 extension Decision {
-  /// Whether it is something that only a leader does, and that comes to nothing where it has a successor.
-  fileprivate var isOfLeader: Bool {
+  /// Whether it is a leader's action that has no effect if the leader has been replaced.
+  fileprivate var needsLeadership: Bool {
     switch self {
     case .appended(_, _, _, .confChange), .transferStarted: true
     default: false

@@ -2,21 +2,20 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// A question about a run, as people write it behind `why`: `41`, `41.2`, `not commit 3`, `not elect 2`, `not read`, `not lag 3`, `not fast`.
+/// The arguments of `why`: `41`, `41.2`, `not commit 3`, `not elect 2`, `not read`, `not lag 3`, `not fast`.
 public enum WhyQuestion: Hashable, Sendable {
-  /// Why an event happened: one line of it, or, with nil, all.
+  /// Why an event happened. A nil part means all of its lines.
   case event(Int, part: Int?)
-  /// What is missing for something to happen.
+  /// Why something has not happened.
   case notYet(WhyNot.Subject)
 
-  /// How it is written.
   public static let usage =
     "why [EVENT[.PART]] | why not commit [INDEX] | why not elect [NODE] | why not read [NUMBER] | why not lag [NODE] | why not fast"
 
-  /// Reads the words behind `why`. What is left out is what a person most likely means: the event at the cursor; the lowest index that is not
-  /// committed; a node that does not lead; the oldest read; whoever is furthest behind.
+  /// Parses the arguments. An omitted number defaults to the event at the cursor, the lowest uncommitted index, a node that is not the
+  /// leader, the oldest read, or the node that lags most.
   ///
-  /// - Throws: ``CommandFailure`` for words that ask nothing.
+  /// - Throws: ``CommandFailure`` if they are not a valid question.
   public init(words: [String], in run: Run) throws(CommandFailure) {
     guard words.first == "not" else {
       self = try Self.event(words, in: run)
@@ -30,14 +29,14 @@ public enum WhyQuestion: Hashable, Sendable {
     let parts = word.split(separator: ".", omittingEmptySubsequences: false).map { Int($0) }
     guard words.count == 1, parts.count <= 2, let event = parts[0], parts.allSatisfy({ $0 != nil }) else { throw mistake(words) }
     guard (1...max(run.eventCount, 1)).contains(event), run.eventCount > 0 else {
-      throw CommandFailure(.impossible, "there is no event \(event); there are \(run.eventCount)")
+      throw CommandFailure(.impossible, "there is no event \(event); the run has \(counted(run.eventCount, "event"))")
     }
     let part = parts.count == 2 ? parts[1] : nil
     if let part, part >= run.lines(of: event).count { throw CommandFailure(.impossible, "event \(event) has no line \(event).\(part)") }
     return .event(event, part: part)
   }
 
-  /// Reads what is asked about: `commit 3`, `elect`, `lag S2`.
+  /// Parses the subject of `why not`: `commit 3`, `elect`, `lag S2`.
   public static func subject(_ words: [String], in run: Run) throws(CommandFailure) -> WhyNot.Subject {
     guard let subject = words.first, words.count <= 2 else { throw mistake(["not"] + words) }
     let number = words.count == 2 ? Int(words[1].drop { $0 == "S" || $0 == "s" }) : nil
@@ -56,12 +55,12 @@ public enum WhyQuestion: Hashable, Sendable {
   private static func node(_ number: Int?, in run: Run) throws(CommandFailure) -> NodeID? {
     guard let number else { return nil }
     guard let node = run.cluster.node(NodeID(number)) else {
-      throw CommandFailure(.impossible, "there is no S\(number); there are \(nodeNames(run.cluster.nodes.map(\.id)))")
+      throw CommandFailure(.impossible, "there is no S\(number); the nodes are \(nodeNames(run.cluster.nodes.map(\.id)))")
     }
     return node.id
   }
 
-  /// The node whose log the leader knows least of.
+  /// The member with the lowest match index.
   private static func laggard(in cluster: Cluster) -> NodeID {
     let progress = cluster.leader.flatMap { cluster.running($0)?.replica.tracker.progress }
     let rest = cluster.nodes.map(\.id).filter { $0 != cluster.leader }
@@ -71,18 +70,15 @@ public enum WhyQuestion: Hashable, Sendable {
   }
 
   private static func mistake(_ words: [String]) -> CommandFailure {
-    CommandFailure(.syntax, "\"why \(words.joined(separator: " "))\" asks nothing; expected \(usage)")
+    CommandFailure(.syntax, "\"why \(words.joined(separator: " "))\" is not a valid question; expected \(usage)")
   }
 }
 
-/// The answer to a question.
 public enum WhyAnswer: Hashable, Sendable {
-  /// The reasons of lines of an event, in order.
+  /// One explanation for each line, in order.
   case reasons([Why])
-  /// What is missing.
   case missing(WhyNot)
 
-  /// The answer as lines of plain text.
   public var lines: [String] {
     switch self {
     case .reasons(let whys): whys.flatMap(\.lines)
@@ -92,7 +88,7 @@ public enum WhyAnswer: Hashable, Sendable {
 }
 
 extension Run {
-  /// Answers a question: about an event of the current branch, or about what is missing at the cursor.
+  /// Answers a question about an event of the current branch, or about the state at the cursor.
   public func answer(_ question: WhyQuestion) -> WhyAnswer {
     switch question {
     case .event(let event, let part):

@@ -5,16 +5,17 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// `fastraft why`: what `w` and `W` say on the screen, without one.
+/// `fastraft why`: the command-line form of the keys `w` and `W`.
 struct WhyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "why",
-    abstract: "Say why an event of a scenario happened, or what is missing for something else to happen.",
+    abstract: "Explain why an event happened, or why something has not happened yet.",
     usage: "fastraft why <file> [--at <event>] [--not <subject>] [--json]",
     discussion: """
-      Without --not it explains the event, or one line of it (--at 41.2): the rule, the numbers that were compared, the causes. With --not it says \
-      what is missing right after the event. Say \"commit 3\" for an index to commit, or \"elect 2\" for a node to be elected. Say \"read 1\" for a read to be \
-      answered, \"lag 3\" for a node to catch up, \"fast\" for the fast track to open. Without a number the likeliest is meant.
+      Without --not, explains an event or one of its lines (--at 41.2): the rule, the numbers that were compared, and the causes. With --not, \
+      explains why something has not happened by that event, and what would make it happen. The subjects are "commit 3" (an index commits), \
+      "elect 2" (a node is elected), "read 1" (a read is answered), "lag 3" (a node catches up) and "fast" (the fast track opens). If you \
+      omit the number, the most likely one is used.
       """)
 
   @Argument(
@@ -25,22 +26,22 @@ struct WhyCommand: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "The event, or a line of it. (default: the first broken safety property, else the last event, and with --not always that)",
+      "The event, or one of its lines. (default: the first safety violation, or else the last event; with --not, the last event)",
       valueName: "event"))
   var at: String?
 
   @Option(
     name: .long,
-    help: ArgumentHelp("What has not happened: commit, elect, read, lag or fast, with a number where one fits.", valueName: "subject"))
+    help: ArgumentHelp("What has not happened: commit, elect, read, lag or fast, optionally followed by a number.", valueName: "subject"))
   var not: String?
 
-  @Flag(name: .long, help: "Print JSON, one object a line.")
+  @Flag(name: .long, help: "Print JSON, one object per line.")
   var json = false
 
   func run() throws {
-    // A claim that fails is often what the question is about, so the run is looked at all the same.
+    // A failed expectation is often the reason for asking, so it does not stop the command.
     var run = try Start(file: file, settings: ClusterSettings()).run
-    // What is missing is asked of the end, whatever a scenario has expected on the way there.
+    // "Why not" is asked about the end of the run, even if a violation came earlier.
     run.seek(to: not == nil ? run.cluster.violations.first?.event ?? run.eventCount : run.eventCount)
     let answer: WhyAnswer
     do throws(CommandFailure) { answer = try self.answer(&run) } catch {

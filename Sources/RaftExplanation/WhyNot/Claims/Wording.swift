@@ -125,7 +125,8 @@ struct Wording {
     case .windowFull(let leader, let node, let messages, let bytes):
       (
         leader,
-        "has filled its window for \(nodeName(node)) with \(counted(messages, "unacknowledged append")) (\(counted(Int(clamping: bytes), "byte")))"
+        "has filled its window for \(nodeName(node)) with \(counted(messages, "unacknowledged append")) "
+          + "(\(counted(Int(clamping: bytes), "byte")))"
       )
     case .diskLostEntries(let node, let leader, let last, let match):
       (node, "has lost entries from its disk: it acknowledged index \(match) to \(nodeName(leader)), but its log now ends at index \(last)")
@@ -201,7 +202,8 @@ struct Wording {
         "however, a value proposed now would not commit on it"
           + (voters.count >= needed
             ? " \(Self.inOrder)"
-            : ": that takes \(counted(needed, "vote")), and \(voters.isEmpty ? "none would be counted" : "only \(nodeNames(voters)) would vote")")
+            : ": that takes \(counted(needed, "vote")), and "
+              + "\(voters.isEmpty ? "none would be counted" : "only \(nodeNames(voters)) would vote")")
       )
     case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
     case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering what is in flight is not enough")
@@ -209,7 +211,8 @@ struct Wording {
     case .wait(_, let wait):
       (
         nil,
-        "waiting \(wait.isEnough ? "is enough" : "does not help"): after \(counted(wait.ticks, "tick")) \(wait.outcome), if \(wait.condition)"
+        "waiting \(wait.isEnough ? "is enough" : "does not help"): after \(counted(wait.ticks, "tick")) \(wait.outcome), if "
+          + "\(wait.condition)"
       )
     case .remedy(_, let remedy): (nil, "to unblock it, \(Self.instructions(remedy)), then let the cluster run until \(remedy.outcome.text)")
     }

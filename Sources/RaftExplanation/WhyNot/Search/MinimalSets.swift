@@ -1,27 +1,25 @@
 import Raft
 import RaftSimulation
 
-/// Tries sets of steps on copies of a cluster, the smallest first: those that reach a goal, and of which no part does.
+/// Finds the minimal sets of steps that reach a goal, smallest first, by trying them on copies of a cluster.
 struct MinimalSets {
   let start: Cluster
   let steps: [WhyNot.Step]
   let goal: (Cluster) -> Bool
-  /// What it may cost: a plain step counts for one, a step with what follows from it for as many events as that takes.
+  /// The budget. A plain step costs 1, and a step that includes what follows from it costs its number of events.
   let costMax: Int
 
-  /// The sets that were found, as positions among the steps.
+  /// The sets found so far, as positions in `steps`.
   private var found: [[Int]] = []
   private var cost = 0
 
-  /// Whether it gave up before all sets were tried.
   var hasGivenUp: Bool { cost >= costMax }
 
   init(from start: Cluster, steps: [WhyNot.Step], costMax: Int, goal: @escaping (Cluster) -> Bool) {
     (self.start, self.steps, self.costMax, self.goal) = (start, steps, costMax, goal)
   }
 
-  /// The sets of these sizes. Sets of one size are all tried before larger ones, so that what is found is minimal. Sets of the size at which it gave
-  /// up are still minimal: all smaller ones were tried.
+  /// All sets of one size are tried before any larger one, so every result is minimal even if the budget runs out.
   mutating func find(sizes: ClosedRange<Int>) -> [[WhyNot.Step]] {
     for size in sizes where size <= steps.count && !hasGivenUp { extend([], start, size: size) }
     return found.map { set in set.map { steps[$0] } }
@@ -30,7 +28,7 @@ struct MinimalSets {
   private mutating func extend(_ chosen: [Int], _ state: Cluster, size: Int) {
     for position in positions(after: chosen, size: size) {
       let set = chosen + [position]
-      // Fewer writes of a node are a part of more, and one order to a disk is enough.
+      // A node's write steps are prefixes of one another, so a set needs at most one.
       if chosen.contains(where: { steps[$0].isWrite(beside: steps[position]) }) { continue }
       if found.contains(where: { known in known.allSatisfy { isPart($0, of: set) } }) { continue }
       if hasGivenUp { return }
@@ -46,8 +44,8 @@ struct MinimalSets {
     }
   }
 
-  /// The steps that may come next. Steps go in the order in which they are on their way, but for two with what follows from each: the later may first have
-  /// to depose a leader, say.
+  /// Steps are tried in delivery order. Pairs that include what follows are tried in both orders, because the later message may have to
+  /// depose a leader first.
   private func positions(after chosen: [Int], size: Int) -> [Int] {
     if size == 2 && steps[0].isFollowed { return steps.indices.filter { !chosen.contains($0) } }
     let (first, last) = ((chosen.last ?? -1) + 1, steps.count - (size - chosen.count))

@@ -1,44 +1,44 @@
 import Raft
 import RaftSimulation
 
-/// What reasons take for granted, by what they tell. A mutant that switches one of these guards off makes the reason false, or idle.
+/// The guards that each kind of explanation assumes. If a mutant disables one of them, the explanation may be false.
 extension BrokenRules {
-  /// A node has one vote a term, and keeps to it.
+  /// A node votes once per term and remembers its vote.
   static let votes: BrokenRules = [.severalVotesInTerm, .voteForgotten, .grantBeforeDurable, .preVoteTakesVote]
 
-  /// Whoever is elected has a quorum's votes of its term, and a term has one such node.
+  /// A leader has a quorum of votes from its term, and each term has at most one leader.
   static let elections = votes.union([
     .halfIsClassicQuorum, .grantsOfOlderTermsCount, .olderGrantsKept, .refusalCountsAsGrant, .electionByUnion, .electionByIncomingHalf,
   ])
 
-  /// A voter reports all that it holds above the candidate's log.
+  /// A voter reports everything it has above the candidate's log.
   static let reports: BrokenRules = [
     .nothingReported, .staleEntriesUnreported, .hintsCutAtGap, .hintsCutAtCommit, .hintsCutBySize, .repeatedGrantWithoutHints,
     .confChangesInSlots,
   ]
 
-  /// A new leader takes over what its voters' reports call for.
+  /// A new leader keeps the values that its voters' reports require.
   static let recovery = reports.union([
     .ownSlotWins, .ownSlotsNotRecovered, .recoveryByMajorityOfAllVoters, .recoveryStopsWithoutMajority, .recoveryFillsWithoutMajority,
     .grantCountsInParts, .olderReportsKept, .recoveredRenamed,
   ])
 
-  /// Whoever acknowledges entries has them on its disk, as they are in the leader's log.
+  /// A node that acknowledges entries has the leader's version of them on disk.
   static let acknowledgements: BrokenRules = [
     .acknowledgesBeyondMatch, .refusedAppendCounts, .acknowledgementsOfOlderTermsCount, .acknowledgementBeforeDurable,
     .leaderCountsUnwritten, .olderWritesCountByIndex, .replacedEntriesCountAsWritten, .previousEntryUnchecked, .matchingTailCut,
   ]
 
-  /// A commit takes a quorum of the voters, in each half of a joint configuration.
+  /// A commit needs a quorum in each half of the configuration.
   static let quorums: BrokenRules = [.halfIsClassicQuorum, .commitByUnion, .commitByIncomingHalf, .learnersAcknowledge]
 
-  /// Followers hear of no commit beyond what they share with their leader.
+  /// A follower's commit index never passes the point where its log is known to match.
   static let frontiers: BrokenRules = [
     .heartbeatCommitUnclamped, .commitClampedByOwnLog, .commitBeyondLogTaken, .fastFrontierUnclamped, .heartbeatFastUnclamped,
     .fastFrontierClampedByOwnLog, .fastCommitRaisesCommit, .fastFrontierFalls,
   ]
 
-  /// Whoever has voted for a value on the fast track holds it, and each vote counts once and for its term.
+  /// A fast voter has the value that it voted for, and each vote counts once, in its own term.
   static let fastVotes: BrokenRules = [
     .classicQuorumCommitsFast, .votesOfOlderTermsCount, .slotOverwritten, .voteBeforeDurable, .fastCommitOutOfOrder, .repeatedVoteCounts,
     .leaderCountedTwice, .leaderVotesBeforeDurable, .learnersCommitFast, .acknowledgementsCountAsVotes, .votesForWhatIsProposed,
@@ -50,19 +50,19 @@ extension BrokenRules {
     .leaderGateAlwaysOpen, .fastWhileJoint, .fastDespiteConfChange, .fastDespiteInheritedConfChange, .barrierUnheeded, .barrierMissing,
   ]
 
-  /// What a message promises is on its sender's disk.
+  /// Whatever a message depends on is on its sender's disk.
   static let durability: BrokenRules = [
     .grantBeforeDurable, .acknowledgementBeforeDurable, .leaderCountsUnwritten, .voteBeforeDurable, .voteRequestBeforeDurable,
     .leaderVotesBeforeDurable, .namedBeforeIncarnationDurable, .slotsWrittenAfterEntries, .commitIndexStoredLate, .incarnationForgotten,
     .ledBeforeOwnVoteDurable,
   ]
 
-  /// One membership change is under way at a time.
+  /// Only one membership change is pending at a time.
   static let changes: BrokenRules = [
     .confChangeDespitePending, .inheritedConfChangesForgotten, .confChangeBeforeNoop, .severalVotersAtOnce,
   ]
 
-  /// A read is answered by a leader that still leads, and knows how far the log was committed.
+  /// A read is served by a current leader that knows the latest commit index.
   static let reads: BrokenRules = [
     .readsUnconfirmed, .loneVoterReadsAtOnce, .readsBeforeFirstCommit, .readsBeforeNoop, .readsAtClassicCommit, .oneAnswerConfirmsReads,
     .olderRoundsConfirmReads,
@@ -73,7 +73,6 @@ extension BrokenRules {
 }
 
 extension Decision {
-  /// The guards behind a decision.
   var guards: BrokenRules {
     switch self {
     case .voteGranted:
@@ -107,7 +106,6 @@ extension Decision {
 }
 
 extension Fact {
-  /// The guards behind what it tells.
   var guards: BrokenRules {
     switch self {
     case .decision(_, let decision): decision.guards
