@@ -40,7 +40,7 @@ import Testing
   @Test("A counterexample says where it parts from the run that keeps the rule") func contrast() throws {
     let files = try TemporaryFiles()
     let output = try Fastraft.run(search + ["--break", "M9", "--output", files.file("found").path]).output
-    #expect(output.contains("With all rules on, the same commands break nothing. The two runs part at event"))
+    #expect(output.contains("With all rules on, the same commands cause no violation. The runs diverge at event"))
     #expect(output.contains("Only with all rules: S2 votes for") && !output.contains("finds index 2 free"), "\(output)")
   }
 }

@@ -10,7 +10,7 @@ struct PlainTests {
     #expect(result.status == 0)
     #expect(result.output.hasPrefix("1  S1 is told to start an election\n"))
     #expect(result.output.contains("  S2 is asked to propose ‘hello’\n"))
-    #expect(result.output.contains("  S1 COMMITS 2 = hello on the fast track: 4 of 5 "))
+    #expect(result.output.contains("  S1 commits ‘hello’ at index 2 on the fast track: 4 of 5 "))
     #expect(!result.output.unicodeScalars.contains { $0.properties.generalCategory == .control && $0 != "\n" })
   }
 
@@ -29,7 +29,7 @@ struct PlainTests {
     #expect(lines.count == 2)
     #expect(lines.first?.hasPrefix("fastraft: standard input:2: unknown command \"fly\"; expected propose, ") == true)
     #expect(lines.last == "fastraft: standard input:3: expected leader 4, but S1 leads")
-    #expect(result.output.contains("S2 CRASHES") && !result.output.contains("S3 CRASHES"))
+    #expect(result.output.contains("S2 crashes") && !result.output.contains("S3 crashes"))
     #expect(result.status == 1)
   }
 

@@ -122,7 +122,7 @@ struct StoryTests {
     let run = try Fastraft.run(["run", file.path])
     #expect(run.errors == "")
     #expect(run.status == 0)
-    #expect(run.output.contains("COMMITS 2 = mine"))
+    #expect(run.output.contains("commits ‘mine’ at index 2"))
   }
 
   @Test("draws in ASCII where asked to, and where the locale has no more")

@@ -8,15 +8,17 @@ import Testing
     let broken = try Fastraft.run(["why", "break-m4"])
     #expect(broken.output.contains("SAFETY BROKEN") && broken.output.contains("R7 is switched off here"))
     let line = try Fastraft.run(["why", "fast-commit", "--at", "1.1"])
-    #expect(line.output.hasPrefix("1.1  S1 is a candidate in term 1\n"))
+    #expect(line.output.hasPrefix("1.1  S1 becomes a candidate in term 1\n"))
   }
 
   @Test("What is missing is said as text and as JSON") func missing() throws {
     let text = try Fastraft.run(["why", "fast-commit", "--at", "1", "--not", "elect 1"])
-    #expect(text.output.hasPrefix("S1 does not lead") && text.output.contains("any 2 of these 4 would do it: S1 is elected"))
+    #expect(text.output.hasPrefix("S1 is not the leader") && text.output.contains("Any 2 of these 4 are enough, and S1 is elected"))
     let json = try Fastraft.run(["why", "fast-commit", "--at", "1", "--not", "elect 1", "--json"])
     let object = try #require(try JSONSerialization.jsonObject(with: Data(json.output.utf8)) as? [String: Any])
     #expect(object["hasHappened"] as? Bool == false && (object["ways"] as? [Any])?.isEmpty == false && object["rule"] as? String != nil)
+    let claims = try #require(object["claims"] as? [[String: Any]])
+    #expect(claims.contains { $0["kind"] as? String == "wouldWin" && $0["winner"] as? Int == 1 })
   }
 
   @Test("What is missing is asked of the end, also behind a violation that a scenario expects") func end() throws {
@@ -28,7 +30,7 @@ import Testing
     ]
     try Data(lines.joined(separator: "\n").utf8).write(to: file)
     let result = try Fastraft.run(["why", file.path, "--not", "commit"])
-    #expect(result.output.hasPrefix("index 4 is not committed\n"), "\(result.output)")
+    #expect(result.output.hasPrefix("Index 4 is not committed."), "\(result.output)")
   }
 
   @Test("Every subject may be asked for without a number", arguments: ["commit", "elect", "read", "lag", "fast"]) func subjects(
@@ -50,8 +52,8 @@ import Testing
     let result = try Fastraft.run(
       ["--plain", "--nodes", "3", "--classic"], input: "propose 1 x\nwhy not commit\nwhy not lag 3\nwhy 1\nwhy not\n")
     #expect(
-      result.output.contains("index 2 is not committed\n") && result.output.contains("S3 lags: ")
+      result.output.contains("Index 2 is not committed.") && result.output.contains("S3 has not caught up.")
         && result.output.contains("1  S1 is told to start"))
-    #expect(result.status == 1 && result.errors.hasPrefix("fastraft: standard input:5: \"why not\" asks nothing; expected why "))
+    #expect(result.status == 1 && result.errors.hasPrefix("fastraft: standard input:5: \"why not\" is not a valid question; expected why "))
   }
 }

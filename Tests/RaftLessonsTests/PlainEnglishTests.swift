@@ -30,9 +30,9 @@ import Testing
     for line in ["campaign 1", "settle", "propose 2 x", "settle"] { try run.perform(line: line) }
     var known: Set<String> = []
     let texts = ShownText.told(in: run, file: "r", known: &known)
-    let commit = try #require(texts.first { $0.text.contains("COMMITS 2 = x") })
-    #expect(commit.isNote && commit.problems.isEmpty && !ShownText("r", commit.text, values: ["x"]).problems.isEmpty)
-    let reason = try #require(texts.first { $0.text.contains("hold exactly ‘x’") })
+    let commit = try #require(texts.first { $0.text.contains("commits ‘x’ at index 2") })
+    #expect(commit.isNote && commit.problems.isEmpty)
+    let reason = try #require(texts.first { $0.text.contains("as shown by their votes") })
     #expect(!reason.isNote && reason.values == ["x"] && reason.place == commit.place)
     #expect(ShownText.told(in: run, file: "r", known: &known).isEmpty)
   }

@@ -6,11 +6,11 @@ extension Explainer {
   func recorded(_ fact: Fact) -> Sentence? {
     guard case .recorded(let node, let said) = fact else { return nil }
     switch said {
-    case .begins(let applied): return Sentence(node, "starts recording, with entries applied up to index \(applied)", .heal)
+    case .begins(let applied): return Sentence(node, "is recorded from here on, with entries applied up to index \(applied)", .heal)
     case .beginsAgain(let applied):
-      return Sentence(node, "resumes recording, with entries applied up to index \(applied). What it did in between is unknown", .heal)
+      return Sentence(node, "is recorded again, with entries applied up to index \(applied). What it did in between is unknown", .heal)
     case .continues: return Sentence(node, "continues its recording in another file")
-    case .ends(let reason): return Sentence(node, "is not recorded from here on: \(reason)", .fault)
+    case .ends(let reason): return Sentence(node, "is unknown from here on: \(reason)", .fault)
     case .founded(let members): return Sentence(node, "starts a new cluster with \(list(members.map(nodeName)))", .membership)
     case .proposed(let values): return Sentence(node, "is asked to propose \(list(values.map(\.phrase)))")
     case .proposedChange(let value): return Sentence(node, "is asked to propose \(value.phrase)", .membership)
