@@ -58,7 +58,7 @@ public enum MermaidExport {
   private static func isSignificant(_ line: EventLine, _ names: MessageNames) -> Bool {
     switch line.kind {
     case .decision, .fastCommit, .classicCommit, .recovery, .violation, .membership, .read: true
-    case .election: line.text.hasPrefix("BECOMES") || line.text.hasPrefix("campaigns")
+    case .election: line.text.hasPrefix("becomes the leader") || line.text.hasPrefix("campaigns")
     // What happens to a single message is already shown by its arrow.
     case .fault, .heal: line.node == nil && !MessageKind.allCases.contains { line.text.hasPrefix(names.name(of: $0) + " ") }
     default: line.part == 0 && line.text.hasPrefix("is asked")

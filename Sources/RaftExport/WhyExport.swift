@@ -4,13 +4,16 @@ import RaftSession
 import RaftSimulation
 import TextFormats
 
-/// Reasons as JSON, one object on a line: for tests, handouts and other programs.
+/// Exports explanations as JSON Lines.
 ///
-/// A line of an event has `event`, `part`, `node`, `headline`, `paragraph`, `arithmetic`, `causes` (each with `event`, `text`, `message`), `rule` and
-/// `citation`. What is missing has `hasHappened`, `headline`, `needs` (each with `what`, `nodes`, `needed`, `text`), `obstacles`, `opening`, `ways` (each
-/// with `steps` and `outcome`), `isComplete`, `rule` and `citation`. What does not apply is null.
+/// An event line has `event`, `part`, `node`, `headline`, `paragraph`, `arithmetic`, `causes` (each with `event`, `text` and `message`),
+/// `rule` and `citation`.
+///
+/// An answer to "why not" has `hasHappened`, `headline`, `needs` (each with `what`, `nodes`, `needed` and `text`), `obstacles`, `opening`,
+/// `ways` (each with `steps` and `outcome`), `isComplete`, `ticks`, `claims`, `rule` and `citation`. A claim has `kind`, `text` and fields
+/// that depend on its kind. Fields that do not apply are null.
 public enum WhyExport {
-  /// The answer, with a line feed behind each object.
+  /// One object per line.
   public static func json(of answer: WhyAnswer) -> String {
     switch answer {
     case .reasons(let whys): whys.map { json(of: $0) + "\n" }.joined()
@@ -47,7 +50,20 @@ public enum WhyExport {
         ("obstacles", JSONText.array(obstacles)), ("opening", strings(answer.opening.map { "\(Command(for: $0))" })),
         ("ways", JSONText.array(ways)), ("isComplete", "\(answer.isComplete)"),
         ("ticks", answer.ticks.map { "\($0)" } ?? "null"),
+        ("claims", JSONText.array(answer.statements.map(json(of:)))),
       ] + rule(answer.rule))
+  }
+
+  private static func json(of claim: WhyNot.Statement) -> String {
+    let fields: [(String, String)] = claim.fields.sorted { $0.key < $1.key }.map { name, value in
+      switch value {
+      case .number(let number): (name, "\(number)")
+      case .numbers(let numbers): (name, JSONText.array(numbers.map { "\($0)" }))
+      case .flag(let flag): (name, "\(flag)")
+      case .text(let text): (name, JSONText.string(text))
+      }
+    }
+    return JSONText.object([("kind", JSONText.string(claim.kind))] + fields + [("text", JSONText.string(claim.text))])
   }
 
   private static func rule(_ rule: Rule?) -> [(String, String)] {

@@ -1,0 +1,58 @@
+import Raft
+import RaftSimulation
+
+/// Finds the minimal sets of steps that reach a goal, smallest first, by trying them on copies of a cluster.
+struct MinimalSets {
+  let start: Cluster
+  let steps: [WhyNot.Step]
+  let goal: (Cluster) -> Bool
+  /// The budget. A plain step costs 1, and a step that includes what follows from it costs its number of events.
+  let costMax: Int
+
+  /// The sets found so far, as positions in `steps`.
+  private var found: [[Int]] = []
+  private var cost = 0
+
+  var hasGivenUp: Bool { cost >= costMax }
+
+  init(from start: Cluster, steps: [WhyNot.Step], costMax: Int, goal: @escaping (Cluster) -> Bool) {
+    (self.start, self.steps, self.costMax, self.goal) = (start, steps, costMax, goal)
+  }
+
+  /// All sets of one size are tried before any larger one, so every result is minimal even if the budget runs out.
+  mutating func find(sizes: ClosedRange<Int>) -> [[WhyNot.Step]] {
+    for size in sizes where size <= steps.count && !hasGivenUp { extend([], start, size: size) }
+    return found.map { set in set.map { steps[$0] } }
+  }
+
+  private mutating func extend(_ chosen: [Int], _ state: Cluster, size: Int) {
+    for position in positions(after: chosen, size: size) {
+      let set = chosen + [position]
+      // A node's write steps are prefixes of one another, so a set needs at most one.
+      if chosen.contains(where: { steps[$0].isWrite(beside: steps[position]) }) { continue }
+      if found.contains(where: { known in known.allSatisfy { isPart($0, of: set) } }) { continue }
+      if hasGivenUp { return }
+      var next = state
+      let isPossible = next.complete(steps[position])
+      cost += steps[position].isFollowed ? max(1, next.eventCount - state.eventCount) : 1
+      guard isPossible else { continue }
+      if set.count < size {
+        extend(set, next, size: size)
+      } else if goal(next) {
+        found.append(set)
+      }
+    }
+  }
+
+  /// Steps are tried in delivery order. Pairs that include what follows are tried in both orders, because the later message may have to
+  /// depose a leader first.
+  private func positions(after chosen: [Int], size: Int) -> [Int] {
+    if size == 2 && steps[0].isFollowed { return steps.indices.filter { !chosen.contains($0) } }
+    let (first, last) = ((chosen.last ?? -1) + 1, steps.count - (size - chosen.count))
+    return first <= last ? Array(first...last) : []
+  }
+
+  private func isPart(_ position: Int, of set: [Int]) -> Bool {
+    set.contains { $0 == position || steps[$0].isWrite(beside: steps[position]) && steps[position].writeCount < steps[$0].writeCount }
+  }
+}
