@@ -1,15 +1,15 @@
-/// The state of a node without its members' progress (etcd/raft's `BasicStatus`).
+/// The status of a node, without per-peer progress (etcd/raft's `BasicStatus`).
 public struct BasicStatus: Hashable, Sendable {
-  /// The node.
+  /// The node's ID.
   public var id: NodeID
-  /// What is durable, or about to be.
+  /// The persistent state, including changes that have not been written yet.
   public var hardState: HardState
-  /// What is not. A node that has stopped itself leads nobody, and follows nobody.
+  /// The volatile state. A halted node reports itself as a follower with no leader.
   public var softState: SoftState
   /// The last index that the application has applied.
   public var applied: LogIndex
-  /// Whom the leadership is being transferred to, if it is.
+  /// The target of the leadership transfer in progress, if any.
   public var leadTransferee: NodeID?
-  /// Why the node has stopped itself, if it has.
+  /// The reason the node halted, or nil if it is running.
   public var haltReason: String?
 }

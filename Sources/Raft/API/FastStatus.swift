@@ -1,29 +1,29 @@
-/// The state of the fast track at a node.
+/// The fast-track status of a node.
 public struct FastStatus: Hashable, Sendable {
-  /// A proposal of this node whose outcome it does not know.
+  /// A local proposal whose outcome is not yet known.
   public struct Pending: Hashable, Sendable {
-    /// Its name.
+    /// The proposal's content ID.
     public var content: ContentID
-    /// The one index where it is live.
+    /// The index that the proposal currently targets. It never targets two at once.
     public var index: LogIndex
-    /// How many indexes it has been aimed at, this one included.
+    /// The number of indexes the proposal has targeted, including the current one.
     public var attempt: Int
   }
 
-  /// Why the fast track is closed here, or nil when it is open. Only a leader's is ever open.
+  /// Why the fast track is closed, or nil if it is open. It is only ever open on the leader.
   public var closure: FastTrackClosure?
-  /// The fast frontier (rule R15).
+  /// The fast frontier: the highest index known to be committed by a fast quorum (rule R15).
   public var fast: LogIndex
-  /// The self-approved entries, ascending.
+  /// The self-approved entries, in index order.
   public var slots: [Entry]
-  /// The leader's tallies of undecided indexes and of decided ones that are not committed, ascending.
+  /// The leader's vote tallies for uncommitted indexes, decided or not, in index order.
   public var tallies: [FastTally]
   /// This node's own proposals in flight.
   public var pending: [Pending]
-  /// The leader's own no-op, or 0.
+  /// The index of the no-op that this leader appended on election, or 0.
   public var noop: LogIndex
-  /// The barrier behind the last configuration change, or 0.
+  /// The index of the barrier entry that follows the last configuration change, or 0.
   public var barrier: LogIndex
-  /// The node's incarnation on its storage.
+  /// The number of times the node has been started on its storage.
   public var incarnation: UInt64
 }

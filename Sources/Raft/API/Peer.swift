@@ -1,11 +1,11 @@
-/// A first member of a cluster (etcd/raft's `Peer`).
+/// An initial member of a cluster (etcd/raft's `Peer`).
 public struct Peer: Hashable, Sendable {
-  /// The member.
+  /// The member's ID.
   public var id: NodeID
-  /// Bytes for the application's own use, stored in the member's conf change.
+  /// Opaque application data, stored in the configuration change that adds the member.
   public var context: [UInt8]
 
-  /// The context travels with the change that adds the member, for the application.
+  /// Creates a peer with an optional application-defined context.
   public init(id: NodeID, context: [UInt8] = []) {
     self.id = id
     self.context = context

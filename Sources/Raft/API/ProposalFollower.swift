@@ -1,4 +1,4 @@
-/// Tells how proposals end, from what a node hands out.
+/// Tracks proposals and determines their outcomes from a node's ``Ready`` values.
 ///
 /// ```swift
 /// let number = follower.follow(try node.propose(payload), payload: payload)
@@ -6,8 +6,8 @@
 /// for (number, outcome) in follower.outcomes(in: ready) { answer(number, outcome) }
 /// ```
 ///
-/// What was passed on to the leader is told by its payload alone. Give each payload an identity of its own, such as a client and a number, as
-/// the state machine needs it anyway to notice what comes twice (rule L2).
+/// A proposal that was forwarded to the leader can only be recognized by its payload, so make every payload unique, for example with a
+/// client ID and a sequence number. The state machine needs this anyway to detect duplicates (rule L2).
 public struct ProposalFollower: Sendable {
   private struct Appended {
     var number: UInt64
@@ -16,27 +16,27 @@ public struct ProposalFollower: Sendable {
   }
 
   private var fast: [ContentID: UInt64] = [:]
-  /// Several at an index where this node has led, was deposed, and leads again: any of them may still be committed there.
+  /// An index can have several proposals if this node was deposed and re-elected. Any of them may still commit there.
   private var appended: [LogIndex: [Appended]] = [:]
   private var forwarded: [[UInt8]: [UInt64]] = [:]
-  /// The number of the last proposal.
+  /// The tracking number of the latest proposal.
   private var count: UInt64 = 0
-  /// What is known already, and was not asked for yet.
+  /// Outcomes that are already known but have not been returned yet.
   private var known: [(UInt64, ProposalOutcome)] = []
 
-  /// Nothing is followed at first.
+  /// Creates a tracker with no proposals.
   public init() {}
 
-  /// Begins to follow a proposal.
+  /// Starts tracking a proposal.
   ///
-  /// - Returns: a number for it, one higher each time.
+  /// - Returns: A tracking number, which increases by one with each call.
   public mutating func follow(_ receipt: ProposalReceipt, payload: [UInt8]) -> UInt64 {
     count += 1
     switch receipt {
     case .fast(let content): fast[content] = count
     case .appended(let index, let term, let content):
       appended[index, default: []].append(Appended(number: count, term: term, content: content))
-    // Leaders' own entries are empty too.
+    // An empty payload is indistinguishable from a leader's no-op.
     case .forwarded where payload.isEmpty: known.append((count, .unknown))
     case .forwarded: forwarded[payload, default: []].append(count)
     case .replaced: known.append((count, .lost))
@@ -44,7 +44,7 @@ public struct ProposalFollower: Sendable {
     return count
   }
 
-  /// The proposals whose outcome this ready tells, by their numbers, in the order in which they were made.
+  /// Returns the outcomes that `ready` resolves, with their tracking numbers, in proposal order.
   public mutating func outcomes(in ready: Ready) -> [(UInt64, ProposalOutcome)] {
     var outcomes: [(UInt64, ProposalOutcome)] = []
     swap(&outcomes, &known)
@@ -62,7 +62,7 @@ public struct ProposalFollower: Sendable {
     return outcomes.count > 1 ? outcomes.sorted { $0.0 < $1.0 } : outcomes
   }
 
-  /// Follows a proposal no further.
+  /// Stops tracking a proposal.
   public mutating func forget(_ number: UInt64) {
     fast = fast.filter { $0.value != number }
     appended = appended.mapValues { $0.filter { $0.number != number } }.filter { !$0.value.isEmpty }
@@ -74,7 +74,7 @@ public struct ProposalFollower: Sendable {
     if let number = fast.removeValue(forKey: content) { outcomes.append((number, outcome)) }
   }
 
-  /// A snapshot does not say which entries led to its state.
+  /// Reports the proposals that a snapshot may cover as unknown, because a snapshot doesn't record which entries it contains.
   private mutating func hide(through index: LogIndex, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
     for (place, entries) in appended where place <= index {
       outcomes += entries.map { ($0.number, .unknown) }
@@ -87,7 +87,7 @@ public struct ProposalFollower: Sendable {
   private mutating func compare(_ entry: Entry, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
     if let own = appended.removeValue(forKey: entry.index) {
       outcomes += own.map { own in
-        // A new leader gives an entry its own term; the name stays (rule R10).
+        // Recovery gives an entry the new leader's term but preserves its content ID (rule R10).
         let isSame = own.content.isNone ? entry.term == own.term : entry.content == own.content
         return (own.number, isSame ? .committed(entry.index) : .lost)
       }

@@ -1,10 +1,10 @@
-/// How a proposal ended.
+/// The outcome of a proposal.
 public enum ProposalOutcome: Hashable, Sendable {
-  /// It is committed at the index, and handed out to be applied.
+  /// The proposal was committed at this index and delivered for application.
   case committed(LogIndex)
-  /// Another entry was committed in its place. It will never be.
+  /// A different entry was committed in its place, so the proposal will never commit.
   case lost
-  /// It cannot be told, or not in time: it may be committed, and it may still be later. Whoever proposes it again relies on the state machine
-  /// to notice that it comes twice (rule L2).
+  /// The outcome could not be determined, or timed out. The proposal may have committed, or may still commit later. Retry only if the state
+  /// machine detects duplicates (rule L2).
   case unknown
 }

@@ -1,7 +1,7 @@
 extension RawNode where Store == MemoryStorage {
-  /// A node in the same state as another one, with a copy of its storage. Nobody listens to it.
+  /// Copies a node and its storage. The copy has no logger, trace logger or input recorder.
   ///
-  /// - Throws: what the other's storage throws.
+  /// - Throws: Any error from reading the original's storage.
   init(copying node: RawNode<some Storage>) throws(StorageError) {
     replica = node.replica
     isAsync = node.isAsync
@@ -12,12 +12,12 @@ extension RawNode where Store == MemoryStorage {
     (replica.recorder, replica.logger, replica.traceLogger) = (nil, nil, nil)
   }
 
-  /// Gives back a node that was kept.
+  /// Restores a node from an archive.
   ///
   /// - Throws: ``ConfigError``.
   package init(config: Config, from archive: inout some StateArchive) throws {
     var blank = config
-    // An empty storage has nothing that could have been applied.
+    // A nonzero applied index would be invalid for empty storage.
     blank.applied = 0
     try self.init(config: blank, storage: MemoryStorage())
     pass(through: &archive)
@@ -25,7 +25,7 @@ extension RawNode where Store == MemoryStorage {
 }
 
 extension RawNode: StateArchivable where Store == MemoryStorage {
-  /// Hands over the state and what is in storage, but not the configuration.
+  /// Archives the node's state and storage, but not its configuration.
   package mutating func pass(through archive: inout some StateArchive) {
     archive.pass(&storage)
     archive.pass(&replica)

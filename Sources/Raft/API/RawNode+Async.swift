@@ -1,7 +1,7 @@
-/// With asynchronous storage writes, the work for disk and application travels as messages to local threads, and so do the answers
+/// With asynchronous storage writes, append and apply work is sent as messages to local threads, which respond with messages too
 /// (etcd/raft's `AsyncStorageWrites`).
 extension RawNode {
-  /// Adds the messages to the local threads.
+  /// Adds the messages for the local append and apply threads.
   mutating func addStorageMessages(to ready: inout Ready) {
     if needsAppendMessage(ready) { ready.messages.append(appendMessage(for: ready)) }
     if !ready.committedEntries.isEmpty {
@@ -28,23 +28,24 @@ extension RawNode {
     }
     if let snapshot = ready.snapshot { message.snapshot = snapshot }
     if !ready.slotWrites.isEmpty { message.slotWrites = ready.slotWrites }
-    // Everything that these writes let the node promise, and last the acknowledgement: the leader's own answers come before it, so that
-    // they find the new entries' terms in memory.
+    // Attach the responses that depend on this write. The storage acknowledgement goes last, so that the leader handles its self-addressed
+    // responses while the new entries' terms are still in memory.
     var responses = replica.messagesAfterAppend
     if needsAppendResponse(snapshot: ready.snapshot) { responses.append(appendResponse(snapshot: ready.snapshot)) }
     if !responses.isEmpty { message.responses = responses }
     return message
   }
 
-  /// Whether the node has to hear that the write is done.
+  /// Whether the node needs an acknowledgement when the write completes.
   @inline(__always)
   mutating func needsAppendResponse(snapshot: Snapshot?) -> Bool {
     if !replica.log.unstable.entries.isEmpty || snapshot != nil { return true }
     return replica.fastPath && (replica.slots.hasUnstableWrites || !replica.proposer.isIncarnationStable)
   }
 
-  /// The acknowledgement of a write. It carries the term of the write: an acknowledgement of an older term says nothing about entries,
-  /// which may have been replaced since by others with the same index, and even by the same ones again. A later one covers all of them.
+  /// Builds the acknowledgement of a write, tagged with the current term to avoid the ABA problem: after a term change, the entries may
+  /// have been overwritten and even restored, so an older term's acknowledgement doesn't prove they are stable. A later acknowledgement
+  /// covers them all.
   mutating func appendResponse(snapshot: Snapshot?) -> Message {
     let last = replica.log.unstable.entries.isEmpty ? EntryPosition(term: 0, index: 0) : replica.log.lastPosition
     let message = Message(
@@ -57,7 +58,7 @@ extension RawNode {
         : MessageAttachments(snapshot: snapshot))
   }
 
-  /// The acknowledgement of applied entries. It carries no term: what is applied stays applied.
+  /// Builds the acknowledgement of applied entries. It needs no term, because applying is never undone.
   @inline(__always)
   mutating func applyResponse(to entries: [Entry]) -> Message {
     Message(kind: .storageApplyResponse, to: replica.id, from: .localApplyThread, entries: entries, fastPath: replica.fastPath)

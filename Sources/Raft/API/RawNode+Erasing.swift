@@ -1,43 +1,45 @@
-/// What a search erases in a copy of a node before it takes the encoding, each with its reason. Whatever is not named here tells states apart.
+/// State reduction for model checking: clears irrelevant fields in a copy of a node before it is fingerprinted. Every field not cleared
+/// here distinguishes states.
 ///
-/// Such a copy is good for its encoding only.
+/// The resulting copy is only valid for encoding.
 extension RawNode where Store == MemoryStorage {
-  /// Erases what has no effect where the node has nothing left to hand out, no clock runs by itself, and clients stand outside.
+  /// Clears the fields that have no effect when the node has no pending `Ready`, timers fire only on demand, and clients are modeled
+  /// outside the node.
   package mutating func eraseWhatNoSearchNeeds() {
-    // Both are what the node has now.
+    // With no pending `Ready`, both equal the current state.
     previousSoftState = SoftState(leader: nil, role: .follower)
     previousHardState = HardState()
     replica.electionElapsed = 0
-    // Nothing asks for the fast frontier where the classic one is as far.
+    // The fast frontier is irrelevant once the commit index has reached it.
     replica.log.fast = replica.log.frontier
-    // The node proposes nothing, and the search names a leader's own entries.
+    // The node makes no proposals, and the search assigns the IDs of the leader's own entries.
     replica.proposer.sequence = 0
     replica.proposer.taken = 0
     replica.proposer.contention = ContentionWatch()
     replica.lead { replica, leadership in leadership.eraseClocksAndPassedMarks(replica.log) }
     for position in replica.tracker.progress.indices {
-      // No leader checks its quorum, and a window has room for more than there is.
+      // CheckQuorum is off, and the in-flight window never fills.
       replica.tracker.progress[at: position].recentActive = false
       replica.tracker.progress[at: position].inflights.reset()
     }
   }
 
-  /// Erases what only decides which messages leave, for a search that lets any part of a leader's log arrive at any time.
+  /// Clears the fields that only control which messages are sent, for searches that can deliver any part of the leader's log at any time.
   package mutating func eraseFlowControl() {
-    // Behind a closed gate a node has nothing to tell its leader.
+    // A node whose voter gate is closed sends nothing to its leader.
     if !replica.isGateOpen { replica.leader = noNode }
     replica.lead { $1.snapshotOutgrown = 0 }
     for position in replica.tracker.progress.indices {
       let progress = replica.tracker.progress[at: position]
-      // What is committed needs no more acknowledgements.
+      // Acknowledgements of committed entries no longer matter.
       replica.tracker.progress[at: position] = PeerProgress(
         match: max(progress.match, replica.log.committed), next: 0, inflights: progress.inflights, isLearner: progress.isLearner)
     }
   }
 
-  /// Erases an election that nobody can win any more: its candidate is like a follower, and it does not matter who else voted.
+  /// Clears an election that can no longer be won: its candidate is equivalent to a follower, and votes for other nodes are irrelevant.
   ///
-  /// - Parameter isDurable: whether the disk always has what the memory has.
+  /// - Parameter isDurable: Whether the disk always matches the in-memory state.
   package mutating func eraseElection(isDurable: Bool) {
     if replica.role == .candidate && isDurable { replica.state = .follower }
     guard replica.vote != replica.id else { return }
@@ -52,10 +54,10 @@ extension RawNode where Store == MemoryStorage {
 
 extension Leadership {
   fileprivate mutating func eraseClocksAndPassedMarks(_ log: RaftLog) {
-    // As many ticks come at once as a decision takes.
+    // The search delivers all the ticks needed for a decision at once.
     heartbeatElapsed = 0
     fast.undecided = UndecidedClock()
-    // The uncommitted tail has no limit.
+    // The size of the uncommitted tail is unlimited.
     reduceUncommittedSize(by: .max)
     if pendingConfIndex <= log.applied { pendingConfIndex = 0 }
     if fast.noop <= log.committed { fast.noop = 0 }

@@ -1,5 +1,5 @@
 extension RawNode {
-  /// The state of the fast track at this node.
+  /// The node's fast-track status.
   public var fastStatus: FastStatus {
     var status = FastStatus(
       closure: replica.fastTrackClosure, fast: replica.log.fast, slots: replica.slots.entries, tallies: replica.fastTallies,
@@ -13,7 +13,7 @@ extension RawNode {
 }
 
 extension Replica {
-  /// The leader's tallies of what is not committed, ascending by index.
+  /// The leader's vote tallies for uncommitted indexes, in index order.
   package var fastTallies: [FastTally] {
     guard let leadership else { return [] }
     let voters = tracker.config.voters.incoming.voters.count

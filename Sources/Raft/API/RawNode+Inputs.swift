@@ -1,7 +1,7 @@
 extension RawNode {
-  /// Takes an input as a value. What the node refuses, it refused when the input was noted.
+  /// Replays a recorded input. Errors are ignored, because the original call failed in the same way.
   ///
-  /// - Returns: what there was to do, if the input takes that.
+  /// - Returns: The `Ready` if the input is `.ready`, otherwise nil.
   package mutating func take(_ input: NodeInput) -> Ready? {
     switch input {
     case .bootstrap(let peers): try? bootstrap(peers: peers)
@@ -27,9 +27,10 @@ extension RawNode {
 }
 
 extension RawNode where Store == MemoryStorage {
-  /// Takes what another node took, and finds in storage what that one found there. What a ready asks to be written is the caller's to write.
+  /// Replays another node's input, including the compactions and snapshots it observed in storage. The caller must persist the returned
+  /// `Ready`.
   ///
-  /// - Throws: ``BrokenInvariant`` for an input that no node can have taken in this state. Nothing is changed then.
+  /// - Throws: ``BrokenInvariant`` if the input is impossible in the current state. The node is left unchanged.
   package mutating func follow(_ input: NodeInput) throws(BrokenInvariant) -> Ready? {
     switch input {
     case .compacted(let first) where first > storage.firstIndex():

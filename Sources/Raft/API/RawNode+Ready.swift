@@ -1,6 +1,6 @@
 extension RawNode {
-  /// Takes what there is to do. It has to be carried out before the next call, and then be confirmed by ``advance()``, unless storage
-  /// writes are asynchronous.
+  /// Returns the outstanding work. Unless storage writes are asynchronous, the application must process it and call ``advance()`` before
+  /// calling this method again.
   public mutating func ready() -> Ready {
     var ready = Ready()
     collect(into: &ready)
@@ -37,11 +37,11 @@ extension RawNode {
     replica.haltReason == nil && replica.log.hasNextCommittedEntries(allowUnstable: appliesUnstable)
   }
 
-  /// Whether entries are applied before they are on this node's disk: only where the application writes before it applies.
+  /// Whether unstable entries may be delivered for application. This is safe only if the application persists before it applies.
   @inline(__always)
   private var appliesUnstable: Bool { !isAsync || replica.broken.contains(.unwrittenEntriesApplied) }
 
-  /// Messages that do not wait until what they promise is durable: none in a correct node (rules R11, R18).
+  /// Messages that are sent before the state they depend on is durable. Always empty in a correct node (rules R11, R18).
   package var messagesBeforeDurable: [Message] {
     replica.broken.isEmpty ? [] : replica.messages.filter { replica.broken.leavesEarly($0.kind) && $0.to != replica.id }
   }
@@ -53,7 +53,7 @@ extension RawNode {
       previousSoftState = softState
     }
     var hardState = replica.hardState
-    // Rule R14.4; the mutant writes the commit index with the next ready.
+    // This mutant violates rule R14.4 by deferring the commit index to the next `Ready`.
     if replica.broken.contains(.commitIndexStoredLate) && !ready.entries.isEmpty { hardState.commit = previousHardState.commit }
     ready.mustSyncBesideSnapshot =
       !ready.entries.isEmpty || hardState.voteOrNoNode != previousHardState.voteOrNoNode || hardState.term != previousHardState.term
@@ -69,7 +69,7 @@ extension RawNode {
     if replica.snapshotRequest != nil { swap(&ready.snapshotRequest, &replica.snapshotRequest) }
   }
 
-  /// Moves the messages out, those that promise something behind the others.
+  /// Moves outgoing messages into `ready`. Those that depend on the write go last.
   private mutating func takeMessages(into ready: inout Ready) {
     replica.noteMessageCount()
     swap(&ready.messages, &replica.messages)
@@ -84,8 +84,8 @@ extension RawNode {
     if !ready.committedEntries.isEmpty { stepsOnAdvance.append(applyResponse(to: ready.committedEntries)) }
   }
 
-  /// Sends what the node promises others once the ready is durable, and keeps what it promises itself until then. Mostly it is all of the one
-  /// or all of the other kind, at a follower or at a leader; then nothing is copied.
+  /// Routes the messages that depend on the write: those for peers go into `ready`, and self-addressed ones wait for `advance()`. Usually
+  /// they are all for peers (on a follower) or all self-addressed (on a leader), which needs no copying.
   private mutating func takePromises(into ready: inout Ready) {
     let id = replica.id
     let count = replica.messagesAfterAppend.count
@@ -105,12 +105,12 @@ extension RawNode {
     }
   }
 
-  /// Confirms that the last ready was carried out. Not with asynchronous storage writes.
+  /// Notifies the node that the last ``Ready`` has been processed. Must not be called with asynchronous storage writes.
   public mutating func advance() {
     precondition(!isAsync, "advance() must not be called with asynchronous storage writes")
     var steps: [Message] = []
     swap(&steps, &stepsOnAdvance)
-    // Taken from the back, each is moved and not copied.
+    // Popping from the end moves each message instead of copying it.
     if steps.count > 1 { steps.reverse() }
     while let step = steps.popLast() { try? replica.step(step) }
     swap(&steps, &stepsOnAdvance)

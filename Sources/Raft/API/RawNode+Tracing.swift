@@ -1,10 +1,10 @@
 extension RawNode {
-  /// Tells a ``TraceLogger`` of the form ``TraceForm/full`` that a write is durable, and what storage holds now. Without one it does nothing.
+  /// Traces a completed write and the resulting storage contents. Does nothing unless the ``TraceLogger`` uses ``TraceForm/full``.
   ///
-  /// Call it once for each ready before its messages are sent, also if there was nothing to write. With asynchronous storage writes call it once for
-  /// each message to the append thread, before its responses leave.
+  /// Call this once per ``Ready``, before sending its messages, even if there was nothing to write. With asynchronous storage writes, call
+  /// it once per message to the append thread, before sending its responses.
   ///
-  /// - Throws: what storage throws when it is read.
+  /// - Throws: Any error from reading storage.
   public mutating func traceWrite() throws(StorageError) {
     guard replica.traces(.full) else { return }
     let (state, last) = (try storage.initialState(), storage.lastIndex())

@@ -1,7 +1,7 @@
-/// A node as a value, driven by one caller at a time (etcd/raft's `RawNode`).
+/// A Raft node as a value type, driven by one caller at a time (etcd/raft's `RawNode`).
 ///
-/// The caller feeds it ticks, messages and proposals, and carries out what each ``Ready`` asks. The node's durable log lives inside, as
-/// ``storage``; the caller writes to it.
+/// The caller feeds it ticks, messages and proposals, and processes each ``Ready``. The node owns its ``storage``, but the caller performs
+/// the writes.
 ///
 /// ```swift
 /// while node.hasReady() {
@@ -13,7 +13,7 @@
 /// }
 /// ```
 public struct RawNode<Store: Storage>: Sendable {
-  /// The state machine, for those who look into it.
+  /// The Raft state machine, exposed for inspection within the package.
   @usableFromInline package var replica: Replica
 
   let isAsync: Bool
@@ -21,15 +21,15 @@ public struct RawNode<Store: Storage>: Sendable {
   var previousHardState: HardState
   package internal(set) var stepsOnAdvance: [Message] = []
 
-  /// Starts a node from what is in its storage. On the fast track this counts a new incarnation.
+  /// Creates a node from the state in `storage`. With the fast track enabled, this starts a new incarnation.
   ///
-  /// - Throws: ``ConfigError``, or ``RaftError`` when storage does not fit.
+  /// - Throws: ``ConfigError`` if the configuration is invalid, or ``RaftError`` if storage is unreadable or inconsistent with it.
   public init(config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil) throws {
     try self.init(validating: config, storage: storage, logger: logger, traceLogger: traceLogger, broken: [])
   }
 
-  /// Starts a node for tests and simulations: some of its safety rules may be switched off, and it checks its own state after each step. What
-  /// it finds stops it, as ``haltReason`` says. With a rule switched off it checks nothing, unless that is asked for: its state is to break.
+  /// Creates a node for tests and simulations, optionally with safety rules disabled. The node checks its invariants after each step and
+  /// halts on a violation (see ``haltReason``). If a safety rule is disabled, violations are expected, so the checks are off by default.
   package init(
     config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil, broken: BrokenRules,
     checksItself: Bool? = nil
@@ -49,13 +49,13 @@ public struct RawNode<Store: Storage>: Sendable {
     isAsync = config.asyncStorageWrites
     previousSoftState = replica.softState
     previousHardState = replica.hardState
-    // An application that is ahead of the stored commit index raises it; the first ready writes that.
+    // If the applied index raised the commit index, the first `Ready` must persist the new value.
     if !initial.hardState.isEmpty { previousHardState.commit = initial.hardState.commit }
-    // The new incarnation is not on disk yet, so the first ready asks for it.
+    // Make the first `Ready` persist the new incarnation.
     if config.enableFastPath { previousHardState.incarnation = 0 }
   }
 
-  /// The node's durable log. It is changed where it is, and copied only where copies of the node share it.
+  /// The node's storage. It is mutated in place, and copied on write only if another copy of the node shares it.
   public var storage: Store {
     get { box.stored }
     _modify {
@@ -64,17 +64,17 @@ public struct RawNode<Store: Storage>: Sendable {
     }
   }
 
-  /// The storage with its type, which never changes.
+  /// The downcast is safe because the storage type never changes.
   @inline(__always)
   private var box: StorageBox<Store> { unsafeDowncast(replica.log.storage, to: StorageBox<Store>.self) }
 
-  /// Where the node's log lines go.
+  /// The destination for the node's log messages.
   public var logger: (any RaftLogger)? {
     get { replica.logger }
     set { replica.logger = newValue }
   }
 
-  /// Where the node's trace events go.
+  /// The destination for the node's trace events.
   public var traceLogger: (any TraceLogger)? {
     get { replica.traceLogger }
     set { replica.traceLogger = newValue }
@@ -82,9 +82,9 @@ public struct RawNode<Store: Storage>: Sendable {
 }
 
 extension RawNode {
-  /// Gives the members of a new cluster as committed configuration changes of term 1 (etcd/raft's `Bootstrap`).
+  /// Initializes a new cluster by appending a committed term-1 configuration change for each peer (etcd/raft's `Bootstrap`).
   ///
-  /// - Throws: ``RaftError/invalidBootstrap(_:)`` without peers or on storage that is not empty.
+  /// - Throws: ``RaftError/invalidBootstrap(_:)`` if `peers` is empty or storage is not.
   public mutating func bootstrap(peers: [Peer]) throws(RaftError) {
     defer { noteInput(.bootstrap(peers)) }
     if peers.isEmpty { throw .invalidBootstrap("must provide at least one peer to Bootstrap") }
@@ -99,7 +99,7 @@ extension RawNode {
       replica.enterFirstTerm()
       replica.log.append(entries)
       replica.log.committed = LogIndex(entries.count)
-      // Applied right away so that the application can campaign before it has applied them by itself; doing it twice changes nothing.
+      // Apply the changes now so that the application can campaign immediately. It will apply them again later, which is idempotent.
       for peer in peers {
         _ = try replica.applyConfChange(ConfChangeV2(changes: [ConfChangeSingle(kind: .addNode, node: peer.id)]))
       }
@@ -107,7 +107,7 @@ extension RawNode {
     }
   }
 
-  /// Lets a unit of time pass.
+  /// Advances the node's logical clock by one tick.
   public mutating func tick() {
     defer {
       replica.checkItself()
@@ -116,7 +116,7 @@ extension RawNode {
     replica.tick()
   }
 
-  /// Lets a unit of time pass without acting upon it, for a node whose cluster sleeps.
+  /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced.
   public mutating func tickQuiesced() {
     replica.electionElapsed += 1
     replica.checkItself()
@@ -134,9 +134,9 @@ extension RawNode {
     try replica.step(Message(kind: .hup))
   }
 
-  /// Proposes a payload: on the fast track straight to all nodes where that is possible, else through the leader.
+  /// Proposes a payload. It is broadcast on the fast track when possible, and otherwise goes through the leader.
   ///
-  /// - Returns: by what its outcome can be told (``ProposalFollower``).
+  /// - Returns: A receipt for tracking the outcome with ``ProposalFollower``.
   /// - Throws: ``RaftError/proposalDropped(_:)``, with the reason.
   @discardableResult
   public mutating func propose(_ data: [UInt8]) throws(RaftError) -> ProposalReceipt {
@@ -147,10 +147,10 @@ extension RawNode {
     return try replica.propose([Entry(data: data)])
   }
 
-  /// Proposes several payloads for consecutive indexes.
+  /// Proposes several payloads at consecutive indexes.
   ///
-  /// - Returns: by what the outcome of each can be told.
-  /// - Throws: ``RaftError/proposalDropped(_:)``, with the reason; none of them is proposed then.
+  /// - Returns: One receipt per payload, for tracking its outcome.
+  /// - Throws: ``RaftError/proposalDropped(_:)``, with the reason. In that case none of the payloads is proposed.
   @discardableResult
   public mutating func propose(batch: [[UInt8]]) throws(RaftError) -> [ProposalReceipt] {
     defer {
@@ -164,7 +164,8 @@ extension RawNode {
 
   /// Proposes a configuration change. It always goes through the leader (rule R13).
   ///
-  /// - Returns: by what its outcome can be told. A leader that does not want the change now says why; another node's leader does not say it.
+  /// - Returns: A receipt for tracking the outcome. If this node is the leader and rejects the change, the receipt gives the reason. A
+  ///   rejection by a remote leader is not reported.
   /// - Throws: ``RaftError/proposalDropped(_:)``, with the reason.
   @discardableResult
   public mutating func proposeConfChange(_ change: AnyConfChange) throws(RaftError) -> ProposalReceipt {
@@ -176,16 +177,16 @@ extension RawNode {
     if replica.fastPath { replica.record(.classicProposed(leader: replica.leader.ifAny, reason: .confChange)) }
     try replica.step(Message(kind: .propose, entries: [Entry(kind: encoded.kind, data: encoded.data)]))
     guard let leadership = replica.leadership else { return .forwarded(leader: replica.leader) }
-    // An empty entry in its place changes nothing that the objection depends on.
+    // The leader may have appended a no-op instead. That doesn't affect the reason for rejection, so it can be recomputed here.
     if replica.log.entry(at: replica.log.lastIndex)?.kind == .normal, let objection = replica.objection(to: change, leadership) {
       return .replaced(objection)
     }
     return replica.receiptForAppended(1)
   }
 
-  /// Applies a committed configuration change; to be called when its entry is applied.
+  /// Applies a committed configuration change. Call this when applying its entry.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` when it does not fit; the application then goes on without it.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the change is invalid for the current configuration. The application should skip it.
   @discardableResult
   public mutating func applyConfChange(_ change: AnyConfChange) throws(RaftError) -> ConfState {
     defer {
@@ -195,9 +196,9 @@ extension RawNode {
     return try replica.applyConfChange(change.asV2)
   }
 
-  /// Takes a message from a peer, or from a local storage thread.
+  /// Processes a message from a peer or a local storage thread.
   ///
-  /// - Throws: ``RaftError``; the node goes on, and the message may be dropped.
+  /// - Throws: ``RaftError`` if the message is rejected. The caller can drop the message and continue.
   public mutating func step(_ message: Message) throws(RaftError) {
     defer {
       replica.checkItself()
@@ -217,9 +218,9 @@ extension RawNode {
     try replica.step(message)
   }
 
-  /// Takes several messages, in their order. What is refused holds nothing up that comes behind it.
+  /// Processes several messages in order. A rejected message doesn't affect the ones after it.
   ///
-  /// - Returns: what was refused: its position in the batch, and why.
+  /// - Returns: The position and error of each rejected message.
   @discardableResult
   public mutating func step(batch messages: [Message]) -> [(position: Int, error: RaftError)] {
     var refused: [(position: Int, error: RaftError)] = []
@@ -229,7 +230,7 @@ extension RawNode {
     return refused
   }
 
-  /// Rule R17: with the fast path off, whatever peers say of the fast track is not heard, their terms included.
+  /// With the fast path off, ignores fast-track messages, including their terms, and strips fast-track fields from the rest (rule R17).
   private mutating func stepWithoutFastTrack(_ message: Message) throws(RaftError) {
     if message.kind == .fastProposal || message.kind == .fastVote {
       replica.record(.messageIgnored(kind: message.kind, from: message.from, reason: "the fast path is off (R17)"))
@@ -239,23 +240,23 @@ extension RawNode {
     if message.bearsFastTrack { try replica.step(message.withoutFastTrack()) } else { try replica.step(message) }
   }
 
-  /// Reports that a message to a peer was lost.
+  /// Reports that a message could not be delivered to a peer.
   public mutating func reportUnreachable(_ id: NodeID) {
     try? replica.step(Message(kind: .unreachable, from: id))
     replica.checkItself()
     noteInput(.reportUnreachable(id))
   }
 
-  /// Reports how the delivery of a snapshot ended.
+  /// Reports whether a snapshot was delivered to a peer.
   public mutating func reportSnapshot(_ id: NodeID, succeeded: Bool) {
     try? replica.step(Message(kind: .snapshotStatus, from: id, reject: !succeeded))
     replica.checkItself()
     noteInput(.reportSnapshot(id, succeeded: succeeded))
   }
 
-  /// Asks for the leadership to be handed over. It has an election timeout to happen.
+  /// Requests a leadership transfer. The transfer is aborted if it doesn't complete within an election timeout.
   ///
-  /// - Returns: why nothing will come of it, as far as this node knows: the leader may still refuse what is passed on to it.
+  /// - Returns: The reason the request was rejected locally, or nil. The leader may still reject a forwarded request.
   @discardableResult
   public mutating func transferLeader(to id: NodeID) -> TransferRefusal? {
     let refusal = replica.transferRefusal(for: id)
@@ -265,7 +266,7 @@ extension RawNode {
     return refusal
   }
 
-  /// Forgets the current leader, so that the node may vote for another one within the leader's lease.
+  /// Forgets the current leader, so that the node can vote for another candidate before the leader's lease expires.
   ///
   /// - Throws: ``RaftError/halted(_:)``.
   public mutating func forgetLeader() throws(RaftError) {
@@ -276,10 +277,10 @@ extension RawNode {
     try replica.step(Message(kind: .forgetLeader))
   }
 
-  /// Asks for a linearizable read index; the answer comes as a ``ReadState`` with this context. It may not come: messages are lost and leaders
-  /// change. Ask again after an election timeout.
+  /// Requests a linearizable read index, which is delivered as a ``ReadState`` with the same context. The request can be lost to a dropped
+  /// message or a leader change, so retry after an election timeout.
   ///
-  /// - Returns: why there will be no answer, if that is known.
+  /// - Returns: The reason the request was rejected locally, or nil.
   @discardableResult
   public mutating func readIndex(context: [UInt8]) -> ReadRefusal? {
     try? replica.step(Message(kind: .readIndex, entries: [Entry(data: context)]))
@@ -290,7 +291,7 @@ extension RawNode {
 }
 
 extension RawNode {
-  /// Whether there is something to do.
+  /// Returns whether there is a ``Ready`` to process.
   public func hasReady() -> Bool {
     if !replica.messages.isEmpty || !replica.messagesAfterAppend.isEmpty { return true }
     if replica.log.unstable.hasNextEntries || hasEntriesToApply { return true }
@@ -302,27 +303,27 @@ extension RawNode {
 }
 
 extension RawNode {
-  /// The node's state with its members' progress.
+  /// The node's status, including per-peer progress.
   public var status: Status {
     Status(basic: basicStatus, config: replica.tracker.config, progress: replica.role == .leader ? replica.tracker.progress : ProgressMap())
   }
 
-  /// The node's state without its members' progress.
+  /// The node's status, without per-peer progress.
   public var basicStatus: BasicStatus {
     BasicStatus(
       id: replica.id, hardState: replica.hardState, softState: replica.haltReason == nil ? replica.softState : SoftState(),
       applied: replica.log.applied, leadTransferee: replica.transferee.ifAny, haltReason: replica.haltReason)
   }
 
-  /// Goes through the members' progress as the leader knows it, without copying it.
+  /// Visits the leader's progress record for each member without copying the progress map.
   public func withProgress(_ body: (NodeID, PeerProgress) -> Void) { replica.tracker.visit(body) }
 
-  /// Up to where the log may be compacted: what is applied, but not beyond the classic commit index (rule R12).
+  /// The highest index that may be compacted: the applied index, capped at the classic commit index (rule R12).
   public var compactionIndexMax: LogIndex {
     min(replica.log.applied, replica.broken.contains(.compactionBeyondCommit) ? replica.log.lastIndex : replica.log.committed)
   }
 
-  /// Whether new proposals go the classic way, by hand. Everything else of the fast track goes on (rule R17).
+  /// Whether new proposals are forced onto the classic track. The node still takes part in the rest of the fast track (rule R17).
   public var fastProposalsSuspended: Bool {
     get { replica.proposer.isSuspended }
     set {
@@ -331,10 +332,10 @@ extension RawNode {
     }
   }
 
-  /// Why the node stopped itself, if it did.
+  /// The reason the node halted, or nil if it is running.
   public var haltReason: String? { replica.haltReason }
 
-  /// The decisions since the last call, if the configuration asks for records.
+  /// Returns and clears the decisions recorded since the last call. Requires ``Config/recordsDecisions``.
   public mutating func takeDecisions() -> [Decision] {
     defer { replica.decisions = [] }
     return replica.decisions

@@ -1,7 +1,7 @@
 extension Ready {
-  /// etcd/raft's form, a heading with lines below it, each ended by a line feed; `<empty Ready>` when nothing is to be done.
+  /// Returns a description in etcd/raft's format: a heading followed by newline-terminated lines, or `<empty Ready>`.
   ///
-  /// What only the fast track has is shown where it is present: slot writes behind the entries, outcomes behind the committed entries.
+  /// Fast-track fields appear only when present: slot writes after the entries, and outcomes after the committed entries.
   public func describe(_ formatter: EntryFormatter = quotedText) -> String {
     var text = ""
     if let softState { text += "\(softState)\n" }
@@ -18,7 +18,7 @@ extension Ready {
 }
 
 extension FastOutcome: CustomStringConvertible {
-  /// What became of which proposal, such as `2.1.7 committed at 5`.
+  /// The proposal and its outcome, such as `2.1.7 committed at 5`.
   public var description: String {
     switch self {
     case .committed(let content, let index): "\(content) committed at \(index)"

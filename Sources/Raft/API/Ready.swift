@@ -1,56 +1,56 @@
-/// What a node wants done (etcd/raft's `Ready`). It is a promise: the application carries all of it out, in this order: make
-/// ``storageWrite`` durable in one atomic write, send ``messages``, apply ``snapshot`` and ``committedEntries``, and call
-/// ``RawNode/advance()``. With asynchronous storage writes it only sends the messages, those to the local threads included.
+/// A batch of work for the application (etcd/raft's `Ready`). The application must do all of it, in this order: persist ``storageWrite``
+/// atomically, send ``messages``, apply ``snapshot`` and ``committedEntries``, and call ``RawNode/advance()``. With asynchronous storage
+/// writes, it only sends the messages, including those for the local threads.
 public struct Ready: Hashable, Sendable {
   /// The volatile state, if it changed.
   public var softState: SoftState?
-  /// What to make durable, in one atomic write.
+  /// The state to persist in one atomic write.
   public var storageWrite = StorageWrite()
-  /// Reads that may be served.
+  /// Read requests that can be served once their index has been applied.
   public var readStates: [ReadState] = []
   /// Entries to apply, in order.
   public var committedEntries: [Entry] = []
-  /// Messages to send, after the rest is durable unless asynchronous storage writes are on.
+  /// Messages to send. Unless storage writes are asynchronous, send them only after ``storageWrite`` is durable.
   public var messages: [Message] = []
-  /// Whether the write has to be on the platter, or may linger in a cache. A snapshot always has to: the node acknowledges it.
+  /// Whether the write must be synced to disk. This is always true for a snapshot, because the node acknowledges it.
   public var mustSync: Bool { mustSyncBesideSnapshot || snapshot != nil }
-  /// What etcd/raft says of the same. There the application is to sync snapshots by itself.
+  /// etcd/raft's `MustSync`, which ignores snapshots because there the application syncs them separately.
   package var mustSyncBesideSnapshot = false
-  /// What became of this node's fast proposals since the last ready.
+  /// The outcomes of this node's fast proposals since the last `Ready`.
   public var fastOutcomes: [FastOutcome] = []
 
-  /// A snapshot that a new member waits for, if the latest one is too old for it. Take one of the state as of now, with its membership, and
-  /// write it to storage as soon as rule R12 allows. It is asked for once.
+  /// Set when a new member needs a snapshot and the latest one predates its addition. Snapshot the current state, including the membership,
+  /// and write it to storage as soon as rule R12 allows. The request is not repeated.
   public var snapshotRequest: SnapshotRequest?
 
-  /// Nothing to do.
+  /// Creates an empty `Ready`.
   public init() {}
 }
 
-/// The parts of the write.
+/// Accessors for the fields of ``storageWrite``.
 extension Ready {
-  /// The hard state to make durable, if it changed.
+  /// The hard state to persist, if it changed.
   @inlinable
   public var hardState: HardState? {
     get { storageWrite.hardState }
     set { storageWrite.hardState = newValue }
   }
 
-  /// Log entries to make durable.
+  /// Log entries to persist.
   @inlinable
   public var entries: [Entry] {
     get { storageWrite.entries }
     _modify { yield &storageWrite.entries }
   }
 
-  /// Changes to the self-approved slots to make durable, in order, together with the entries.
+  /// Changes to the self-approved slots, to be persisted in order and atomically with the entries.
   @inlinable
   public var slotWrites: [SlotWrite] {
     get { storageWrite.slotWrites }
     _modify { yield &storageWrite.slotWrites }
   }
 
-  /// A snapshot to install. If its index is at or below what the application has applied, its state is left alone (rule R15).
+  /// A snapshot to install. If its index is at or below the applied index, don't restore the state machine from it (rule R15).
   @inlinable
   public var snapshot: Snapshot? {
     get { storageWrite.snapshot }

@@ -1,12 +1,12 @@
 extension Status {
-  /// The state as a JSON object on one line, in etcd/raft's form, with the members ascending:
+  /// The status as single-line JSON in etcd/raft's format, with members sorted by ID:
   ///
   /// ```json
   /// {"id":"1","term":1,"vote":"1","commit":4,"lead":"1","raftState":"StateLeader","applied":4,
   ///  "progress":{"1":{"match":4,"next":5,"state":"StateReplicate"}},"leadtransferee":"0"}
   /// ```
   ///
-  /// Nodes are strings of hexadecimal digits, since a JSON number may not hold them; terms and indexes are numbers.
+  /// Node IDs are hexadecimal strings because they may not fit in a JSON number. Terms and indexes are numbers.
   public var json: String {
     let members = progress.pairs.map { id, progress in
       "\"\(id.hexadecimalName)\":{\"match\":\(progress.match),\"next\":\(progress.next),\"state\":\"\(progress.state)\"}"

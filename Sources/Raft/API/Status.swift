@@ -1,9 +1,9 @@
-/// The state of a node (etcd/raft's `Status`).
+/// The status of a node (etcd/raft's `Status`).
 public struct Status: Hashable, Sendable {
-  /// The state without the members' progress.
+  /// The status without per-peer progress.
   public var basic: BasicStatus
-  /// The membership.
+  /// The current membership configuration.
   public var config: TrackerConfig
-  /// The members' progress, as only a leader knows it; empty elsewhere.
+  /// The replication progress of each member. Empty unless the node is the leader.
   public var progress: ProgressMap
 }

@@ -1,11 +1,11 @@
 extension Node {
-  /// Lets a unit of time pass. The application calls it at regular intervals.
+  /// Advances the node's logical clock by one tick. Call this at regular intervals.
   public func tick() {
     change { $0.tick() }
     tickWaits()
   }
 
-  /// Lets a unit of time pass without acting upon it, for a node whose cluster sleeps.
+  /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced.
   public func tickQuiesced() { change { $0.tickQuiesced() } }
 
   /// Starts an election.
@@ -13,19 +13,19 @@ extension Node {
   /// - Throws: ``RaftError/halted(_:)``, ``RaftError/stopped``.
   public func campaign() throws(RaftError) { try attempt { node throws(RaftError) in try node.campaign() } }
 
-  /// Takes a message from a peer, or from one of the node's own storage threads.
+  /// Processes a message from a peer or a local storage thread.
   ///
-  /// Other than ``propose(_:)`` it never waits: a forwarded proposal that finds no leader is refused. The task that receives messages is the
-  /// one by which a leader becomes known.
+  /// Unlike ``propose(_:)``, this never waits for a leader: a forwarded proposal is rejected if there is none. Waiting would block the
+  /// receiving task, which is how the node learns of a leader.
   ///
-  /// - Throws: ``RaftError`` when the message is refused; the node goes on. ``RaftError/stopped``.
+  /// - Throws: ``RaftError`` if the message is rejected, which leaves the node usable, or ``RaftError/stopped``.
   public func step(_ message: Message) throws(RaftError) {
     try attempt { node throws(RaftError) in try node.step(message) }
   }
 
-  /// Takes several messages in their order, with one switch of tasks for all of them.
+  /// Processes several messages in order with a single actor hop.
   ///
-  /// - Returns: what was refused: its position in the batch, and why. The others are taken all the same.
+  /// - Returns: The position and error of each rejected message. The other messages are still processed.
   /// - Throws: ``RaftError/halted(_:)``, ``RaftError/stopped``.
   @discardableResult
   public func step(batch messages: [Message]) throws(RaftError) -> [(position: Int, error: RaftError)] {
@@ -34,29 +34,29 @@ extension Node {
     return refused
   }
 
-  /// Reports that a message to a peer was lost.
+  /// Reports that a message could not be delivered to a peer.
   public func reportUnreachable(_ id: NodeID) { change { $0.reportUnreachable(id) } }
 
-  /// Reports how the delivery of a snapshot ended.
+  /// Reports whether a snapshot was delivered to a peer.
   public func reportSnapshot(_ id: NodeID, succeeded: Bool) { change { $0.reportSnapshot(id, succeeded: succeeded) } }
 
-  /// Asks for the leadership to be handed over. It has an election timeout to happen.
+  /// Requests a leadership transfer. The transfer is aborted if it doesn't complete within an election timeout.
   ///
-  /// - Throws: ``RaftError/transferRefused(_:)`` when nothing will come of it, as far as this node knows: the leader may still refuse what is
-  ///   passed on to it. ``RaftError/halted(_:)``, ``RaftError/stopped``.
+  /// - Throws: ``RaftError/transferRefused(_:)`` if the request is rejected locally (the leader may still reject a forwarded request),
+  ///   ``RaftError/halted(_:)``, or ``RaftError/stopped``.
   public func transferLeader(to id: NodeID) throws(RaftError) {
     try attempt { node throws(RaftError) in
       if let refusal = node.transferLeader(to: id) { throw .transferRefused(refusal) }
     }
   }
 
-  /// Forgets the current leader, so that the node may vote for another one within the leader's lease.
+  /// Forgets the current leader, so that the node can vote for another candidate before the leader's lease expires.
   ///
   /// - Throws: ``RaftError/halted(_:)``, ``RaftError/stopped``.
   public func forgetLeader() throws(RaftError) { try attempt { node throws(RaftError) in try node.forgetLeader() } }
 
-  /// Asks for a linearizable read index; the answer comes as a ``ReadState`` with this context. It may not come: messages are lost and leaders
-  /// change. ``readIndex()`` asks again by itself.
+  /// Requests a linearizable read index, which is delivered as a ``ReadState`` with the same context. The request can be lost to a dropped
+  /// message or a leader change. Use ``readIndex()`` to retry automatically.
   ///
   /// - Throws: ``RaftError/readRefused(_:)``, ``RaftError/halted(_:)``, ``RaftError/stopped``.
   public func readIndex(context: [UInt8]) throws(RaftError) {
@@ -65,10 +65,10 @@ extension Node {
     }
   }
 
-  /// Switches whether new proposals go the classic way; everything else of the fast track goes on (rule R17).
+  /// Sets whether new proposals are forced onto the classic track. The node still takes part in the rest of the fast track (rule R17).
   public func suspendFastProposals(_ suspends: Bool) { change { $0.fastProposalsSuspended = suspends } }
 
-  /// Takes the decisions since the last call, if the configuration asks for records.
+  /// Returns and clears the decisions recorded since the last call. Requires ``Config/recordsDecisions``.
   public func takeDecisions() -> [Decision] { raw.takeDecisions() }
 
   private func change(_ body: (inout RawNode<Store>) -> Void) {
@@ -80,34 +80,34 @@ extension Node {
   private func attempt(_ body: (inout RawNode<Store>) throws(RaftError) -> Void) throws(RaftError) {
     try requireRunning()
     if let reason = raw.haltReason { throw .halted(reason) }
-    // Even a refused message may have changed the term, and with it what the node wants done.
+    // Even a rejected message may have changed the term and produced a `Ready`.
     defer { resumeWaiters() }
     try body(&raw)
   }
 }
 
 extension Node {
-  /// The node's state with its members' progress.
+  /// The node's status, including per-peer progress.
   public var status: Status { raw.status }
 
-  /// The node's state without its members' progress.
+  /// The node's status, without per-peer progress.
   public var basicStatus: BasicStatus { raw.basicStatus }
 
-  /// The state of the fast track at this node.
+  /// The node's fast-track status.
   public var fastStatus: FastStatus { raw.fastStatus }
 
-  /// Up to where the log may be compacted: what is applied, but not beyond the classic commit index (rule R12).
+  /// The highest index that may be compacted: the applied index, capped at the classic commit index (rule R12).
   public var compactionIndexMax: LogIndex { raw.compactionIndexMax }
 
-  /// Why the node stopped itself, if it did.
+  /// The reason the node halted, or nil if it is running.
   public var haltReason: String? { raw.haltReason }
 
-  /// A copy of the node's durable log.
+  /// A copy of the node's storage.
   public var storage: Store { raw.storage }
 
-  /// Reads or writes the node's durable log in place: to carry out a ready's ``Ready/storageWrite``, to make a snapshot, to compact.
+  /// Provides in-place access to the node's storage, for example to persist a ``Ready/storageWrite``, create a snapshot or compact the log.
   ///
-  /// - Throws: what `body` throws.
+  /// - Throws: Any error thrown by `body`.
   public func withStorage<Result: Sendable, Failure: Error>(
     _ body: @Sendable (inout Store) throws(Failure) -> Result
   ) throws(Failure) -> Result {
@@ -116,17 +116,17 @@ extension Node {
 }
 
 extension Node where Store: DurableStorage {
-  /// Makes durable what a ready asks for, in one atomic write.
+  /// Persists the ``Ready/storageWrite`` of `ready` atomically.
   ///
-  /// - Throws: what storage throws; nothing is changed then.
+  /// - Throws: Any storage error. Storage is left unchanged.
   public func persist(_ ready: Ready) throws(StorageError) {
     let write = ready.storageWrite
     if !write.isEmpty { try raw.storage.write(write, mustSync: ready.mustSync) }
   }
 
-  /// Makes durable what a message to the append thread asks for, in one atomic write.
+  /// Atomically persists the write carried by a message to the append thread.
   ///
-  /// - Throws: what storage throws; nothing is changed then.
+  /// - Throws: Any storage error. Storage is left unchanged.
   public func persist(_ message: Message) throws(StorageError) {
     let write = message.storageWrite
     if !write.isEmpty { try raw.storage.write(write, mustSync: message.mustSync) }

@@ -1,23 +1,23 @@
 extension Node {
-  /// Somebody who waits for the outcome of a proposal.
+  /// A task waiting for the outcome of a proposal.
   struct WaitingOutcome {
-    /// The outcome, if it came before anybody asked for it.
+    /// The outcome, if it arrived before the task began waiting.
     var outcome: ProposalOutcome?
-    /// After how many ticks the outcome is unknown; 0 before anybody has asked.
+    /// Ticks until the wait times out with an unknown outcome, or 0 if the task isn't waiting yet.
     var ticksLeft = 0
     var continuation: CheckedContinuation<ProposalOutcome, any Error>?
   }
 
-  /// Proposes a payload, and waits until it is known how that ends. While there is no leader, or the node has left the membership, the call waits.
+  /// Proposes a payload and waits for its outcome. The call also waits while there is no leader or the node has been removed.
   ///
-  /// ``ProposalOutcome/committed(_:)`` comes with the ready that hands the entry out, a moment before it is applied. A proposal that was passed
-  /// on to another node, the leader, is told by its payload; see ``ProposalFollower``.
+  /// ``ProposalOutcome/committed(_:)`` is returned when the entry is delivered in a ``Ready``, just before it is applied. A proposal that
+  /// was forwarded to the leader is recognized by its payload; see ``ProposalFollower``.
   ///
   /// - Parameters:
-  ///   - data: the payload.
-  ///   - ticksMax: after how many ticks, counted from when it was proposed, the outcome is ``ProposalOutcome/unknown``; nil stands for ten
-  ///     election timeouts.
-  /// - Throws: what ``propose(_:)`` throws. When the task is cancelled or the node ends meanwhile, the outcome is unknown too.
+  ///   - data: The payload.
+  ///   - ticksMax: The number of ticks after proposing at which to give up and return ``ProposalOutcome/unknown``. Defaults to ten election
+  ///     timeouts.
+  /// - Throws: The same errors as ``propose(_:)``. If the task is cancelled or the node stops while waiting, the outcome is unknown.
   public func commit(_ data: [UInt8], ticksMax: Int? = nil) async throws -> ProposalOutcome {
     let proposed = try await whenLed(following: data) { node throws(RaftError) in [try node.propose(data)] }
     let number = proposed.number
@@ -37,7 +37,7 @@ extension Node {
     }
   }
 
-  /// Tells those who wait what a ready says of their proposals.
+  /// Resumes the tasks whose proposals are resolved by `ready`.
   func tellOutcomes(in ready: Ready) {
     for (number, outcome) in follower.outcomes(in: ready) { tell(outcome, of: number) }
   }
@@ -58,7 +58,7 @@ extension Node {
     waiting.continuation?.resume(throwing: CancellationError())
   }
 
-  /// Lets a unit of time pass for those who wait for an answer.
+  /// Advances the timeouts of pending reads and proposals by one tick.
   func tickWaits() {
     if !waitingReads.isEmpty { tickReads() }
     for number in waitingOutcomes.keys.sorted() {
@@ -70,7 +70,7 @@ extension Node {
     }
   }
 
-  /// Tells those who wait that there will be no answer any more.
+  /// Fails all pending reads and outcome waits with `error`.
   func endWaits(_ error: RaftError) {
     for number in waitingOutcomes.keys.sorted() {
       guard let continuation = waitingOutcomes[number]?.continuation else { continue }

@@ -1,5 +1,5 @@
 extension Node {
-  /// A proposal that waits for a leader.
+  /// A proposal waiting for a leader.
   struct WaitingProposal {
     let id: UInt64
     let payload: [UInt8]?
@@ -9,36 +9,37 @@ extension Node {
 
   typealias Proposing = @Sendable (inout RawNode<Store>) throws(RaftError) -> [ProposalReceipt]
 
-  /// What was proposed, and the follower's number, if somebody waits for the outcome.
+  /// The receipts of a proposal, and its tracking number if the caller wants the outcome.
   struct Proposed: Sendable {
     var receipts: [ProposalReceipt]
     var number: UInt64 = 0
   }
 
-  /// Proposes a payload. While there is no leader, or the node has left the membership, the call waits.
+  /// Proposes a payload. The call waits while there is no leader or the node has been removed.
   ///
-  /// A return says that the proposal is on its way, not that it is committed: it may still be lost. ``commit(_:ticksMax:)`` waits for that.
+  /// Returning means that the proposal was submitted, not that it committed: it may still be lost. Use ``commit(_:ticksMax:)`` to wait for
+  /// the outcome.
   ///
-  /// - Returns: by what its outcome can be told.
-  /// - Throws: ``RaftError/proposalDropped(_:)`` when the leader cannot take more; ``RaftError/halted(_:)``, ``RaftError/stopped``;
-  ///   `CancellationError` when the task is cancelled while it waits, and then the proposal was not made.
+  /// - Returns: A receipt for tracking the outcome.
+  /// - Throws: ``RaftError/proposalDropped(_:)`` if the leader cannot accept the proposal, ``RaftError/halted(_:)``, or
+  ///   ``RaftError/stopped``. Throws `CancellationError` if the task is cancelled while waiting, in which case nothing was proposed.
   @discardableResult
   public func propose(_ data: [UInt8]) async throws -> ProposalReceipt {
     try await whenLed { node throws(RaftError) in [try node.propose(data)] }.receipts[0]
   }
 
-  /// Proposes several payloads for consecutive indexes, as ``propose(_:)`` does one.
+  /// Proposes several payloads at consecutive indexes. Otherwise behaves like ``propose(_:)``.
   ///
-  /// - Throws: what ``propose(_:)`` throws.
+  /// - Throws: The same errors as ``propose(_:)``.
   @discardableResult
   public func propose(batch: [[UInt8]]) async throws -> [ProposalReceipt] {
     try await whenLed { node throws(RaftError) in try node.propose(batch: batch) }.receipts
   }
 
-  /// Proposes a configuration change. At most one may wait to be applied; the leader puts an empty entry in the place of any other.
+  /// Proposes a configuration change. Only one unapplied change is allowed at a time; the leader replaces any other with an empty entry.
   ///
-  /// - Throws: what ``propose(_:)`` throws; ``RaftError/confChangeRefused(_:)`` when this node leads and does not want the change now. Another
-  ///   node's leader does not say that; the change is then never applied.
+  /// - Throws: The same errors as ``propose(_:)``, or ``RaftError/confChangeRefused(_:)`` if this node is the leader and rejects the
+  ///   change. A rejection by a remote leader is not reported; the change is simply never applied.
   @discardableResult
   public func proposeConfChange(_ change: AnyConfChange) async throws -> ProposalReceipt {
     let receipt = try await whenLed { node throws(RaftError) in [try node.proposeConfChange(change)] }.receipts[0]
@@ -46,28 +47,29 @@ extension Node {
     return receipt
   }
 
-  /// Applies a committed configuration change; to be called when its entry is applied.
+  /// Applies a committed configuration change. Call this when applying its entry.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` when it does not fit; the application then goes on without it. ``RaftError/stopped``.
+  /// - Throws: ``RaftError/stopped``, or ``RaftError/invalidConfChange(_:)`` if the change is invalid for the current configuration, in
+  ///   which case the application should skip it.
   @discardableResult
   public func applyConfChange(_ change: AnyConfChange) throws(RaftError) -> ConfState {
     try requireRunning()
     let wasMember = isMember
     defer { resumeWaiters() }
     let state = try raw.applyConfChange(change)
-    // Who was never a member may be about to become one: only leaving counts.
+    // Only an actual removal counts. A node that was never a member may be about to join.
     if wasMember && !isMember { isRemoved = true }
     return state
   }
 
   private var isMember: Bool { raw.replica.tracker.progress.position(of: raw.replica.id) != nil }
 
-  /// Whether a proposal has an answer at once: a leader to take it, or a node that has stopped itself and refuses it.
+  /// Whether a proposal can complete without waiting: either there is a leader, or the node has halted and will reject it.
   private var answersProposals: Bool { (raw.replica.leader != noNode && !isRemoved) || raw.haltReason != nil }
 
-  /// Makes a proposal as soon as there is a leader to take it.
+  /// Submits a proposal as soon as there is a leader.
   ///
-  /// - Parameter payload: the payload, if somebody waits for the outcome.
+  /// - Parameter payload: The payload to track, if the caller wants the outcome.
   func whenLed(following payload: [UInt8]? = nil, _ propose: @escaping Proposing) async throws -> Proposed {
     try Task.checkCancellation()
     try requireRunning()
@@ -79,7 +81,8 @@ extension Node {
     let id = nextWaiter()
     return try await withTaskCancellationHandler {
       try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Proposed, any Error>) in
-        // A cancellation before this point finds nobody to tell; one after it finds the waiter, because this part of the actor runs first.
+        // An earlier cancellation found no waiter, so check for it here. A later one will find the waiter, because this code runs on the
+        // actor first.
         if Task.isCancelled { return continuation.resume(throwing: CancellationError()) }
         waitingProposals.append(WaitingProposal(id: id, payload: payload, propose: propose, continuation: continuation))
       }
@@ -88,7 +91,7 @@ extension Node {
     }
   }
 
-  /// Makes a proposal, and follows it from the same moment on, so that no ready comes in between.
+  /// Submits a proposal and starts tracking it in the same step, so that no `Ready` is missed.
   private func make(_ propose: Proposing, _ payload: [UInt8]?) throws(RaftError) -> Proposed {
     let receipts = try propose(&raw)
     guard let payload else { return Proposed(receipts: receipts) }
@@ -102,7 +105,7 @@ extension Node {
     waitingProposals.remove(at: position).continuation.resume(throwing: CancellationError())
   }
 
-  /// Makes the waiting proposals in the order in which they came, as long as there is a leader.
+  /// Submits the waiting proposals in FIFO order for as long as there is a leader.
   func resumeProposals() {
     noteLeader()
     while !waitingProposals.isEmpty && (isStopped || answersProposals) {
@@ -116,7 +119,7 @@ extension Node {
     }
   }
 
-  /// A node that left the membership proposes again when it hears of another leader: then it may be back.
+  /// Lets a removed node propose again once it learns of a different leader, since it may have been added back.
   private func noteLeader() {
     let leader = raw.replica.leader
     if leader != knownLeader && leader != noNode { isRemoved = false }

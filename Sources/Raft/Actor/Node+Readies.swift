@@ -1,46 +1,47 @@
-/// What a node wants done, as it comes up: ends when the node is stopped or the task that asks is cancelled, and throws when the node has
-/// stopped itself.
+/// An asynchronous sequence of a node's ``Ready`` values. It finishes when the node is stopped or the consuming task is cancelled, and
+/// throws if the node halts.
 ///
-/// One task goes through them. A ready is taken from the node only when it is asked for, so that a slow application finds its work gathered
-/// in fewer readies.
+/// Iterate it from a single task. Each value is produced on demand, so a slow application receives its work in fewer, larger batches.
 public struct Readies<Store: Storage>: AsyncSequence, Sendable {
-  /// What is to be done.
+  /// A batch of work for the application.
   public typealias Element = Ready
-  /// ``RaftError/halted(_:)``, with the reason why the node has stopped itself.
+  /// The error type. The sequence throws ``RaftError/halted(_:)`` if the node halts.
   public typealias Failure = RaftError
 
   let node: Node<Store>
 
-  /// Goes through the readies of a node.
+  /// An iterator over a node's ``Ready`` values.
   public struct AsyncIterator: AsyncIteratorProtocol {
     let node: Node<Store>
 
-    /// Waits for something to be done; nil once the node is stopped or the task is cancelled.
+    /// Waits for the next ``Ready``. Returns nil once the node is stopped or the task is cancelled.
     ///
     /// - Throws: ``RaftError/halted(_:)``.
     public mutating func next() async throws(RaftError) -> Ready? { try await node.nextReady() }
 
-    /// Waits for something to be done; nil once the node is stopped or the task is cancelled.
+    /// Waits for the next ``Ready``. Returns nil once the node is stopped or the task is cancelled.
     ///
     /// - Throws: ``RaftError/halted(_:)``.
     public mutating func next(isolation actor: isolated (any Actor)?) async throws(RaftError) -> Ready? { try await node.nextReady() }
   }
 
-  /// Starts going through the readies.
+  /// Creates an iterator over the node's ``Ready`` values.
   public func makeAsyncIterator() -> AsyncIterator { AsyncIterator(node: node) }
 }
 
 extension Node {
-  /// A task that waits for a ready.
+  /// A task waiting for a `Ready`.
   struct WaitingConsumer {
     let id: UInt64
     let continuation: CheckedContinuation<Result<Ready?, RaftError>, Never>
   }
 
-  /// The readies, one at a time: the next one comes after ``advance()``, or, with asynchronous storage writes, as soon as there is one.
+  /// The node's ``Ready`` values. The next one is delivered after ``advance()`` or, with asynchronous storage writes, as soon as it is
+  /// available.
   public nonisolated var readies: Readies<Store> { Readies(node: self) }
 
-  /// Confirms that the last ready was carried out. Not needed with asynchronous storage writes, and without effect when no ready is out.
+  /// Notifies the node that the last ``Ready`` has been processed. Does nothing if none is outstanding, and is not needed with asynchronous
+  /// storage writes.
   public func advance() {
     guard isReadyOutstanding, !isStopped else { return }
     isReadyOutstanding = false
@@ -48,7 +49,6 @@ extension Node {
     resumeWaiters()
   }
 
-  /// Waits for the next ready.
   package func nextReady() async throws(RaftError) -> Ready? {
     if Task.isCancelled || isStopped { return nil }
     if waitingConsumers.isEmpty, let ready = takeReady() { return ready }
@@ -68,7 +68,7 @@ extension Node {
   private func takeReady() -> Ready? {
     guard !isReadyOutstanding, raw.haltReason == nil, raw.hasReady() else { return nil }
     var ready = raw.ready()
-    // A node that finds its storage unreadable stops itself here; nobody is to wait for it.
+    // `ready()` halts the node if storage is unreadable. Fail all waiters so that they don't hang.
     if let end {
       resumeProposals()
       endWaits(end)
@@ -85,7 +85,7 @@ extension Node {
     waitingConsumers.remove(at: position).continuation.resume(returning: .success(nil))
   }
 
-  /// Gives what there is to do to whoever waits for it.
+  /// Delivers a pending `Ready`, or the end of the sequence, to the waiting consumers.
   func resumeConsumers() {
     while let consumer = waitingConsumers.first {
       let ready = isStopped ? nil : takeReady()

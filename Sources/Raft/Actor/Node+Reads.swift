@@ -1,16 +1,16 @@
 extension Node {
-  /// Somebody who waits for a read index.
+  /// A task waiting for a read index.
   struct WaitingRead {
     /// Ticks since the last request.
     var ticks = 0
     let continuation: CheckedContinuation<LogIndex, any Error>
   }
 
-  /// Waits for a linearizable read index: once the application has applied everything up to it, it may answer a read that began before this call.
+  /// Waits for a linearizable read index. Once the application has applied that index, it can serve any read that began before this call.
   ///
-  /// Requests are lost and leaders change, so the node asks again after each election timeout, for as long as the task is not cancelled.
+  /// Requests can be lost and leaders can change, so the node retries after each election timeout until the task is cancelled.
   ///
-  /// - Throws: `CancellationError`; ``RaftError/halted(_:)``, ``RaftError/stopped``.
+  /// - Throws: `CancellationError`, ``RaftError/halted(_:)``, ``RaftError/stopped``.
   public func readIndex() async throws -> LogIndex {
     try Task.checkCancellation()
     if let end { throw end }
@@ -31,7 +31,7 @@ extension Node {
     waitingReads.removeValue(forKey: number)?.continuation.resume(throwing: CancellationError())
   }
 
-  /// Asks again where no answer has come.
+  /// Retries the read requests that have gone unanswered for an election timeout.
   func tickReads() {
     for (number, read) in waitingReads.sorted(by: { $0.key < $1.key }) {
       let ticks = read.ticks + 1
@@ -41,7 +41,7 @@ extension Node {
     resumeWaiters()
   }
 
-  /// Takes the answers to this node's own questions out of a ready, those that nobody waits for any more included.
+  /// Removes the responses to `readIndex()` calls from `ready`, including cancelled ones, and resumes their callers.
   func takeReads(from ready: inout Ready) {
     if ready.readStates.isEmpty { return }
     let prefix = context(of: 0).dropLast(8)
@@ -53,8 +53,8 @@ extension Node {
     }
   }
 
-  /// A name that no other request has, of whichever node and whichever life of it: an answer to an older one would say too little. Lives differ in
-  /// their seed, and on the fast track in their incarnation.
+  /// Returns a request context that is unique across nodes and restarts, since a response to an older request would allow a stale read.
+  /// Restarts differ in their seed and, on the fast track, in their incarnation.
   private func context(of number: UInt64) -> [UInt8] {
     [config.id.value, config.seed, raw.replica.proposer.incarnation, number].flatMap { part in
       (0..<8).map { UInt8(truncatingIfNeeded: part >> (56 - 8 * UInt64($0))) }

@@ -1,7 +1,6 @@
-/// A running node: an actor around a ``RawNode``, for applications whose ticks, messages and proposals come from many tasks
-/// (etcd/raft's `Node`).
+/// An actor that wraps a ``RawNode``, for applications that tick, step and propose from multiple tasks (etcd/raft's `Node`).
 ///
-/// One task carries out the readies; any task may propose, step and tick. Storage lives inside and is reached through
+/// One task processes ``readies``; any task may propose, step and tick. The node owns its storage, which is accessed through
 /// ``withStorage(_:)``.
 ///
 /// ```swift
@@ -14,40 +13,35 @@
 /// }
 /// ```
 ///
-/// While the actor writes to storage it does nothing else. Where a write takes long, ask for asynchronous storage writes
-/// (``Config/asyncStorageWrites``) and carry out the messages to the local threads in tasks of their own.
+/// Storage writes block the actor. If they are slow, enable ``Config/asyncStorageWrites`` and handle the messages for the local threads in
+/// separate tasks.
 public actor Node<Store: Storage> {
-  /// The node as a value.
   var raw: RawNode<Store>
-  /// Whether a ready was given out that ``advance()`` has not confirmed.
+  /// Whether a `Ready` has been delivered but not yet acknowledged by ``advance()``.
   var isReadyOutstanding = false
-  /// Whether the node has taken itself out of the membership: proposals wait until there is another leader.
+  /// Whether the node has applied its own removal. If so, proposals wait until the leader changes.
   var isRemoved = false
-  /// The leader when the proposers were last looked after.
+  /// The leader last seen by `noteLeader()`, used to detect a leader change.
   var knownLeader = noNode
   /// Whether ``stop()`` was called.
   var isStopped = false
-  /// Proposals that wait for a leader, the oldest first.
+  /// Proposals waiting for a leader, oldest first.
   var waitingProposals: [WaitingProposal] = []
-  /// Tasks that wait for a ready, the one that has waited longest first.
+  /// Tasks waiting for a `Ready`, oldest first.
   var waitingConsumers: [WaitingConsumer] = []
-  /// Tells how proposals end that somebody waits for.
+  /// Tracks the proposals whose outcome a task is waiting for.
   var follower = ProposalFollower()
-  /// Who waits for the outcome of a proposal, by the follower's number.
+  /// Tasks waiting for a proposal's outcome, keyed by tracking number.
   var waitingOutcomes: [UInt64: WaitingOutcome] = [:]
-  /// Who waits for a read index, by the number in the request's context.
+  /// Tasks waiting for a read index, keyed by the number in the request context.
   var waitingReads: [UInt64: WaitingRead] = [:]
   private var waiterCount: UInt64 = 0
 
-  /// How many proposals wait for a leader.
   package var waitingProposalCount: Int { waitingProposals.count }
-  /// How many tasks wait for a ready.
   package var waitingConsumerCount: Int { waitingConsumers.count }
-  /// How many tasks wait for the outcome of a proposal.
   package var waitingOutcomeCount: Int { waitingOutcomes.count }
-  /// How many tasks wait for a read index.
   package var waitingReadCount: Int { waitingReads.count }
-  /// Whether a ready can be had at once.
+  /// Whether a `Ready` is available without waiting.
   package var hasReady: Bool { raw.haltReason == nil && raw.hasReady() }
 
   let isAsync: Bool
@@ -55,7 +49,7 @@ public actor Node<Store: Storage> {
   private let executor: (any SerialExecutor)?
   private let home = Home()
 
-  /// Where the node runs: on the executor that it was started with, else on one of its own.
+  /// The executor that the node was started with, or its own default executor.
   public nonisolated var unownedExecutor: UnownedSerialExecutor { executor?.asUnownedSerialExecutor() ?? home.unownedExecutor }
 
   private init(raw: RawNode<Store>, config: Config, executor: (any SerialExecutor)?) {
@@ -65,14 +59,14 @@ public actor Node<Store: Storage> {
     isAsync = config.asyncStorageWrites
   }
 
-  /// Starts a node of a new cluster whose first members are `peers` (etcd/raft's `StartNode`).
+  /// Starts a node in a new cluster whose initial members are `peers` (etcd/raft's `StartNode`).
   ///
-  /// The members become committed configuration changes at the head of the log, which the application applies like any other.
+  /// Each peer becomes a committed configuration change at the start of the log, which the application applies like any other.
   ///
-  /// It runs on `executor`, such as an event loop that its connections have too; usually on one of its own.
+  /// Pass `executor` to run the node on a specific executor, such as the event loop of its connections. By default it uses its own.
   ///
-  /// - Throws: ``ConfigError``; ``RaftError/invalidBootstrap(_:)`` without peers or on storage that is not empty; ``RaftError`` when storage
-  ///   does not fit.
+  /// - Throws: ``ConfigError`` if the configuration is invalid, ``RaftError/invalidBootstrap(_:)`` if `peers` is empty or storage is not,
+  ///   or another ``RaftError`` if storage is unreadable or inconsistent with the configuration.
   public static func start(
     config: Config, storage: Store, peers: [Peer], logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil,
     executor: (any SerialExecutor)? = nil
@@ -82,14 +76,14 @@ public actor Node<Store: Storage> {
     return Node(raw: raw, config: config, executor: executor)
   }
 
-  /// Starts a node again from what its storage holds (etcd/raft's `RestartNode`).
+  /// Restarts a node from its storage (etcd/raft's `RestartNode`).
   ///
-  /// If the application kept its own state, ``Config/applied`` says how far that goes; without it, it is given everything behind the latest
-  /// snapshot once more.
+  /// If the application persists its own state, set ``Config/applied`` to the last applied index. Otherwise all committed entries after the
+  /// latest snapshot are delivered again.
   ///
-  /// It runs on `executor`; usually on one of its own.
+  /// The node runs on `executor`, or by default on its own executor.
   ///
-  /// - Throws: ``ConfigError``, or ``RaftError`` when storage does not fit.
+  /// - Throws: ``ConfigError`` if the configuration is invalid, or ``RaftError`` if storage is unreadable or inconsistent with it.
   public static func restart(
     config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil,
     executor: (any SerialExecutor)? = nil
@@ -98,35 +92,34 @@ public actor Node<Store: Storage> {
       raw: try RawNode(config: config, storage: storage, logger: logger, traceLogger: traceLogger), config: config, executor: executor)
   }
 
-  /// Stops the node: ``readies`` end, whoever waits is told, and what comes later is refused or ignored. A second call does nothing.
+  /// Stops the node: ``readies`` finishes, waiting calls fail, and later inputs are rejected or ignored. This method is idempotent.
   ///
-  /// What is in storage stays as it is; ``withStorage(_:)`` still reaches it.
+  /// Storage is left intact and remains accessible through ``withStorage(_:)``.
   public func stop() {
     isStopped = true
     resumeWaiters()
   }
 
-  /// A name for somebody who waits, so that a cancelled wait can be found.
+  /// Returns a unique ID for a waiter, so that it can be found on cancellation.
   func nextWaiter() -> UInt64 {
     waiterCount += 1
     return waiterCount
   }
 
-  /// Throws when the node was stopped.
   func requireRunning() throws(RaftError) {
     if isStopped { throw .stopped }
   }
 
-  /// Lets whoever waits go on, if that has become possible. To be called after every change of the node.
+  /// Resumes every waiter that can now make progress. Must be called after every change to the node.
   func resumeWaiters() {
     resumeProposals()
     resumeConsumers()
     if !waitingOutcomes.isEmpty || !waitingReads.isEmpty, let end { endWaits(end) }
   }
 
-  /// Why the node does nothing any more, if that is so.
+  /// The terminal error, if the node has stopped or halted.
   var end: RaftError? { isStopped ? .stopped : raw.haltReason.map { .halted($0) } }
 }
 
-/// Lends its executor to a node that was given none.
+/// Provides the default executor for a node that was started without one.
 private actor Home {}

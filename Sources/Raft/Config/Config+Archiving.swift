@@ -13,7 +13,7 @@ extension Config: StateArchivable {
     archive.pass(&disableConfChangeValidation)
     archive.pass(&stepDownOnRemoval)
     archive.pass(&takesTermlessMessages)
-    // One number for both, so that what was kept before the second one existed is still read.
+    // Both flags share one field, so that archives written before the second flag existed remain readable.
     var ways: UInt64 = (sendsOutgrownSnapshots ? 1 : 0) | (answersReadsOfLoneVoterAtOnce ? 2 : 0)
     archive.pass(&ways)
     (sendsOutgrownSnapshots, answersReadsOfLoneVoterAtOnce) = (ways & 1 != 0, ways & 2 != 0)

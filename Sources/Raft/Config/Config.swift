@@ -1,80 +1,87 @@
-/// How a node is to behave (etcd/raft's `Config`). It is checked when a node is made from it.
+/// The parameters for starting a node (etcd/raft's `Config`). They are validated when the node is created.
 public struct Config: Hashable, Sendable {
-  /// The node's identifier; neither 0 nor one of the local threads.
+  /// The node's ID. It must not be 0 or the ID of a local storage thread.
   public var id: NodeID
-  /// After how many ticks without a leader a follower campaigns; the actual timeout is drawn from [electionTicks, 2·electionTicks).
+  /// The number of ticks a follower waits without hearing from a leader before it campaigns. The actual timeout is randomized in
+  /// [electionTicks, 2·electionTicks).
   public var electionTicks: Int
-  /// Every how many ticks a leader sends heartbeats; less than ``electionTicks``.
+  /// The number of ticks between heartbeats. Must be less than ``electionTicks``.
   public var heartbeatTicks: Int
-  /// The last index that the application has applied, when a node restarts. It may be ahead of the stored commit index, which may be lost in
-  /// a crash, but not of the stored log; see <doc:StorageAndAtomicWrites>.
+  /// The last index that the application has applied. Set this when restarting a node. It may exceed the stored commit index, which a crash
+  /// can roll back, but not the end of the stored log; see <doc:StorageAndAtomicWrites>.
   public var applied: LogIndex = 0
-  /// Whether storage work is handed out as messages to local threads instead of ``RawNode/advance()``.
+  /// Whether storage work is delivered as messages to local threads instead of being acknowledged with ``RawNode/advance()``.
   public var asyncStorageWrites = false
-  /// With ``asyncStorageWrites``: whether requests for votes leave at once, as etcd/raft sends them, instead of after the writes of what they
-  /// claim (rule R18). A candidate that crashes in between may then campaign in the same term again with a shorter log, be elected by a vote
-  /// for its first life, and replace a committed entry. For comparisons with etcd/raft; never with the fast track, never in production.
+  /// With ``asyncStorageWrites``, whether vote requests are sent immediately, as in etcd/raft, instead of after the state they advertise is
+  /// durable (rule R18). This is unsafe: a candidate that crashes before the write can campaign again in the same term with a shorter log,
+  /// win with a vote granted before the crash, and overwrite a committed entry. Use it only for comparison with etcd/raft, never with the
+  /// fast track or in production.
   public var sendsVoteRequestsBeforeDurable = false
-  /// The most bytes of entries in one append message; 0 allows one entry at a time.
+  /// The maximum total size in bytes of the entries in one append message. 0 means one entry per message.
   public var sizePerMessageMax: UInt64
-  /// The most bytes of committed entries that wait for the application at once; 0 stands for ``sizePerMessageMax``.
+  /// The maximum total size in bytes of committed entries that have been delivered but not yet applied. 0 means ``sizePerMessageMax``.
   public var committedSizePerReadyMax: UInt64 = 0
-  /// The most bytes of payload in the leader's uncommitted tail before proposals are dropped; 0 sets no limit.
+  /// The maximum total payload size in bytes of the leader's uncommitted entries. Further proposals are dropped. 0 means no limit.
   public var uncommittedEntriesSizeMax: UInt64 = 0
-  /// The most append messages in flight to one follower; more than 0.
+  /// The maximum number of in-flight append messages per follower. Must be greater than 0.
   public var inflightMessagesMax: Int
-  /// The most bytes in flight to one follower; 0 sets no limit, else it is at least ``sizePerMessageMax``.
+  /// The maximum number of in-flight bytes per follower. Must be 0 (no limit) or at least ``sizePerMessageMax``.
   public var inflightBytesMax: UInt64 = 0
-  /// Whether a leader steps down when it hears from no quorum for an election timeout.
+  /// Whether a leader steps down if it has not heard from a quorum for an election timeout.
   public var checkQuorum = false
-  /// Whether a candidate asks first whether it would be elected.
+  /// Whether a node runs a pre-vote round to check that it could win before it increments its term.
   public var preVote = false
   /// How linearizable reads are confirmed.
   public var readOnlyOption = ReadOnlyOption.safe
   /// Whether followers drop proposals instead of forwarding them to the leader.
   public var disableProposalForwarding = false
-  /// Whether the leader lets configuration changes into the log that look incompatible with the current one. Not with the fast track.
+  /// Whether the leader accepts configuration changes that appear incompatible with the current configuration. Not allowed with the fast
+  /// track.
   public var disableConfChangeValidation = false
   /// Whether a leader becomes a follower when it is removed or demoted.
   public var stepDownOnRemoval = false
-  /// Whether a snapshot or an acknowledgement without a term is taken from another node by a node that is in a term, as etcd/raft takes it.
-  /// No node sends one by itself. A candidate that takes such a snapshot goes back to term 0 and forgets its vote, so that it may vote twice
-  /// in one term. For comparisons with etcd/raft, and never with the fast track.
+  /// Whether a node with a nonzero term accepts snapshots and acknowledgements from peers that carry no term, as etcd/raft does. Nodes
+  /// never generate such messages. This is unsafe: a candidate that accepts such a snapshot reverts to term 0 and forgets its vote, so it
+  /// may vote twice in one term. Use it only for comparison with etcd/raft. Not allowed with the fast track.
   public var takesTermlessMessages = false
-  /// Whether a leader sends its latest snapshot also to a member that joined after it was taken, as etcd/raft does. The member is none in it, refuses
-  /// it, and is sent it again for ever. Else the application is asked for a newer one (``Ready/snapshotRequest``). For comparisons with etcd/raft.
+  /// Whether the leader sends its latest snapshot to a member that joined after the snapshot was taken, as etcd/raft does. The member is
+  /// not in the snapshot's configuration and rejects it, so the leader retries forever. When false, the application is asked for a newer
+  /// snapshot (``Ready/snapshotRequest``). Use it only for comparison with etcd/raft.
   public var sendsOutgrownSnapshots = false
-  /// Whether a leader whose configuration has one voter answers every read at once, as etcd/raft does. The answer is of the past if a crash has lost its
-  /// commit index, or if it was removed and that voter is another node. For comparisons with etcd/raft; it has no effect with the fast track.
+  /// Whether the leader of a single-voter configuration answers every read immediately, as etcd/raft does. The read is stale if a crash
+  /// rolled back the commit index, or if the leader was removed and the remaining voter is another node. Use it only for comparison with
+  /// etcd/raft. It has no effect with the fast track.
   public var answersReadsOfLoneVoterAtOnce = false
-  /// The fast track; the same on every node of a cluster and for the life of its storage (rule R17).
+  /// Whether the fast track is enabled. The setting must be the same on every node and must not change for the lifetime of the storage
+  /// (rule R17).
   public var enableFastPath = false
-  /// Fast track: how far beyond the last leader-approved entry new self-approved entries may stand, in entries (rule L5). It bounds the
-  /// memory that a broken or greedy proposer can take.
+  /// Fast track: how many indexes past the last leader-approved entry a new self-approved entry may be (rule L5). This bounds the memory
+  /// that a faulty or greedy proposer can consume.
   public var fastWindow: UInt64 = 256
-  /// Fast track: of how many of its lowest slots, below those that a vote is for, the vote repeats the votes (rule L4); more than 0. The
-  /// leader decides index after index, so that only the lowest undecided slots hold up the others: with a few of them in each vote, lost
-  /// votes cost a round trip for each few slots, and the size of a vote does not grow with ``fastWindow``.
+  /// Fast track: how many votes for the lowest earlier slots are repeated in each vote message (rule L4). Must be greater than 0. The
+  /// leader decides in index order, so only the lowest undecided slots block progress. Repeating a few recovers that many lost votes per
+  /// round trip, and keeps the message size independent of ``fastWindow``.
   public var fastVoteRepeatsMax: Int = 4
-  /// Fast track: after how many ticks an undecided slot is decided by the leader alone (rule L3). Long enough for one round trip.
+  /// Fast track: the number of ticks after which the leader decides an index without a quorum of votes (rule L3). It should cover one round
+  /// trip.
   public var fastDecisionTicks: Int = 2
-  /// Fast track: after how many ticks a proposer sends a proposal again whose outcome it does not know (rule L1).
+  /// Fast track: the number of ticks after which a proposer retransmits a proposal whose outcome is unknown (rule L1).
   public var fastRetransmitTicks: Int = 3
-  /// Fast track: the most ticks that a proposal waits after it has lost its index, before it is proposed again (rule L1); more than 0. The
-  /// wait is random; its bound is 2 ticks at first and twice as long each time, up to this.
+  /// Fast track: the maximum backoff in ticks before a proposal that lost its index is retried (rule L1). Must be greater than 0. The
+  /// backoff is random, with an upper bound that starts at 2 ticks and doubles on each attempt up to this limit.
   public var fastBackOffTicksMax: Int = 16
-  /// Fast track: whether the node yields to others that propose at the same time. Its proposals then go through the leader until it has seen one
-  /// undisturbed, and a value that has lost its index is handed to the leader alone. Without it each proposal goes fast, and a loser backs off
-  /// for some ticks (``fastBackOffTicksMax``) and tries again: for tests and lessons. See <doc:TheFastTrack>.
+  /// Fast track: whether the node avoids the fast track while other nodes are proposing. If true, proposals go through the leader until one
+  /// commits without contention, and a proposal that lost its index is retried with the leader only. If false, every proposal uses the fast
+  /// track and losers retry after a backoff (``fastBackOffTicksMax``), which is meant for tests and lessons. See <doc:TheFastTrack>.
   public var yieldsUnderContention = true
-  /// Fast track: the most proposals of this node whose outcome it does not know; more go the classic way (rule L6).
+  /// Fast track: the maximum number of this node's fast proposals in flight. Further proposals use the classic track (rule L6).
   public var fastProposalsMax: Int = 256
-  /// The seed of the node's random draws (election timeouts, back-off). Give each node its own, and a restarted node another one.
+  /// The random seed for election timeouts and backoff. Use a different seed for each node and each restart.
   public var seed: UInt64 = 0
-  /// Whether the node keeps a record of each decision (``RawNode/takeDecisions()``).
+  /// Whether the node records each protocol decision for ``RawNode/takeDecisions()``.
   public var recordsDecisions = false
 
-  /// What is left out has etcd/raft's usual size.
+  /// Creates a configuration. The defaults are the values commonly used with etcd/raft.
   public init(
     id: NodeID, electionTicks: Int = 10, heartbeatTicks: Int = 1, sizePerMessageMax: UInt64 = 1 << 20, inflightMessagesMax: Int = 256
   ) {
@@ -87,12 +94,12 @@ public struct Config: Hashable, Sendable {
 }
 
 extension Config {
-  /// The largest ``fastWindow``: a single vote at the window's end makes the leader fill every index before it.
+  /// The upper limit of ``fastWindow``. A single vote at the end of the window makes the leader fill every index before it.
   static let fastWindowMax: UInt64 = 1 << 16
 
-  /// Checks the values against each other.
+  /// Validates the configuration and resolves the defaults of unset limits.
   ///
-  /// - Throws: ``ConfigError``, naming the first field that is wrong.
+  /// - Throws: ``ConfigError`` for the first invalid field.
   func validated() throws(ConfigError) -> Config {
     try require(id != noNode, "id", "must not be 0")
     try require(!id.isLocalThread, "id", "must not name a local thread")
@@ -114,7 +121,7 @@ extension Config {
     try require(fastBackOffTicksMax > 0, "fastBackOffTicksMax", "must be greater than 0")
     try require(fastProposalsMax > 0, "fastProposalsMax", "must be greater than 0")
     var config = self
-    // One entry at a time is the least, as for messages; a limit of nothing would never let an entry through.
+    // Use at least 1, which means one entry at a time. A limit of 0 would block every entry.
     if committedSizePerReadyMax == 0 { config.committedSizePerReadyMax = max(sizePerMessageMax, 1) }
     if uncommittedEntriesSizeMax == 0 { config.uncommittedEntriesSizeMax = .max }
     if inflightBytesMax == 0 { config.inflightBytesMax = .max }

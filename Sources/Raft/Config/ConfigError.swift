@@ -1,10 +1,10 @@
-/// A ``Config`` that no node can be made from.
+/// An error indicating that a ``Config`` is invalid.
 public struct ConfigError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The name of the field.
+  /// The name of the invalid field.
   public var field: String
-  /// What was expected of it.
+  /// The requirement that the field violates.
   public var expectation: String
 
-  /// The field and the expectation.
+  /// The field name followed by the requirement.
   public var description: String { "\(field) \(expectation)" }
 }

@@ -1,20 +1,20 @@
-/// How much a line of a node's log matters.
+/// The severity of a log message.
 public enum LogLevel: UInt8, Hashable, Sendable, CaseIterable, Comparable, CustomStringConvertible {
-  /// For debugging a protocol.
+  /// Detail for debugging the protocol.
   case debug
-  /// What an operator may want to know.
+  /// A normal event that may interest an operator.
   case info
-  /// What an operator should look at.
+  /// A condition that an operator should investigate.
   case warning
-  /// What went wrong.
+  /// A failed operation.
   case error
-  /// The node cannot go on.
+  /// A failure that the node cannot recover from.
   case fatal
 
-  /// Orders by weight.
+  /// Orders levels by severity.
   public static func < (left: LogLevel, right: LogLevel) -> Bool { left.rawValue < right.rawValue }
 
-  /// The level as logs show it: `DEBUG`, `INFO`, `WARN`, `ERROR`, `FATAL`.
+  /// The label used in logs: `DEBUG`, `INFO`, `WARN`, `ERROR` or `FATAL`.
   public var description: String {
     switch self {
     case .debug: "DEBUG"

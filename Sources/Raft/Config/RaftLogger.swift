@@ -1,5 +1,5 @@
-/// Where a node's log lines go. They are etcd/raft's, word for word.
+/// A destination for a node's log messages, which match etcd/raft's word for word.
 public protocol RaftLogger: AnyObject, Sendable {
-  /// Takes a line, whose text is made only if the level is wanted.
+  /// Logs a message. The text is built lazily, so evaluate `message` only if the level is enabled.
   func log(_ level: LogLevel, _ message: @autoclosure () -> String)
 }

@@ -1,7 +1,7 @@
-/// How a leader makes sure that a read is linearizable (Raft thesis, section 6.4).
+/// How the leader ensures that a read is linearizable (Raft thesis, section 6.4).
 public enum ReadOnlyOption: UInt8, Hashable, Sendable, CaseIterable {
-  /// A quorum confirms the leadership after the read came in.
+  /// The leader confirms its leadership with a quorum after receiving the read.
   case safe
-  /// The leader trusts its lease, which unbounded clock drift can break. Demands ``Config/checkQuorum``.
+  /// The leader relies on its lease, which is unsafe under unbounded clock drift. Requires ``Config/checkQuorum``.
   case leaseBased
 }

@@ -1,15 +1,15 @@
-/// Why a leader puts an empty entry in the place of a membership change (Raft thesis, section 4.3; rule R14.1).
+/// Why the leader replaced a configuration change with an empty entry (Raft thesis, section 4.3; rule R14.1).
 public enum ConfChangeRefusal: Hashable, Sendable, CustomStringConvertible {
-  /// An earlier change may be in the log that is not applied yet.
+  /// The log may contain an earlier change that has not been applied yet.
   case changePending(index: LogIndex, applied: LogIndex)
-  /// The configuration is joint, and has to be left first.
+  /// The cluster must leave its joint configuration first.
   case jointConfiguration
-  /// The change would leave a joint configuration, and there is none.
+  /// The change leaves a joint configuration, but the current configuration is not joint.
   case notJoint
-  /// The leader's own first entry is not committed yet. On the fast track only.
+  /// The leader's no-op is not committed yet. Applies only with the fast track.
   case noopUncommitted(index: LogIndex)
 
-  /// The reason in etcd/raft's words where it has some.
+  /// A description of the reason, using etcd/raft's wording where it exists.
   public var description: String {
     switch self {
     case .changePending(let index, let applied): "possible unapplied conf change at index \(index) (applied to \(applied))"

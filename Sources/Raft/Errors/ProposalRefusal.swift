@@ -1,17 +1,17 @@
-/// Why a proposal was dropped. etcd/raft has one text for all of them, which ``RaftError`` keeps.
+/// Why a proposal was dropped. The description of ``RaftError`` uses etcd/raft's single message for all of these cases.
 public enum ProposalRefusal: Hashable, Sendable, CustomStringConvertible {
   /// No leader is known. Try again after the next election.
   case noLeader
-  /// This node does not pass proposals on (``Config/disableProposalForwarding``). Propose at the leader.
+  /// Forwarding is disabled on this node (``Config/disableProposalForwarding``). Send the proposal to the leader.
   case forwardingDisabled(leader: NodeID)
-  /// The node leads, but has left the membership.
+  /// The node is the leader but has been removed from the configuration.
   case removed
-  /// The leadership is being transferred. Try again at the new leader.
+  /// A leadership transfer is in progress. Retry on the new leader.
   case transferUnderWay(to: NodeID)
-  /// The leader's uncommitted tail has as many bytes as ``Config/uncommittedEntriesSizeMax`` allows. Try again when some of it is committed.
+  /// The leader's uncommitted entries have reached ``Config/uncommittedEntriesSizeMax``. Retry after some of them commit.
   case uncommittedTailFull(sizeInBytesMax: UInt64)
 
-  /// The reason in words.
+  /// A human-readable description of the reason.
   public var description: String {
     switch self {
     case .noLeader: "there is no leader"

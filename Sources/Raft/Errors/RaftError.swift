@@ -1,35 +1,35 @@
-/// Why a node refused an input.
+/// An error returned when a node rejects an input.
 public enum RaftError: Error, Hashable, Sendable {
-  /// A local message came from outside (etcd/raft's `ErrStepLocalMsg`).
+  /// A local-only message was received from the network (etcd/raft's `ErrStepLocalMsg`).
   case stepLocalMessage
-  /// A response came from a node outside of the configuration (etcd/raft's `ErrStepPeerNotFound`).
+  /// A response came from a node that is not in the configuration (etcd/raft's `ErrStepPeerNotFound`).
   case stepPeerNotFound
-  /// The proposal was dropped, so that the proposer can fail fast (etcd/raft's `ErrProposalDropped`).
+  /// The proposal was dropped. Reporting this lets the proposer fail fast (etcd/raft's `ErrProposalDropped`).
   case proposalDropped(ProposalRefusal)
-  /// The leader puts an empty entry in the place of the membership change.
+  /// The leader replaced the configuration change with an empty entry.
   case confChangeRefused(ConfChangeRefusal)
-  /// The leadership is not transferred.
+  /// The leadership transfer was rejected.
   case transferRefused(TransferRefusal)
-  /// There is no read index now.
+  /// The read index request was rejected.
   case readRefused(ReadRefusal)
-  /// A message says what no correct peer can say; nothing was changed.
+  /// No correct peer could have sent the message. The node's state is unchanged.
   case malformedMessage(String)
-  /// The node stopped itself because it saw what must never be; only a human can help.
+  /// The node halted after detecting an invariant violation. Recovery requires operator intervention.
   case halted(String)
   /// The application stopped the node (etcd/raft's `ErrStopped`).
   case stopped
-  /// A configuration change that cannot be applied to the current configuration.
+  /// The configuration change cannot be applied to the current configuration.
   case invalidConfChange(String)
-  /// Bootstrap was asked for on storage that is not empty, or without peers.
+  /// Bootstrap was called with no peers or with non-empty storage.
   case invalidBootstrap(String)
-  /// Storage failed.
+  /// A storage operation failed.
   case storage(StorageError)
-  /// Storage was written by a node with another setting of the fast path (rule R17).
+  /// Storage was written with a different fast-path setting (rule R17).
   case fastPathMismatch(String)
 }
 
 extension RaftError: CustomStringConvertible {
-  /// The error in etcd/raft's words where it has some.
+  /// A description of the error, using etcd/raft's wording where it exists.
   public var description: String {
     switch self {
     case .stepLocalMessage: "raft: cannot step raft local message"

@@ -1,8 +1,8 @@
-/// Why a read index cannot be had now.
+/// Why a read index request was rejected.
 public enum ReadRefusal: Hashable, Sendable, CustomStringConvertible {
-  /// No leader is known. Ask again after the next election.
+  /// No leader is known. Try again after the next election.
   case noLeader
 
-  /// The reason in words.
+  /// A human-readable description of the reason.
   public var description: String { "there is no leader" }
 }

@@ -1,17 +1,17 @@
-/// Why a leadership is not transferred.
+/// Why a leadership transfer was rejected.
 public enum TransferRefusal: Hashable, Sendable, CustomStringConvertible {
   /// No leader is known.
   case noLeader
-  /// The node that is to lead leads already.
+  /// The target is already the leader.
   case alreadyLeader
-  /// The node that is to lead is a learner, and cannot be elected.
+  /// The target is a learner and cannot be elected.
   case learner
-  /// The node that is to lead is no member.
+  /// The target is not a member of the cluster.
   case stranger
-  /// A transfer to the same node is under way.
+  /// A transfer to the same target is already in progress.
   case underWay
 
-  /// The reason in words.
+  /// A human-readable description of the reason.
   public var description: String {
     switch self {
     case .noLeader: "there is no leader"

@@ -1,57 +1,55 @@
-/// Tells a node whether others propose while it does. Then it *yields*: its proposals go through the leader, who puts them in a row, instead of
-/// racing for an index that only one of them can have.
+/// Detects whether other nodes are proposing concurrently. If so, this node *yields*: it sends its proposals through the leader, which
+/// orders them, instead of racing for an index that only one proposal can win.
 ///
 /// ```
-/// own proposal on its way   ├───────────────┤             ├──────────┤        ├─────────┤
-/// entries of others in the log        ×  ×                                              ×
-/// quiet in a row            0               0             1          1  →fast 2         2
+/// own proposal in flight    ├───────────────┤             ├──────────┤        ├─────────┤
+/// other nodes' entries in the log     ×  ×                                              ×
+/// consecutive quiet         0               0             1          1  →fast 2         2
 /// ```
 ///
-/// A proposal was quiet if nobody else's entry came into the log from the moment it was made until it was known to be committed. So many quiet ones
-/// in a row as ``caution`` says, one at first, let the next ones go fast. Each index lost doubles the caution, each quiet fast commit lowers it by one.
-/// There is no clock in it, and nothing that safety rests on: who is misjudged loses time.
+/// A proposal is *quiet* if no other node's entry was appended between proposing it and learning that it committed. The node uses the fast
+/// track after ``caution`` consecutive quiet proposals, initially one. Each lost index doubles that threshold, and each quiet fast commit
+/// lowers it by one. The heuristic uses no clock and doesn't affect safety: a wrong guess only costs latency.
 package struct ContentionWatch: Hashable, Sendable {
-  /// A proposal that went through the leader.
+  /// A proposal that was forwarded to the leader.
   fileprivate struct Passed: Hashable, Sendable {
-    /// How many entries of others had come before it was made.
+    /// The count of other nodes' entries at the time of the proposal.
     var strangersBefore: UInt64
-    /// Where it stands in the log; 0 until it does.
+    /// The proposal's log index, or 0 until it is appended.
     var index: LogIndex = 0
   }
 
-  /// The highest ``caution``.
   private static let cautionMax = 64
 
-  /// How many of the last proposals were quiet, in a row.
+  /// The number of consecutive quiet proposals.
   package private(set) var quiet = 0
-  /// How many have to be, before the next one goes fast.
+  /// The number of consecutive quiet proposals required to use the fast track.
   package private(set) var caution = 1
-  /// How many entries of others have come into the log.
+  /// The number of entries from other nodes that have been appended.
   private(set) var strangers: UInt64 = 0
   private var passed = FrontTrimmedArray<Passed>()
-  /// How many of them stand in the log.
+  /// The number of forwarded proposals that have been appended.
   private var placedCount = 0
 
-  /// Nothing is known at first.
   package init() {}
 
-  /// Whether a proposal may go fast.
+  /// Whether the next proposal may use the fast track.
   var isQuiet: Bool { quiet >= caution }
 
-  /// How many proposals are on their way to the leader, who will put them behind its log.
+  /// The number of forwarded proposals that the leader has yet to append.
   var unplacedCount: Int { passed.count - placedCount }
 
-  /// Notes proposals that go through the leader. A few are enough to learn from.
+  /// Records forwarded proposals. Only a limited number are tracked, since a sample is enough.
   package mutating func pass(_ count: Int) {
     for _ in 0..<min(count, Self.cautionMax - passed.count) { passed.append(Passed(strangersBefore: strangers)) }
   }
 
-  /// Notes an entry that a leader has appended. The leader gives what it was passed a name of its own, so which entry is this node's can only be
-  /// told by the order.
+  /// Records an entry appended by the leader. The leader assigns its own content ID to forwarded proposals, so this node can only match
+  /// them up by order.
   mutating func note(_ entry: Entry, of node: NodeID, leader: NodeID) {
     if entry.data.isEmpty || entry.kind.isConfChange { return }
     if entry.content.node == node {
-      // What was passed on before it has not arrived.
+      // Proposals forwarded before this one must have been lost.
       while unplacedCount > 0 { passed.remove(at: placedCount) }
     } else if entry.content.node == leader && unplacedCount > 0 {
       passed[placedCount].index = entry.index
@@ -61,7 +59,7 @@ package struct ContentionWatch: Hashable, Sendable {
     }
   }
 
-  /// Notes up to where everything is committed.
+  /// Evaluates the forwarded proposals that have committed, up to `index`.
   mutating func commit(through index: LogIndex) {
     while placedCount > 0 && passed[0].index <= index {
       judge(since: passed[0].strangersBefore)
@@ -70,19 +68,19 @@ package struct ContentionWatch: Hashable, Sendable {
     }
   }
 
-  /// Notes that a fast proposal got its index.
+  /// Records that a fast proposal won its index.
   package mutating func win(since strangersBefore: UInt64) {
     judge(since: strangersBefore)
     if quiet > 0 { caution = max(caution - 1, 1) }
   }
 
-  /// Notes that a fast proposal lost its index.
+  /// Records that a fast proposal lost its index.
   package mutating func lose() {
     quiet = 0
     caution = min(2 * caution, Self.cautionMax)
   }
 
-  /// Forgets what was passed to a former leader.
+  /// Discards the proposals that were forwarded to a previous leader.
   mutating func forgetPassed() {
     passed = FrontTrimmedArray()
     placedCount = 0

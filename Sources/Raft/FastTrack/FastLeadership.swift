@@ -1,16 +1,17 @@
-/// What a leader keeps for the fast track. None of it is durable.
+/// The leader's volatile fast-track state.
 package struct FastLeadership: Hashable, Sendable {
-  /// The leader's own no-op; nothing goes fast before it is classically committed (rule R3).
+  /// The index of the leader's no-op. The fast track stays closed until it is classically committed (rule R3).
   package internal(set) var noop: LogIndex
-  /// Nothing goes fast before this index is classically committed (rule R14.3).
+  /// The fast track stays closed until this index is classically committed (rule R14.3).
   package var barrier: LogIndex = 0
-  /// The votes (rule R4).
+  /// The fast votes received in this term (rule R4).
   package var possibleEntries = PossibleEntries()
-  /// The end of the window when a proposal beyond it was refused. The proposal stays where it is (rule L1), so the log has to come to it.
+  /// The end of the window when a proposal beyond it was last rejected. The proposal cannot move (rule L1), so the log must grow to reach
+  /// it.
   package var wantedThrough: LogIndex = 0
   /// How long the undecided indexes have waited (rule L3).
   package var undecided = UndecidedClock()
-  /// Whether the track was open when last looked at, to tell when that changes.
+  /// Whether the fast track was open at the last check, used to detect transitions.
   var wasOpen = false
 
   init(noop: LogIndex) { self.noop = noop }

@@ -1,10 +1,10 @@
-/// What became of a proposal that this node made on the fast track (rule L1).
+/// The outcome of one of this node's fast proposals (rule L1).
 public enum FastOutcome: Hashable, Sendable {
-  /// It is committed at the index.
+  /// The proposal was committed at the index.
   case committed(content: ContentID, index: LogIndex)
-  /// Another value was committed at its index; the proposal is live at a new index now.
+  /// Another value was committed at the proposal's index, so it was proposed again at a new index.
   case reproposed(content: ContentID, from: LogIndex, to: LogIndex)
-  /// A snapshot hides what was committed at its index; the node does not propose it again.
+  /// The proposal's index is covered by a snapshot, so its outcome is unknown. The node does not retry it.
   case unknown(content: ContentID, index: LogIndex)
 }
 

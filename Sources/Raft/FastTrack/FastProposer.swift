@@ -1,18 +1,18 @@
-/// A node's own fast proposals: their names, and where each of them is live (rules L1, L2, L6).
+/// Tracks a node's own fast proposals: their content IDs and target indexes (rules L1, L2, L6).
 package struct FastProposer: Hashable, Sendable {
-  /// A proposal whose outcome is not known.
+  /// A proposal whose outcome is not yet known.
   package struct Pending: Hashable, Sendable {
-    /// The entry, at the one index where it is live; 0 while it waits to be aimed again.
+    /// The proposed entry. Its index is the proposal's only current target, or 0 while backing off.
     package var entry: Entry
-    /// How many indexes it has been aimed at.
+    /// The number of indexes the proposal has targeted.
     package var attempt = 1
-    /// Ticks since it was sent, or until it is aimed again.
+    /// Ticks since the last transmission or, while backing off, ticks until the retry.
     var ticks = 0
-    /// The index where another value was committed, while the proposal backs off.
+    /// The index that the proposal lost. Set only while backing off.
     var lostAt: LogIndex?
-    /// How many entries of others had come into the log before it was made.
+    /// The count of other nodes' entries at the time of the proposal.
     var strangersBefore: UInt64 = 0
-    /// Whether its outcome is known, until it is taken out.
+    /// Whether the outcome is known and the proposal is awaiting removal.
     fileprivate var isSettled = false
 
     init(entry: Entry) {
@@ -20,34 +20,31 @@ package struct FastProposer: Hashable, Sendable {
     }
   }
 
-  /// The mark of a proposal that went to the leader alone.
+  /// The message context that marks a proposal sent only to the leader.
   static let alone = Array("Alone".utf8)
 
-  /// The node.
   let node: NodeID
-  /// How many times the node has been started on its storage; 0 with the fast track off.
+  /// The number of times the node has been started on its storage, or 0 if the fast track is off.
   package private(set) var incarnation: UInt64
-  /// Whether storage has confirmed the incarnation.
+  /// Whether the incarnation has been persisted.
   var isIncarnationStable = false
-  /// Whether new proposals go the classic way, by hand.
+  /// Whether the application has forced new proposals onto the classic track.
   var isSuspended = false
   /// The proposals in flight, oldest first.
   private(set) var inFlight = FrontTrimmedArray<Pending>()
-  /// The same as an array.
   package var pending: [Pending] { inFlight.elements }
-  /// How many proposals are in flight.
   package var pendingCount: Int { inFlight.count }
-  /// The lowest index at which a proposal is live; the highest number when none is.
+  /// The lowest index targeted by a proposal, or `LogIndex.max` if there is none.
   private(set) var firstIndex: LogIndex = .max
-  /// The highest index at which a proposal is live; 0 when none is.
+  /// The highest index targeted by a proposal, or 0 if there is none.
   private(set) var lastIndex: LogIndex = 0
-  /// Refusals of this term said that everything up to here is taken (rule L5).
+  /// The highest index that rejections in this term have reported as occupied (rule L5).
   package var taken: LogIndex = 0
 
-  /// Whether others propose at the same time.
+  /// Detects concurrent proposals from other nodes.
   package internal(set) var contention = ContentionWatch()
 
-  /// How many names this incarnation has given out.
+  /// The number of content IDs assigned in this incarnation.
   package var sequence: UInt64 = 0
 
   init(node: NodeID, incarnation: UInt64) {
@@ -55,16 +52,16 @@ package struct FastProposer: Hashable, Sendable {
     self.incarnation = incarnation
   }
 
-  /// A new name, never given before. None with the fast track off.
+  /// Returns a new unique content ID, or `.none` if the fast track is off.
   mutating func nextContent() -> ContentID {
     if incarnation == 0 { return .none }
     sequence += 1
     return ContentID(node: node, incarnation: incarnation, sequence: sequence)
   }
 
-  /// Lets a unit of time pass.
+  /// Advances the retransmission and backoff timers by one tick.
   ///
-  /// - Returns: the names of the proposals that are to be sent again, or to be aimed again.
+  /// - Returns: The IDs of the proposals that are due for retransmission or for a retry at a new index.
   mutating func tick(retransmitTicks: Int) -> [ContentID] {
     var due: [ContentID] = []
     for position in inFlight.indices {
@@ -83,7 +80,7 @@ package struct FastProposer: Hashable, Sendable {
 }
 
 extension FastProposer {
-  /// Adds a proposal that is live at the index of its entry.
+  /// Starts tracking a proposal that targets `entry.index`.
   mutating func add(_ entry: Entry) {
     inFlight.append(Pending(entry: entry))
     inFlight[inFlight.count - 1].strangersBefore = contention.strangers
@@ -91,7 +88,7 @@ extension FastProposer {
     lastIndex = max(lastIndex, entry.index)
   }
 
-  /// Aims a proposal that lost its index at another one.
+  /// Assigns a new target index to a proposal that lost its previous one.
   mutating func aim(_ position: Int, at index: LogIndex) {
     inFlight[position].lostAt = nil
     inFlight[position].ticks = 0
@@ -101,23 +98,23 @@ extension FastProposer {
     lastIndex = max(lastIndex, index)
   }
 
-  /// Lets a proposal that lost its index wait for some ticks before it is aimed again.
+  /// Makes a proposal that lost its index wait `ticks` ticks before it is retried.
   mutating func backOff(_ position: Int, ticks: Int) {
     inFlight[position].lostAt = inFlight[position].entry.index
     inFlight[position].ticks = ticks
     inFlight[position].entry.index = 0
   }
 
-  /// `refusalMovesProposal`: a proposal gives its index up although nothing is committed there.
+  /// The `refusalMovesProposal` mutant: abandons a proposal's index even though nothing has committed there.
   mutating func moveProposal(at index: LogIndex) {
     guard let position = inFlight.indices.first(where: { inFlight[$0].entry.index == index && inFlight[$0].lostAt == nil }) else { return }
     backOff(position, ticks: 1)
   }
 
-  /// Notes that the outcome of a proposal is known. It goes with the next ``removeSettled()``.
+  /// Marks a proposal as resolved. The next ``removeSettled()`` removes it.
   mutating func settle(_ position: Int) { inFlight[position].isSettled = true }
 
-  /// Removes what is settled. Complexity: linear, so once for all that a message settles.
+  /// Removes the resolved proposals. This takes linear time, so call it once per message rather than once per proposal.
   mutating func removeSettled() {
     var count = 0
     while count < inFlight.count && inFlight[count].isSettled { count += 1 }
@@ -145,7 +142,7 @@ extension FastProposer: StateEncodable {
     encoder.encode(inFlight)
     encoder.encode(taken)
     encoder.encode(sequence)
-    // Where nobody yields, nothing is watched.
+    // The contention state keeps its initial value unless the node yields under contention.
     if contention != ContentionWatch() { encoder.encode(contention) }
   }
 }

@@ -1,26 +1,26 @@
-/// The votes that a leader has counted at one index (the seed document's `possibleEntries`), as a status shows them.
+/// The fast votes that the leader has counted at one index, for status reporting (Fast Raft's `possibleEntries`).
 public struct FastTally: Hashable, Sendable {
-  /// One value's supporters.
+  /// A proposed value and the votes for it.
   public struct Candidate: Hashable, Sendable {
-    /// The value.
+    /// The value's content ID.
     public var content: ContentID
-    /// Its payload.
+    /// The entry that carries the value.
     public var entry: Entry
-    /// Who voted for it, ascending; the leader included once its own copy is durable.
+    /// The nodes that voted for the value, sorted by ID. The leader is included once its own copy is durable.
     public var voters: [NodeID]
   }
 
-  /// The index.
+  /// The log index being voted on.
   public var index: LogIndex
-  /// The values, most votes first, ties by content identifier.
+  /// The values, sorted by descending vote count and then by content ID.
   public var candidates: [Candidate]
-  /// The value that the leader has chosen, once it has.
+  /// The value that the leader chose, or nil if the index is undecided.
   public var decided: ContentID?
-  /// How many voters the configuration has.
+  /// The number of voters in the configuration.
   public var voterCount: Int
-  /// How many votes let the leader choose.
+  /// The number of votes that the leader needs to choose a value.
   public var classicQuorum: Int
-  /// How many votes for one value commit it.
+  /// The number of votes that a single value needs to commit.
   public var fastQuorum: Int
 
   package init(
@@ -34,6 +34,6 @@ public struct FastTally: Hashable, Sendable {
     fastQuorum = QuorumSize.fast(voters: voterCount)
   }
 
-  /// How many voters have voted.
+  /// The number of votes cast.
   public var voteCount: Int { candidates.reduce(0) { $0 + $1.voters.count } }
 }

@@ -1,5 +1,6 @@
 extension PossibleEntries {
-  /// Checks that each voter has one vote at an index, for one of the values there, and that somebody voted for each value (rule R4).
+  /// Checks that each voter has at most one vote per index, that every vote is for a known value, and that every value has a vote (rule
+  /// R4).
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     for position in counted.indices {

@@ -1,12 +1,11 @@
-/// The votes that a leader has counted in its term, by index (the seed document's `possibleEntries`; rule R4).
+/// The fast votes that the leader has counted in its term, by index (Fast Raft's `possibleEntries`; rule R4).
 package struct PossibleEntries: Hashable, Sendable {
   /// The votes at one index.
   package struct Tally: Hashable, Sendable, AtIndex {
-    /// The index.
     package fileprivate(set) var index: LogIndex
-    /// Who voted, in the order of counting; a voter's first vote stands.
+    /// The votes in arrival order. Only a voter's first vote counts.
     package fileprivate(set) var votes: [Vote] = []
-    /// One entry for each value that was voted for.
+    /// One entry for each value that received a vote.
     package fileprivate(set) var values: [Entry] = []
 
     init(index: LogIndex, votersMax: Int = 0) {
@@ -14,7 +13,6 @@ package struct PossibleEntries: Hashable, Sendable {
       votes.reserveCapacity(votersMax)
     }
 
-    /// Counts a vote.
     mutating func count(voter: NodeID, entry: Entry, countsRepeats: Bool = false) -> VoteCount {
       var isKnown = false
       for position in values.indices where values[position].content == entry.content {
@@ -27,13 +25,13 @@ package struct PossibleEntries: Hashable, Sendable {
       return .counted
     }
 
-    /// What `voter` voted for, if it did.
+    /// Returns the value that `voter` voted for, if any.
     package func vote(of voter: NodeID) -> ContentID? {
       for position in votes.indices where votes[position].voter == voter { return votes[position].content }
       return nil
     }
 
-    /// How many of `voters` voted for `content`, or for anything.
+    /// Returns how many of `voters` voted for `content`, or for any value if it is nil.
     func voteCount(for content: ContentID? = nil, among voters: NodeIDSet) -> Int {
       var count = 0
       for position in votes.indices where voters.contains(votes[position].voter) {
@@ -43,26 +41,24 @@ package struct PossibleEntries: Hashable, Sendable {
     }
   }
 
-  /// One vote: this voter holds this value at the tally's index.
+  /// A voter's statement that it holds a value at the tally's index.
   package struct Vote: Hashable, Sendable {
-    /// The voter.
     package var voter: NodeID
-    /// The value.
     package var content: ContentID
   }
 
-  /// What became of a vote.
+  /// The result of counting a vote.
   enum VoteCount {
     case counted
-    /// The voter voted at this index before; its first vote stands.
+    /// The voter has already voted at this index, and only its first vote counts.
     case repeated
-    /// The vote names a payload by the name of another one, that of this entry.
+    /// The vote has the same content ID as this entry but a different payload.
     case conflicting(Entry)
   }
 
   private(set) var counted = FrontTrimmedArray<Tally>()
 
-  /// The tallies, ascending by index; indexes without a vote are left out.
+  /// The tallies in index order. Indexes with no votes are omitted.
   package var tallies: [Tally] { counted.elements }
 
   /// The highest index with a vote, or 0.
@@ -74,25 +70,24 @@ package struct PossibleEntries: Hashable, Sendable {
     return position < counted.count ? counted[position].index : nil
   }
 
-  /// The tally at `index`, if anyone voted there.
   package func tally(at index: LogIndex) -> Tally? { counted.position(at: index).map { counted[$0] } }
 
-  /// How many of `voters` voted at `index`: for `content`, or for anything. Nothing is copied.
+  /// Returns how many of `voters` voted at `index` for `content`, or for any value if it is nil. Avoids copying the tally.
   func voteCount(at index: LogIndex, for content: ContentID? = nil, among voters: NodeIDSet) -> Int {
     counted.position(at: index).map { counted[$0].voteCount(for: content, among: voters) } ?? 0
   }
 
-  /// What `voter` voted for at `index`, if it did.
+  /// Returns the value that `voter` voted for at `index`, if any.
   func vote(of voter: NodeID, at index: LogIndex) -> ContentID? {
     counted.position(at: index).flatMap { counted[$0].vote(of: voter) }
   }
 
-  /// Whether `voter` voted for this value at `index` before. Votes are repeated a lot (rule L4).
+  /// Whether this vote has already been counted. Duplicates are common, because votes are retransmitted (rule L4).
   func contains(_ content: ContentID, at index: LogIndex, of voter: NodeID) -> Bool { vote(of: voter, at: index) == content }
 
   /// Counts a vote.
   ///
-  /// - Parameter votersMax: about how many voters there are, for room.
+  /// - Parameter votersMax: The approximate number of voters, used to reserve capacity.
   mutating func count(voter: NodeID, entry: Entry, votersMax: Int, countsRepeats: Bool = false) -> VoteCount {
     let position = counted.position(of: entry.index)
     if position == counted.count || counted[position].index != entry.index {
@@ -101,7 +96,7 @@ package struct PossibleEntries: Hashable, Sendable {
     return counted[position].count(voter: voter, entry: entry, countsRepeats: countsRepeats)
   }
 
-  /// Forgets the tallies up to `index`, where nothing is left to decide or commit.
+  /// Discards the tallies up to `index`, which are no longer needed to decide or commit.
   mutating func forget(through index: LogIndex) {
     guard !counted.isEmpty, counted[0].index <= index else { return }
     counted.removeFirst(counted.position(of: index + 1))

@@ -1,16 +1,17 @@
-/// What a node has done with a proposal, and by what its outcome can be told. ``ProposalFollower`` does the telling.
+/// Describes how a node handled a proposal. Pass it to ``ProposalFollower`` to track the outcome.
 public enum ProposalReceipt: Hashable, Sendable {
-  /// It is on the fast track under this name. A ``FastOutcome`` with the name tells how it ends.
+  /// The proposal was sent on the fast track. A ``FastOutcome`` with this content ID will report the result.
   case fast(ContentID)
-  /// This node leads and has appended it. It is committed if the entry that is committed at the index has the name, or, where entries have no
-  /// names, the term.
+  /// This node is the leader and appended the proposal. It succeeded if the entry committed at the index has the same content ID or,
+  /// without the fast track, the same term.
   case appended(index: LogIndex, term: Term, content: ContentID)
-  /// It was passed on to the leader, who gives it an index and a name that this node does not hear of. It can be told by its payload only.
+  /// The proposal was forwarded to the leader. This node doesn't learn its index or content ID, so it can only be recognized by its
+  /// payload.
   case forwarded(leader: NodeID)
-  /// It was a membership change that the leader, this node, does not want now. An empty entry takes its place.
+  /// This node is the leader and rejected the configuration change, appending an empty entry instead.
   case replaced(ConfChangeRefusal)
 
-  /// The receipt of the proposal so many places further on in a batch.
+  /// Returns the receipt of the proposal `count` positions later in the same batch.
   func advanced(by count: Int) -> ProposalReceipt {
     func next(_ content: ContentID) -> ContentID {
       content.isNone ? .none : ContentID(node: content.node, incarnation: content.incarnation, sequence: content.sequence + UInt64(count))

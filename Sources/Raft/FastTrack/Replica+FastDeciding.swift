@@ -1,5 +1,5 @@
 extension Replica {
-  /// Takes a vote at the leader, or at a proposer the word that its index is taken.
+  /// Handles a fast vote on the leader, or a rejection on a proposer whose index is occupied.
   mutating func handleFastVote(_ message: Message) {
     guard fastPath else { return }
     if message.reject {
@@ -14,14 +14,14 @@ extension Replica {
     lead { $0.countVotes(in: message, &$1) }
   }
 
-  /// Rule R14.6: whose votes commit an index. Those of learners do not.
+  /// The nodes whose votes count toward a fast commit. Learners are excluded (rule R14.6).
   @inline(__always)
   private var fastVoters: NodeIDSet {
     let voters = tracker.config.voters.incoming.voters
     return broken.contains(.learnersCommitFast) ? voters.union(tracker.config.learners) : voters
   }
 
-  /// Counts a voter's votes, and does what they allow.
+  /// Counts the votes in a message, then decides and commits as far as possible.
   private mutating func countVotes(in message: Message, _ leadership: inout Leadership) {
     guard fastVoters.contains(message.from) || tracker.config.voters.outgoing.voters.contains(message.from) else {
       for entry in message.entries { record(.fastVoteIgnored(voter: message.from, index: entry.index, reason: .notVoter)) }
@@ -41,13 +41,13 @@ extension Replica {
     advanceFastTrack(&leadership)
   }
 
-  /// Rule L5: a refusal names the next free index. Nobody vouches for the number, so it counts within the window only.
+  /// Records the next free index suggested by a rejection (rule L5). The hint is untrusted, so it is clamped to the window.
   private mutating func noteTaken(before free: LogIndex) {
     guard free > 0 else { return }
     proposer.taken = max(proposer.taken, min(free - 1, log.lastIndex + config.fastWindow))
   }
 
-  /// Counts what a voter of the configuration holds at one index (rules R2, R4, R14.6). Only the leader's own term comes this far.
+  /// Counts a voter's vote at one index (rules R2, R4, R14.6). Votes from other terms have already been filtered out.
   private mutating func count(_ entry: Entry, from voter: NodeID, countsRepeats: Bool, _ leadership: inout Leadership) {
     guard entry.index > log.frontier, entry.index <= max(windowEnd(behind: log.lastIndex), slots.lastIndex) else {
       record(.fastVoteIgnored(voter: voter, index: entry.index, reason: .outOfRange))
@@ -73,7 +73,7 @@ extension Replica {
         votesForContent: tally.votes.count { $0.content == entry.content }, votes: tally.votes.count, voters: tracker.voterNodes.count))
   }
 
-  /// Decides and commits what the votes allow, index after index, and tells everybody if something came of it (rules R4, R5, L4).
+  /// Decides and commits in index order as far as the votes allow, and broadcasts any progress (rules R4, R5, L4).
   mutating func advanceFastTrack(_ leadership: inout Leadership) {
     guard fastPath, haltReason == nil else { return }
     let lastBefore = log.lastIndex
@@ -94,10 +94,10 @@ extension Replica {
     if log.lastIndex != lastBefore || log.fast != fastBefore { broadcastAppend(&leadership) }
   }
 
-  /// Rule R4: with a classic quorum of votes the leader appends the value with most of them. The tally cannot make this unsafe, since a
-  /// leader may choose freely; only the fast commit depends on it.
+  /// Rule R4: once a classic quorum has voted, the leader appends the value with the most votes. The choice doesn't affect safety, since a
+  /// leader may choose any value. Only the fast commit relies on the tally.
   ///
-  /// - Returns: whether an index was decided.
+  /// - Returns: Whether an index was decided.
   private mutating func decideByQuorum(_ leadership: inout Leadership) -> Bool {
     let index = log.lastIndex + 1
     let voters = tracker.config.voters.incoming.voters
@@ -106,9 +106,9 @@ extension Replica {
     return decide(at: index, cause: .quorum(quorum), &leadership)
   }
 
-  /// Rule L3: the leader decides alone every index up to the highest for which it holds a slot or a vote.
+  /// Rule L3: decides every index up to the highest one with a slot or a vote, without waiting for a quorum.
   ///
-  /// - Returns: false when a transfer or the limit of the uncommitted tail stopped it.
+  /// - Returns: False if a leadership transfer or the uncommitted size limit prevented a decision.
   mutating func decideAllHeld(cause: DecisionCause, _ leadership: inout Leadership) -> Bool {
     let last = heldIndexMax(&leadership)
     while log.lastIndex < last {
@@ -117,7 +117,7 @@ extension Replica {
     return true
   }
 
-  /// Decides at once what a proposer has asked the leader alone for, and all that stands before it: no votes will come for it.
+  /// Immediately decides a proposal that was sent only to the leader, along with all earlier indexes, since no votes will arrive for it.
   mutating func decideForLoser(_ leadership: inout Leadership) {
     let last = log.lastIndex
     _ = decideAllHeld(cause: .askedAlone, &leadership)
@@ -129,10 +129,10 @@ extension Replica {
     max(slots.lastIndex, leadership.fast.possibleEntries.lastIndex)
   }
 
-  /// Appends the leader's choice for the next index: most votes, ties by the lowest content identifier, its own slot counting as a vote;
-  /// an empty entry where nobody holds anything.
+  /// Appends the value with the most votes at the next index, breaking ties by lowest content ID. The leader's own slot counts as a vote.
+  /// If there are no votes, it appends an empty entry.
   ///
-  /// - Returns: false when a transfer or the limit of the uncommitted tail forbids it.
+  /// - Returns: False if a leadership transfer or the uncommitted size limit prevents the append.
   private mutating func decide(at index: LogIndex, cause: DecisionCause, _ leadership: inout Leadership) -> Bool {
     guard leadership.transferee == noNode || broken.contains(.decidesDuringTransfer) else { return false }
     let choice = choice(at: index, &leadership)
@@ -170,9 +170,9 @@ extension Replica {
     )
   }
 
-  /// Rule R5: the next index commits fast when a fast quorum of voters holds exactly the leader's value there. Never out of order.
+  /// Rule R5: commits the next index if a fast quorum of voters holds the leader's value there. Indexes always commit in order.
   ///
-  /// - Returns: whether the fast frontier rose.
+  /// - Returns: Whether the fast frontier advanced.
   private mutating func commitFast(_ leadership: inout Leadership) -> Bool {
     let index =
       (broken.contains(.fastCommitOutOfOrder) ? indexCommittedOutOfOrder(leadership.fast.possibleEntries) : nil) ?? log.frontier + 1
@@ -200,7 +200,7 @@ extension Replica {
     return true
   }
 
-  /// How many ``holders(of:at:)`` there are. It runs with each vote, so it copies nothing.
+  /// Counts the nodes that `holders(of:at:_:)` would return. This runs for every vote, so it avoids allocating.
   private mutating func holderCount(
     of content: ContentID, at index: LogIndex, among voters: NodeIDSet, _ leadership: inout Leadership
   ) -> Int {
@@ -213,20 +213,20 @@ extension Replica {
     return votes + (tracker.progress.hasMatched(index, id) || broken.contains(.leaderVotesBeforeDurable) ? 1 : 0)
   }
 
-  /// The voters known to hold this value at a decided index: those who voted for it, and the leader itself by its vote or, once durable,
-  /// its log. Acknowledgements of other nodes are not votes.
+  /// Returns the voters known to hold `content` at a decided index: those that voted for it, plus the leader once its own entry is durable.
+  /// Append acknowledgements from other nodes don't count as votes.
   func holders(of content: ContentID, at index: LogIndex, _ possibleEntries: PossibleEntries) -> [NodeID] {
     let tally = possibleEntries.tally(at: index)
     let own = tracker.progress.hasMatched(index, id) ? id : noNode
     return tracker.config.voters.incoming.voters.ids.filter { tally?.vote(of: $0) == content || $0 == own }
   }
 
-  /// Rule L3's clock, which each undecided index has for itself: what has waited for too long the leader decides alone, all of it together.
-  /// The clock stands while a transfer or the limit forbids deciding.
+  /// Advances the per-index decision timers, and decides all overdue indexes without a quorum (rule L3). The timers pause while a
+  /// leadership transfer or the uncommitted size limit prevents deciding.
   ///
-  /// A proposal beyond the window waits too: it is live there and nowhere else (rule L1), and another leader's log was longer. If nobody else
-  /// proposes, nothing but the leader brings the log nearer: it decides its whole window, with empty entries where nothing is held, once
-  /// each time the proposal is sent. A leader may choose any value at any time (rule R4).
+  /// A proposal beyond the window also starts a timer. This happens when a previous leader's log was longer, and the proposal cannot move
+  /// to another index (rule L1). If no other node proposes, only the leader can close the gap, so on each retransmission it decides its
+  /// whole window, filling unused indexes with empty entries. This is safe because a leader may choose any value at any time (rule R4).
   mutating func tickUndecided(_ leadership: inout Leadership) {
     guard leadership.transferee == noNode else { return }
     let last = log.lastIndex
@@ -236,7 +236,7 @@ extension Replica {
     if broken.contains(.undecidedForEver) { return }
     while log.lastIndex < overdue {
       let index = log.lastIndex + 1
-      // Votes that waited behind a gap may be a quorum.
+      // Once a gap is filled, the indexes after it may already have a quorum.
       if closure(&leadership) == nil && decideByQuorum(&leadership) { continue }
       if decide(at: index, cause: .overdue(ticks: leadership.fast.undecided.ticks(at: index)), &leadership) { continue }
       leadership.fast.undecided.stand()

@@ -1,9 +1,9 @@
 extension Replica {
-  /// Proposes payloads: straight to all nodes where the fast track can take them, else through the leader (rules L1, L2, L6).
+  /// Proposes entries on the fast track if possible, and otherwise through the leader (rules L1, L2, L6).
   ///
-  /// A leader gains nothing from the fast track: its append is the broadcast already.
+  /// The leader gains nothing from the fast track, because its append is already a broadcast.
   ///
-  /// - Returns: what became of the first of them. The others stand behind it.
+  /// - Returns: The receipt of the first entry. The others follow consecutively.
   mutating func propose(_ entries: consuming [Entry]) throws(RaftError) -> ProposalReceipt {
     if let haltReason { throw .halted(haltReason) }
     if fastPath && role != .leader {
@@ -24,13 +24,13 @@ extension Replica {
     return receiptForAppended(count)
   }
 
-  /// The receipt of the first of so many entries that the leader has just appended.
+  /// Returns the receipt of the first of the `count` entries that the leader just appended.
   func receiptForAppended(_ count: Int) -> ProposalReceipt {
     let first = log.lastIndex + 1 - LogIndex(count)
     return .appended(index: first, term: term, content: log.entry(at: first)?.content ?? .none)
   }
 
-  /// Why the fast track cannot take a proposal here and now, nil if it can.
+  /// Returns why a proposal must use the classic track, or nil if it can use the fast track.
   private mutating func reasonForClassic(count: Int) -> ClassicReason? {
     if proposer.isSuspended { return .off }
     if leader == noNode { return .noLeader }
@@ -43,20 +43,21 @@ extension Replica {
     return nil
   }
 
-  /// The first index after everything that this node holds, has in flight, or was told is taken (rule L6). What it has passed to the leader will
-  /// stand behind the log.
+  /// Returns the first index after everything this node holds, has in flight, or knows to be occupied (rule L6). It leaves room after the
+  /// log for proposals already forwarded to the leader.
   private mutating func nextAim() -> LogIndex {
     let last = log.lastIndex + LogIndex(proposer.contention.unplacedCount)
     return max(last, slots.lastIndex, proposer.lastIndex, min(proposer.taken, log.lastIndex + config.fastWindow)) + 1
   }
 
-  /// Where a proposal that lost its index is to be live next: ``nextAim()``, if that is in the window. It may not be, for ever: what a
-  /// refusal said, nobody vouches for, and the node's own slots reach beyond the window where they were demoted (rule L5). Then first what
-  /// was said counts no more, and then the last index of the window is taken where nothing of this node is live, an empty slot before a filled
-  /// one. With the proposal there, the leader decides everything below, so that the log gets on and the window with it, even if the proposal
+  /// Chooses a new index for a proposal that lost its previous one, preferring ``nextAim()``.
+  ///
+  /// That index can stay outside the window indefinitely, because rejection hints are untrusted and demoted slots can lie beyond the window
+  /// (rule L5). The first fallback ignores the hints. The second takes the last index in the window that none of this node's proposals
+  /// targets, preferring an empty slot. The leader then decides all lower indexes, so the log and the window advance even if the proposal
   /// loses again.
   ///
-  /// - Returns: nil while this node's own proposals take all of the window. They get on by themselves.
+  /// - Returns: Nil if this node's own proposals fill the window. They will make progress on their own.
   private mutating func nextAimInWindow() -> LogIndex? {
     let first = log.lastIndex + 1
     let last = log.lastIndex + config.fastWindow
@@ -69,7 +70,7 @@ extension Replica {
     return free.first { slots.entry(at: $0) == nil } ?? free.first
   }
 
-  /// - Returns: the name of the first entry.
+  /// Broadcasts the entries on the fast track and returns the content ID of the first.
   private mutating func proposeFast(_ entries: consuming [Entry]) -> ContentID {
     let first = nextAim()
     for position in entries.indices {
@@ -83,7 +84,7 @@ extension Replica {
     return content
   }
 
-  /// Hands consecutive entries to every node, this one included.
+  /// Sends consecutive entries to every node, including this one.
   private mutating func broadcastProposal(_ entries: [Entry]) {
     let message = Message(kind: .fastProposal, from: id, index: entries[0].index, entries: entries)
     for node in tracker.progress.ids where node != id {
@@ -94,10 +95,10 @@ extension Replica {
     handleFastProposal(message)
   }
 
-  /// Sends again what may have been lost, and aims again what has backed off for long enough (rule L1).
+  /// Retransmits proposals that may have been lost, and retries those whose backoff has expired (rule L1).
   mutating func tickProposals() {
     guard !proposer.inFlight.isEmpty, !broken.contains(.proposalsSentOnce) else { return }
-    // A leader's own proposals may commit others while they are sent, which takes those out of the list.
+    // On the leader, sending one proposal can commit others and remove them from the list.
     for due in proposer.tick(retransmitTicks: config.fastRetransmitTicks) {
       guard let position = proposer.inFlight.firstIndex(where: { $0.entry.content == due }) else { continue }
       let entry = proposer.inFlight[position].entry
@@ -112,10 +113,10 @@ extension Replica {
     }
   }
 
-  /// Makes a proposal that lost its index live at a new one, as soon as this node can.
+  /// Retries a proposal that lost its index at a new index, if the node is currently able to.
   private mutating func aimAgain(_ position: Int, lostAt: LogIndex) {
     guard role == .leader || leader != noNode, log.lastPosition.term == term, let aim = nextAimInWindow() else { return }
-    // The leader's log goes on while the value travels, so that a value that keeps losing is aimed further and further ahead.
+    // The leader's log grows while the proposal is in transit, so target an index further ahead after each loss.
     let spare: LogIndex = asksLeaderAlone ? (1 << LogIndex(min(proposer.inFlight[position].attempt - 1, 8))) - 1 : 0
     let index = min(aim + spare, max(aim, log.lastIndex + config.fastWindow))
     proposer.aim(position, at: index)
@@ -127,17 +128,18 @@ extension Replica {
     if asksLeaderAlone { ask(pending.entry) } else { broadcastProposal([pending.entry]) }
   }
 
-  /// Whether a value that has lost its index goes to the leader alone.
+  /// Whether a proposal that lost its index is retried with the leader only.
   private var asksLeaderAlone: Bool { config.yieldsUnderContention && role == .follower && leader != noNode }
 
-  /// Rule L1: hands a value to the leader alone, who appends it at its index at once, or not at all. It is live there and nowhere else.
+  /// Rule L1: sends a proposal only to the leader, which appends it at its target index immediately or not at all. It still targets only
+  /// that index.
   private mutating func ask(_ entry: Entry) {
     var message = Message(kind: .fastProposal, to: leader, from: id, index: entry.index, entries: [entry])
     message.context = FastProposer.alone
     send(message)
   }
 
-  /// Aims the values that have just lost their index, without a wait: the leader decides, so contenders need not part.
+  /// Immediately retries proposals that just lost their index. No backoff is needed, because the leader arbitrates between contenders.
   private mutating func aimLost() {
     guard asksLeaderAlone else { return }
     for position in proposer.inFlight.indices where proposer.inFlight[position].ticks == 0 {
@@ -145,7 +147,7 @@ extension Replica {
     }
   }
 
-  /// Looks at what was committed where this node's proposals are live (rule L1: only that moves them).
+  /// Resolves this node's proposals whose target indexes have committed. Only a commit may move a proposal to another index (rule L1).
   mutating func settleProposals() {
     guard fastPath else { return }
     let known = min(log.frontier, log.lastIndex)
@@ -159,19 +161,19 @@ extension Replica {
     aimLost()
   }
 
-  /// Ends a proposal that is committed or whose outcome a snapshot hides; backs off with one that lost its index.
+  /// Completes a proposal that committed or is covered by a snapshot, or backs off if it lost its index.
   private mutating func settle(_ position: Int, first: LogIndex) {
     let entry = proposer.inFlight[position].entry
     let isHidden = entry.index < first
     let winner = isHidden ? nil : log.entry(at: entry.index)
-    // What stands there cannot be read now; ``resumeReading()`` looks again.
+    // The entry is temporarily unreadable. ``resumeReading()`` will retry.
     if !isHidden && winner == nil { return }
     if let winner, winner.content != entry.content {
       if config.yieldsUnderContention {
         proposer.contention.lose()
         return proposer.backOff(position, ticks: 0)
       }
-      // A random wait that grows with each attempt, so that contenders part.
+      // Use randomized exponential backoff so that contenders don't collide again.
       let doublings = min(proposer.inFlight[position].attempt, Int.bitWidth / 2)
       proposer.backOff(position, ticks: 1 + draw(below: min(1 << doublings, config.fastBackOffTicksMax)))
       return

@@ -1,12 +1,12 @@
 extension Replica {
-  /// Rule R14.2: why the fast track is closed at this node, nil when it is open.
+  /// Why the fast track is closed on this node, or nil if it is open (rule R14.2).
   package var fastTrackClosure: FastTrackClosure? {
     guard fastPath, case .leader(var leadership) = state else { return .notLeader }
     var copy = self
     return copy.closure(&leadership.wrappedValue)
   }
 
-  /// See ``fastTrackClosure``. The leader asks with each vote.
+  /// Computes ``fastTrackClosure`` without copying. The leader calls this for every vote.
   mutating func closure(_ leadership: inout Leadership) -> FastTrackClosure? {
     let noop = leadership.fast.noop
     if !leadership.fast.isNoopCommitted(log.committed) && !broken.contains(.leaderGateAlwaysOpen) {

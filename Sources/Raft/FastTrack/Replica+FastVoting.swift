@@ -1,16 +1,17 @@
 extension Replica {
-  /// Rule R2, the voter's gate: the node shares the prefix of its term's leader, because its last leader-approved entry is of that term.
+  /// The voter gate (rule R2): whether the last leader-approved entry is from the current term, which proves that the log is a prefix of
+  /// the leader's.
   @inline(__always)
   package var isGateOpen: Bool { opensGate(lastTerm: log.lastPosition.term) }
 
   @inline(__always)
   private func opensGate(lastTerm: Term) -> Bool { lastTerm == term || broken.contains(.voterGateAlwaysOpen) }
 
-  /// Rule L5: the highest index at which a slot is filled, or a vote is counted.
+  /// The highest index at which a slot may be filled or a vote counted (rule L5).
   @inline(__always)
   func windowEnd(behind last: LogIndex) -> LogIndex { broken.contains(.windowUnbounded) ? .max : last + config.fastWindow }
 
-  /// Takes a fast proposal: fills empty slots, then votes (rules R2, L4, L5).
+  /// Handles a fast proposal by filling empty slots and then voting (rules R2, L4, L5).
   mutating func handleFastProposal(_ message: Message) {
     guard fastPath else { return }
     var held: ClosedRange<LogIndex>?
@@ -38,7 +39,7 @@ extension Replica {
     }
   }
 
-  /// Puts a proposed entry into its slot, if that is empty and the node may.
+  /// Stores a proposed entry in its slot, if the slot is empty and the rules allow it.
   private mutating func fillSlot(with entry: Entry, from proposer: NodeID) -> SlotOutcome {
     let last = log.lastIndex
     if entry.index <= last && !broken.contains(.coveredSlotFilled) {
@@ -71,7 +72,8 @@ extension Replica {
     return .held
   }
 
-  /// Tells a proposer what stands at its index, and which index is free (rule L5). It moves nothing: only a commit does.
+  /// Tells the proposer which entry occupies its index and which index is free (rule L5). This doesn't move the proposal; only a commit
+  /// does.
   private mutating func refuse(_ entry: Entry, from proposer: NodeID, reason: SlotRefusal) {
     record(.slotRefused(index: entry.index, content: entry.content, reason: reason))
     guard proposer != id, proposer != noNode else { return }
@@ -80,14 +82,14 @@ extension Replica {
     send(Message(kind: .fastVote, to: proposer, index: entry.index, entries: standing, reject: true, rejectHint: free))
   }
 
-  /// Tells the leader what this node holds in its slots from index `first` up to `last`, and again what it holds in the lowest slots below,
-  /// in case these votes were lost (rule L4). The message leaves behind the writes of all these slots (rule R11).
+  /// Sends the leader votes for the slots from `first` through `last`, and repeats the votes for the lowest earlier slots in case they were
+  /// lost (rule L4). The message is held until all of these slots are durable (rule R11).
   ///
-  /// The leader decides index after index, so the lowest slots are what everything above waits for, and once they are decided the next ones
-  /// are the lowest: how many are repeated sets the pace at which lost votes are made up for, not whether they are.
+  /// The leader decides in index order, so the lowest slots block all others, and once they are decided the next ones become the lowest.
+  /// The repeat count therefore affects only how quickly lost votes are recovered, not whether they are.
   private mutating func voteForSlots(from first: LogIndex, through last: LogIndex) {
     guard leader != noNode else {
-      // The votes are due as soon as a leader is known.
+      // Make sure that the votes are sent once a leader is known.
       lastVotingOccasion = nil
       return
     }
@@ -107,7 +109,7 @@ extension Replica {
     record(.fastVoteSent(leader: leader, term: term, first: slots.index(at: positions.lowerBound), last: slots.index(at: last)))
   }
 
-  /// Sends the entries at these positions of the slots, in as many messages as their size takes.
+  /// Sends votes for the slots at these positions, split across messages to respect the size limit.
   private mutating func sendVotes(_ repeated: Range<Int>, _ new: Range<Int>) {
     var held = slots.entries(at: repeated, new)
     while let last = held.last {
@@ -119,7 +121,7 @@ extension Replica {
     }
   }
 
-  /// Votes for everything it holds as soon as it may: when the gate opens, when the leader becomes known (rule L4).
+  /// Votes for all held slots once the voter gate is open and the leader is known (rule L4).
   mutating func voteForHeldSlots() {
     guard fastPath, !slots.isEmpty, role == .follower, leader != noNode, isGateOpen else { return }
     let occasion = VotingOccasion(term: term, leader: leader)
@@ -129,12 +131,12 @@ extension Replica {
   }
 }
 
-/// What became of a proposed entry at a node.
+/// The result of trying to store a proposed entry in its slot.
 private enum SlotOutcome {
-  /// The slot is filled, with this entry or another one, so that the node has something to vote for.
+  /// The slot holds this entry or an earlier one, so the node can vote.
   case held
   /// The node may not fill the slot.
   case refused
-  /// The slot is beyond the window, which ends at an index (rule L5).
+  /// The slot is beyond the window, which ends at `last` (rule L5).
   case beyondWindow(last: LogIndex)
 }

@@ -1,8 +1,8 @@
 extension Replica {
-  /// Rule R9: everything that this node holds above a candidate's log, slots and stale leader-approved entries alike, whole. Conf changes
-  /// are never reported (rule R13).
+  /// Rule R9: returns every entry that this node holds above the candidate's last index, with payloads. This includes both slots and stale
+  /// leader-approved entries, but never configuration changes (rule R13).
   ///
-  /// - Throws: what storage throws; a node that cannot say what it holds must not grant.
+  /// - Throws: Any storage error. A node that cannot report its entries must not grant its vote.
   func hints(above index: LogIndex) throws(StorageError) -> [Entry] {
     if broken.contains(.nothingReported) { return [] }
     var held = try log.entries(from: max(index + 1, log.firstIndex), sizeInBytesMax: .max)
@@ -12,7 +12,7 @@ extension Replica {
     return brokenHints(held, above: index)
   }
 
-  /// Grants a vote with the hints, in as many messages as their size takes: they are split, never cut (rule R9).
+  /// Grants a vote and attaches the hints. Hints that exceed the size limit are split across messages, never truncated (rule R9).
   mutating func grantVote(to candidate: NodeID, term grantTerm: Term, hints: [Entry]) {
     var rest = hints
     var parts: [[Entry]] = []
@@ -34,8 +34,8 @@ extension Replica {
     }
   }
 
-  /// Rule R10: what a new leader takes over from its voters' reports, index after index, until nobody reports anything. A value with a
-  /// strict majority of the reports must be taken, since it may be committed; without one any reported value will do.
+  /// Rule R10: returns the entries that a new leader recovers from its voters' reports, stopping at the first index with no report. A value
+  /// with a strict majority of the reports must be chosen, since it may be committed. Otherwise any reported value is safe.
   mutating func recoveredEntries(from candidacy: Candidacy) -> [Entry] {
     let grants = tracker.config.voters.voters.ids.filter { candidacy.votes.vote(of: $0) == true }
     var recovered: [Entry] = []
@@ -60,8 +60,8 @@ extension Replica {
     return recovered
   }
 
-  /// The records of what a candidate would take over if its campaign were won with the answers that have come so far; none of a node that is
-  /// no candidate. Nothing changes.
+  /// Returns the recovery decisions that a candidate would make if it won with the responses received so far, without changing any state.
+  /// Empty unless the node is a candidate.
   package func recoveryPreview() -> [Decision] {
     guard case .candidate(let candidacy) = state else { return [] }
     var copy = self
@@ -80,7 +80,7 @@ extension Replica {
     return HintReport(voter: voter, content: entry.content, term: entry.term, insertedBy: entry.insertedBy)
   }
 
-  /// The value with most reports, ties by the lowest content identifier.
+  /// Returns the most reported value, breaking ties by lowest content ID.
   private mutating func recoveryChoice(among entries: [Entry]) -> (entry: Entry, supporters: Int)? {
     for entry in entries {
       if let same = entries.first(where: { $0.content == entry.content }) { requireSamePayload(same, entry) }
@@ -92,7 +92,7 @@ extension Replica {
     return best.map { (entries[$0.position], $0.supporters) }
   }
 
-  /// Rule R10: recovered entries get the new leader's term, which keeps log matching true.
+  /// Rule R10: appends a recovered entry with the new leader's term, which preserves the Log Matching property.
   mutating func appendRecovered(_ entry: Entry, _ leadership: inout Leadership) {
     if broken.contains(.recoveredKeepOldTerm) && entry.term > 0 {
       var old = entry
@@ -100,7 +100,7 @@ extension Replica {
       return appendStamped([old], tracedAs: .recover)
     }
     var entry = entry
-    // Where nobody holds anything, as `recoveryFillsWithoutMajority` fills it.
+    // The `recoveryFillsWithoutMajority` mutant produces filler entries that have no content ID.
     let isUnnamed = entry.content.isNone || broken.contains(.recoveredRenamed)
     if isUnnamed && !entry.kind.isConfChange { entry.content = proposer.nextContent() }
     appendUnlimited(entry, cause: nil, &leadership)

@@ -1,7 +1,7 @@
-/// How long each undecided index has had a slot or a vote at or above it (rule L3).
+/// Tracks how long each undecided index has had a slot or a vote at or above it (rule L3).
 ///
-/// What a leader holds above its log it holds until the log covers it, so the highest index that it holds only rises. How high that was at
-/// which tick tells the age of every index, and one step for each tick at which it rose is all that has to be kept.
+/// The leader retains slots and votes until its log covers them, so the highest held index never decreases. Recording one step for each
+/// tick at which it increased is therefore enough to determine the age of every index.
 ///
 /// ```
 ///   lastLeader        3 ticks           1 tick
@@ -9,36 +9,37 @@
 ///              steps: through 5, 3 ticks; through 9, 1 tick
 /// ```
 package struct UndecidedClock: Hashable, Sendable {
-  /// The indexes above those of the step before.
+  /// A range of indexes of the same age, starting after the previous step.
   package struct Step: Hashable, Sendable {
-    /// The highest of them.
+    /// The last index in the range.
     package fileprivate(set) var through: LogIndex
-    /// For how many ticks they have waited.
+    /// The number of ticks that the range has waited.
     package fileprivate(set) var ticks: Int
   }
 
-  /// The steps, ascending by index, and so descending by ticks.
+  /// The steps in ascending index order, and therefore in descending age.
   package private(set) var steps: [Step] = []
 
   init() {}
 
-  /// Lets a unit of time pass at a leader that holds slots and votes up to `held`, and whose log ends at `last`. Complexity: linear in the
-  /// number of steps, which is at most that of the ticks that an index may wait.
+  /// Advances the timers by one tick, given the highest index with a slot or vote (`held`) and the last log index (`last`).
+  ///
+  /// Complexity: linear in the number of steps, which is bounded by the decision timeout in ticks.
   mutating func tick(held: LogIndex, after last: LogIndex) {
     steps.removeAll { $0.through <= last }
     for position in steps.indices { steps[position].ticks += 1 }
     if held > steps.last?.through ?? last { steps.append(Step(through: held, ticks: 1)) }
   }
 
-  /// Takes the last tick back, where deciding was forbidden.
+  /// Undoes the last tick, so that the timers pause while the leader cannot decide.
   mutating func stand() {
     for position in steps.indices { steps[position].ticks -= 1 }
   }
 
-  /// The highest index that has waited for so many ticks.
+  /// Returns the highest index that has waited at least `ticks` ticks.
   func lastIndex(waitingFor ticks: Int) -> LogIndex? { steps.last { $0.ticks >= ticks }?.through }
 
-  /// For how many ticks an index has waited.
+  /// Returns the number of ticks that `index` has waited.
   func ticks(at index: LogIndex) -> Int { steps.first { $0.through >= index }?.ticks ?? 0 }
 }
 

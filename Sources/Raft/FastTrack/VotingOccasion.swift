@@ -1,4 +1,5 @@
-/// When a node last voted for all of its slots. The same leader need not hear the same again; it asks by repeating the proposal.
+/// The term and leader for which a node last voted for all of its slots. This avoids resending the same votes; lost votes are recovered
+/// when the proposal is retransmitted.
 struct VotingOccasion: Hashable, Sendable {
   var term: Term
   var leader: NodeID

@@ -1,6 +1,6 @@
 extension UInt64 {
-  /// The number with every bit of it spread over all bits: the finalizer of SplitMix64 (Steele, Lea, Flood: Fast Splittable Pseudorandom
-  /// Number Generators, 2014). Draws, digests and fingerprints all come from it, so they are the same in every process.
+  /// The value scrambled by the SplitMix64 finalizer (Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators, 2014). Random
+  /// numbers, digests and fingerprints all use it, so they are stable across processes.
   @inlinable
   package var mixed: UInt64 {
     var mixed = self
@@ -11,7 +11,8 @@ extension UInt64 {
 }
 
 extension UInt64 {
-  /// The random number of a seed that has so many before it. Each subject, such as a node, gets others.
+  /// Returns the pseudorandom number at position `ordinal` in the sequence for `seed`. Each `subject`, such as a node, has its own
+  /// sequence.
   package static func drawn(seed: UInt64, ordinal: UInt64, subject: UInt64 = 0) -> UInt64 {
     (seed &* 0x9E37_79B9_7F4A_7C15 &+ ordinal &* 0xD1B5_4A32_D192_ED03 &+ subject).mixed
   }

@@ -1,7 +1,6 @@
-/// A node's storage for the state machine, which need not know its type: so the state machine is compiled once, and reads the storage of
-/// another package as fast as one of this library.
+/// Type-erased storage. It lets the Raft state machine be compiled once and read third-party storage as fast as the library's own.
 ///
-/// An object stands for a value: copies of a node share it until one of them is given its own (``RawNode/storage``).
+/// It has value semantics through copy-on-write: copies of a node share the object until one mutates it (``RawNode/storage``).
 package class AnyStorage: @unchecked Sendable {
   /// See ``Storage/initialState()``.
   package func initialState() throws(StorageError) -> InitialState { preconditionFailure("a storage is a StorageBox") }
@@ -18,8 +17,8 @@ package class AnyStorage: @unchecked Sendable {
   /// See ``Storage/snapshot()``.
   package func snapshot() throws(StorageError) -> Snapshot { preconditionFailure("a storage is a StorageBox") }
 
-  /// Another object with the same storage in it.
+  /// Returns a new box containing a copy of the storage.
   func copy() -> AnyStorage { preconditionFailure("a storage is a StorageBox") }
-  /// Hands over what is stored, if it can tell its state from others.
+  /// Encodes the underlying storage, if it is `StateEncodable`.
   func encodeStored(into encoder: inout StateEncoder) { preconditionFailure("a storage is a StorageBox") }
 }

@@ -1,23 +1,22 @@
-/// Something that stands at an index of the log.
+/// A value associated with a log index.
 protocol AtIndex {
-  /// Where it stands.
   var index: LogIndex { get }
 }
 
 extension Entry: AtIndex {}
 
-/// What ascends by index, with at most one element at each, and mostly without gaps.
+/// Lookups in an array that is sorted by index, has no duplicate indexes, and usually has no gaps.
 extension FrontTrimmedArray where Element: AtIndex {
-  /// The position of the first element at or above `index`; the end where there is none.
+  /// Returns the position of the first element at or above `index`, or `count` if there is none.
   ///
-  /// Complexity: constant at the ends and where no index is missing below, else logarithmic.
+  /// Complexity: constant at either end or if there are no gaps below `index`, otherwise logarithmic.
   @inline(__always)
   func position(of index: LogIndex) -> Int {
     let end = count
     guard end > 0, self[end - 1].index >= index else { return end }
     let first = self[0].index
     if index <= first { return 0 }
-    // Gaps can only move it to the left.
+    // Try the position it would have without gaps. Gaps can only make it smaller.
     let position = Int(clamping: index - first)
     if position < end && self[position].index == index { return position }
     return search(for: index, before: Swift.min(position, end))

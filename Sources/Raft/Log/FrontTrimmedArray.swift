@@ -1,29 +1,28 @@
-/// An array whose first elements go all the time, while new ones come at its end.
+/// An array optimized for appending at the back and removing from the front.
 ///
-/// What is taken from the front stays in memory until as many elements are gone as are left, and is then dropped at once.
+/// Removed elements stay in memory until they outnumber the remaining ones, and are then dropped together.
 struct FrontTrimmedArray<Element> {
   private var storage: [Element] = []
   private var start = 0
 
   init(_ elements: [Element] = []) { storage = elements }
 
-  /// The elements as an array. Complexity: constant where nothing is gone from the front, else linear.
+  /// The elements as an array. Complexity: constant if no removed elements are still buffered, otherwise linear.
   var elements: [Element] { start == 0 ? storage : Array(storage[start...]) }
 
-  /// Adds an element at the end.
   mutating func append(_ element: Element) { storage.append(element) }
 
-  /// Inserts an element. Complexity: linear in the number of those behind it.
+  /// Complexity: linear in the number of elements after `position`.
   mutating func insert(_ element: Element, at position: Int) {
     if position == count { storage.append(element) } else { storage.insert(element, at: start + position) }
   }
 
-  /// Removes an element. Complexity: linear in the number of those behind it, but for the first, which goes in constant time, amortized.
+  /// Complexity: amortized constant for the first element, otherwise linear in the number of elements after `position`.
   mutating func remove(at position: Int) {
     if position == 0 { removeFirst(1) } else { storage.remove(at: start + position) }
   }
 
-  /// Removes elements from the front. Complexity: linear in their number, amortized.
+  /// Complexity: amortized linear in `count`.
   mutating func removeFirst(_ count: Int) {
     start += count
     if start == storage.count {
@@ -35,7 +34,6 @@ struct FrontTrimmedArray<Element> {
     }
   }
 
-  /// Removes all elements for which this holds.
   mutating func removeAll(where isGone: (Element) -> Bool) {
     storage.removeFirst(start)
     start = 0
@@ -55,12 +53,11 @@ extension FrontTrimmedArray: RandomAccessCollection {
 }
 
 extension FrontTrimmedArray: Equatable where Element: Equatable {
-  /// Whether the same elements are left, whatever is gone.
+  /// Compares the remaining elements, ignoring removed ones that are still buffered.
   static func == (left: FrontTrimmedArray, right: FrontTrimmedArray) -> Bool { left.elementsEqual(right) }
 }
 
 extension FrontTrimmedArray: Hashable where Element: Hashable {
-  /// Hashes what ``==(_:_:)`` compares.
   func hash(into hasher: inout Hasher) {
     hasher.combine(count)
     for element in self { hasher.combine(element) }
@@ -70,7 +67,6 @@ extension FrontTrimmedArray: Hashable where Element: Hashable {
 extension FrontTrimmedArray: Sendable where Element: Sendable {}
 
 extension StateArchive {
-  /// Keeps states in their order, or gives them back.
   mutating func pass<State: StateArchivable>(_ states: inout FrontTrimmedArray<State>, blank: @autoclosure () -> State) {
     var elements = states.elements
     pass(&elements, blank: blank())

@@ -1,13 +1,13 @@
-/// What a node finds in its storage when it starts.
+/// The state that a node loads from storage at startup.
 public struct InitialState: Hashable, Sendable {
   /// The stored hard state.
   public var hardState: HardState
-  /// The membership of the latest snapshot.
+  /// The membership configuration of the latest snapshot.
   public var confState: ConfState
-  /// The stored self-approved entries, ascending by index (rule R11).
+  /// The stored self-approved entries, in index order (rule R11).
   public var slots: [Entry]
 
-  /// What is left out, storage does not hold.
+  /// Creates an initial state. The defaults describe empty storage.
   public init(hardState: HardState = HardState(), confState: ConfState = ConfState(), slots: [Entry] = []) {
     self.hardState = hardState
     self.confState = confState

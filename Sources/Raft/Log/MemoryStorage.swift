@@ -1,45 +1,44 @@
-/// A storage that lives in memory (etcd/raft's `MemoryStorage`); the simulation's disk.
+/// In-memory storage (etcd/raft's `MemoryStorage`). The simulator uses it as a node's disk.
 public struct MemoryStorage: Storage, Hashable {
   /// The stored hard state.
   public private(set) var hardState = HardState()
-  /// The stored self-approved entries, ascending by index.
+  /// The stored self-approved entries, in index order.
   public var slots: [Entry] { held.elements }
-  /// The membership as of what the application has applied, for one that keeps its state on this disk together with the index it has
-  /// applied. A node that is restarted with that index as `Config.applied` starts from this membership, since the changes up to there are
-  /// not handed out again; with nil it starts from the snapshot's.
+  /// The configuration as of the applied index, for applications that persist their own state. A node restarted with that index as
+  /// `Config.applied` starts from this configuration, because earlier changes are not delivered again. If nil, it uses the snapshot's.
   public var appliedConfState: ConfState?
-  /// Switches the guard of rule R12 off (for the mutant that compacts beyond the commit index).
+  /// Disables the rule R12 check, for the mutant that compacts beyond the commit index.
   package var compactsBeyondCommit = false
   private var held = FrontTrimmedArray<Entry>()
   private var latest = Snapshot()
-  /// `log[0]` stands for the last compacted entry. In pages, so that copies of a disk share what they have in common.
+  /// `log[0]` is a dummy entry for the last compacted index. The log is paged so that copies share their common prefix.
   private var log = PagedArray([Entry()])
 
-  /// A new node's disk: no entries, and no members until a snapshot or the first changes name them.
+  /// Creates empty storage for a new node. It has no members until a snapshot or configuration change adds them.
   public init() {}
 
-  /// A disk that begins behind a snapshot, as a bootstrapped cluster's does.
+  /// Creates storage whose log starts after `snapshot`, as in a bootstrapped cluster.
   public init(snapshot: Snapshot, hardState: HardState) {
     latest = snapshot
     log = PagedArray([Entry(term: snapshot.term, index: snapshot.index)])
     self.hardState = hardState
   }
 
-  /// The state to start from.
+  /// Returns the state that a node loads at startup.
   public func initialState() -> InitialState {
     InitialState(hardState: hardState, confState: appliedConfState ?? latest.confState, slots: slots)
   }
 
-  /// The index of the first entry that is still there.
+  /// Returns the index of the first entry that has not been compacted.
   public func firstIndex() -> LogIndex { log[0].index + 1 }
 
-  /// The index of the last entry.
+  /// Returns the index of the last entry.
   public func lastIndex() -> LogIndex { log[0].index + LogIndex(log.count) - 1 }
 
-  /// The latest snapshot.
+  /// Returns the latest snapshot.
   public func snapshot() -> Snapshot { latest }
 
-  /// The entries from `first` up to, not including, `end`, within `sizeInBytesMax` bytes.
+  /// Returns the entries in `first..<end`, limited to `sizeInBytesMax` bytes but always at least one.
   public func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
     let offset = log[0].index
     if first <= offset { throw .compacted }
@@ -47,12 +46,12 @@ public struct MemoryStorage: Storage, Hashable {
     return log.elements(in: Int(first - offset)..<Int(end - offset)).prefix(sizeInBytesMax: sizeInBytesMax)
   }
 
-  /// The entry at an index; nil where it is compacted, or behind the log.
+  /// Returns the entry at `index`, or nil if it is compacted or past the end of the log.
   package func entry(at index: LogIndex) -> Entry? {
     index > log[0].index && index <= lastIndex() ? log[Int(index - log[0].index)] : nil
   }
 
-  /// The term of the entry at `index`.
+  /// Returns the term of the entry at `index`.
   public func term(at index: LogIndex) throws(StorageError) -> Term {
     let offset = log[0].index
     if index < offset { throw .compacted }
@@ -62,10 +61,10 @@ public struct MemoryStorage: Storage, Hashable {
 }
 
 extension MemoryStorage {
-  /// Makes everything that a ``Ready`` or an append message asks for durable, at once.
+  /// Atomically stores the write from a ``Ready`` or a storage append message. An outdated snapshot is skipped, since storage already
+  /// covers it.
   ///
-  /// - Throws: ``StorageError/gap(last:first:)`` when the entries do not follow the log; nothing is changed then.
-  ///   A snapshot that is out of date is skipped, since what it stands for is there.
+  /// - Throws: ``StorageError/gap(last:first:)`` if the entries would leave a gap in the log. Storage is left unchanged.
   public mutating func write(_ write: StorageWrite) throws(StorageError) {
     if let first = write.entries.first {
       let last = max(lastIndex(), write.snapshot?.index ?? 0)
@@ -80,9 +79,10 @@ extension MemoryStorage {
   /// Stores a hard state.
   public mutating func setHardState(_ state: HardState) { hardState = state }
 
-  /// Replaces the log by a snapshot. Slots stay: rule R15 says which of them, by ``SlotWrite``s of the same write.
+  /// Replaces the log with a snapshot. Slots are not affected; the ``SlotWrite`` values of the same write remove the covered ones (rule
+  /// R15).
   ///
-  /// - Throws: ``StorageError/snapshotOutOfDate`` when it is no newer than the one stored.
+  /// - Throws: ``StorageError/snapshotOutOfDate`` if the snapshot is no newer than the stored one.
   public mutating func applySnapshot(_ snapshot: Snapshot) throws(StorageError) {
     if latest.index >= snapshot.index { throw .snapshotOutOfDate }
     latest = snapshot
@@ -90,9 +90,10 @@ extension MemoryStorage {
     log = PagedArray([Entry(term: snapshot.term, index: snapshot.index)])
   }
 
-  /// Makes a snapshot of the application's state at `index` the latest one. The log stays as it is.
+  /// Stores a snapshot of the application's state at `index` as the latest snapshot. This does not compact the log.
   ///
-  /// - Throws: ``StorageError/snapshotOutOfDate``; ``StorageError/unavailable`` beyond the log; ``StorageError/beyondCommit(index:commit:)``.
+  /// - Throws: ``StorageError/snapshotOutOfDate``, ``StorageError/unavailable`` if `index` is past the end of the log, or
+  ///   ``StorageError/beyondCommit(index:commit:)``.
   @discardableResult
   public mutating func createSnapshot(at index: LogIndex, confState: ConfState?, data: [UInt8]) throws(StorageError) -> Snapshot {
     if index <= latest.index { throw .snapshotOutOfDate }
@@ -105,10 +106,10 @@ extension MemoryStorage {
     return latest
   }
 
-  /// Drops the entries up to and including `index`. Keep `index` at or below what is applied.
+  /// Discards the entries up to and including `index`, which must not exceed the applied index.
   ///
-  /// - Throws: ``StorageError/compacted`` when they are gone already; ``StorageError/unavailable`` beyond the log;
-  ///   ``StorageError/beyondCommit(index:commit:)``.
+  /// - Throws: ``StorageError/compacted`` if they are already compacted, ``StorageError/unavailable`` if `index` is past the end of the
+  ///   log, or ``StorageError/beyondCommit(index:commit:)``.
   public mutating func compact(to index: LogIndex) throws(StorageError) {
     let offset = log[0].index
     if index <= offset { throw .compacted }
@@ -120,7 +121,7 @@ extension MemoryStorage {
     log[0] = Entry(term: term, index: index)
   }
 
-  /// Appends entries, after cutting what stands from the first of them on. Entries that are compacted already are skipped.
+  /// Appends entries, first truncating the log from their first index onward. Entries at compacted indexes are skipped.
   ///
   /// - Throws: ``StorageError/gap(last:first:)``.
   public mutating func append(_ entries: [Entry]) throws(StorageError) {
@@ -135,8 +136,8 @@ extension MemoryStorage {
     if entries.count == 1 { log.append(firstNew) } else { log.append(contentsOf: entries[skipped...]) }
   }
 
-  /// Rule R12: with the fast track on, nothing beyond the classic commit index is compacted or snapshotted, since an electable candidate
-  /// may still need to hear of it.
+  /// Rule R12: with the fast track on, entries beyond the classic commit index must not be compacted or snapshotted, because they may still
+  /// have to be reported to a candidate.
   private func requireClassicCommit(of index: LogIndex) throws(StorageError) {
     if hardState.incarnation > 0 && index > hardState.commit && !compactsBeyondCommit {
       throw .beyondCommit(index: index, commit: hardState.commit)
@@ -189,9 +190,9 @@ extension MemoryStorage: StateArchivable {
 }
 
 extension MemoryStorage {
-  /// Takes over what another storage holds.
+  /// Copies the contents of another storage.
   ///
-  /// - Throws: what that one throws when it is read.
+  /// - Throws: Any error from reading it.
   init(copying storage: AnyStorage) throws(StorageError) {
     let initial = try storage.initialState()
     hardState = initial.hardState
@@ -203,6 +204,6 @@ extension MemoryStorage {
     if last >= first { log.append(contentsOf: try storage.entries(from: first, to: last + 1, sizeInBytesMax: .max)[...]) }
   }
 
-  /// Makes another snapshot the latest one, whatever it is: a recording says which one a node has read.
+  /// Replaces the latest snapshot without validation. Used during replay, where the recording specifies the snapshot that the node read.
   package mutating func replaceSnapshot(by snapshot: Snapshot) { latest = snapshot }
 }

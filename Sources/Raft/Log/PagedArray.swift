@@ -1,9 +1,9 @@
-/// An array in pages. A copy shares all of them with the original, and a change copies one page instead of every element: so a thousand
-/// states of a long log, each a little further on than the last, take little more room than one.
+/// An array stored in copy-on-write pages. A mutation copies one page rather than the whole array, so a thousand successive versions of a
+/// long log use little more memory than one.
 ///
 /// ```
 /// pages    [ 64 elements ] [ 64 elements ] [ 17 elements ]
-/// a copy   ──── shared ─── ──── shared ─── changed: its own
+/// a copy   ──── shared ─── ──── shared ─── copied on write
 /// ```
 @usableFromInline
 package struct PagedArray<Element> {
@@ -11,9 +11,8 @@ package struct PagedArray<Element> {
   @inlinable static var pageMask: Int { (1 << pageShift) - 1 }
 
   @usableFromInline var pages: [[Element]] = []
-  /// How many elements at the start of the first page were removed.
+  /// The number of elements removed from the start of the first page.
   @usableFromInline var skipped = 0
-  /// How many elements there are.
   @usableFromInline package internal(set) var count = 0
 
   package init() {}
@@ -22,7 +21,7 @@ package struct PagedArray<Element> {
     for element in elements { append(element) }
   }
 
-  /// Adds an element at the end. Complexity: constant, or a page's size when the last page is shared.
+  /// Complexity: constant, or linear in the page size if the last page is shared.
   @inlinable
   package mutating func append(_ element: Element) {
     let position = skipped + count
@@ -34,7 +33,6 @@ package struct PagedArray<Element> {
     count += 1
   }
 
-  /// Adds elements at the end, page by page.
   package mutating func append(contentsOf elements: ArraySlice<Element>) {
     var start = elements.startIndex
     while start < elements.endIndex {
@@ -46,7 +44,7 @@ package struct PagedArray<Element> {
     }
   }
 
-  /// Keeps the first elements only.
+  /// Keeps only the first `newCount` elements.
   package mutating func truncate(to newCount: Int) {
     guard newCount < count else { return }
     count = newCount
@@ -56,7 +54,7 @@ package struct PagedArray<Element> {
     if end & Self.pageMask != 0 { pages[pageCount - 1].removeSubrange((end & Self.pageMask)...) }
   }
 
-  /// Removes elements from the start. Those on a page of which something is left stay in memory.
+  /// Removes elements from the front. They stay in memory until their whole page has been removed.
   package mutating func removeFirst(_ number: Int) {
     precondition(number <= count, "no more is removed than is there")
     count -= number
@@ -65,9 +63,9 @@ package struct PagedArray<Element> {
     skipped &= Self.pageMask
   }
 
-  /// Some of the elements, in one piece. Complexity: linear in their number.
+  /// Copies a range of elements into an array. Complexity: linear in the length of the range.
   package func elements(in range: Range<Int>) -> [Element] {
-    // Where one entry is proposed at a time, one is asked for at a time.
+    // Fast path: single-entry reads are the norm when proposals aren't batched.
     if range.count == 1 { return [self[range.lowerBound]] }
     var result: [Element] = []
     result.reserveCapacity(range.count)

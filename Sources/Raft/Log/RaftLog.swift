@@ -1,34 +1,34 @@
-/// The leader-approved log: contiguous, and exactly etcd/raft's (`log.go`), with a second frontier for the fast track.
+/// The contiguous leader-approved log. It matches etcd/raft's `log.go`, with a second commit frontier for the fast track.
 ///
 /// ```
 ///        applied   applying   committed   fast         unstable.offset
 /// ──────────┤─────────┤───────────┤─────────┤─────── … ───────┤────────▶
 /// ```
 ///
-/// `committed` is the classic frontier, from which everything that etcd derives is derived: restart, compaction, the shortcuts in message
-/// handling. `fast` is where the fast track has fixed the values, though not the terms (rule R15). Entries are applied up to the higher
-/// of the two. With the fast track off, `fast` stays 0.
+/// `committed` is the classic frontier. As in etcd, it governs restart, compaction and the shortcuts in message handling. Up to `fast`, the
+/// fast track has fixed the entries' values but not their terms (rule R15). Entries are applied up to the higher of the two. With the fast
+/// track off, `fast` is always 0.
 package struct RaftLog: Sendable {
-  /// The durable part; the application writes to it.
+  /// The stable part of the log, which the application writes.
   package internal(set) var storage: AnyStorage
   var unstable: Unstable
   /// The highest index known to be committed on the classic track.
   package var committed: LogIndex
   /// The highest index known to be committed on the fast track. Volatile.
   package var fast: LogIndex = 0
-  /// The highest index handed to the application.
+  /// The highest index delivered to the application.
   package var applying: LogIndex
   /// The highest index that the application has applied.
   package var applied: LogIndex
 
-  /// Keeps the node from asking a disk that fails.
+  /// Backs off from reading storage after a failure.
   package var readPause = ReadPause()
 
   private let applyingSizeMax: UInt64
   private var applyingSize: UInt64 = 0
   private var applyingPaused = false
 
-  /// - Throws: what storage throws when it is asked for the last term, without which logs cannot be compared.
+  /// - Throws: Any error from reading the last term, which is needed to compare logs.
   init(storage: AnyStorage, applyingSizeMax: UInt64) throws(StorageError) {
     self.storage = storage
     self.applyingSizeMax = applyingSizeMax
@@ -41,25 +41,25 @@ package struct RaftLog: Sendable {
   }
 }
 
-/// Where entries stand. Each message asks several times; inlined, an answer takes the fields that it needs instead of a copy of the log.
+/// Index and term lookups. These run several times per message, so they are inlined to read only the fields they need instead of copying
+/// the log.
 extension RaftLog {
   /// The index of the first entry that is not compacted.
   @inline(__always)
   package var firstIndex: LogIndex { unstable.firstIndex ?? storage.firstIndex() }
 
-  /// The index of the last entry: *lastLeader* in the rules of the fast track. What storage holds ends where the unstable part begins, so
-  /// storage need not be asked.
+  /// The index of the last entry, called *lastLeader* in the fast-track rules. Storage ends where the unstable log begins, so this needs no
+  /// storage read.
   @inline(__always)
   package var lastIndex: LogIndex { unstable.lastIndex }
 
-  /// Where the log ends.
   @inline(__always)
   package var lastPosition: EntryPosition {
     let last = lastIndex
     return EntryPosition(term: termOrZero(at: last), index: last)
   }
 
-  /// Up to where the values are fixed: the higher of the two frontiers.
+  /// The highest index committed on either track.
   package var frontier: LogIndex { max(committed, fast) }
 
   /// The term of the entry at `index`, which may be the one just before ``firstIndex``.
@@ -81,9 +81,9 @@ extension RaftLog {
     return (try? self.term(at: index)) ?? 0
   }
 
-  /// Whether the log has the entry at this position.
+  /// Whether the log contains an entry with this index and term.
   ///
-  /// - Throws: ``StorageError/failed(_:)``: what cannot be read now is no other entry.
+  /// - Throws: ``StorageError/failed(_:)``, because a transient read failure must not be mistaken for a mismatch.
   @inline(__always)
   func matches(_ position: EntryPosition) throws(StorageError) -> Bool {
     do throws(StorageError) {
@@ -94,7 +94,7 @@ extension RaftLog {
     }
   }
 
-  /// The entries from `first` on, within `sizeInBytesMax` bytes but at least one.
+  /// Returns the entries from `first` onward, limited to `sizeInBytesMax` bytes but always at least one.
   @inline(__always)
   func entries(from first: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
     let last = lastIndex
@@ -116,7 +116,7 @@ extension RaftLog {
     return readPause.isActive ? nil : try? storage.entries(from: index, to: index + 1, sizeInBytesMax: .max).first
   }
 
-  /// The entries from `first` up to, not including, `end`, within `sizeMax` bytes but at least one.
+  /// Returns the entries in `first..<end`, limited to `sizeMax` bytes but always at least one.
   func slice(from first: LogIndex, to end: LogIndex, sizeInBytesMax sizeMax: UInt64) throws(StorageError) -> [Entry] {
     if let firstIndex = unstable.firstIndex, first < firstIndex { throw .compacted }
     if first >= end { return [] }
@@ -128,25 +128,25 @@ extension RaftLog {
     let size = stored.reduce(0) { $0 + $1.sizeInBytes }
     if size >= sizeMax { return stored }
     let rest = Array(unstable.slice(from: unstable.offset, to: end)).prefix(sizeInBytesMax: sizeMax - size)
-    // A single entry may exceed the limit by itself; then it does not belong here.
+    // `prefix` returns one entry even if it exceeds the limit. Omit it, since the result is already non-empty.
     if rest.count == 1 && size + rest[0].sizeInBytes > sizeMax { return stored }
     return stored + rest
   }
 }
 
 extension RaftLog {
-  /// Appends entries, cutting what stands from the first of them on. The caller has made sure that nothing committed is cut.
+  /// Appends entries, truncating the log from their first index onward. The caller must ensure that no committed entry is truncated.
   @discardableResult
   mutating func append(_ entries: some Collection<Entry>) -> LogIndex {
     unstable.truncateAndAppend(entries)
     return lastIndex
   }
 
-  /// The index of the first of `entries` that the log does not have, or nil if it has them all.
+  /// Returns the index of the first of `entries` that is missing or conflicts, or nil if the log contains them all.
   ///
   /// - Throws: ``StorageError/failed(_:)``.
   func conflict(with entries: [Entry]) throws(StorageError) -> LogIndex? {
-    // Mostly the entries follow on the log.
+    // Fast path: the entries usually extend the log.
     if !entries.isEmpty && entries[0].index > lastIndex { return entries[0].index }
     for position in entries.indices {
       if try !matches(entries[position].position) { return entries[position].index }
@@ -154,8 +154,8 @@ extension RaftLog {
     return nil
   }
 
-  /// A guess at the largest index up to `index` where the log may match one whose entry there has a term of at most `term`, and the term
-  /// there, or 0 if it is unknown. It skips a whole term of entries at a time (Raft thesis, section 3.5).
+  /// Returns the largest index at or below `index` whose term is at most `term`, together with that term (0 if unknown). This is a best
+  /// guess at where two logs match, and lets probing skip whole terms (Raft thesis, section 3.5).
   func conflictByTerm(at index: LogIndex, term: Term) -> EntryPosition {
     var index = index
     while index > 0 {
@@ -166,23 +166,23 @@ extension RaftLog {
     return EntryPosition(term: 0, index: 0)
   }
 
-  /// Raises the classic frontier. The caller has made sure that the log reaches that far.
+  /// Advances the commit index. The caller must ensure that the log extends to `index`.
   mutating func commit(to index: LogIndex) {
     if index > committed { committed = index }
   }
 
-  /// Raises the fast frontier (rule R15: never back while the node runs).
+  /// Advances the fast frontier, which never decreases while the node is running (rule R15).
   mutating func commitFast(to index: LogIndex) {
     if index > fast { fast = index }
   }
 
-  /// Starts over behind a snapshot.
+  /// Resets the log to start after `snapshot`.
   mutating func restore(_ snapshot: Snapshot) {
     committed = snapshot.index
     unstable.restore(snapshot)
   }
 
-  /// The latest snapshot.
+  /// Returns the latest snapshot, whether unstable or stored.
   func snapshot() throws(StorageError) -> Snapshot {
     if let snapshot = unstable.snapshot { return snapshot }
     return try storage.snapshot()
@@ -190,28 +190,27 @@ extension RaftLog {
 }
 
 extension RaftLog {
-  /// Whether a snapshot waits to be installed or is being installed.
+  /// Whether a snapshot is pending or being installed.
   @inline(__always)
   var hasNextOrInProgressSnapshot: Bool { unstable.snapshot != nil }
 
-  /// The highest index that may be handed to the application: known to be committed on either track, here, and durable unless the
-  /// application writes before it applies anyway.
+  /// The highest index that may be delivered to the application. It must be committed on either track and present in the log. It must also
+  /// be durable, unless the application persists before it applies.
   @inline(__always)
   private func appliableIndexMax(allowUnstable: Bool) -> LogIndex {
     let last = min(frontier, lastIndex)
     return allowUnstable ? last : min(last, unstable.offset - 1)
   }
 
-  /// Whether there is something to apply.
   @inline(__always)
   func hasNextCommittedEntries(allowUnstable: Bool) -> Bool {
     if applyingPaused || hasNextOrInProgressSnapshot || readPause.isActive { return false }
     return applying < appliableIndexMax(allowUnstable: allowUnstable)
   }
 
-  /// The next entries to apply.
+  /// Returns the next entries to apply.
   ///
-  /// - Throws: what storage throws.
+  /// - Throws: Any storage error.
   @inline(__always)
   func nextCommittedEntries(allowUnstable: Bool) throws(StorageError) -> [Entry] {
     guard hasNextCommittedEntries(allowUnstable: allowUnstable) else { return [] }
@@ -219,16 +218,16 @@ extension RaftLog {
     return try slice(from: applying + 1, to: end, sizeInBytesMax: applyingSizeMax - applyingSize)
   }
 
-  /// Notes that entries up to `index` were handed to the application.
+  /// Records that the entries up to `index` were delivered to the application.
   mutating func acceptApplying(to index: LogIndex, sizeInBytes: UInt64, allowUnstable: Bool) {
     applying = index
     applyingSize += sizeInBytes
-    // Paused when full, and also when the size limit cut the entries short: the next one would not fit.
+    // Pause if the size limit is reached, or if it truncated this batch, since then the next entry won't fit.
     applyingPaused = applyingSize >= applyingSizeMax || index < appliableIndexMax(allowUnstable: allowUnstable)
   }
 
-  /// Notes that the application has applied entries up to `index`. It never goes back, and on the fast track it may stand beyond
-  /// ``committed`` and, for a moment, beyond ``lastIndex`` (rule R15).
+  /// Records that the application has applied the entries up to `index`. The applied index never decreases. On the fast track it may exceed
+  /// ``committed`` and, briefly, ``lastIndex`` (rule R15).
   mutating func applied(to index: LogIndex, sizeInBytes: UInt64) {
     applied = max(applied, index)
     applying = max(applying, index)
@@ -238,7 +237,7 @@ extension RaftLog {
 }
 
 extension RaftLog: CustomStringConvertible {
-  /// The frontiers, in etcd/raft's words.
+  /// The log's indexes, in etcd/raft's format.
   package var description: String {
     "committed=\(committed), applied=\(applied), applying=\(applying), unstable.offset=\(unstable.offset), "
       + "unstable.offsetInProgress=\(unstable.offsetInProgress), len(unstable.Entries)=\(unstable.entries.count)"
@@ -255,7 +254,7 @@ extension RaftLog: StateEncodable {
     encoder.encode(applied)
     encoder.encode(applyingSize)
     encoder.encode(applyingPaused)
-    // Hardly ever, so that nothing is spent on it.
+    // Read pauses are rare, so skip the encoding in the common case.
     if readPause != ReadPause() { encoder.encode(readPause) }
   }
 }

@@ -1,17 +1,17 @@
-/// Keeps a node from asking a disk that fails, for longer each time: 1 tick, 2, 4 and so on.
+/// Exponential backoff for storage reads after a failure: 1 tick, then 2, 4 and so on.
 package struct ReadPause: Hashable, Sendable {
-  /// How many ticks are left; 0 when storage is asked as usual.
+  /// The ticks remaining in the current pause, or 0 if reads are allowed.
   package private(set) var ticksLeft = 0
-  /// How long the next pause is.
+  /// The length of the next pause.
   private var ticksNext = 1
-  /// What storage said.
+  /// The error that caused the pause.
   private(set) var error = StorageError.unavailable
 
-  /// Whether storage is left alone.
+  /// Whether reads are currently paused.
   @inline(__always)
   var isActive: Bool { ticksLeft > 0 }
 
-  /// Starts a pause, because storage failed.
+  /// Starts a pause after a storage failure.
   mutating func begin(_ error: StorageError, ticksMax: Int) {
     if isActive { return }
     self.error = error
@@ -19,9 +19,9 @@ package struct ReadPause: Hashable, Sendable {
     ticksNext = min(2 * ticksNext, ticksMax)
   }
 
-  /// Lets a unit of time pass. In quiet times the next pause gets shorter again.
+  /// Advances by one tick. Each tick outside a pause halves the length of the next one.
   ///
-  /// - Returns: whether a pause is over.
+  /// - Returns: Whether a pause just ended.
   mutating func tick() -> Bool {
     if ticksLeft == 0 {
       ticksNext = max(ticksNext / 2, 1)
@@ -47,5 +47,5 @@ extension ReadPause: StateArchivable {
   }
 }
 
-/// What storage said before the state was kept: its words are not.
+/// A placeholder for the error that caused a pause, since errors are not archived.
 private struct EarlierFailure: Error {}

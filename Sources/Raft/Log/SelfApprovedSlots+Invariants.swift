@@ -1,5 +1,5 @@
 extension SelfApprovedSlots {
-  /// Checks that the entries ascend, and are what may stand in a slot.
+  /// Checks that the entries are in index order and are all valid for a slot.
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     try invariant(stableSequence <= sequence, "change \(stableSequence) of the slots is durable, but the last one is \(sequence) (R11)")

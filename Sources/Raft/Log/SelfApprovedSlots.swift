@@ -1,42 +1,39 @@
-/// The self-approved entries of a node: at most one at an index, only above the leader-approved log (the seed document's sparse log).
+/// A node's self-approved entries: at most one per index, all above the leader-approved log (Fast Raft's sparse log).
 ///
-/// Every change is numbered. Changes travel to storage in order, in the same atomic writes as log entries, and what is durable is known by
-/// the number of the last change written, never by index (rule R11).
+/// Every change has a sequence number. Changes are persisted in order, atomically with log entries, and durability is tracked by sequence
+/// number rather than by index (rule R11).
 package struct SelfApprovedSlots: Hashable, Sendable {
   private(set) var held: FrontTrimmedArray<Entry>
-  /// The number of the last change that storage has confirmed.
+  /// The sequence number of the last durable change.
   private(set) var stableSequence: UInt64 = 0
   private var acceptedSequence: UInt64 = 0
   private var writes: [SlotWrite] = []
-  /// Whether it remembers what covered slots held, and what that is (`BrokenRule.formerSlotContentWins`).
+  /// Whether to retain the contents of covered slots in `formerEntries` (`BrokenRule.formerSlotContentWins`).
   var keepsFormer = false
   package private(set) var formerEntries: [Entry] = []
-  /// How many changes were handed out last, for room for the next ones.
+  /// The size of the previous batch of changes, used to reserve capacity for the next.
   private var writeCountLast = 0
 
   package init(stored: [Entry]) {
     held = FrontTrimmedArray(stored)
   }
 
-  /// The entries, ascending by index.
+  /// The entries in index order.
   package var entries: [Entry] { held.elements }
 
-  /// How many slots are filled.
   package var count: Int { held.count }
 
-  /// The number of the last change.
+  /// The sequence number of the latest change.
   var sequence: UInt64 { acceptedSequence + UInt64(writes.count) }
 
-  /// The changes that were not handed to storage yet, in order.
+  /// The changes not yet passed to storage, in order.
   var nextWrites: [SlotWrite] { writes }
 
-  /// Whether there are such changes.
   var hasNextWrites: Bool { !writes.isEmpty }
 
-  /// Whether storage has not confirmed every change.
+  /// Whether any change is not yet durable.
   var hasUnstableWrites: Bool { stableSequence < sequence }
 
-  /// Whether no slot is filled.
   package var isEmpty: Bool { held.isEmpty }
 
   /// The lowest filled index, if any.
@@ -48,16 +45,16 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   /// The entry at `index`, if the slot is filled. Complexity: logarithmic.
   package func entry(at index: LogIndex) -> Entry? { held.position(at: index).map { held[$0] } }
 
-  /// The index of the entry at a position, counted from the lowest.
+  /// Returns the log index of the entry at `position`.
   func index(at position: Int) -> LogIndex { held[position].index }
 
-  /// The positions of the entries from index `first` up to, and including, `last`. Complexity: logarithmic.
+  /// Returns the positions of the entries with indexes in `first...last`. Complexity: logarithmic.
   func positions(from first: LogIndex, through last: LogIndex) -> Range<Int> {
     let start = held.position(of: first)
     return start..<max(held.position(of: last + 1), start)
   }
 
-  /// The entries at these positions, first the ones, then the others.
+  /// Returns the entries at the positions in `first`, followed by those in `second`.
   func entries(at first: Range<Int>, _ second: Range<Int>) -> [Entry] {
     var entries: [Entry] = []
     entries.reserveCapacity(first.count + second.count)
@@ -74,7 +71,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     note(.insert(entry))
   }
 
-  /// Empties every slot at or below `index`, which a leader-approved entry or a snapshot covers.
+  /// Clears every slot at or below `index`, because leader-approved entries or a snapshot now cover them.
   mutating func removeCovered(through index: LogIndex) {
     guard !held.isEmpty, held[0].index <= index else { return }
     let end = held.position(of: index + 1)
@@ -83,22 +80,23 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     held.removeFirst(end)
   }
 
-  /// Empties the slot at `index`. No correct node does that to one that nothing covers.
+  /// Clears the slot at `index`. Only mutants clear a slot that is not covered.
   mutating func remove(at index: LogIndex) {
     guard let position = held.position(at: index) else { return }
     held.remove(at: position)
     note(.remove(index))
   }
 
-  /// Empties the slot of an entry, if it holds another value. No correct node does that.
+  /// Clears the slot at the entry's index if it holds a different value. Used only by mutants.
   mutating func makeRoom(for entry: Entry) {
     if self.entry(at: entry.index)?.content != entry.content { remove(at: entry.index) }
   }
 
-  /// Empties all slots. No correct node does that.
+  /// Clears all slots. Used only by mutants.
   mutating func removeAll() { removeCovered(through: lastIndex) }
 
-  /// Keeps an entry that was cut from the log (rule R7). What the slot held before the entry covered it, a correct node has forgotten.
+  /// Stores an entry that was truncated from the log (rule R7). Only a mutant remembers the slot's earlier content and restores that
+  /// instead.
   mutating func insert(demoted entry: Entry) {
     var kept = formerEntries.last { $0.index == entry.index } ?? entry
     kept.insertedBy = .self
@@ -110,7 +108,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     writes.append(write)
   }
 
-  /// Notes that all changes have been handed to storage.
+  /// Records that all pending changes have been passed to storage.
   mutating func acceptWrites() {
     writeCountLast = writes.count
     if writes.isEmpty { return }
@@ -118,7 +116,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     writes = []
   }
 
-  /// Notes that storage holds all changes up to the one with this number.
+  /// Records that all changes up to `sequence` are durable.
   mutating func stable(to sequence: UInt64) {
     stableSequence = max(stableSequence, min(sequence, acceptedSequence))
   }

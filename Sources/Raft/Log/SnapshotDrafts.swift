@@ -1,40 +1,40 @@
-/// States of the application that wait until they may be published as a snapshot.
+/// Holds application states until they can be published as snapshots.
 ///
-/// On the fast track what is applied may be ahead of what may be compacted (rule R12). So a state is kept aside when it is due, and goes to storage
-/// once the commit index that is stored has reached it:
+/// On the fast track, the applied index can be ahead of the highest index that may be compacted (rule R12). When a snapshot is due, keep
+/// the state here, and write it to storage once the stored commit index has caught up:
 ///
 /// ```
-/// applied              ──────────●       keep(…): the state as of here
-/// stored commit index  ───────●  ·       not yet
-///                      ──────────●       publish(in:): now
+/// applied              ──────────●       keep(…): capture the state at this index
+/// stored commit index  ───────●  ·       too early to publish
+///                      ──────────●       publish(in:) returns the snapshot
 /// ```
 ///
-/// At most two states wait, the oldest and the newest: so one gets its turn, however often others follow.
+/// At most two states are held, the oldest and the newest, so a steady stream of newer states cannot postpone publishing forever.
 public struct SnapshotDrafts: Hashable, Sendable {
   private var states: [Snapshot] = []
 
-  /// Nothing waits at first.
+  /// Creates an empty set of drafts.
   public init() {}
 
-  /// Whether nothing waits.
+  /// Whether no state is waiting to be published.
   public var isEmpty: Bool { states.isEmpty }
 
-  /// Keeps a state aside: the application's right after it has applied `index`, with the membership as of then, which
-  /// ``RawNode/applyConfChange(_:)`` returned last.
+  /// Holds the application's state as of `index`. `members` is the configuration at that index, which is the latest result of
+  /// ``RawNode/applyConfChange(_:)``.
   public mutating func keep(_ data: [UInt8], at index: LogIndex, members: ConfState) {
     if let last = states.last, last.index >= index { return }
     if states.count > 1 { states.removeLast() }
-    // The term is looked up when the state is published: until then a new leader may give the entry another one (rule R15).
+    // Look up the term when publishing, because until then a new leader may change it (rule R15).
     states.append(Snapshot(data: data, confState: members, index: index, term: 0))
   }
 
-  /// Takes the newest state that may be published. Write it to storage before anything else.
+  /// Removes and returns the newest state that can be published. Write it to storage before making any other write.
   ///
-  /// - Returns: nil when there is none.
-  /// - Throws: what storage throws when it is read; the states go on waiting.
+  /// - Returns: The snapshot, or nil if none is ready.
+  /// - Throws: Any error from reading storage. The drafts are kept.
   public mutating func publish(in storage: some Storage) throws(StorageError) -> Snapshot? {
     if states.isEmpty { return nil }
-    // The stored index, not the node's: with asynchronous writes, what is committed may not be on this disk yet.
+    // Use the stored commit index, not the node's. With asynchronous writes, committed entries may not be on this disk yet.
     let commit = try storage.initialState().hardState.commit
     guard let position = states.lastIndex(where: { $0.index <= min(commit, storage.lastIndex()) }) else { return nil }
     var snapshot = states[position]

@@ -1,23 +1,22 @@
-/// What a node reads from its durable log (etcd/raft's `Storage`). Writing is the application's, as each ``Ready`` asks.
+/// Read access to a node's persistent log (etcd/raft's `Storage`). The application performs the writes, as directed by each ``Ready``.
 ///
-/// An error other than those named at a method stops the node's current step.
+/// Any error other than those documented for a method aborts the node's current step.
 public protocol Storage: Sendable {
-  /// The state to start from.
+  /// Returns the state that the node loads at startup.
   func initialState() throws(StorageError) -> InitialState
-  /// The entries from `first` up to, not including, `end`: as many of them as fit into `sizeInBytesMax` bytes (``Entry/sizeInBytes``), but at
-  /// least one.
+  /// Returns the entries in `first..<end`, limited to `sizeInBytesMax` bytes (``Entry/sizeInBytes``) but always at least one.
   ///
   /// - Throws: ``StorageError/compacted`` or ``StorageError/unavailable``.
   func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry]
-  /// The term of the entry at `index`, which may be the one before ``firstIndex()``.
+  /// Returns the term of the entry at `index`, which may be the index just before ``firstIndex()``.
   ///
   /// - Throws: ``StorageError/compacted`` or ``StorageError/unavailable``.
   func term(at index: LogIndex) throws(StorageError) -> Term
-  /// The index of the first entry that is still there.
+  /// Returns the index of the first entry that has not been compacted.
   func firstIndex() -> LogIndex
-  /// The index of the last entry.
+  /// Returns the index of the last entry.
   func lastIndex() -> LogIndex
-  /// The latest snapshot.
+  /// Returns the latest snapshot.
   ///
   /// - Throws: ``StorageError/snapshotTemporarilyUnavailable``.
   func snapshot() throws(StorageError) -> Snapshot

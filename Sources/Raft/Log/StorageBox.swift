@@ -1,9 +1,10 @@
-/// The storage of a type, as ``AnyStorage``.
+/// Wraps a concrete storage type as ``AnyStorage``.
 ///
-/// Each question is asked of the storage where it lies, as one that could change it. Else the compiler, which does not know the type here,
-/// would copy the whole storage for each question. Nothing is written by that, so that copies of a node may ask on several threads.
+/// Every read passes the storage `inout`. Otherwise the compiler, which cannot specialize this code, would copy the whole storage on each
+/// call. Reads never actually write, so copies of a node can read concurrently.
 final class StorageBox<Store: Storage>: AnyStorage, @unchecked Sendable {
-  /// The storage. Who changes it holds the only reference, or changes a reference type, which orders its accesses itself.
+  /// The wrapped storage. It is only mutated while the box is uniquely referenced, or if it is a reference type with its own
+  /// synchronization.
   @exclusivity(unchecked) var stored: Store
 
   init(_ stored: Store) { self.stored = stored }
@@ -25,7 +26,7 @@ final class StorageBox<Store: Storage>: AnyStorage, @unchecked Sendable {
   override func copy() -> AnyStorage { StorageBox(stored) }
 
   override func encodeStored(into encoder: inout StateEncoder) {
-    // The one that simulations use is found without a search.
+    // Avoid a slow dynamic cast for the storage type that simulations use.
     if Store.self == MemoryStorage.self {
       memory.encode(into: &encoder)
     } else if let state = stored as? any StateEncodable {
@@ -63,8 +64,8 @@ extension AnyStorage: StateEncodable {
 }
 
 extension AnyStorage {
-  /// The storage of a simulated node. Whoever asks the node for it from another module copies the whole node.
+  /// The storage of a simulated node. Use this from other modules, where reading `RawNode.storage` would copy the whole node.
   ///
-  /// - Precondition: it is a ``MemoryStorage``.
+  /// - Precondition: The storage is a ``MemoryStorage``.
   package var memory: MemoryStorage { unsafeDowncast(self, to: StorageBox<MemoryStorage>.self).stored }
 }

@@ -1,24 +1,24 @@
-/// Why storage could not answer, or write (etcd/raft's storage errors, and whatever else a disk can say).
+/// An error from reading or writing storage. It covers etcd/raft's storage errors and I/O failures.
 public enum StorageError: Error, Sendable {
-  /// The entries were compacted away.
+  /// The requested entries have been compacted.
   case compacted
-  /// The index lies beyond the log.
+  /// The index is past the end of the log.
   case unavailable
-  /// A snapshot that is older than the one stored.
+  /// The snapshot is no newer than the stored one.
   case snapshotOutOfDate
-  /// The snapshot is being prepared; ask again later.
+  /// The snapshot is still being prepared. Try again later.
   case snapshotTemporarilyUnavailable
-  /// Entries that leave a gap after the stored log.
+  /// Appending the entries would leave a gap in the log.
   case gap(last: LogIndex, first: LogIndex)
-  /// A snapshot or compaction beyond the classic commit index of a fast-track log (rule R12).
+  /// A snapshot or compaction would go beyond the classic commit index of a fast-track log (rule R12).
   case beyondCommit(index: LogIndex, commit: LogIndex)
-  /// The disk, the file system or whatever else is below failed, for this reason. A node that cannot read waits a while and tries again; what
-  /// to do when a write fails is the application's to decide (<doc:StorageAndAtomicWrites>).
+  /// The underlying disk or file system failed. After a failed read, the node backs off and retries. The application decides how to handle
+  /// a failed write (<doc:StorageAndAtomicWrites>).
   case failed(any Error)
 }
 
 extension StorageError: CustomStringConvertible {
-  /// The error in etcd/raft's words where it has some.
+  /// A description of the error, using etcd/raft's wording where it exists.
   public var description: String {
     switch self {
     case .compacted: "requested index is unavailable due to compaction"
@@ -31,16 +31,16 @@ extension StorageError: CustomStringConvertible {
     }
   }
 
-  /// Whether asking again may help.
+  /// Whether a retry may succeed.
   var isTransient: Bool {
     if case .failed = self { true } else { false }
   }
 }
 
 extension StorageError: Hashable {
-  /// Whether they say the same. Causes can only be compared by what they say.
+  /// Compares errors by description, since the underlying errors are not `Equatable`.
   public static func == (left: StorageError, right: StorageError) -> Bool { left.description == right.description }
 
-  /// Hashes what ``==(_:_:)`` compares.
+  /// Hashes the description, consistent with ``==(_:_:)``.
   public func hash(into hasher: inout Hasher) { hasher.combine(description) }
 }

@@ -1,5 +1,5 @@
 extension Unstable {
-  /// Checks that the entries follow on each other, and that what is being written is a part of them.
+  /// Checks that the entries are contiguous and that the in-progress range lies within them.
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     let end = offset + LogIndex(entries.count)

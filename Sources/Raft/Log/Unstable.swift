@@ -1,21 +1,21 @@
-/// The tail of the log, and perhaps a snapshot before it, that storage does not hold yet (etcd/raft's `log_unstable.go`).
+/// The log entries, and possibly a preceding snapshot, that have not been written to storage yet (etcd/raft's `log_unstable.go`).
 ///
 /// ```
 ///              offset          offsetInProgress
-/// storage ──────┤├── being written ──┤├── not handed out yet ──▶
+/// storage ──────┤├── being written ──┤├── not yet in a Ready ──▶
 /// ```
 package struct Unstable: Hashable, Sendable {
-  /// A snapshot that is to be installed before the entries.
+  /// A snapshot to install before the entries.
   package var snapshot: Snapshot?
   /// Whether the snapshot is being written.
   package var snapshotInProgress = false
-  /// The entries; the first one stands at ``offset``.
+  /// The unstable entries, starting at index ``offset``.
   package var entries: [Entry] = []
   /// The index of the first entry.
   package var offset: LogIndex
   /// The index of the first entry that is not being written.
   package var offsetInProgress: LogIndex
-  /// The term of the last entry that storage holds, at ``offset`` - 1, where it is known: most messages ask for it.
+  /// The cached term of the last stable entry (at ``offset`` - 1), if known. Most messages need it.
   package private(set) var termBefore: Term?
 
   package init(offset: LogIndex, termBefore: Term? = nil) {
@@ -24,24 +24,24 @@ package struct Unstable: Hashable, Sendable {
     self.offsetInProgress = offset
   }
 
-  /// The first index, if a snapshot defines it.
+  /// The first index of the log if there is an unstable snapshot, otherwise nil.
   @inline(__always)
   var firstIndex: LogIndex? {
     guard let index = snapshot?.index else { return nil }
     return index + 1
   }
 
-  /// The last index of the log: of an entry here, else that of the snapshot or of the last entry in storage.
+  /// The last index of the log: that of the last unstable entry, or else of the snapshot or the last stable entry.
   ///
-  /// Behind a snapshot that is not installed yet ``offset`` may be further on: storage refused the write that had entries too, and the
-  /// acknowledgement of a later write was taken for theirs. What counts then is the snapshot, as in etcd/raft.
+  /// ``offset`` can be ahead of a pending snapshot if storage rejected a write that also had entries, and a later acknowledgement marked
+  /// those entries stable. The snapshot's index takes precedence then, as in etcd/raft.
   @inline(__always)
   var lastIndex: LogIndex {
     if entries.isEmpty, let snapshot { return snapshot.index }
     return offset + LogIndex(entries.count) - 1
   }
 
-  /// The term of the entry at `index`, if it is here.
+  /// The term of the entry at `index`, if it is known without reading storage.
   @inline(__always)
   func term(at index: LogIndex) -> Term? {
     if index < offset {
@@ -64,14 +64,14 @@ package struct Unstable: Hashable, Sendable {
   /// The snapshot, unless it is being written.
   var nextSnapshot: Snapshot? { snapshotInProgress ? nil : snapshot }
 
-  /// Notes that everything here has been handed to storage.
+  /// Marks all entries and the snapshot as being written.
   mutating func acceptInProgress() {
     if let last = entries.last { offsetInProgress = last.index + 1 }
     if snapshot != nil { snapshotInProgress = true }
   }
 
-  /// Why an acknowledgement says nothing about the entries that are here, nil if it does. One of an entry that has since been replaced is
-  /// ignored; the write that replaced it is going to be acknowledged too.
+  /// Returns why a storage acknowledgement must be ignored, or nil if it applies. It is safe to ignore one for an overwritten entry,
+  /// because the write that replaced the entry will be acknowledged too.
   func objection(toStable position: EntryPosition) -> String? {
     let index = position.index
     if index < offset && snapshot?.index == index { return "entry at index \(index) matched unstable snapshot; ignoring" }
@@ -82,13 +82,13 @@ package struct Unstable: Hashable, Sendable {
     return nil
   }
 
-  /// Drops the entries up to `position`, which storage now holds. There must be no objection to it.
+  /// Drops the entries up to `position`, which are now stable. The acknowledgement must have been validated first.
   mutating func stable(to position: EntryPosition) {
     let count = Int(position.index + 1 - offset)
     if count < entries.count {
       entries.removeFirst(count)
     } else if count == 1 {
-      // Where entries come one at a time, the next one brings its own memory.
+      // Don't keep the capacity: a single new entry arrives in an array that can be adopted.
       entries = []
     } else {
       entries.removeAll(keepingCapacity: true)
@@ -98,14 +98,14 @@ package struct Unstable: Hashable, Sendable {
     offsetInProgress = max(offsetInProgress, offset)
   }
 
-  /// Drops the snapshot, which storage now holds.
+  /// Drops the snapshot, which is now stable.
   mutating func stable(snapshotAt index: LogIndex) {
     guard let snapshot, snapshot.index == index else { return }
     self.snapshot = nil
     snapshotInProgress = false
   }
 
-  /// Starts over behind a snapshot.
+  /// Resets the unstable log to start after `snapshot`.
   mutating func restore(_ snapshot: Snapshot) {
     offset = snapshot.index + 1
     offsetInProgress = offset
@@ -115,12 +115,12 @@ package struct Unstable: Hashable, Sendable {
     snapshotInProgress = false
   }
 
-  /// Appends entries, cutting what stands from the first of them on.
+  /// Appends entries, truncating from their first index onward.
   mutating func truncateAndAppend(_ new: some Collection<Entry>) {
     guard let first = new.first?.index else { return }
     if first == offset + LogIndex(entries.count) {
       if entries.capacity == 0 {
-        // An array is taken over as it is.
+        // If `new` is already an array, this adopts its buffer without copying.
         entries = Array(new)
       } else if new.count == 1, let only = new.first {
         entries.append(only)
@@ -139,7 +139,7 @@ package struct Unstable: Hashable, Sendable {
     }
   }
 
-  /// The entries from `first` up to, not including, `end`, all of which are here.
+  /// Returns the entries in `first..<end`, all of which must be unstable.
   func slice(from first: LogIndex, to end: LogIndex) -> ArraySlice<Entry> {
     entries[Int(first - offset)..<Int(end - offset)]
   }

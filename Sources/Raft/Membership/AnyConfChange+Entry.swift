@@ -1,5 +1,5 @@
 extension AnyConfChange {
-  /// The change as the kind and payload of a log entry.
+  /// Encodes the change as the kind and payload of a log entry.
   public func encoded() -> (kind: EntryKind, data: [UInt8]) {
     switch self {
     case .v1(let change): (.confChange, change.encoded())
@@ -9,9 +9,9 @@ extension AnyConfChange {
 }
 
 extension Entry {
-  /// The configuration change that the entry carries, nil for an ordinary entry.
+  /// Decodes the entry's configuration change, or returns nil for a normal entry.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` when its payload is no change.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the payload is malformed.
   public func confChange() throws(RaftError) -> AnyConfChange? {
     switch kind {
     case .normal: nil

@@ -1,8 +1,8 @@
 extension Changer {
-  /// Builds a stored membership, starting from a tracker without members, out of the very changes that could have led to it, so that it
-  /// passes the same checks.
+  /// Rebuilds a stored configuration by applying equivalent changes to an empty tracker, so that it passes the same validation as any other
+  /// change.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` when no changes lead to it.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if no sequence of changes produces the configuration.
   public func restore(_ state: ConfState) throws(RaftError) -> ProgressTracker {
     var changer = self
     let incoming =
@@ -12,7 +12,7 @@ extension Changer {
       for change in incoming { changer.tracker = try changer.simple(changes: [change]) }
       return changer.tracker
     }
-    // The outgoing half is built first; entering the joint configuration then replaces all of it by the incoming half.
+    // Build the outgoing half first, then enter a joint configuration that replaces it with the incoming half.
     for id in state.votersOutgoing { changer.tracker = try changer.simple(changes: [ConfChangeSingle(kind: .addNode, node: id)]) }
     let leaving = state.votersOutgoing.map { ConfChangeSingle(kind: .removeNode, node: $0) }
     return try changer.enterJoint(autoLeave: state.autoLeave, changes: leaving + incoming)

@@ -1,28 +1,28 @@
-/// Computes the membership that a change leads to, and refuses changes that would be unsafe (etcd/raft's `confchange.Changer`).
+/// Computes the configuration that results from a change, and rejects unsafe changes (etcd/raft's `confchange.Changer`).
 ///
-/// Nothing is changed in place: each operation returns the tracker as it is after the change.
+/// Operations don't mutate the changer. Each returns an updated tracker.
 public struct Changer: Sendable {
   /// The membership and progress before the change.
   public var tracker: ProgressTracker
-  /// The leader's last index, from where new members are probed.
+  /// The leader's last index, where probing of new members starts.
   public var lastIndex: LogIndex
-  /// Switches the guard of simple changes off (`BrokenRule.severalVotersAtOnce`).
+  /// Disables the single-voter check for simple changes (`BrokenRule.severalVotersAtOnce`).
   var allowsSeveralAtOnce = false
 
-  /// What it works on is a copy; the node takes over what an operation returns.
+  /// Creates a changer that works on a copy of `tracker`. The caller installs the result of each operation.
   public init(tracker: ProgressTracker, lastIndex: LogIndex) {
     self.tracker = tracker
     self.lastIndex = lastIndex
   }
 
-  /// Enters a joint configuration: the present voters become the outgoing half, and the changes are applied to a copy of them, the incoming
-  /// half (Raft thesis, section 4.3).
+  /// Enters a joint configuration. The current voters become the outgoing half, and the changes are applied to a copy of them to form the
+  /// incoming half (Raft thesis, section 4.3).
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` when the configuration is joint already, is without voters, or would come to be.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the configuration is already joint, has no voters, or would be left with none.
   public func enterJoint(autoLeave: Bool, changes: [ConfChangeSingle]) throws(RaftError) -> ProgressTracker {
     try tracker.checkMembership()
     if tracker.config.voters.isJoint { throw .invalidConfChange("config is already joint") }
-    // Adding to an empty configuration is allowed for bootstrapping, but nobody could agree to leave a joint one with an empty half.
+    // Bootstrapping may add to an empty configuration, but a joint configuration cannot have an empty half.
     if tracker.config.voters.incoming.isEmpty { throw .invalidConfChange("can't make a zero-voter config joint") }
     var result = tracker
     result.config.voters.outgoing = result.config.voters.incoming
@@ -32,9 +32,9 @@ public struct Changer: Sendable {
     return result
   }
 
-  /// Leaves a joint configuration: the outgoing half is dropped, and learners that waited in it become learners.
+  /// Leaves a joint configuration by dropping the outgoing half and turning its staged learners into learners.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` when the configuration is not joint.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the configuration is not joint.
   public func leaveJoint() throws(RaftError) -> ProgressTracker {
     try tracker.checkMembership()
     guard tracker.config.voters.isJoint else { throw .invalidConfChange("can't leave a non-joint config") }
@@ -54,9 +54,10 @@ public struct Changer: Sendable {
     return result
   }
 
-  /// Applies changes without a joint configuration, which is safe as long as they add or remove a single voter (Raft thesis, section 4.1).
+  /// Applies changes without joint consensus, which is safe if they add or remove at most one voter (Raft thesis, section 4.1).
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` when they do more than that, remove all voters, or the configuration is joint.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if they change more than one voter or remove all voters, or if the configuration is
+  ///   joint.
   public func simple(changes: [ConfChangeSingle]) throws(RaftError) -> ProgressTracker {
     try tracker.checkMembership()
     if tracker.config.voters.isJoint { throw .invalidConfChange("can't apply simple config change in joint config") }
@@ -72,9 +73,9 @@ public struct Changer: Sendable {
 }
 
 extension Changer {
-  /// Carries the steps out on the incoming half.
+  /// Applies the changes to the incoming half.
   private func apply(_ changes: [ConfChangeSingle], to result: inout ProgressTracker) throws(RaftError) {
-    // Applications put node 0 into a change that they decided not to carry out.
+    // Applications cancel a change by setting its node ID to 0.
     for change in changes where change.node != noNode {
       switch change.kind {
       case .addNode: makeVoter(change.node, in: &result)
@@ -98,7 +99,7 @@ extension Changer {
     guard let position = result.progress.position(of: id) else { return add(id, asLearner: true, to: &result) }
     if result.progress[at: position].isLearner { return }
     result.config.voters.incoming.voters.remove(id)
-    // A node must not be a voter of one half and a learner at once, so that it has to wait until the joint configuration is left.
+    // A node cannot be both a voter and a learner, so stage the demotion until the cluster leaves the joint configuration.
     if result.config.voters.outgoing.voters.contains(id) {
       result.config.learnersNext.insert(id)
     } else {
@@ -111,11 +112,12 @@ extension Changer {
     result.config.voters.incoming.voters.remove(id)
     result.config.learners.remove(id)
     result.config.learnersNext.remove(id)
-    // The outgoing half still counts the node's acknowledgements.
+    // Keep the progress while the outgoing half still needs the node's acknowledgements.
     if !result.config.voters.outgoing.voters.contains(id) { result.progress.remove(id) }
   }
 
-  /// A new member is probed from the last index on, and counts as active, so that it does not cost the leader its quorum at once.
+  /// Adds a member, to be probed from the last index. It starts out as recently active so that CheckQuorum doesn't depose the leader right
+  /// away.
   private func add(_ id: NodeID, asLearner isLearner: Bool, to result: inout ProgressTracker) {
     if isLearner { result.config.learners.insert(id) } else { result.config.voters.incoming.voters.insert(id) }
     let progress = PeerProgress(next: max(lastIndex, 1), inflights: result.emptyInflights, isLearner: isLearner, recentActive: true)

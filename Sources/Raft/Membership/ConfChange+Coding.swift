@@ -1,5 +1,5 @@
 extension ConfChange {
-  /// The change in etcd/raft's protobuf encoding: kind and node are always written, an identifier of 0 and an empty context are not.
+  /// Encodes the change in etcd/raft's protobuf format. The kind and node are always written; a zero ID and an empty context are omitted.
   public func encoded() -> [UInt8] {
     var writer = ProtobufWriter()
     if id != 0 { writer.field(1, id) }
@@ -9,9 +9,9 @@ extension ConfChange {
     return writer.bytes
   }
 
-  /// Reads a change in etcd/raft's protobuf encoding. Fields that are missing are zero, unknown ones are skipped.
+  /// Decodes a change from etcd/raft's protobuf format. Missing fields default to zero, and unknown fields are skipped.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` for bytes that are no change.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the bytes are malformed.
   public init(decoding bytes: [UInt8]) throws(RaftError) {
     self.init(kind: .addNode, node: noNode)
     var reader = ProtobufReader(bytes[...])

@@ -1,24 +1,24 @@
 extension ConfChangeSingle: CustomStringConvertible {
-  /// A letter and the node: `v1` adds a voter, `l1` a learner, `r1` removes, `u1` updates.
+  /// A letter followed by the node ID: `v1` adds a voter, `l1` adds a learner, `r1` removes the node and `u1` updates it.
   public var description: String { String(UnicodeScalar(kind.letter)) + String(node) }
 
-  /// Reads steps separated by single spaces, such as `r1 v4 l2`.
+  /// Parses operations separated by single spaces, such as `r1 v4 l2`.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` naming the word that is no step, in the words of etcd/raft's `ConfChangesFromString`.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` for an invalid token, with the same message as etcd/raft's `ConfChangesFromString`.
   public static func list(parsing text: String) throws(RaftError) -> [ConfChangeSingle] {
     let scalars = text.unicodeScalars
     guard let start = scalars.firstIndex(where: { !$0.properties.isWhitespace }),
       let last = scalars.lastIndex(where: { !$0.properties.isWhitespace })
     else { return [] }
     var changes: [ConfChangeSingle] = []
-    // Only a space separates: a second one leaves an empty word, and a line's end belongs to its word.
+    // Split on single spaces only: two spaces produce an empty token, and a newline is part of its token.
     for word in scalars[start...last].split(separator: " ", omittingEmptySubsequences: false) {
       changes.append(try ConfChangeSingle(parsing: Substring(word)))
     }
     return changes
   }
 
-  /// By bytes: the first one tells the kind, whatever letter it is part of.
+  /// Parses by bytes: the first byte selects the kind, even if it is part of a longer character.
   private init(parsing word: Substring) throws(RaftError) {
     guard word.utf8.count >= 2, let letter = word.utf8.first else { throw .invalidConfChange("unknown token \(word)") }
     guard let kind = ConfChangeKind.allCases.first(where: { $0.letter == letter }) else {
@@ -34,7 +34,7 @@ extension ConfChangeSingle: CustomStringConvertible {
 }
 
 extension Array where Element == ConfChangeSingle {
-  /// The steps separated by spaces, as ``ConfChangeSingle/list(parsing:)`` reads them.
+  /// The operations separated by spaces, in the format accepted by ``ConfChangeSingle/list(parsing:)``.
   public var text: String { map(\.description).joined(separator: " ") }
 }
 

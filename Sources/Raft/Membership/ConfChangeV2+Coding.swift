@@ -1,6 +1,6 @@
 extension ConfChangeV2 {
-  /// The change in etcd/raft's protobuf encoding. The transition is always written, so that the empty change, by which an application leaves
-  /// a joint configuration, takes two bytes. A leader that leaves one by itself proposes no bytes at all, which decode to the same change.
+  /// Encodes the change in etcd/raft's protobuf format. The transition is always written, so the empty change that leaves a joint
+  /// configuration takes two bytes. When the leader leaves automatically it proposes an empty payload, which decodes to the same change.
   public func encoded() -> [UInt8] {
     var writer = ProtobufWriter()
     writer.field(1, UInt64(transition.rawValue))
@@ -14,9 +14,9 @@ extension ConfChangeV2 {
     return writer.bytes
   }
 
-  /// Reads a change in etcd/raft's protobuf encoding. Fields that are missing are zero or empty, unknown ones are skipped.
+  /// Decodes a change from etcd/raft's protobuf format. Missing fields default to zero or empty, and unknown fields are skipped.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` for bytes that are no change.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the bytes are malformed.
   public init(decoding bytes: [UInt8]) throws(RaftError) {
     self.init()
     var reader = ProtobufReader(bytes[...])

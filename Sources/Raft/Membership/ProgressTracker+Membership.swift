@@ -1,7 +1,7 @@
 extension ProgressTracker {
-  /// Checks that membership and progress agree (`checkInvariants` of etcd/raft's `confchange`).
+  /// Checks that the configuration and the progress map are consistent (`checkInvariants` in etcd/raft's `confchange`).
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` naming what does not.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` describing the inconsistency.
   func checkMembership() throws(RaftError) {
     try requireProgress(of: config.voters.isJoint ? config.voters.voters : config.voters.incoming.voters)
     try requireProgress(of: config.learners)

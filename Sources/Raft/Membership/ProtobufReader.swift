@@ -1,6 +1,6 @@
-/// Reads the fields of a protobuf message from bytes that nobody vouches for.
+/// Reads the fields of a protobuf message from untrusted bytes.
 struct ProtobufReader {
-  /// A field's value in one of the encodings that configuration changes use.
+  /// A field value. Only the wire types used by configuration changes are decoded.
   enum Value {
     case number(UInt64)
     case bytes(ArraySlice<UInt8>)
@@ -11,7 +11,7 @@ struct ProtobufReader {
 
   init(_ bytes: ArraySlice<UInt8>) { rest = bytes }
 
-  /// The number and value of the next field, nil at the end.
+  /// Returns the next field's number and value, or nil at the end of the input.
   mutating func next() throws(RaftError) -> (field: UInt64, value: Value)? {
     if rest.isEmpty { return nil }
     let tag = try number()
@@ -50,13 +50,11 @@ struct ProtobufReader {
 }
 
 extension ProtobufReader.Value {
-  /// The number, where the schema wants one.
   func asNumber() throws(RaftError) -> UInt64 {
     guard case .number(let number) = self else { throw .invalidConfChange("conf change: wrong wire type") }
     return number
   }
 
-  /// The bytes, where the schema wants some.
   func asBytes() throws(RaftError) -> ArraySlice<UInt8> {
     guard case .bytes(let bytes) = self else { throw .invalidConfChange("conf change: wrong wire type") }
     return bytes

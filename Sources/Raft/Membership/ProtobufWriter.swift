@@ -2,13 +2,13 @@
 struct ProtobufWriter {
   private(set) var bytes: [UInt8] = []
 
-  /// Writes a number field, zero too: the schema's fields are not optional.
+  /// Writes a varint field, even if it is zero, because the schema's fields are not optional.
   mutating func field(_ number: UInt64, _ value: UInt64) {
     variableLength(number << 3)
     variableLength(value)
   }
 
-  /// Writes a field of bytes.
+  /// Writes a length-delimited field.
   mutating func field(_ number: UInt64, _ value: [UInt8]) {
     variableLength(number << 3 | 2)
     variableLength(UInt64(value.count))

@@ -1,11 +1,11 @@
 /// A configuration change of either version (etcd/raft's `ConfChangeI`).
 public enum AnyConfChange: Hashable, Sendable {
-  /// The first version: a single member.
+  /// A version 1 change, which affects a single member.
   case v1(ConfChange)
-  /// The second version: any number of members.
+  /// A version 2 change, which affects any number of members.
   case v2(ConfChangeV2)
 
-  /// The change in terms of the second version.
+  /// The equivalent ``ConfChangeV2``.
   public var asV2: ConfChangeV2 {
     switch self {
     case .v1(let change):

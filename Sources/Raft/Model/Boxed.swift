@@ -1,9 +1,9 @@
-/// A value behind one pointer: whoever holds it moves the pointer, not the value. Copies share it until one of them changes it.
+/// A copy-on-write heap box, so that moving the value only moves a pointer.
 ///
-/// To copy a large struct is to count a reference for each array in it, and the compiler writes that code again for every type that contains it.
+/// Copying a large struct retains every array in it, and the compiler emits that code again for every type that contains the struct.
 @propertyWrapper @usableFromInline
 package struct Boxed<Value: Sendable>: Sendable {
-  /// Only whoever holds the one reference changes it.
+  /// Safe to share because it is only mutated while uniquely referenced.
   @usableFromInline
   final class Held: @unchecked Sendable {
     @usableFromInline @exclusivity(unchecked) var value: Value

@@ -1,10 +1,9 @@
-/// What is wrong with a state that cannot be: one sentence with the values that contradict each other.
+/// An invariant violation, described in one sentence that includes the conflicting values.
 package struct BrokenInvariant: Error, Hashable, CustomStringConvertible {
-  /// The sentence.
   package let description: String
 }
 
-/// Objects to a state unless something holds.
+/// Throws `BrokenInvariant` unless `holds` is true.
 @inline(__always)
 func invariant(_ holds: Bool, _ objection: @autoclosure () -> String) throws(BrokenInvariant) {
   if !holds { throw BrokenInvariant(description: objection()) }

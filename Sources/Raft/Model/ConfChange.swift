@@ -1,15 +1,15 @@
-/// A change of a single member (etcd/raft's `ConfChange`, the first version).
+/// A configuration change that affects a single member (etcd/raft's version 1 `ConfChange`).
 public struct ConfChange: Hashable, Sendable {
-  /// An identifier for the application's own use.
+  /// An application-defined identifier.
   public var id: UInt64
-  /// What to do.
+  /// The operation to perform.
   public var kind: ConfChangeKind
-  /// With whom.
+  /// The node that the change applies to.
   public var node: NodeID
-  /// Bytes for the application's own use.
+  /// Opaque application data.
   public var context: [UInt8]
 
-  /// The identifier and the context are the application's own; the protocol does not read them.
+  /// Creates a change. Raft does not interpret `id` or `context`.
   public init(id: UInt64 = 0, kind: ConfChangeKind, node: NodeID, context: [UInt8] = []) {
     self.id = id
     self.kind = kind

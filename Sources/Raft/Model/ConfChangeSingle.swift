@@ -1,11 +1,11 @@
-/// One step of a configuration change: what to do with which node (etcd/raft's `ConfChangeSingle`).
+/// A single operation within a configuration change (etcd/raft's `ConfChangeSingle`).
 public struct ConfChangeSingle: Hashable, Sendable {
-  /// What to do.
+  /// The operation to perform.
   public var kind: ConfChangeKind
-  /// With whom.
+  /// The node that the operation applies to.
   public var node: NodeID
 
-  /// Node 0 stands for a step that the application decided not to take.
+  /// Creates an operation. One with node ID 0 is ignored, which lets the application cancel it.
   public init(kind: ConfChangeKind, node: NodeID) {
     self.kind = kind
     self.node = node

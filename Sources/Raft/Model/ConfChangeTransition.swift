@@ -1,9 +1,9 @@
-/// How a configuration change is carried out (etcd/raft's `ConfChangeTransition`).
+/// How a configuration change uses joint consensus (etcd/raft's `ConfChangeTransition`).
 public enum ConfChangeTransition: UInt8, Hashable, Sendable, CaseIterable {
-  /// The simple protocol where it is enough, else a joint configuration that the leader leaves by itself.
+  /// Use the simple protocol if possible. Otherwise enter a joint configuration and leave it automatically.
   case auto
-  /// A joint configuration that the leader leaves by itself.
+  /// Always enter a joint configuration, and leave it automatically.
   case jointImplicit
-  /// A joint configuration that the application leaves by proposing an empty change.
+  /// Always enter a joint configuration. The application leaves it by proposing an empty change.
   case jointExplicit
 }

@@ -1,23 +1,23 @@
-/// A change of any number of members (etcd/raft's `ConfChangeV2`). An empty one leaves a joint configuration.
+/// A configuration change that affects any number of members (etcd/raft's `ConfChangeV2`). An empty change leaves a joint configuration.
 public struct ConfChangeV2: Hashable, Sendable {
-  /// How to get there.
+  /// How the change uses joint consensus.
   public var transition: ConfChangeTransition
-  /// The steps, in order.
+  /// The operations to perform, in order.
   public var changes: [ConfChangeSingle]
-  /// Bytes for the application's own use.
+  /// Opaque application data.
   public var context: [UInt8]
 
-  /// Without any changes it leaves a joint configuration.
+  /// Creates a change. With the default arguments, it leaves a joint configuration.
   public init(transition: ConfChangeTransition = .auto, changes: [ConfChangeSingle] = [], context: [UInt8] = []) {
     self.transition = transition
     self.changes = changes
     self.context = context
   }
 
-  /// Whether the change asks to leave a joint configuration.
+  /// Whether the change is a request to leave a joint configuration.
   public var leavesJoint: Bool { transition == .auto && changes.isEmpty }
 
-  /// Whether the change needs a joint configuration, and if so, whether the leader leaves it by itself.
+  /// Whether the change needs a joint configuration and, if so, whether the leader leaves it automatically.
   public var entersJoint: (autoLeave: Bool, useJoint: Bool) {
     guard transition != .auto || changes.count > 1 else { return (false, false) }
     switch transition {

@@ -1,17 +1,17 @@
-/// A membership as it is stored in snapshots (etcd/raft's `ConfState`). All lists are ascending.
+/// A membership configuration as stored in snapshots (etcd/raft's `ConfState`). All lists are sorted by ID.
 public struct ConfState: Hashable, Sendable {
-  /// The voters; in a joint configuration those of the incoming half.
+  /// The voters. In a joint configuration, these are the incoming voters.
   public var voters: [NodeID]
-  /// Members that hold the log but have no vote.
+  /// Members that replicate the log but don't vote.
   public var learners: [NodeID]
-  /// The voters of the outgoing half; empty unless the configuration is joint.
+  /// The outgoing voters. Empty unless the configuration is joint.
   public var votersOutgoing: [NodeID]
-  /// Voters of the outgoing half that become learners when the joint configuration is left.
+  /// Outgoing voters that become learners when the cluster leaves the joint configuration.
   public var learnersNext: [NodeID]
-  /// Whether the leader leaves the joint configuration by itself as soon as it can.
+  /// Whether the leader automatically leaves the joint configuration as soon as it can.
   public var autoLeave: Bool
 
-  /// Outside of a joint change there are only voters and learners.
+  /// Creates a configuration. Only `voters` and `learners` are set unless it is joint.
   public init(
     voters: [NodeID] = [], learners: [NodeID] = [], votersOutgoing: [NodeID] = [], learnersNext: [NodeID] = [], autoLeave: Bool = false
   ) {
@@ -24,7 +24,7 @@ public struct ConfState: Hashable, Sendable {
 }
 
 extension ConfState {
-  /// Whether a node is a member, of whichever kind.
+  /// Whether `node` is a voter (incoming or outgoing) or a learner.
   package func names(_ node: NodeID) -> Bool { voters.contains(node) || learners.contains(node) || votersOutgoing.contains(node) }
 }
 

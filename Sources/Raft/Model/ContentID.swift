@@ -1,29 +1,30 @@
-/// Names one payload for ever: the node that first proposed or appended it, that node's durable incarnation, and a counter within it.
+/// A permanently unique identifier for a payload: the node that first proposed or appended it, that node's incarnation, and a sequence
+/// number.
 ///
-/// "The same value" in the rules of the fast track means the same content identifier. Only the fast track gives them out; conf changes
-/// carry ``none``.
+/// In the fast-track rules, "the same value" means the same content ID. IDs are assigned only when the fast track is enabled, and
+/// configuration changes always carry ``none``.
 public struct ContentID: Hashable, Comparable, Sendable {
-  /// The node that gave out the identifier.
+  /// The node that assigned the ID.
   public var node: NodeID
-  /// How many times that node had been started when it did, counted durably.
+  /// The node's persistent start count when it assigned the ID.
   public var incarnation: UInt64
-  /// The position among the identifiers of that incarnation, counted from 1.
+  /// The sequence number within that incarnation, starting at 1.
   public var sequence: UInt64
 
-  /// Whoever makes one up vouches for it that it has not been given to another payload.
+  /// Creates a content ID. The caller must ensure that no other payload has the same ID.
   public init(node: NodeID, incarnation: UInt64, sequence: UInt64) {
     self.node = node
     self.incarnation = incarnation
     self.sequence = sequence
   }
 
-  /// No identifier: a classic entry or a conf change.
+  /// The absence of an ID, used for classic entries and configuration changes.
   public static let none = ContentID(node: noNode, incarnation: 0, sequence: 0)
 
   /// Whether this is ``none``.
   public var isNone: Bool { node == noNode }
 
-  /// Orders by node, incarnation, sequence: the order that breaks ties between equally supported values.
+  /// Orders IDs by node, then incarnation, then sequence. This order breaks ties between values with equal votes.
   public static func < (left: ContentID, right: ContentID) -> Bool {
     if left.node != right.node { return left.node < right.node }
     if left.incarnation != right.incarnation { return left.incarnation < right.incarnation }

@@ -1,22 +1,22 @@
-/// One entry of a node's log.
+/// An entry in the Raft log.
 public struct Entry: Hashable, Sendable {
-  /// The term of the leader that appended it, or, while self-approved, the term in which the node inserted it.
+  /// The term of the leader that appended the entry or, for a self-approved entry, the term in which the node inserted it.
   public var term: Term
-  /// Where it stands in the log.
+  /// The entry's index in the log.
   public var index: LogIndex
-  /// What its payload is.
+  /// The type of the payload.
   public var kind: EntryKind
-  /// Who put it into this node's log. It differs between nodes that hold the same entry.
+  /// How the entry got into this node's log. This can differ between nodes that hold the same entry.
   public var insertedBy: InsertedBy
-  /// The name of its payload on the fast track, ``ContentID/none`` otherwise.
+  /// The payload's ID if the fast track is enabled, otherwise ``ContentID/none``.
   public var content: ContentID
-  /// The payload, in bytes that only the application reads (or an encoded conf change).
+  /// The payload: opaque application data or an encoded configuration change.
   public var data: [UInt8]
-  /// Whether the encoding names the kind although it is ``EntryKind/normal``. Only the empty entry in place of a refused conf change does, as
-  /// in etcd/raft; it costs two bytes of the size limits.
+  /// Whether the protobuf encoding includes the kind even though it is ``EntryKind/normal``. As in etcd/raft, this is true only for the
+  /// empty entry that replaces a rejected configuration change. It adds two bytes to the entry's size.
   @usableFromInline package var namesNormalKind = false
 
-  /// A leader fills in the term, the index and the content identifier of what is proposed.
+  /// Creates an entry. For a proposal, the leader fills in the term, index and content ID.
   public init(
     term: Term = 0, index: LogIndex = 0, kind: EntryKind = .normal, insertedBy: InsertedBy = .unknown,
     content: ContentID = .none, data: [UInt8] = []
@@ -34,8 +34,8 @@ public struct Entry: Hashable, Sendable {
 }
 
 extension Entry {
-  /// The size in bytes that counts against the size limits: that of the entry in etcd/raft's protobuf encoding, content identifier aside.
-  /// Plain entries do not name their kind there, and an empty payload is left out.
+  /// The size in bytes that counts toward size limits: the length of etcd/raft's protobuf encoding, which has no content ID and omits the
+  /// kind of a normal entry and an empty payload.
   @inlinable
   public var sizeInBytes: UInt64 {
     var size = 2 &+ variableLengthSize(term.value) &+ variableLengthSize(index)
@@ -46,27 +46,27 @@ extension Entry {
     return size
   }
 
-  /// The size in bytes of the payload alone, which is what in-flight and uncommitted limits count.
+  /// The size of the payload in bytes, which counts toward the in-flight and uncommitted limits.
   @inlinable
   public var payloadSizeInBytes: UInt64 { UInt64(data.count) }
 
-  /// The most that ``sizeInBytes`` exceeds the payload by: three numbers of ten bytes with their tags, and the kind.
+  /// An upper bound on ``sizeInBytes`` minus the payload size: three tagged 10-byte varints plus the kind.
   fileprivate static let overheadBytesMax: UInt64 = 35
 }
 
-/// The length in bytes of a number in protobuf's variable-length encoding.
+/// Returns the length in bytes of `value` as a protobuf varint.
 @inlinable
 func variableLengthSize(_ value: UInt64) -> UInt64 {
-  // For up to 64 bits, 9/64 is as good as a seventh, and needs no division.
+  // For up to 64 bits, multiplying by 9/64 gives the same result as dividing by 7, and is faster.
   UInt64(truncatingIfNeeded: (640 &- 9 &* (value | 1).leadingZeroBitCount) &>> 6)
 }
 
 extension Array where Element == Entry {
-  /// The longest prefix whose entries together stay within `sizeMax` bytes, and at least the first entry.
+  /// Returns the longest prefix that fits in `sizeMax` bytes, but always at least one entry.
   ///
   /// Complexity: linear in the length of the prefix.
   package func prefix(sizeInBytesMax sizeMax: UInt64) -> [Entry] {
-    // Most limits are far away, and need no exact sizes.
+    // The entries are usually well under the limit, so try a cheap upper bound first.
     guard count > 1, sizeMax < .max, payloadSizeInBytes + UInt64(count) * Entry.overheadBytesMax > sizeMax else { return self }
     var size = self[0].sizeInBytes
     for position in 1..<count {
@@ -76,14 +76,13 @@ extension Array where Element == Entry {
     return self
   }
 
-  /// The payload bytes of all entries together.
   package var payloadSizeInBytes: UInt64 {
     var size: UInt64 = 0
     for position in indices { size += UInt64(self[position].data.count) }
     return size
   }
 
-  /// The bytes of all entries together, as they count against the size limits.
+  /// The total size in bytes that counts toward size limits.
   package var sizeInBytes: UInt64 {
     var size: UInt64 = 0
     for position in indices { size += self[position].sizeInBytes }
@@ -103,7 +102,7 @@ extension Entry: StateEncodable {
       encoder.encode(content)
       encoder.encode(data)
     }
-    // Two bytes that count against the size limits.
+    // This flag affects the entry's size, and therefore the size limits.
     encoder.encode(namesNormalKind)
   }
 }

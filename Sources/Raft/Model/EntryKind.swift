@@ -1,6 +1,6 @@
-/// What the payload of an entry is (etcd/raft's `EntryType`).
+/// The type of an entry's payload (etcd/raft's `EntryType`).
 public enum EntryKind: UInt8, Hashable, Sendable, CaseIterable {
-  /// The application's own bytes; empty for the no-op of a new leader.
+  /// Application data. The payload is empty for a new leader's no-op.
   case normal
   /// An encoded ``ConfChange``.
   case confChange

@@ -1,11 +1,11 @@
-/// The term and index of an entry, which together name it in a leader-approved log (etcd/raft's `entryID`).
+/// The term and index of an entry, which uniquely identify a leader-approved entry (etcd/raft's `entryID`).
 public struct EntryPosition: Hashable, Sendable {
   /// The term in which a leader appended the entry.
   public var term: Term
-  /// Where the entry stands.
+  /// The entry's index in the log.
   public var index: LogIndex
 
-  /// Index 0 with term 0 stands before the first entry.
+  /// Creates a position. Term 0 and index 0 denote the position before the first entry.
   public init(term: Term, index: LogIndex) {
     self.term = term
     self.index = index

@@ -1,19 +1,19 @@
-/// Numbers as Go's `strconv` reads them, with what it says of a text that is none: etcd/raft passes that on.
+/// Parses values like Go's `strconv`, with the same error messages, because etcd/raft exposes them.
 package enum GoNumber {
-  /// Why a text is no number.
+  /// A parse error.
   package struct Problem: Error, CustomStringConvertible {
-    /// The words of Go's `strconv.NumError`.
+    /// The message of Go's `strconv.NumError`.
     package let description: String
   }
 
-  /// A number without a sign, in decimal (`strconv.ParseUint`).
+  /// Parses an unsigned decimal integer (`strconv.ParseUint`).
   package static func unsigned(_ text: some StringProtocol) throws(Problem) -> UInt64 {
     guard !text.isEmpty, text.utf8.allSatisfy(isDigit) else { throw problem("ParseUint", text, "invalid syntax") }
     guard let number = UInt64(text) else { throw problem("ParseUint", text, "value out of range") }
     return number
   }
 
-  /// A truth value in any spelling that Go takes (`strconv.ParseBool`).
+  /// Parses a Boolean in any spelling that Go accepts (`strconv.ParseBool`).
   package static func boolean(_ text: String) throws(Problem) -> Bool {
     switch text {
     case "1", "t", "T", "true", "TRUE", "True": return true
@@ -22,7 +22,6 @@ package enum GoNumber {
     }
   }
 
-  /// Whether a byte is a decimal digit.
   package static func isDigit(_ byte: UInt8) -> Bool { (0x30...0x39).contains(byte) }
 
   private static func problem(_ function: String, _ text: some StringProtocol, _ what: String) -> Problem {

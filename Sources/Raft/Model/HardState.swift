@@ -1,15 +1,16 @@
-/// The part of a node's state that must be on disk before it is acted upon (Raft thesis, figure 3.1; etcd/raft's `HardState`).
+/// The state that a node must persist before acting on it (Raft thesis, figure 3.1; etcd/raft's `HardState`).
 public struct HardState: Hashable, Sendable {
   /// The latest term that the node has seen.
   public var term: Term
-  /// Whom the node voted for in that term, as it is on the wire and on disk.
+  /// The vote in its wire and disk representation, where `noNode` means no vote.
   package var voteOrNoNode: NodeID
-  /// The commit index: the classic frontier, on the fast track too.
+  /// The classic commit index. Fast commits do not advance it.
   public var commit: LogIndex
-  /// How many times the node has been started on this storage. Counted on the fast track only, where it is part of each content identifier.
+  /// The number of times the node has been started on this storage. Maintained only with the fast track, where it is part of every content
+  /// ID.
   public var incarnation: UInt64
 
-  /// A new node's is all 0.
+  /// Creates a hard state. The defaults describe a new node.
   public init(term: Term = 0, vote: NodeID? = nil, commit: LogIndex = 0, incarnation: UInt64 = 0) {
     self.term = term
     voteOrNoNode = vote ?? noNode
@@ -17,13 +18,13 @@ public struct HardState: Hashable, Sendable {
     self.incarnation = incarnation
   }
 
-  /// Whom the node voted for in its term. A storage may keep nil as the number 0: that is read as nil again.
+  /// The candidate that the node voted for in the current term. Storage may encode nil as 0, which reads back as nil.
   public var vote: NodeID? {
     get { voteOrNoNode.ifAny }
     set { voteOrNoNode = newValue ?? noNode }
   }
 
-  /// Whether nothing was ever stored.
+  /// Whether every field has its zero value.
   public var isEmpty: Bool { self == HardState() }
 }
 

@@ -1,9 +1,9 @@
-/// Who put an entry into a node's log.
+/// How an entry got into a node's log.
 public enum InsertedBy: UInt8, Hashable, Sendable, CaseIterable {
-  /// Nobody says: classic Raft, where every entry comes from the leader.
+  /// Not recorded. This is the case in classic Raft, where every entry comes from the leader.
   case unknown
-  /// The node itself, on a fast proposal (*self-approved*), or by keeping an entry that a conflict cut (*demoted*).
+  /// The node inserted it for a fast proposal (*self-approved*), or retained it when a conflict truncated the log (*demoted*).
   case `self`
-  /// The leader of the entry's term (*leader-approved*).
+  /// The leader of the entry's term appended it (*leader-approved*).
   case leader
 }

@@ -1,5 +1,5 @@
-/// No term or index of a correct peer comes near this; larger ones would overflow arithmetic.
+/// An upper bound on terms and indexes that prevents overflow. No correct peer comes close to it.
 package let numberMax: UInt64 = 1 << 62
 
-/// The largest number of ticks that arithmetic on timeouts can take.
+/// An upper bound on tick counts that prevents overflow in timeout arithmetic.
 let tickCountMax = Int.max / 4

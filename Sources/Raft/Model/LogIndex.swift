@@ -1,5 +1,5 @@
-/// The position of an entry in the log, counted from 1. Zero stands before the first entry.
+/// The index of an entry in the log, starting at 1. Zero denotes the position before the first entry.
 ///
-/// It is a plain number, as the index of an array is, since storages compute with it. ``NodeID`` and ``Term`` are types of their own, so none of the
-/// three is taken for another.
+/// This is a plain integer because storage implementations do arithmetic on it. ``NodeID`` and ``Term`` are distinct types, so the three
+/// cannot be mixed up.
 public typealias LogIndex = UInt64

@@ -1,12 +1,12 @@
 extension Message {
-  /// Whether the message says anything that only the fast track says.
+  /// Whether any fast-track field is set.
   var bearsFastTrack: Bool {
     if fastPath || fastCommit != 0 { return true }
     for position in entries.indices where !entries[position].content.isNone || entries[position].insertedBy != .unknown { return true }
     return false
   }
 
-  /// The message as a sender without the fast track would have sent it: no second frontier, no hints, no names on entries.
+  /// Returns the message as a classic node would have sent it: without the fast frontier, hints or content IDs.
   func withoutFastTrack() -> Message {
     var plain = self
     plain.fastPath = false

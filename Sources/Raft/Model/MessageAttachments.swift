@@ -1,4 +1,4 @@
-/// The seldom used parts of a message, kept out of the value that the hot paths copy.
+/// The rarely used fields of a message, stored out of line so that messages are cheap to copy on hot paths.
 final class MessageAttachments: Hashable, Sendable {
   let snapshot: Snapshot?
   let context: [UInt8]
@@ -27,7 +27,8 @@ final class MessageAttachments: Hashable, Sendable {
     self.hintPartCount = hintPartCount
   }
 
-  /// A copy with some parts replaced; nil when nothing is left. So a message whose parts were taken off equals one that never had any.
+  /// Returns a copy with the given fields replaced, or nil if all fields are empty, so that a message with cleared attachments equals one
+  /// that never had any.
   func with(
     snapshot: Snapshot?? = nil, context: [UInt8]? = nil, responses: [Message]? = nil, vote: NodeID? = nil, incarnation: UInt64? = nil,
     slotWrites: [SlotWrite]? = nil, slotSequence: UInt64? = nil, hintPart: UInt32? = nil, hintPartCount: UInt32? = nil

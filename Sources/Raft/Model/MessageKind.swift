@@ -1,61 +1,61 @@
-/// The kinds of messages, in etcd/raft's order, then the two of the fast track.
+/// The message types: those of etcd/raft in the same order, followed by the two fast-track types.
 public enum MessageKind: UInt8, Hashable, Sendable, CaseIterable {
   /// Local: start an election.
   case hup
-  /// Local: the leader's heartbeat timer.
+  /// Local: tells the leader to send heartbeats.
   case beat
-  /// A proposal, on its way to the leader.
+  /// A proposal for the leader to append.
   case propose
-  /// Entries to append, after a matching position.
+  /// Entries to append after a matching log position.
   case append
-  /// The answer to ``append`` or ``snapshot``.
+  /// The response to ``append`` or ``snapshot``.
   case appendResponse
-  /// A candidate asks for a vote.
+  /// A candidate's request for a vote.
   case vote
-  /// The answer to ``vote``; on the fast track with the voter's hints.
+  /// The response to ``vote``. With the fast track, it carries the voter's hints for recovery.
   case voteResponse
   /// A snapshot to restore.
   case snapshot
-  /// The leader is alive.
+  /// The leader's periodic heartbeat.
   case heartbeat
-  /// The answer to ``heartbeat``.
+  /// The response to ``heartbeat``.
   case heartbeatResponse
   /// Local: the transport could not reach a peer.
   case unreachable
-  /// Local: how the delivery of a snapshot ended.
+  /// Local: reports whether a snapshot was delivered.
   case snapshotStatus
-  /// Local: the leader checks that a quorum was active.
+  /// Local: tells the leader to check that a quorum is active.
   case checkQuorum
   /// Asks the leader to transfer its leadership.
   case transferLeader
-  /// The leader asks its successor to campaign at once.
+  /// Tells the target of a leadership transfer to campaign immediately.
   case timeoutNow
-  /// Asks for a linearizable read index.
+  /// A request for a linearizable read index.
   case readIndex
-  /// The answer to ``readIndex``.
+  /// The response to ``readIndex``.
   case readIndexResponse
-  /// A pre-candidate asks whether it would be elected.
+  /// A pre-candidate's request for a pre-vote.
   case preVote
-  /// The answer to ``preVote``.
+  /// The response to ``preVote``.
   case preVoteResponse
-  /// Local: to the append thread.
+  /// Local: a write for the append thread.
   case storageAppend
-  /// Local: from the append thread.
+  /// Local: the append thread's acknowledgement.
   case storageAppendResponse
-  /// Local: to the apply thread.
+  /// Local: committed entries for the apply thread.
   case storageApply
-  /// Local: from the apply thread.
+  /// Local: the apply thread's acknowledgement.
   case storageApplyResponse
   /// Local: forget the current leader.
   case forgetLeader
-  /// Fast track: a proposer hands its entry straight to every node, aimed at an index.
+  /// Fast track: a proposal for a specific index, sent directly to every node.
   case fastProposal
-  /// Fast track: a node tells the leader what it holds; or, rejecting, tells a proposer what stands at its index.
+  /// Fast track: reports the entries that a node holds to the leader. As a rejection, it tells a proposer which entry occupies its index.
   case fastVote
 }
 
 extension MessageKind: CustomStringConvertible {
-  /// The name that etcd/raft's texts use, such as `MsgAppResp`.
+  /// The name used by etcd/raft, such as `MsgAppResp`.
   public var description: String {
     switch self {
     case .hup: "MsgHup"
@@ -87,7 +87,7 @@ extension MessageKind: CustomStringConvertible {
     }
   }
 
-  /// The kind with the given etcd/raft name.
+  /// Creates the kind with the given etcd/raft name, or returns nil if the name is unknown.
   public init?(name: String) {
     guard let kind = Self.allCases.first(where: { $0.description == name }) else { return nil }
     self = kind
@@ -95,7 +95,7 @@ extension MessageKind: CustomStringConvertible {
 }
 
 extension MessageKind {
-  /// Kinds that a node only sends to itself; arriving from the network they are refused (etcd/raft's `IsLocalMsg`).
+  /// Whether this kind is local to a node and is rejected if received from the network (etcd/raft's `IsLocalMsg`).
   public var isLocal: Bool {
     switch self {
     case .hup, .beat, .unreachable, .snapshotStatus, .checkQuorum, .storageAppend, .storageAppendResponse, .storageApply,
@@ -107,7 +107,7 @@ extension MessageKind {
     }
   }
 
-  /// Kinds that answer another one (etcd/raft's `IsResponseMsg`).
+  /// Whether this kind is a response to another message (etcd/raft's `IsResponseMsg`).
   public var isResponse: Bool {
     switch self {
     case .appendResponse, .voteResponse, .heartbeatResponse, .unreachable, .readIndexResponse, .preVoteResponse, .storageAppendResponse,

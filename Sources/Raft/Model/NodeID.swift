@@ -1,26 +1,26 @@
-/// The identifier of a node of the cluster. No node has the number 0, and the two highest numbers name a node's own storage threads.
+/// The identifier of a node. Zero is invalid, and the two highest values are reserved for a node's local storage threads.
 ///
-/// It is a type of its own, so that nobody gives an index or a term where a node is wanted. Number literals are nodes, and nodes make ranges:
-/// `for id: NodeID in 1...3`. Where there may be no node, such as a leader that is unknown, the library has an optional.
+/// This is a distinct type so that an index or term cannot be passed by mistake. It supports integer literals and ranges: `for id: NodeID
+/// in 1...3`. The library uses an optional wherever a node may be absent, such as an unknown leader.
 @frozen
 public struct NodeID: Hashable, Sendable {
-  /// The identifier as a number.
+  /// The numeric value of the ID.
   public var value: UInt64
 
-  /// The node with a number.
+  /// Creates an ID with the given value.
   @inlinable
   public init(_ value: UInt64) { self.value = value }
 
-  /// The node with a number that is not negative.
+  /// Creates an ID from a non-negative integer.
   @inlinable
   public init(_ value: some BinaryInteger) { self.value = UInt64(value) }
 
-  /// Whether two identifiers name the same node.
+  /// Returns whether two IDs are equal.
   @inlinable
   public static func == (left: NodeID, right: NodeID) -> Bool { left.value == right.value }
 }
 
-/// What etcd/raft writes for "no node", on the wire and on disk. The state machine keeps it too, since an optional would take a second word.
+/// etcd/raft's sentinel for "no node" on the wire and on disk. It is also used internally, because an optional would need a second word.
 @inlinable
 package var noNode: NodeID { 0 }
 
@@ -33,48 +33,48 @@ extension NodeID {
   @inlinable
   public static var localApplyThread: NodeID { NodeID(UInt64.max - 1) }
 
-  /// Whether the identifier names one of the node's own storage threads rather than a peer.
+  /// Whether the ID refers to a local storage thread rather than a peer.
   @inlinable
   public var isLocalThread: Bool { self >= .localApplyThread }
 
-  /// The node, or nil for `noNode`.
+  /// This ID, or nil if it is `noNode`.
   @inlinable
   package var ifAny: NodeID? { self == noNode ? nil : self }
 }
 
 extension NodeID: ExpressibleByIntegerLiteral {
-  /// The node with a number.
+  /// Creates an ID from an integer literal.
   @inlinable
   public init(integerLiteral value: UInt64) { self.value = value }
 }
 
 extension NodeID: Strideable {
-  /// Whether one node has a lower number than another.
+  /// Orders IDs by numeric value.
   @inlinable
   public static func < (left: NodeID, right: NodeID) -> Bool { left.value < right.value }
 
-  /// The node whose number is so much higher.
+  /// Returns the ID offset by `count`.
   @inlinable
   public func advanced(by count: Int) -> NodeID { NodeID(value.advanced(by: count)) }
 
-  /// How much higher the number of another node is.
+  /// Returns the numeric distance from this ID to `other`.
   @inlinable
   public func distance(to other: NodeID) -> Int { value.distance(to: other.value) }
 }
 
 extension NodeID: LosslessStringConvertible {
-  /// The node with a decimal number; nil if the text is none.
+  /// Parses a decimal ID, or returns nil if the text is not a valid number.
   public init?(_ text: some StringProtocol) {
     guard let value = UInt64(text) else { return nil }
     self.value = value
   }
 
-  /// The decimal number.
+  /// The ID in decimal.
   public var description: String { value.description }
 }
 
 extension Int {
-  /// The number of a node, for example to find it in an array. It must fit.
+  /// Converts a node ID to an integer, for example to index an array. Traps if the value doesn't fit.
   @inlinable
   public init(_ node: NodeID) { self.init(node.value) }
 }

@@ -1,11 +1,11 @@
-/// The answer to a read request: once the application has applied up to the index, it may serve the read (etcd/raft's `ReadState`).
+/// The response to a read request. The application can serve the read once it has applied ``index`` (etcd/raft's `ReadState`).
 public struct ReadState: Hashable, Sendable {
-  /// The index to apply first.
+  /// The index that must be applied before serving the read.
   public var index: LogIndex
-  /// The bytes that the request was made with.
+  /// The context that was passed with the request.
   public var requestContext: [UInt8]
 
-  /// The context is the one that the request carried.
+  /// Creates a read state for the request with the given context.
   public init(index: LogIndex, requestContext: [UInt8]) {
     self.index = index
     self.requestContext = requestContext

@@ -1,11 +1,11 @@
 /// The role of a node in its term (Raft thesis, figure 3.3; the pre-candidate is from section 9.6).
 public enum Role: UInt8, Hashable, Sendable, CaseIterable {
-  /// Answers candidates and leaders.
+  /// Responds to candidates and leaders.
   case follower
-  /// Asks for votes in its term.
+  /// Requests votes to become the leader of its term.
   case candidate
-  /// Appends and replicates.
+  /// Appends entries and replicates them to followers.
   case leader
-  /// Asks whether it would be elected, before it takes a new term.
+  /// Checks whether it could win an election before incrementing its term.
   case preCandidate
 }

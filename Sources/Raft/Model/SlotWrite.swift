@@ -1,8 +1,8 @@
-/// One change to the durable self-approved slots. Changes are written in order, in one atomic write with the entries of the same ``Ready``.
+/// A change to the persistent self-approved slots. Changes must be written in order, atomically with the entries of the same ``Ready``.
 public enum SlotWrite: Hashable, Sendable {
-  /// The slot at the entry's index now holds the entry.
+  /// Stores the entry in the slot at its index.
   case insert(Entry)
-  /// The slot at the index is empty: a leader-approved entry or a snapshot covers it.
+  /// Clears the slot at the index, because a leader-approved entry or a snapshot now covers it.
   case remove(LogIndex)
 }
 

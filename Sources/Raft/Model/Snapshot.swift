@@ -1,6 +1,6 @@
-/// The application's state at an index, standing for the log up to there (Raft thesis, section 5.1).
+/// The application's state at an index, which replaces the log up to that index (Raft thesis, section 5.1).
 ///
-/// Its content is shared between copies, so that what may carry a snapshot, and mostly does not, stays small.
+/// The content is stored out of line and shared between copies, so that types with an optional snapshot stay small.
 public struct Snapshot: Hashable, Sendable {
   /// The last index that the snapshot covers.
   public var index: LogIndex
@@ -8,14 +8,14 @@ public struct Snapshot: Hashable, Sendable {
   public var term: Term
   private var content: SnapshotContent
 
-  /// Without any of these it is the empty snapshot, which brings nothing.
+  /// Creates a snapshot. The default arguments produce the empty snapshot.
   public init(data: [UInt8] = [], confState: ConfState = ConfState(), index: LogIndex = 0, term: Term = 0) {
     content = data.isEmpty && confState == ConfState() ? .none : SnapshotContent(data: data, confState: confState)
     self.index = index
     self.term = term
   }
 
-  /// The application's own bytes.
+  /// The application's serialized state.
   public var data: [UInt8] {
     get { content.data }
     set { content = SnapshotContent(data: newValue, confState: content.confState) }
@@ -27,7 +27,7 @@ public struct Snapshot: Hashable, Sendable {
     set { content = SnapshotContent(data: content.data, confState: newValue) }
   }
 
-  /// Whether there is none.
+  /// Whether this is the empty snapshot, which covers no entries.
   public var isEmpty: Bool { index == 0 }
 
   /// The term and index.

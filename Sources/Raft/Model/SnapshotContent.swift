@@ -1,9 +1,8 @@
-/// What a snapshot consists of, shared between its copies.
+/// The out-of-line content of a snapshot, shared between its copies.
 final class SnapshotContent: Hashable, Sendable {
   let data: [UInt8]
   let confState: ConfState
 
-  /// Nothing at all.
   static let none = SnapshotContent(data: [], confState: ConfState())
 
   init(data: [UInt8], confState: ConfState) {

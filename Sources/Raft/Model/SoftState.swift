@@ -1,11 +1,11 @@
-/// The volatile state that an application may want to log or act upon (etcd/raft's `SoftState`).
+/// Volatile state that an application may want to log or react to (etcd/raft's `SoftState`).
 public struct SoftState: Hashable, Sendable {
-  /// The leader of the current term as far as the node knows.
+  /// The leader of the current term, if known.
   public var leader: NodeID?
-  /// The node's own role.
+  /// The node's current role.
   public var role: Role
 
-  /// A node begins as a follower that knows of no leader.
+  /// Creates a soft state. The default is a follower with no known leader.
   public init(leader: NodeID? = nil, role: Role = .follower) {
     self.leader = leader
     self.role = role

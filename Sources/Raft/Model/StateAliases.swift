@@ -1,14 +1,13 @@
-/// What stands for names in an encoding, so that states which differ only in their names are alike.
+/// Maps identifiers to aliases for symmetry reduction, so that states that differ only in their identifiers encode identically.
 @usableFromInline
 package protocol StateAliases: AnyObject, Sendable {
-  /// What stands for a node. Several nodes may share one alias.
+  /// Returns the alias of a node. Several nodes may share one.
   func alias(of node: NodeID) -> UInt64
-  /// What stands for a life of the node whose state is encoded.
+  /// Returns the alias of an incarnation of the node being encoded.
   func alias(ofIncarnation incarnation: UInt64) -> UInt64
-  /// What stands for the name of a value.
   func alias(of content: ContentID) -> UInt64
-  /// What stands for the name and the bytes of an entry's value.
+  /// Returns the alias of an entry's content ID and payload.
   func alias(ofValueIn entry: Entry) -> UInt64
-  /// Only what a leader or a candidate knows of this node is encoded: the others have no names to tell them apart by.
+  /// The only peer whose progress and votes are encoded for a leader or candidate. The other peers are indistinguishable.
   var peer: NodeID { get }
 }

@@ -1,42 +1,36 @@
-/// Keeps a whole state, or gives one back.
+/// A bidirectional serializer that saves or restores a complete state.
 ///
-/// A type hands its fields over in one function, which serves both ways: so what is kept and what is given back cannot differ. A test changes each
-/// stored field of a node and asks whether it comes back.
+/// Each type lists its fields once, in a function used for both reading and writing, so the two cannot diverge. Each `pass` method writes
+/// its argument, or overwrites it when reading. A test mutates every stored field of a node and checks that it round-trips.
 package protocol StateArchive {
-  /// Whether fields are given back, instead of kept.
+  /// Whether the archive is restoring fields rather than saving them.
   var isReading: Bool { get }
 
-  /// Keeps a number, or gives it back.
   mutating func pass(_ number: inout UInt64)
-  /// Keeps bytes, or gives them back.
   mutating func pass(_ bytes: inout [UInt8])
-  /// Keeps an entry, or gives it back.
   mutating func pass(_ entry: inout Entry)
-  /// Keeps a message, or gives it back.
   mutating func pass(_ message: inout Message)
-  /// Keeps a snapshot, or gives it back.
   mutating func pass(_ snapshot: inout Snapshot)
-  /// Keeps how many elements follow, or gives it back: never more than there can be.
+  /// Saves or restores an element count. A restored count is bounded by what the archive could contain.
   mutating func pass(count: inout Int)
-  /// Notes that what was kept is no state.
+  /// Marks the archived data as invalid.
   mutating func refuse(_ reason: String)
 }
 
-/// Something whose state can be kept and given back.
+/// A type whose state can be saved to and restored from a `StateArchive`.
 package protocol StateArchivable {
-  /// Hands over every field, in a fixed order.
+  /// Passes every field to the archive, in a fixed order.
   mutating func pass(through archive: inout some StateArchive)
 }
 
 extension StateArchive {
-  /// Keeps a number, or gives it back.
   package mutating func pass(_ number: inout Int) {
     var bits = UInt64(bitPattern: Int64(number))
     pass(&bits)
     if isReading { number = Int(truncatingIfNeeded: bits) }
   }
 
-  /// Keeps a count that cannot be negative, or gives it back.
+  /// Saves or restores a count, rejecting negative and excessively large values.
   package mutating func pass(natural number: inout Int) {
     pass(&number)
     if number < 0 || number > tickCountMax {
@@ -45,7 +39,7 @@ extension StateArchive {
     }
   }
 
-  /// Keeps a number that goes up by and by, such as an index, or gives it back: never one that has no room to go on.
+  /// Saves or restores a counter such as an index, rejecting values below `lowest` or too close to overflow.
   package mutating func pass(counter: inout UInt64, from lowest: UInt64 = 0) {
     pass(&counter)
     if isReading && !(lowest..<numberMax).contains(counter) {
@@ -54,34 +48,28 @@ extension StateArchive {
     }
   }
 
-  /// Keeps a number, or gives it back.
   package mutating func pass(_ number: inout UInt32) {
     var wide = UInt64(number)
     pass(&wide)
     if isReading { number = UInt32(truncatingIfNeeded: wide) }
   }
 
-  /// Keeps a truth value, or gives it back.
   package mutating func pass(_ value: inout Bool) {
     var number: UInt64 = value ? 1 : 0
     pass(&number)
     if isReading { value = number != 0 }
   }
 
-  /// Keeps a term, or gives it back.
   package mutating func pass(_ term: inout Term) { pass(counter: &term.value) }
 
-  /// Keeps a node, or gives it back.
   package mutating func pass(_ node: inout NodeID) { pass(&node.value) }
 
-  /// Keeps a node, or that there is none, or gives it back.
   package mutating func pass(_ node: inout NodeID?) {
     var kept = node ?? noNode
     pass(&kept)
     if isReading { node = kept.ifAny }
   }
 
-  /// Keeps a case of an enumeration of numbers, or gives it back.
   package mutating func pass<Value: RawRepresentable<UInt8>>(_ value: inout Value) {
     var number = UInt64(value.rawValue)
     pass(&number)
@@ -89,7 +77,6 @@ extension StateArchive {
     if let known = UInt8(exactly: number).flatMap(Value.init) { value = known } else { refuse("\(number) is no \(Value.self)") }
   }
 
-  /// Keeps a text, or gives it back.
   package mutating func pass(_ text: inout String) {
     var bytes = Array(text.utf8)
     pass(&bytes)
@@ -98,10 +85,8 @@ extension StateArchive {
 }
 
 extension StateArchive {
-  /// Keeps a state, or gives it back.
   package mutating func pass(_ state: inout some StateArchivable) { state.pass(through: &self) }
 
-  /// Keeps a value, or that there is none, or gives it back.
   package mutating func pass<Value>(
     _ value: inout Value?, blank: @autoclosure () -> Value, _ body: (inout Self, inout Value) -> Void
   ) {
@@ -116,7 +101,6 @@ extension StateArchive {
     if isReading { value = present }
   }
 
-  /// Keeps values in their order, or gives them back.
   package mutating func pass<Value>(_ values: inout [Value], blank: @autoclosure () -> Value, _ body: (inout Self, inout Value) -> Void) {
     var count = values.count
     pass(count: &count)
@@ -128,27 +112,22 @@ extension StateArchive {
     }
   }
 
-  /// Keeps states in their order, or gives them back.
   package mutating func pass<State: StateArchivable>(_ states: inout [State], blank: @autoclosure () -> State) {
     pass(&states, blank: blank()) { archive, state in state.pass(through: &archive) }
   }
 
-  /// Keeps numbers in their order, or gives them back.
   package mutating func pass(_ numbers: inout [UInt64]) {
     pass(&numbers, blank: 0) { archive, number in archive.pass(&number) }
   }
 
-  /// Keeps nodes in their order, or gives them back.
   package mutating func pass(_ nodes: inout [NodeID]) {
     pass(&nodes, blank: noNode) { archive, node in archive.pass(&node) }
   }
 
-  /// Keeps entries in their order, or gives them back.
   package mutating func pass(_ entries: inout [Entry]) {
     pass(&entries, blank: Entry()) { archive, entry in archive.pass(&entry) }
   }
 
-  /// Keeps messages in their order, or gives them back.
   package mutating func pass(_ messages: inout [Message]) {
     pass(&messages, blank: Message(kind: .hup)) { archive, message in archive.pass(&message) }
   }

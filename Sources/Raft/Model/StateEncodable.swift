@@ -1,15 +1,15 @@
-/// Something whose state can be told from others.
+/// A type whose state can be fingerprinted.
 ///
-/// A type says once, beside its fields, what belongs to its state. The digest of a run, the check of a share token, the comparison of two
-/// states and the fingerprints of all searches come from that. A test changes each stored field and asks whether the
-/// encoding notices; what it need not notice stands in a list there, with the reason.
+/// Each type declares once, next to its fields, what makes up its state. Run digests, share token checks, state comparisons and search
+/// fingerprints all derive from this. A test mutates every stored field and checks that the encoding changes; it lists the exempt fields
+/// with reasons.
 package protocol StateEncodable {
-  /// Hands over every field that can influence what happens next, in a fixed order.
+  /// Encodes every field that can affect future behavior, in a fixed order.
   func encode(into encoder: inout StateEncoder)
 }
 
 extension StateEncodable {
-  /// The fingerprint of the state, without what is to be left out.
+  /// Returns the fingerprint of the state, excluding `omissions`.
   package func fingerprint(omitting omissions: StateOmissions = [], aliases: (any StateAliases)? = nil) -> Fingerprint {
     var encoder = StateEncoder(omitting: omissions, aliases: aliases)
     encode(into: &encoder)
@@ -18,11 +18,9 @@ extension StateEncodable {
 }
 
 extension UInt64: StateEncodable {
-  /// The number itself.
   package func encode(into encoder: inout StateEncoder) { encoder.encode(self) }
 }
 
 extension NodeID: StateEncodable {
-  /// The node's number.
   package func encode(into encoder: inout StateEncoder) { encoder.encode(self) }
 }

@@ -1,23 +1,23 @@
-/// Everything that one ``Ready``, or one message to the append thread, asks storage to make durable, in one atomic write.
+/// Everything that one ``Ready``, or one message to the append thread, requires storage to persist atomically.
 ///
-/// Append, truncation, demotion and the vote that goes with them must not be torn apart by a crash (rule R11).
+/// A crash must not separate an append, a truncation, a demotion and the accompanying vote (rule R11).
 public struct StorageWrite: Hashable, Sendable {
   /// The new hard state, if it changed.
   public var hardState: HardState?
   /// The snapshot to install before the entries, if any.
   public var snapshot: Snapshot?
-  /// Log entries to append; existing ones from the first index on give way.
+  /// Log entries to append. They replace all existing entries from the first one's index onward.
   public var entries: [Entry]
   /// Changes to the self-approved slots, in order.
   public var slotWrites: [SlotWrite]
 
-  /// Nothing to write.
+  /// Creates an empty write.
   public init() {
     entries = []
     slotWrites = []
   }
 
-  /// What is left out stays as it is in storage.
+  /// Creates a write. Omitted parts leave storage unchanged.
   public init(hardState: HardState? = nil, snapshot: Snapshot? = nil, entries: [Entry] = [], slotWrites: [SlotWrite] = []) {
     self.hardState = hardState
     self.snapshot = snapshot

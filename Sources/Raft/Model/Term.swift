@@ -1,53 +1,54 @@
-/// An election term (Raft thesis, section 3.3): a logical clock, higher is later.
+/// An election term, which acts as a logical clock (Raft thesis, section 3.3).
 ///
-/// It is a type of its own, so that nobody gives a term where an index or a node is wanted. Number literals are terms: `let next: Term = term + 1`.
+/// This is a distinct type so that a term cannot be mistaken for an index or node ID. It supports integer literals and arithmetic: `let
+/// next: Term = term + 1`.
 @frozen
 public struct Term: Hashable, Sendable {
-  /// The term as a number.
+  /// The numeric value of the term.
   public var value: UInt64
 
-  /// The term with a number.
+  /// Creates a term with the given value.
   @inlinable
   public init(_ value: UInt64) { self.value = value }
 
-  /// The term with a number that is not negative.
+  /// Creates a term from a non-negative integer.
   @inlinable
   public init(_ value: some BinaryInteger) { self.value = UInt64(value) }
 }
 
 extension Term {
-  /// A term that no cluster reaches.
+  /// The largest representable term, which no cluster ever reaches.
   @inlinable
   public static var max: Term { Term(UInt64.max) }
 }
 
 extension Term: ExpressibleByIntegerLiteral {
-  /// The term with a number.
+  /// Creates a term from an integer literal.
   @inlinable
   public init(integerLiteral value: UInt64) { self.value = value }
 }
 
 extension Term: Comparable {
-  /// Whether one term is before another.
+  /// Returns whether `left` is earlier than `right`.
   @inlinable
   public static func < (left: Term, right: Term) -> Bool { left.value < right.value }
 }
 
 extension Term {
-  /// The term so many elections later.
+  /// Returns the term that is `count` terms later.
   @inlinable
   public static func + (term: Term, count: UInt64) -> Term { Term(term.value + count) }
 
-  /// The term so many elections before.
+  /// Returns the term that is `count` terms earlier.
   @inlinable
   public static func - (term: Term, count: UInt64) -> Term { Term(term.value - count) }
 
-  /// Goes on by so many elections.
+  /// Advances the term by `count`.
   @inlinable
   public static func += (term: inout Term, count: UInt64) { term.value += count }
 }
 
 extension Term: CustomStringConvertible {
-  /// The number.
+  /// The term in decimal.
   public var description: String { value.description }
 }

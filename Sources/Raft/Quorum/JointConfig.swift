@@ -1,17 +1,18 @@
-/// Two sets of voters, both of which have to agree (Raft thesis, section 4.3). Outside of a membership change the outgoing one is empty.
+/// Two sets of voters, each of which must reach a majority (Raft thesis, section 4.3). The outgoing set is empty except during a membership
+/// change.
 public struct JointConfig: Hashable, Sendable {
-  /// The voters to be.
+  /// The voters of the new configuration.
   public var incoming: MajorityConfig
-  /// The voters that a membership change replaces; empty unless one is under way.
+  /// The voters of the old configuration. Empty unless a membership change is in progress.
   public var outgoing: MajorityConfig
 
-  /// Without an outgoing half it is an ordinary configuration.
+  /// Creates a configuration, which is joint only if `outgoing` is non-empty.
   public init(incoming: MajorityConfig = MajorityConfig(), outgoing: MajorityConfig = MajorityConfig()) {
     self.incoming = incoming
     self.outgoing = outgoing
   }
 
-  /// Whether a membership change is under way.
+  /// Whether a joint membership change is in progress.
   @inlinable
   public var isJoint: Bool { !outgoing.isEmpty }
 
@@ -21,16 +22,16 @@ public struct JointConfig: Hashable, Sendable {
   /// Whether the node votes in either half.
   public func contains(_ id: NodeID) -> Bool { incoming.voters.contains(id) || outgoing.voters.contains(id) }
 
-  /// The highest index that majorities of both halves have acknowledged; see ``MajorityConfig/committedIndex(of:)``.
+  /// Returns the highest index acknowledged by a majority of both halves; see ``MajorityConfig/committedIndex(of:)``.
   ///
-  /// - Parameter acknowledged: what a voter has acknowledged. It is called for each voter of a half, ascending.
+  /// - Parameter acknowledged: Returns a voter's acknowledged index. Called for the voters of each half in ID order.
   @inlinable
   public func committedIndex(of acknowledged: (NodeID) -> LogIndex?) -> LogIndex {
     let index = incoming.committedIndex(of: acknowledged)
     return isJoint ? min(index, outgoing.committedIndex(of: acknowledged)) : index
   }
 
-  /// What the votes mean: won when both halves are, lost when either is.
+  /// Returns the result of a vote: won if both halves have won, lost if either has lost, and otherwise pending.
   @inlinable
   public func voteResult(of granted: (NodeID) -> Bool?) -> VoteResult {
     let result = incoming.voteResult(of: granted)
@@ -40,7 +41,7 @@ public struct JointConfig: Hashable, Sendable {
     return result == .lost || other == .lost ? .lost : .pending
   }
 
-  /// A picture of what the voters have acknowledged; see ``MajorityConfig/describe(_:)``.
+  /// Returns a text chart of the voters' acknowledged indexes; see ``MajorityConfig/describe(_:)``.
   public func describe(_ acknowledged: (NodeID) -> LogIndex?) -> String { MajorityConfig(voters).describe(acknowledged) }
 }
 

@@ -3,22 +3,21 @@ public struct MajorityConfig: Hashable, Sendable {
   /// The voters.
   public var voters: NodeIDSet
 
-  /// The voters; none, and the configuration agrees to everything.
+  /// Creates a configuration from a set of voters. An empty configuration wins every vote.
   public init(_ voters: NodeIDSet = []) { self.voters = voters }
 
-  /// The voters, in any order.
+  /// Creates a configuration from voters in any order.
   public init(_ voters: some Sequence<NodeID>) { self.voters = NodeIDSet(voters) }
 
   /// Whether there are no voters.
   public var isEmpty: Bool { voters.isEmpty }
 
-  /// The highest index that a majority has acknowledged, or `LogIndex.max` when there are no voters, so that an empty half of a joint
-  /// configuration never decides.
+  /// Returns the highest index acknowledged by a majority. With no voters it returns `LogIndex.max`, so that an empty half of a joint
+  /// configuration has no effect.
   ///
-  /// - Parameter acknowledged: what a voter has acknowledged, nil when nothing is known. It is called once a voter, ascending.
+  /// - Parameter acknowledged: Returns a voter's acknowledged index, or nil if unknown. Called once per voter, in ID order.
   ///
-  /// Complexity: an insertion sort of the voters' indexes on the stack, where nothing is allocated, for up to 128 voters; above them
-  /// O(n log n).
+  /// Complexity: an allocation-free insertion sort for up to 128 voters, and O(n log n) for more.
   @inlinable
   public func committedIndex(of acknowledged: (NodeID) -> LogIndex?) -> LogIndex {
     let count = voters.count
@@ -38,9 +37,9 @@ public struct MajorityConfig: Hashable, Sendable {
     }
   }
 
-  /// What the votes mean. Without voters they are won, so that an empty half of a joint configuration never decides.
+  /// Returns the result of a vote. With no voters the vote is won, so that an empty half of a joint configuration has no effect.
   ///
-  /// - Parameter granted: how a voter voted, nil when it did not. It is called once a voter, ascending.
+  /// - Parameter granted: Returns a voter's vote, or nil if it has not voted. Called once per voter, in ID order.
   @inlinable
   public func voteResult(of granted: (NodeID) -> Bool?) -> VoteResult {
     let count = voters.count
@@ -64,7 +63,7 @@ extension MajorityConfig: CustomStringConvertible {
   /// The voters in parentheses: `(1 2 3)`.
   public var description: String { voters.description }
 
-  /// A picture of what the voters have acknowledged: the longer the bar, the more voters it is ahead of.
+  /// Returns a text chart of the voters' acknowledged indexes. The length of each bar is the number of voters with a lower index.
   public func describe(_ acknowledged: (NodeID) -> LogIndex?) -> String {
     if isEmpty { return "<empty majority quorum>" }
     let indexes = voters.map { (id: $0, index: acknowledged($0)) }

@@ -1,14 +1,14 @@
-/// A set of nodes, kept ascending, so that going through it never depends on hashing.
+/// A sorted set of node IDs. Its iteration order is deterministic and independent of hashing.
 ///
-/// Complexity: clusters are small; lookups and changes are linear in the number of nodes.
+/// Complexity: lookups and updates are linear, which is fine because clusters are small.
 public struct NodeIDSet: Hashable, Sendable {
-  /// The nodes, ascending and without repetition.
+  /// The IDs in ascending order, without duplicates.
   public private(set) var ids: [NodeID]
 
-  /// No nodes.
+  /// Creates an empty set.
   public init() { ids = [] }
 
-  /// The given nodes, in any order; repetitions count once.
+  /// Creates a set from IDs in any order, ignoring duplicates.
   ///
   /// Complexity: O(n log n).
   public init(_ nodes: some Sequence<NodeID>) {
@@ -16,49 +16,49 @@ public struct NodeIDSet: Hashable, Sendable {
     for id in nodes.sorted() where id != ids.last { ids.append(id) }
   }
 
-  /// Whether the node is a member.
+  /// Returns whether the set contains `id`.
   @inlinable
   public func contains(_ id: NodeID) -> Bool {
-    // Nodes are mostly numbered one after the other.
+    // IDs are usually consecutive, so try the expected position first.
     guard !ids.isEmpty, id >= ids[0] else { return false }
     let guess = Int(clamping: id.value - ids[0].value)
     return (guess < ids.count && ids[guess] == id) || ids.contains(id)
   }
 
-  /// Adds a node, if it is not there.
+  /// Inserts `id` if it is not already present.
   public mutating func insert(_ id: NodeID) {
     let position = ids.firstIndex { $0 >= id } ?? ids.endIndex
     if position < ids.endIndex && ids[position] == id { return }
     ids.insert(id, at: position)
   }
 
-  /// Removes a node, if it is there.
+  /// Removes `id` if it is present.
   public mutating func remove(_ id: NodeID) {
     if let position = ids.firstIndex(of: id) { ids.remove(at: position) }
   }
 
-  /// The nodes of both sets.
+  /// Returns the union of this set and `other`.
   public func union(_ other: NodeIDSet) -> NodeIDSet {
     other.isEmpty ? self : NodeIDSet(ids + other.ids)
   }
 }
 
 extension NodeIDSet: RandomAccessCollection {
-  /// The position of the lowest node.
+  /// The position of the lowest ID.
   @inlinable public var startIndex: Int { 0 }
-  /// The position after the highest node.
+  /// The position after the highest ID.
   @inlinable public var endIndex: Int { ids.count }
-  /// The node at a position.
+  /// The ID at the given position.
   @inlinable public subscript(position: Int) -> NodeID { ids[position] }
 }
 
 extension NodeIDSet: ExpressibleByArrayLiteral {
-  /// The listed nodes, in any order; repetitions count once.
+  /// Creates a set from an array literal, ignoring duplicates.
   public init(arrayLiteral elements: NodeID...) { self.init(elements) }
 }
 
 extension NodeIDSet: CustomStringConvertible {
-  /// The nodes in parentheses, in hexadecimal as in etcd/raft: `(9 a b)`.
+  /// The IDs in parentheses, in hexadecimal as in etcd/raft: `(9 a b)`.
   public var description: String { "(" + ids.map(\.hexadecimalName).joined(separator: " ") + ")" }
 }
 

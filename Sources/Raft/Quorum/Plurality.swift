@@ -1,16 +1,16 @@
-/// Which of several values has most supporters; ties go to the lowest content identifier. A leader decides so (rule R4), and a new one chooses
-/// so among what its voters report (rule R10).
+/// The value with the most support, with ties going to the lowest content ID. Used to decide an index (rule R4) and to choose among the
+/// voters' reports during recovery (rule R10).
 struct Plurality {
-  /// The position of the value among those that were compared.
+  /// The winner's position in the list of values.
   var position: Int
-  /// How many support it.
+  /// The winner's vote count.
   var supporters: Int
 
-  /// Compares values; nil when there are none. A value may stand there several times.
+  /// Picks the winner, or returns nil if `values` is empty. `values` may contain duplicates.
   ///
   /// - Parameters:
-  ///   - liberties: may let another identifier win a tie at the index: each choice is safe, and searches try them.
-  ///   - supporters: how many support a value.
+  ///   - liberties: May select a different tie-break at this index. Every choice is safe, and searches explore them.
+  ///   - supporters: Returns the vote count of a value.
   init?(of values: [Entry], at index: LogIndex, liberties: BrokenRules, supporters: (ContentID) -> Int) {
     guard let first = values.first else { return nil }
     self.init(position: 0, supporters: supporters(first.content))

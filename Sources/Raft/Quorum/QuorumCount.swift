@@ -1,18 +1,18 @@
-/// Who of the voters agrees to something, half by half of the configuration (Raft thesis, section 4.3). Outside of a membership change there is
-/// one half only.
+/// A tally of the voters that agree or disagree, for each half of the configuration (Raft thesis, section 4.3). There is only one half
+/// unless the configuration is joint.
 public struct QuorumCount: Hashable, Sendable {
-  /// The voters of one half of a configuration.
+  /// The tally for one half of a configuration.
   public struct Half: Hashable, Sendable {
-    /// All voters, ascending.
+    /// All voters, sorted by ID.
     public var voters: [NodeID]
-    /// Those who agree, ascending.
+    /// The voters that agree, sorted by ID.
     public var agreeing: [NodeID]
-    /// Those who refuse, ascending.
+    /// The voters that disagree, sorted by ID.
     public var opposing: [NodeID]
-    /// How many have to agree.
+    /// The quorum size.
     public var needed: Int
 
-    /// Whoever neither agrees nor refuses has not been heard of.
+    /// Creates a tally. Voters in neither `agreeing` nor `opposing` have not responded.
     public init(voters: [NodeID], agreeing: [NodeID], opposing: [NodeID] = [], needed: Int) {
       self.voters = voters
       self.agreeing = agreeing
@@ -20,36 +20,36 @@ public struct QuorumCount: Hashable, Sendable {
       self.needed = needed
     }
 
-    /// Whether enough agree.
+    /// Whether a quorum agrees.
     public var isReached: Bool { agreeing.count >= needed }
 
-    /// Whether enough cannot agree any more.
+    /// Whether so many voters disagree that a quorum is impossible.
     public var isOutOfReach: Bool { voters.count - opposing.count < needed }
   }
 
-  /// The voters to be, or, outside of a membership change, the voters.
+  /// The tally of the incoming voters, which are the only voters unless the configuration is joint.
   public var incoming: Half
-  /// The voters that a membership change replaces; nil unless one is under way.
+  /// The tally of the outgoing voters, or nil unless the configuration is joint.
   public var outgoing: Half?
 
-  /// Without an outgoing half the incoming one decides alone.
+  /// Creates a tally. Without `outgoing`, the incoming half alone determines the result.
   public init(incoming: Half, outgoing: Half? = nil) {
     self.incoming = incoming
     self.outgoing = outgoing
   }
 
-  /// The halves, the incoming one first.
+  /// The incoming half, followed by the outgoing half if there is one.
   public var halves: [Half] { outgoing.map { [incoming, $0] } ?? [incoming] }
 
-  /// Whether enough agree in each half.
+  /// Whether every half has a quorum.
   public var isReached: Bool { halves.allSatisfy(\.isReached) }
 
-  /// Whether enough cannot agree any more in some half.
+  /// Whether a quorum has become impossible in either half.
   public var isOutOfReach: Bool { halves.contains(where: \.isOutOfReach) }
 
-  /// Everybody who agrees, ascending.
+  /// The voters in either half that agree, sorted by ID.
   public var agreeing: [NodeID] { Array(Set(halves.flatMap(\.agreeing))).sorted() }
 
-  /// Everybody who refuses, ascending.
+  /// The voters in either half that disagree, sorted by ID.
   public var opposing: [NodeID] { Array(Set(halves.flatMap(\.opposing))).sorted() }
 }

@@ -1,26 +1,27 @@
-/// The sizes of quorums among `n` voters (rule R1 of the fast track).
+/// Quorum sizes for `n` voters (fast-track rule R1).
 public enum QuorumSize {
-  /// C(n) = ⌊n/2⌋+1. Never ⌈n/2⌉, which is no majority for even n.
+  /// The classic quorum, C(n) = ⌊n/2⌋+1. Note that ⌈n/2⌉ is not a majority for even n.
   @inlinable
   public static func classic(voters count: Int) -> Int { count / 2 + 1 }
 
-  /// F(n) = ⌈3n/4⌉, the least with C > 2(n − F): among any classic quorum, those who were part of a fast quorum are a strict majority.
+  /// The fast quorum, F(n) = ⌈3n/4⌉. It is the smallest F with C > 2(n − F), so the members of any fast quorum form a strict majority of
+  /// any classic quorum.
   @inlinable
   public static func fast(voters count: Int) -> Int { (3 * count + 3) / 4 }
 
-  /// The least strict majority of the reports that a new leader decides by (rule R10); they are as many as the grants it won with.
+  /// The smallest strict majority of the reports that a new leader uses for recovery (rule R10). There is one report per granted vote.
   @inlinable
   public static func reports(grants count: Int) -> Int { count / 2 + 1 }
 }
 
 extension QuorumSize {
-  /// C(n) as a node counts it, which may have rule R1 switched off.
+  /// C(n), unless a mutant disables rule R1.
   @inline(__always)
   package static func classic(voters count: Int, broken: BrokenRules) -> Int {
     broken.contains(.halfIsClassicQuorum) ? (count + 1) / 2 : classic(voters: count)
   }
 
-  /// F(n) as a node counts it.
+  /// F(n), unless a mutant disables rule R1.
   @inline(__always)
   package static func fast(voters count: Int, broken: BrokenRules) -> Int {
     broken.contains(.classicQuorumCommitsFast) ? classic(voters: count, broken: broken) : fast(voters: count)

@@ -1,10 +1,10 @@
-/// What the votes cast so far mean for a candidate.
+/// The result of an election, given the votes cast so far.
 public enum VoteResult: UInt8, Hashable, Sendable, CaseIterable, CustomStringConvertible {
-  /// Neither won nor lost: it depends on votes that have not been cast.
+  /// The result depends on votes that have not been cast yet.
   case pending = 1
-  /// A quorum of grants can no longer be reached.
+  /// Too many voters have rejected the candidate for it to reach a quorum.
   case lost
-  /// A quorum has granted.
+  /// A quorum has voted for the candidate.
   case won
 
   /// etcd/raft's name, such as `VoteWon`.

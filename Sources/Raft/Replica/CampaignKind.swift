@@ -1,12 +1,12 @@
-/// Why a campaign is held.
+/// The type of a campaign.
 enum CampaignKind {
-  /// To learn whether an election would be won.
+  /// A pre-vote round, which checks whether an election could be won.
   case preElection
-  /// To be elected.
+  /// A normal election.
   case election
-  /// To be elected because the leader asked for it; voters then set their lease aside.
+  /// An election requested by the leader for a leadership transfer. Voters ignore the leader's lease.
   case transfer
 
-  /// The mark that requests of a transfer's election carry, etcd/raft's `campaignTransfer`.
+  /// The context that marks vote requests as part of a leadership transfer (etcd/raft's `campaignTransfer`).
   static let transferContext = Array("CampaignTransfer".utf8)
 }

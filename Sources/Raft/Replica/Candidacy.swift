@@ -1,40 +1,37 @@
-/// What only a candidate has: the votes of its campaign, and what its voters have reported, the entries that each holds above the candidate's
-/// log (rule R9).
+/// Candidate-only state: the votes received, and the entries that each voter reported holding above the candidate's log (rule R9).
 package struct Candidacy: Hashable, Sendable {
   /// One voter's hints, which may arrive in parts.
   package struct Report: Hashable, Sendable {
-    /// The voter.
     package fileprivate(set) var voter: NodeID
-    /// In how many parts the hints travel.
+    /// The number of parts that the hints are split into.
     fileprivate(set) var partCount: UInt32
-    /// The parts that came, by number.
+    /// The part numbers received so far.
     var parts: [UInt32] = []
-    /// The reported entries of these parts, ascending by index once the report is complete.
+    /// The entries received so far, in index order.
     package fileprivate(set) var entries: [Entry] = []
 
-    /// Whether all parts have come.
+    /// Whether all parts have arrived.
     var isComplete: Bool { parts.count == Int(max(partCount, 1)) }
 
-    /// What the voter holds at `index`.
+    /// Returns the entry that the voter reported at `index`, if any.
     package func entry(at index: LogIndex) -> Entry? { entries.first { $0.index == index } }
   }
 
-  /// The votes.
   package var votes = CampaignVotes()
   /// The reports, in the order of arrival.
   package private(set) var reports: [Report] = []
 
   init() {}
 
-  /// Begins a campaign with what mutants keep from the one before.
+  /// Starts a campaign. Only mutants carry over state from the previous one.
   init(after older: RoleState, broken: BrokenRules) {
     if broken.contains(.olderGrantsKept), let kept = older.votes { votes = kept }
     if broken.contains(.olderReportsKept), case .candidate(let candidacy) = older { reports = candidacy.reports }
   }
 
-  /// Takes a part of a voter's hints.
+  /// Adds one part of a voter's hints.
   ///
-  /// - Returns: whether all of them have come, so that the grant counts.
+  /// - Returns: Whether all parts have arrived, so that the vote can be counted.
   mutating func add(_ message: Message) -> Bool {
     let position = reportPosition(of: message.from, partCount: message.hintPartCount)
     if reports[position].isComplete || reports[position].parts.contains(message.hintPart) { return reports[position].isComplete }
@@ -44,8 +41,8 @@ package struct Candidacy: Hashable, Sendable {
     return reports[position].isComplete
   }
 
-  /// The report to add to. A voter that answers again with another number of parts starts over, unless its first answer is complete: only a
-  /// whole set from one answer counts.
+  /// Finds or creates the voter's report. If the voter responds again with a different part count, an incomplete report is discarded,
+  /// because all parts must come from the same response.
   private mutating func reportPosition(of voter: NodeID, partCount: UInt32) -> Int {
     if let known = reports.firstIndex(where: { $0.voter == voter }) {
       if reports[known].isComplete || reports[known].partCount == partCount { return known }
@@ -55,14 +52,13 @@ package struct Candidacy: Hashable, Sendable {
     return reports.count - 1
   }
 
-  /// What `voter` reported, if anything came.
   package func report(of voter: NodeID) -> Report? { reports.first { $0.voter == voter } }
 }
 
 extension Candidacy: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(votes)
-    // Reports are weighed by index, in whatever order they came (rule R10).
+    // Recovery doesn't depend on the order in which reports arrived (rule R10).
     encoder.encode(encoder.known(reports) { $0.voter }.sorted { $0.voter < $1.voter })
   }
 }

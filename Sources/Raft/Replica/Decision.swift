@@ -1,202 +1,203 @@
-/// A decision of a node, with the numbers that its guard compared. Texts and pictures are made from these records, and tests evaluate the
-/// guard on them again.
+/// A record of a protocol decision, including the values it was based on. Records drive explanations and visualizations, and let tests
+/// re-check each condition.
 public enum Decision: Hashable, Sendable {
   /// The node changed its role or term.
   case roleChanged(role: Role, term: Term, leader: NodeID?)
-  /// A campaign began: how far the candidate's leader-approved log reaches (rule R8).
+  /// The node started a campaign. `last` is the end of its leader-approved log (rule R8).
   case campaignStarted(term: Term, preVote: Bool, last: EntryPosition)
   /// The node granted its vote and reported `hints` entries above the candidate's log (rules R8, R9).
   case voteGranted(candidate: NodeID, term: Term, preVote: Bool, candidateLast: EntryPosition, ownLast: EntryPosition, hints: Int)
-  /// The node refused its vote.
+  /// The node rejected a vote request.
   case voteRefused(
     candidate: NodeID, term: Term, preVote: Bool, reason: VoteRefusal, candidateLast: EntryPosition, ownLast: EntryPosition)
-  /// A candidate counted an answer: who has granted and who has refused so far, half by half.
+  /// A candidate counted a vote response. `count` is the tally so far for each half of the configuration.
   case pollCounted(voter: NodeID, granted: Bool, preVote: Bool, count: QuorumCount)
-  /// The node follows the leader's log from here: entries after `previous` were accepted up to `last`.
+  /// The node accepted the leader's entries after `previous`, up to `last`.
   case appendAccepted(leader: NodeID, previous: EntryPosition, last: LogIndex, entries: Int)
-  /// The position before the entries did not match.
+  /// The node rejected an append because its log did not match at `previous`.
   case appendRejected(leader: NodeID, previous: EntryPosition, ownTerm: Term, hint: LogIndex)
-  /// A leader appended an entry with its own term.
+  /// The leader appended an entry in its own term.
   case appended(index: LogIndex, term: Term, content: ContentID, cause: AppendCause)
-  /// A proposer aimed an entry at an index and sent it to all nodes (rules L1, L6).
+  /// A proposer sent a fast proposal for an index (rules L1, L6).
   case fastProposed(index: LogIndex, content: ContentID, attempt: Int)
-  /// A proposal was forwarded to the leader or dropped, because the fast track was not open to it here.
+  /// A proposal could not use the fast track, so it was forwarded to the leader or dropped.
   case classicProposed(leader: NodeID?, reason: ClassicReason)
-  /// The node sent a proposal of its own again, for the same index, since it has not heard what is committed there (rule L1).
+  /// The node retransmitted a proposal for the same index, because it has not learned what committed there (rule L1).
   case fastProposalRepeated(index: LogIndex, content: ContentID)
-  /// What the node held in a slot gave way to another value that the leader has placed there (rule R7).
+  /// A self-approved entry was replaced by a different value from the leader (rule R7).
   case slotReplaced(index: LogIndex, content: ContentID, leader: NodeID)
   /// A proposal filled an empty slot (rule R2: `lastLeaderTerm` equals `term`).
   case slotFilled(index: LogIndex, content: ContentID, proposer: NodeID, lastLeaderTerm: Term, term: Term)
-  /// The slot was taken; the node votes for what it holds (rule R2).
+  /// The slot was already occupied, so the node votes for the value it holds (rule R2).
   case slotTaken(index: LogIndex, held: ContentID, proposed: ContentID)
-  /// A proposal was not inserted (rules R2, L5, L7).
+  /// A fast proposal was not stored in a slot (rules R2, L5, L7).
   case slotRefused(index: LogIndex, content: ContentID, reason: SlotRefusal)
-  /// The node told the leader what it holds at these indexes (rules R2, L4).
+  /// The node sent the leader its votes for these indexes (rules R2, L4).
   case fastVoteSent(leader: NodeID, term: Term, first: LogIndex, last: LogIndex)
-  /// The leader counted a vote (rule R4).
+  /// The leader counted a fast vote (rule R4).
   case fastVoteCounted(index: LogIndex, voter: NodeID, content: ContentID, votesForContent: Int, votes: Int, voters: Int)
-  /// The leader did not count a vote (rules R2, R14).
+  /// The leader ignored a fast vote (rules R2, R14).
   case fastVoteIgnored(voter: NodeID, index: LogIndex, reason: FastVoteRefusal)
-  /// The leader chose the value of an index (rules R4, L3). `ownSlot` is what its own slot holds where its own vote is not counted yet: that takes part in
-  /// the choice, and is none of the votes.
+  /// The leader chose the value for an index (rules R4, L3). `ownSlot` is the value in the leader's own slot if its vote had not been
+  /// counted yet. That value influences the choice but is not included in the vote counts.
   case decided(
     index: LogIndex, content: ContentID, votesForContent: Int, votes: Int, ownSlot: ContentID, voters: Int, cause: DecisionCause)
-  /// A fast commit (rule R5): these voters hold the value, and that many of `voters` are needed. All holders voted for it, or all but the
-  /// leader, which holds it in its log.
+  /// An index committed on the fast track (rule R5). `holders` have the value, and `quorum` out of `voters` are required. Every holder
+  /// voted for it, except possibly the leader, which has it in its log.
   case committedFast(index: LogIndex, content: ContentID, holders: [NodeID], votesForContent: Int, quorum: Int, voters: Int)
-  /// A classic commit (rule R6) of everything after `from` up to `to`: these voters match, half by half.
+  /// The entries after `from` through `to` committed on the classic track (rule R6). `count` lists the matching voters in each half.
   case committedClassic(from: LogIndex, to: LogIndex, count: QuorumCount)
-  /// A follower learnt the frontiers from its leader (rule R15).
+  /// A follower learned a new commit index or fast frontier from the leader (rule R15).
   case frontiersLearned(leader: NodeID, commit: LogIndex, fast: LogIndex)
-  /// A new leader took a value that voters had reported (rule R10).
+  /// A new leader recovered a value that voters reported (rule R10).
   case recovered(index: LogIndex, content: ContentID, reports: [HintReport], grants: [NodeID], byMajority: Bool)
-  /// A new leader found no report at the index and went on with its no-op (rule R10).
+  /// A new leader found no report at this index, so it ended recovery and appended its no-op (rule R10).
   case recoveryEnded(index: LogIndex, grants: [NodeID])
-  /// Uncommitted entries gave way to others that the leader has (Raft paper, section 5.3; rule R7): where they stood, and their names.
+  /// Uncommitted entries that conflicted with the leader's log were truncated (Raft paper, section 5.3; rule R7).
   case entriesCut(leader: NodeID, positions: [EntryPosition], contents: [ContentID])
-  /// An entry that a conflict cut was kept in a slot (rule R7).
+  /// An entry truncated by a conflict was moved into a slot (rule R7).
   case demoted(index: LogIndex, content: ContentID, term: Term)
-  /// The fast track opened at the leader (rules R3, R14).
+  /// The fast track opened on the leader (rules R3, R14).
   case fastTrackOpened(commit: LogIndex, barrier: LogIndex)
-  /// The fast track closed at the leader (rule R14).
+  /// The fast track closed on the leader (rule R14).
   case fastTrackClosed(reason: FastTrackClosure)
-  /// A fast proposal came to its end, or is live at a new index (rule L1).
+  /// A fast proposal was resolved or moved to a new index (rule L1).
   case proposalSettled(FastOutcome)
-  /// A snapshot was restored, or needed only for its commit index.
+  /// The node received a snapshot. `rebased` is true if it replaced the log, and false if it at most advanced the commit index.
   case snapshotRestored(position: EntryPosition, rebased: Bool)
-  /// A snapshot was sent to a peer whose entries are compacted.
+  /// The leader sent a snapshot to a peer that needs compacted entries.
   case snapshotSent(to: NodeID, position: EntryPosition)
-  /// A snapshot was kept back, because the peer is no member in it; the application is asked for a newer one.
+  /// The leader withheld a snapshot whose configuration doesn't include the peer, and asked the application for a newer one.
   case snapshotWithheld(to: NodeID, position: EntryPosition)
-  /// Storage failed to read something; the node tries again after so many ticks.
+  /// A storage read failed. The node will retry after `retryTicks` ticks.
   case readFailed(what: String, error: StorageError, retryTicks: Int)
-  /// A membership took effect.
+  /// A new configuration took effect.
   case confChangeApplied(ConfState)
   /// A proposed membership change was replaced by an empty entry.
   case confChangeRefused(reason: ConfChangeRefusal)
-  /// A leader heard from no quorum within an election timeout (check-quorum): from these voters it did, half by half.
+  /// The leader did not hear from a quorum within an election timeout (CheckQuorum). `count` lists the active voters in each half.
   case quorumLost(count: QuorumCount)
-  /// A leader began to transfer its leadership.
+  /// The leader started a leadership transfer.
   case transferStarted(to: NodeID)
-  /// A leader did not begin to transfer its leadership.
+  /// The leader rejected a leadership transfer.
   case transferRefused(to: NodeID, reason: TransferRefusal)
-  /// A read index was fixed.
+  /// The leader answered a read index request.
   case readIndexed(index: LogIndex, from: NodeID)
-  /// A read waits until the leader's own no-op is committed (rule R16).
+  /// A read was postponed until the leader's no-op commits (rule R16).
   case readPostponed(noop: LogIndex, commit: LogIndex)
-  /// A message was ignored or refused as a whole.
+  /// An entire message was ignored or rejected.
   case messageIgnored(kind: MessageKind, from: NodeID, reason: String)
-  /// The node stopped itself.
+  /// The node halted.
   case halted(reason: String)
 }
 
-/// Why a vote was refused.
+/// Why a vote request was rejected.
 public enum VoteRefusal: Hashable, Sendable {
   /// The node already voted for another candidate in this term.
   case votedFor(NodeID)
-  /// The node has not voted, but follows a leader of this term already.
+  /// The node has not voted, but already follows a leader in this term.
   case leaderKnown(NodeID)
-  /// The candidate's leader-approved log is older (rule R8).
+  /// The candidate's leader-approved log is less up to date than this node's (rule R8).
   case logNotUpToDate
-  /// The candidate's log ends below what this node has compacted (rule R12).
+  /// The candidate's log ends before this node's last compacted index (rule R12).
   case belowCompacted(LogIndex)
-  /// A leader is known and its lease has not run out.
+  /// The current leader's lease has not expired.
   case leaseNotExpired(ticksRemaining: Int)
-  /// The candidate's term is older.
+  /// The candidate's term is lower than this node's.
   case staleTerm
 }
 
 /// Why a leader appended an entry.
 public enum AppendCause: Hashable, Sendable {
-  /// The no-op of a new leader.
+  /// A new leader's no-op.
   case noop
-  /// A proposal of its own or one forwarded to it.
+  /// A local or forwarded proposal.
   case proposal
   /// A configuration change.
   case confChange
-  /// The no-op behind an applied configuration change (rule R14.3).
+  /// The no-op that follows an applied configuration change (rule R14.3).
   case barrier
 }
 
-/// Why a proposal went the classic way.
+/// Why a proposal used the classic track.
 public enum ClassicReason: Hashable, Sendable {
-  /// The fast path is off, by configuration or by hand.
+  /// The fast path is disabled or suspended.
   case off
-  /// The node's last leader-approved entry is of an older term: it does not share the leader's prefix (rule R2).
+  /// The node's last leader-approved entry is from an earlier term, so its log is not known to be a prefix of the leader's (rule R2).
   case gateClosed
   /// The window above the last leader-approved entry is full (rule L5).
   case windowFull
-  /// As many proposals as may wait for their outcome do (``Config/fastProposalsMax``).
+  /// The node already has the maximum number of fast proposals in flight (``Config/fastProposalsMax``).
   case proposalsFull(countMax: Int)
-  /// Configuration changes never go fast (rule R13).
+  /// Configuration changes never use the fast track (rule R13).
   case confChange
-  /// No leader is known who could count the votes.
+  /// There is no known leader to count the votes.
   case noLeader
-  /// The node yields (``Config/yieldsUnderContention``): so many of its last proposals were undisturbed by others, and so many have to be.
+  /// The node is yielding to other proposers (``Config/yieldsUnderContention``). Its last `quiet` proposals were uncontended, and `caution`
+  /// are required.
   case contention(quiet: Int, caution: Int)
 }
 
-/// Why a fast proposal was not inserted.
+/// Why a fast proposal was not stored in a slot.
 public enum SlotRefusal: Hashable, Sendable {
-  /// The leader-approved log reaches so far, and covers the index; what it holds there, if that is not cut.
+  /// The leader-approved log, which ends at the given index, already covers the slot. `by` is the value there, unless it was compacted.
   case covered(LogIndex, by: ContentID)
-  /// The node's last leader-approved entry has another term than its current one (rule R2).
+  /// The node's last leader-approved entry is not from the current term (rule R2).
   case gateClosed(lastLeaderTerm: Term, term: Term)
-  /// Beyond the window (rule L5).
+  /// The index is beyond the window, which ends at `last` (rule L5).
   case beyondWindow(last: LogIndex)
 }
 
-/// Why a leader did not count a fast vote.
+/// Why the leader ignored a fast vote.
 public enum FastVoteRefusal: Hashable, Sendable {
-  /// The sender is not a voter of the leader's configuration (rule R14.6).
+  /// The sender is not a voter in the leader's configuration (rule R14.6).
   case notVoter
-  /// It voted at this index before; its first vote stands.
+  /// The sender has already voted at this index, and only its first vote counts.
   case repeated
-  /// The index is settled or beyond the window.
+  /// The index is already committed or is beyond the window.
   case outOfRange
 }
 
-/// What let the leader choose.
+/// What triggered the leader's decision for an index.
 public enum DecisionCause: Hashable, Sendable {
-  /// A classic quorum of votes had come (rule R4).
+  /// A classic quorum had voted (rule R4).
   case quorum(Int)
-  /// The slot waited for too long (rule L3).
+  /// The index timed out waiting for votes (rule L3).
   case overdue(ticks: Int)
-  /// A classic entry is about to be appended behind it (rule L3).
+  /// A classic entry is about to be appended after it (rule L3).
   case classicFollows
-  /// The fast track is closed, so nothing waits (rule R14.2).
+  /// The fast track is closed, so the leader doesn't wait for votes (rule R14.2).
   case fastTrackClosed
-  /// A proposer whose value has lost an index asks the leader alone (rule L1).
+  /// A proposer that lost an index retried with the leader only (rule L1).
   case askedAlone
 }
 
-/// Why the fast track is closed at a leader (rules R3, R14.2).
+/// Why the fast track is closed on a node (rules R3, R14.2).
 public enum FastTrackClosure: Hashable, Sendable {
-  /// The node does not lead.
+  /// The node is not the leader.
   case notLeader
-  /// The leader's own no-op is not classically committed.
+  /// The leader's no-op is not classically committed yet.
   case noopUncommitted(noop: LogIndex, commit: LogIndex)
-  /// The log holds a configuration change that is not applied.
+  /// The log contains a configuration change that has not been applied.
   case confChangePending(LogIndex)
   /// The configuration is joint.
   case jointConfiguration
-  /// The barrier behind the last configuration change is not classically committed.
+  /// The barrier entry after the last configuration change is not classically committed yet.
   case barrierUncommitted(barrier: LogIndex, commit: LogIndex)
 }
 
-/// What one voter reported at one index.
+/// One voter's report for one index during recovery.
 public struct HintReport: Hashable, Sendable {
-  /// The voter.
+  /// The reporting voter.
   public var voter: NodeID
-  /// What it holds there; ``ContentID/none`` for nothing.
+  /// The value that the voter holds at the index, or ``ContentID/none`` if it holds nothing.
   public var content: ContentID
-  /// The term of the entry it holds: the term of insertion, or of the stale leader that appended it.
+  /// The entry's term: either the term in which the voter inserted it or the term of the stale leader that appended it.
   public var term: Term
-  /// Who had inserted it there.
+  /// Whether the entry is self-approved or leader-approved.
   public var insertedBy: InsertedBy
 
-  /// A voter that holds nothing there reports ``ContentID/none``.
+  /// Creates a report. Pass ``ContentID/none`` if the voter holds nothing at the index.
   public init(voter: NodeID, content: ContentID, term: Term, insertedBy: InsertedBy) {
     self.voter = voter
     self.content = content

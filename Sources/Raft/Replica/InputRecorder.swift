@@ -1,28 +1,28 @@
-/// Takes note of a node's inputs, each right after the node has taken it, and before anything that came of it can leave the node.
+/// Records a node's inputs, each one right after it is processed and before any of its effects leave the node.
 ///
-/// Not for classes alone, although recorders are classes. So the compiler cannot take a node for a few words that it may load, and a method that
-/// only reads gets the node where it stands. Otherwise its caller copies a thousand bytes first, and in debug builds every array in them.
+/// Recorders are classes, but the protocol is deliberately not class-bound. This makes the node an address-only type, so non-mutating
+/// methods receive it by reference. Otherwise each call would copy about a kilobyte and, in debug builds, retain every array in it.
 package protocol InputRecorder: Sendable {
-  /// Begins anew with the state of a node, whose storage was copied.
+  /// Starts a new recording from a copy of the node and its storage.
   func begin(with node: RawNode<MemoryStorage>)
-  /// Takes note of an input, and perhaps of what the node has come to.
+  /// Records an input, and optionally the resulting state.
   ///
-  /// - Returns: whether it wants to begin anew.
+  /// - Returns: Whether the recorder wants to start a new recording.
   func note(_ input: NodeInput, _ replica: inout Replica) -> Bool
-  /// Takes note of the snapshot that the node has read from its storage.
+  /// Records a snapshot that the node read from storage.
   func note(read snapshot: Snapshot)
-  /// Hears that it cannot begin, because storage cannot be read.
+  /// Reports that recording cannot start because storage is unreadable.
   func stop(_ error: StorageError)
 }
 
 extension RawNode {
-  /// Lets a recorder take note of the node's inputs from now on; nil ends that.
+  /// Starts recording the node's inputs to `recorder`, or stops if it is nil.
   package mutating func record(to recorder: (any InputRecorder)?) {
     replica.recorder = recorder
     if recorder != nil { beginRecording() }
   }
 
-  /// Tells the recorder, if there is one, what the node has just taken.
+  /// Passes the input just processed to the recorder, if there is one.
   @inline(__always)
   mutating func noteInput(_ input: @autoclosure () -> NodeInput) {
     if replica.isRecorded { noteRecorded(input()) }
@@ -42,12 +42,12 @@ extension RawNode {
 }
 
 extension Node {
-  /// Lets a recorder take note of the node's inputs from now on; nil ends that.
+  /// Starts recording the node's inputs to `recorder`, or stops if it is nil.
   package func record(to recorder: (any InputRecorder)?) { raw.record(to: recorder) }
 }
 
 extension Replica {
-  /// The latest snapshot. The application writes it whenever it likes, so a recorder hears which one it was.
+  /// Returns the latest snapshot. The application can replace it at any time, so the result is recorded for replay.
   func latestSnapshot() throws(StorageError) -> Snapshot {
     let snapshot = try log.snapshot()
     if let recorder, log.unstable.snapshot == nil { recorder.note(read: snapshot) }

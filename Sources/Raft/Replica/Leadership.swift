@@ -1,18 +1,17 @@
-/// What only a leader has, from the moment it is elected until it steps down.
+/// Leader-only state, which exists from election until the leader steps down.
 package struct Leadership: Hashable, Sendable {
-  /// Whom the leadership is being transferred to, or `noNode`.
+  /// The target of the leadership transfer in progress, or `noNode`.
   package var transferee: NodeID = noNode
-  /// A configuration change may be in the log, unapplied, up to this index.
+  /// An upper bound on the index of any unapplied configuration change in the log.
   package var pendingConfIndex: LogIndex
-  /// The payload bytes of the uncommitted tail.
+  /// The total payload size of the uncommitted entries.
   package private(set) var uncommittedSize: UInt64 = 0
   /// Ticks since the last heartbeat.
   var heartbeatElapsed = 0
-  /// Reads that wait for a quorum's confirmation.
+  /// Reads waiting for a quorum to confirm the leadership.
   package var readOnly = ReadOnlyRequests()
-  /// The index of the snapshot that a member cannot take, once a newer one was asked for; else 0.
+  /// The index of the snapshot that predates a member and for which a replacement was requested, or 0.
   var snapshotOutgrown: LogIndex = 0
-  /// The fast track's part.
   package var fast: FastLeadership
 
   init(pendingConfIndex: LogIndex, noop: LogIndex) {
@@ -20,13 +19,13 @@ package struct Leadership: Hashable, Sendable {
     fast = FastLeadership(noop: noop)
   }
 
-  /// Whether payload bytes fit into the uncommitted tail. A single proposal always does, and empty ones always do.
+  /// Whether `size` more bytes fit within the uncommitted size limit. Empty proposals always fit, as does any proposal if the tail is
+  /// empty.
   func admits(_ size: UInt64, sizeMax: UInt64) -> Bool { uncommittedSize == 0 || size == 0 || uncommittedSize + size <= sizeMax }
 
-  /// Counts payload bytes into the uncommitted tail.
   mutating func increaseUncommittedSize(by size: UInt64) { uncommittedSize += size }
 
-  /// Takes applied payload bytes out of the uncommitted tail; those of earlier leaders were never counted.
+  /// Subtracts applied payload bytes, saturating at 0 because entries from earlier leaders were never counted.
   mutating func reduceUncommittedSize(by size: UInt64) { uncommittedSize -= min(uncommittedSize, size) }
 }
 

@@ -1,24 +1,24 @@
-/// What a message makes others rely on, and so which writes must be durable before it leaves.
+/// The guarantee that a message gives its recipient, which determines the writes that must be durable before it is sent.
 ///
-/// With asynchronous storage writes the node keeps this order itself: whatever waits for writes travels among the responses of the message to
-/// the append thread (``Message/responses``). An application that writes and sends by itself sends everything after the write, or, to let disk
-/// and network overlap, sends only what is ``Order/atOnce`` before it.
+/// With asynchronous storage writes, the node enforces this order by attaching dependent messages to the message for the append thread
+/// (``Message/responses``). Otherwise the application must send all messages after the write. To overlap disk and network I/O, it may send
+/// the ``Order/atOnce`` messages first.
 public struct MessagePromise: Hashable, Sendable {
-  /// When a message may leave.
+  /// When a message may be sent.
   public enum Order: Hashable, Sendable {
-    /// Before the writes that are under way: nothing in it rests on them.
+    /// Immediately, because it doesn't depend on any pending write.
     case atOnce
-    /// After every write that the node asked for before the message, in their order.
+    /// After all the writes that the node requested before it have completed, in order.
     case afterWrites
-    /// After the write of the count of starts that is part of the names in it; at once when that is durable.
+    /// Once the node's incarnation, which is part of the message's content IDs, is durable.
     case afterIncarnation
   }
 
-  /// When it may leave.
+  /// When the message may be sent.
   public let order: Order
-  /// What it promises, and why that order is enough.
+  /// What the message guarantees, and why this ordering is sufficient.
   public let reason: String
-  /// The rule, or the section of the Raft thesis, that says so.
+  /// The rule or Raft thesis section that specifies the ordering.
   public let source: String
 
   @inline(__always)
@@ -30,8 +30,8 @@ public struct MessagePromise: Hashable, Sendable {
 }
 
 extension MessageKind {
-  /// What messages of this kind promise. This is the one table of what may overtake which writes; the queue behind the writes is made from
-  /// it. Complexity: O(1).
+  /// The guarantee that messages of this kind give. This table is the single source of truth for which messages must wait for writes.
+  /// Complexity: O(1).
   @inline(__always)
   public var promise: MessagePromise {
     switch self {

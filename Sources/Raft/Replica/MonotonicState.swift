@@ -1,18 +1,18 @@
-/// What of a state a step may raise, but never lower.
+/// The parts of a node's state that must never regress in a step.
 package struct MonotonicState: Hashable, Sendable {
   var term: Term = 0
   var vote: NodeID = noNode
   var committed: LogIndex = 0
   var fast: LogIndex = 0
   var applying: LogIndex = 0
-  /// The last index, if the node led.
+  /// The last log index, if the node is the leader.
   var ledThrough: LogIndex?
 
   init() {}
 }
 
 extension Replica {
-  /// What later steps must not fall behind.
+  /// The current values, to be compared after the next step.
   var monotonicState: MonotonicState {
     var now = MonotonicState()
     now.term = term
@@ -24,7 +24,7 @@ extension Replica {
     return now
   }
 
-  /// Checks what a step has changed.
+  /// Checks that the last step did not regress any state.
   mutating func checkInvariants(since before: MonotonicState) throws(BrokenInvariant) {
     try invariant(term >= before.term, "its term fell from \(before.term) to \(term)")
     if term == before.term {

@@ -1,4 +1,4 @@
-/// Everything that reaches a node. Together with the node's configuration and what was in its storage, its inputs say all that it ever does.
+/// An input to a node. A node's behavior is fully determined by its configuration, its initial storage and its inputs.
 package enum NodeInput: Hashable, Sendable {
   /// See ``RawNode/bootstrap(peers:)``.
   case bootstrap([Peer])
@@ -28,12 +28,12 @@ package enum NodeInput: Hashable, Sendable {
   case readIndex(context: [UInt8])
   /// See ``RawNode/fastProposalsSuspended``.
   case suspendFastProposals(Bool)
-  /// See ``RawNode/ready()``: what there was to do was taken.
+  /// See ``RawNode/ready()``.
   case ready
   /// See ``RawNode/advance()``.
   case advance
-  /// The application has dropped the stored log before this index.
+  /// The application compacted the stored log before this index.
   case compacted(firstIndex: LogIndex)
-  /// The node has read this snapshot, which the application has written.
+  /// The node read this application-written snapshot from storage.
   case snapshotRead(Snapshot)
 }

@@ -1,15 +1,13 @@
-/// Reads that wait until a quorum has confirmed the leadership (Raft thesis, section 6.4; etcd/raft's `read_only.go`).
+/// Reads waiting for a quorum to confirm the leadership (Raft thesis, section 6.4; etcd/raft's `read_only.go`).
 ///
-/// Each read takes the next number of a counter; heartbeats carry the highest number, and an acknowledgement of a number stands for all
-/// lower ones. So a lost heartbeat delays reads only until the next one.
+/// Each read gets a sequence number. Heartbeats carry the highest one, and acknowledging a number also acknowledges all lower ones, so a
+/// lost heartbeat delays reads only until the next heartbeat.
 package struct ReadOnlyRequests: Hashable, Sendable {
-  /// A read in waiting.
   package struct Pending: Hashable, Sendable {
-    /// What heartbeats and their answers call it by.
+    /// The sequence number used in heartbeats and their responses.
     package var number: UInt64
-    /// The request.
     package var request: Message
-    /// The commit index when it came.
+    /// The commit index when the request arrived.
     package var index: LogIndex
   }
 
@@ -18,35 +16,35 @@ package struct ReadOnlyRequests: Hashable, Sendable {
     var number: UInt64
   }
 
-  /// The reads in waiting, oldest first.
+  /// The pending reads, oldest first.
   package private(set) var pending: [Pending] = []
   private var number: UInt64 = 0
   private var acknowledgements: [Acknowledgement] = []
 
-  /// Everything that can influence which reads are released when, as numbers: to tell states apart.
+  /// A numeric encoding of all the state that affects when reads are released, used to distinguish states.
   package var marks: [UInt64] {
     pending.flatMap { [$0.number, $0.index, $0.request.from.value] } + [.max]
       + acknowledgements.sorted { $0.node < $1.node }.flatMap { [$0.node.value, $0.number] }
   }
 
-  /// Adds a read of the state at `index`.
+  /// Adds a read request with the given read index.
   mutating func add(_ request: Message, index: LogIndex) {
     number += 1
     pending.append(Pending(number: number, request: request, index: index))
   }
 
-  /// The bytes that the next heartbeat carries: the highest number that waits, none when nothing waits.
+  /// The context for the next heartbeat: the highest pending sequence number, or empty if no read is pending.
   var context: [UInt8] {
     guard let last = pending.last else { return [] }
     return (0..<8).map { UInt8(truncatingIfNeeded: last.number >> (56 - 8 * $0)) }
   }
 
-  /// The number in a heartbeat's bytes; nil for bytes that no leader wrote.
+  /// Decodes the sequence number from a heartbeat context, or returns nil if the context is malformed.
   package static func number(in context: [UInt8]) -> UInt64? {
     context.count == 8 ? context.reduce(0) { $0 << 8 | UInt64($1) } : nil
   }
 
-  /// Notes that `node` acknowledged a heartbeat with this number. Numbers that were never given out are ignored.
+  /// Records that `node` acknowledged a heartbeat with this sequence number. Numbers that were never issued are ignored.
   mutating func acknowledge(_ node: NodeID, number acknowledged: UInt64) {
     guard acknowledged <= number else { return }
     if let position = acknowledgements.firstIndex(where: { $0.node == node }) {
@@ -56,10 +54,10 @@ package struct ReadOnlyRequests: Hashable, Sendable {
     }
   }
 
-  /// The highest number that `node` acknowledged.
+  /// The highest sequence number that `node` has acknowledged.
   package func acknowledged(by node: NodeID) -> UInt64 { acknowledgements.first { $0.node == node }?.number ?? 0 }
 
-  /// Takes out the reads up to `number`, oldest first.
+  /// Removes and returns the reads up to `number`, oldest first.
   mutating func release(through number: UInt64) -> [Pending] {
     let count = pending.firstIndex { $0.number > number } ?? pending.count
     let released = Array(pending[..<count])

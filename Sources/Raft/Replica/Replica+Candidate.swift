@@ -1,5 +1,5 @@
 extension Replica {
-  /// What a candidate or pre-candidate does with a message of its term.
+  /// Handles a current-term message as a candidate or pre-candidate.
   mutating func stepCandidate(_ message: Message) throws(RaftError) {
     switch message.kind {
     case .propose:

@@ -1,12 +1,12 @@
 extension Replica {
-  /// Whether the node may campaign: a voter, with no snapshot on its way to disk.
+  /// Whether the node may campaign: it must be a voter and have no pending snapshot.
   var isPromotable: Bool {
     guard let position = tracker.progress.position(of: id) else { return false }
     let isVoter = !tracker.progress[at: position].isLearner || broken.contains(.learnerCampaigns)
     return isVoter && (!log.hasNextOrInProgressSnapshot || broken.contains(.campaignBeforeSnapshotInstalled))
   }
 
-  /// Starts a campaign, unless something forbids it.
+  /// Starts a campaign if the node is eligible.
   mutating func hup(_ kind: CampaignKind) {
     if role == .leader {
       note(.debug, "\(name) ignoring MsgHup because already leader")
@@ -24,13 +24,13 @@ extension Replica {
     campaign(kind)
   }
 
-  /// Rule R14.5: nobody campaigns who knows of a committed configuration change that it has not applied. `applied` may stand beyond the
-  /// frontier after a restart on the fast track; then there is nothing to look at.
+  /// Rule R14.5: a node must not campaign while it has a committed but unapplied configuration change. After a restart on the fast track,
+  /// `applied` may exceed the frontier, in which case there is nothing to scan.
   private var hasUnappliedConfChanges: Bool {
     let last = min(log.frontier, log.lastIndex)
     var first = log.applied + 1
     while first <= last {
-      // A page at a time, so that a long tail is never in memory at once.
+      // Scan in pages to avoid loading a long tail into memory at once.
       guard let page = try? log.slice(from: first, to: last + 1, sizeInBytesMax: 1 << 16), let end = page.last else { return true }
       if page.contains(where: \.kind.isConfChange) { return true }
       first = end.index + 1
@@ -38,14 +38,14 @@ extension Replica {
     return false
   }
 
-  /// Asks all voters.
+  /// Requests votes from all voters.
   mutating func campaign(_ kind: CampaignKind) {
     let request: MessageKind
     let campaignTerm: Term
     if kind == .preElection {
       becomePreCandidate()
       request = .preVote
-      // Asked for the next term, before it is taken.
+      // Pre-votes are requested for the next term, without incrementing the current one.
       campaignTerm = term + 1
     } else {
       becomeCandidate()
@@ -56,7 +56,7 @@ extension Replica {
     record(.campaignStarted(term: campaignTerm, preVote: kind == .preElection, last: last))
     for voter in tracker.voterNodes {
       if voter == id {
-        // The own vote counts once it is durable: it comes back as a message after the write.
+        // The node's own vote counts only once it is durable, so it is delivered as a message after the write.
         send(Message(kind: request.voteResponseKind, to: id, term: campaignTerm))
         continue
       }
@@ -70,7 +70,7 @@ extension Replica {
     }
   }
 
-  /// Answers a request for a vote.
+  /// Responds to a vote or pre-vote request.
   mutating func handleVoteRequest(_ message: Message) {
     let candidateLast = EntryPosition(term: message.logTerm, index: message.index)
     let ownLast = comparedPosition
@@ -86,7 +86,7 @@ extension Replica {
     }
     logVote("cast", message, ownLast: ownLast, preposition: "for")
     if isPreVote {
-      // The answer has the term of the request: the node's own may be lower, and the candidate would drop it.
+      // Respond with the request's term. This node's term may be lower, and the candidate would then ignore the response.
       send(Message(kind: .preVoteResponse, to: message.from, term: message.term))
       if broken.contains(.preVoteTakesVote) { vote = message.from }
       record(
@@ -98,7 +98,7 @@ extension Replica {
     let candidateLastIndex = broken.isSound ? message.index : message.index - message.overclaim
     let isRepeated = vote == message.from && broken.contains(.repeatedGrantWithoutHints)
     do { hints = fastPath && !isRepeated ? try self.hints(above: candidateLastIndex) : [] } catch {
-      // Whoever cannot say what it holds grants nothing (rule R9). The candidate asks again in its next campaign.
+      // A node that cannot report its entries must not vote (rule R9). The candidate will ask again in its next campaign.
       return noteUnreadable("what a vote must report", error)
     }
     grantVote(to: message.from, term: message.term, hints: hints)
@@ -114,14 +114,14 @@ extension Replica {
     let canVote = vote == message.from || (vote == noNode && leader == noNode) || isFuturePreVote || broken.contains(.severalVotesInTerm)
     if !canVote { return vote == noNode ? .leaderKnown(leader) : .votedFor(vote) }
     if !candidateLast.isUpToDate(with: ownLast) && !broken.contains(.logsNotCompared) { return .logNotUpToDate }
-    // Rule R12's safety net: what this node has compacted it could not report.
+    // Safety net for rule R12: this node could not report the entries it has compacted.
     if fastPath && candidateLast.index + 1 < log.firstIndex && !broken.contains(.belowCompactedGranted) {
       return .belowCompacted(log.firstIndex - 1)
     }
     return nil
   }
 
-  /// Rule R8: a log is judged by its last leader-approved entry; slots do not count.
+  /// Rule R8: logs are compared by their last leader-approved entry, ignoring slots.
   private var comparedPosition: EntryPosition {
     guard broken.contains(.slotsCountAsLog), let slot = slots.entries.last else { return log.lastPosition }
     return EntryPosition(term: max(slot.term, log.lastPosition.term), index: max(slot.index, log.lastIndex))
@@ -134,7 +134,7 @@ extension Replica {
         + "\(message.from.hexadecimalName) [logterm: \(message.logTerm), index: \(message.index)] at term \(term)")
   }
 
-  /// Takes an answer to a campaign.
+  /// Handles a vote or pre-vote response.
   mutating func handleVoteResponse(_ message: Message) {
     guard let votes = votes(with: message) else { return }
     let tally = poll(message, votes)
@@ -144,21 +144,21 @@ extension Replica {
       if role == .preCandidate {
         campaign(.election)
       } else if !fastPath || votes.vote(of: id) == true || broken.contains(.ledBeforeOwnVoteDurable) {
-        // Rule R10: the candidate is one of those who decide what is recovered. With asynchronous writes its own vote may come last; until
-        // then neither its term nor the incarnation in the names that it would give out is durable.
+        // Rule R10: the candidate's own report is part of recovery, so wait for its own vote, which may arrive last with asynchronous
+        // writes. Until then, neither its term nor the incarnation used in its content IDs is durable.
         becomeLeader()
         lead { $0.broadcastAppend(&$1) }
       }
     case .lost:
-      // Answers to a pre-vote carry a term of the future; the own one stays.
+      // Pre-vote responses carry a future term, so keep the current one.
       becomeFollower(term: term, leader: noNode)
     case .pending: break
     }
   }
 
-  /// Takes an answer into the campaign that it belongs to.
+  /// Records a response in the current campaign.
   ///
-  /// - Returns: the votes that have come; nil as long as the answer does not count.
+  /// - Returns: The votes received so far, or nil if this response cannot be counted yet.
   private mutating func votes(with message: Message) -> CampaignVotes? {
     let isGranted = !message.reject || broken.contains(.refusalCountsAsGrant)
     switch state {
@@ -167,10 +167,10 @@ extension Replica {
       state = .preCandidate(votes)
       return votes
     case .candidate(var candidacy):
-      // The only owner, so that the reports are not copied.
+      // Make `candidacy` uniquely referenced to avoid copying the reports.
       state = .follower
       defer { state = .candidate(candidacy) }
-      // Rule R9: a grant counts once all of its hints have come, and only grants carry hints.
+      // Rule R9: a granted vote counts only once all of its hints have arrived. Rejections carry no hints.
       if fastPath && !message.reject && !candidacy.add(message) && !broken.contains(.grantCountsInParts) { return nil }
       candidacy.votes.record(message.from, granted: isGranted)
       return candidacy.votes
@@ -186,7 +186,7 @@ extension Replica {
       note(.info, "\(name) received \(message.kind) from \(voter) at term \(term)")
     }
     var tally = tracker.tally(votes)
-    // The tracker knows true quorums only.
+    // The tracker always uses correct quorum sizes, so recount for mutants.
     if !broken.isSound && count(votes.vote(of:)).isReached { tally.result = .won }
     if broken.contains(.electionByUnion) { tally.result = MajorityConfig(tracker.config.voters.voters).voteResult(of: votes.vote(of:)) }
     if broken.contains(.electionByIncomingHalf) { tally.result = tracker.config.voters.incoming.voteResult(of: votes.vote(of:)) }
@@ -200,6 +200,6 @@ extension Replica {
 }
 
 extension MessageKind {
-  /// The kind that answers a request for a vote.
+  /// The response kind for this vote or pre-vote request.
   var voteResponseKind: MessageKind { self == .preVote ? .preVoteResponse : .voteResponse }
 }

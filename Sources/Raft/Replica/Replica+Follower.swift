@@ -1,5 +1,5 @@
 extension Replica {
-  /// What a follower does with a message of its term.
+  /// Handles a current-term message as a follower.
   mutating func stepFollower(_ message: Message) throws(RaftError) {
     switch message.kind {
     case .propose: try forwardProposal(message)
@@ -18,7 +18,7 @@ extension Replica {
       note(
         .info,
         "\(name) [term \(term)] received MsgTimeoutNow from \(message.from.hexadecimalName) and starts an election to get leadership.")
-      // No pre-vote: the leader itself asks, so nobody has to find out whether it is gone.
+      // Skip pre-vote: the leader requested this election, so there is no need to check whether it is still alive.
       hup(.transfer)
     case .readIndex: forward(message, or: "dropping index reading msg")
     case .readIndexResponse: takeReadIndex(message)
@@ -67,14 +67,13 @@ extension Replica {
     leader = noNode
   }
 
-  /// Refuses a commit index that this node's log does not reach: no correct leader sends one. One that is known already says nothing new.
+  /// Rejects a new commit index beyond the end of the log, which no correct leader sends. An already known commit index is harmless.
   private mutating func checkedFrontiers(_ message: Message) throws(RaftError) {
     if message.commit > log.committed && message.commit > log.lastIndex && !broken.contains(.commitBeyondLogTaken) {
       throw .malformedMessage("\(message.kind) commits \(message.commit), beyond the last index \(log.lastIndex)")
     }
   }
 
-  /// Takes the leader's sign of life.
   mutating func handleHeartbeat(_ message: Message) throws(RaftError) {
     try checkedFrontiers(message)
     learnFrontiers(message, lastMatching: log.lastIndex)
@@ -84,20 +83,21 @@ extension Replica {
     voteForHeldSlots()
   }
 
-  /// Rule R15: a leader's fast frontier holds at a follower only as far as their logs are known to match. Both ends of a message cut it.
+  /// Rule R15: the leader's fast frontier is valid on a follower only as far as their logs are known to match. Sender and receiver both
+  /// clamp it.
   @inline(__always)
   func clamp(fast: LogIndex, commit: LogIndex, lastMatching: LogIndex) -> LogIndex {
     broken.contains(.fastFrontierUnclamped) ? max(fast, commit) : min(fast, lastMatching)
   }
 
-  /// Rule R15: what commits fast leaves the commit index where it is.
+  /// Rule R15: a fast commit does not advance the commit index.
   @inline(__always)
   mutating func raiseFastFrontier(to index: LogIndex) {
     log.commitFast(to: index)
     if broken.contains(.fastCommitRaisesCommit) { log.commit(to: min(index, log.lastIndex)) }
   }
 
-  /// Rule R15: both frontiers are read at the same instant and cut in the same way, by the last index that is known to match the leader's.
+  /// Rule R15: updates the commit index and fast frontier together, clamping both to the last index known to match the leader's log.
   mutating func learnFrontiers(_ message: Message, lastMatching: LogIndex) {
     let before = (log.committed, log.frontier)
     if broken.contains(.fastFrontierFalls) { log.fast = min(log.fast, message.fastCommit) }
@@ -106,19 +106,19 @@ extension Replica {
       let limit = broken.contains(.fastFrontierClampedByOwnLog) ? log.lastIndex : lastMatching
       raiseFastFrontier(to: clamp(fast: message.fastCommit, commit: message.commit, lastMatching: limit))
     }
-    // A fast frontier that the commit index has overtaken says nothing new.
+    // Ignore an increase in the fast frontier if the commit index is already past it.
     guard (log.committed, log.frontier) != before else { return }
     trace(.learn, in: .full)
     record(.frontiersLearned(leader: message.from, commit: log.committed, fast: log.fast))
     settleProposals()
   }
 
-  /// Takes entries, if they follow on the own log.
+  /// Appends the leader's entries if the log matches at the preceding index.
   mutating func handleAppend(_ message: Message) throws(RaftError) {
-    // Classically: a fast commit fixes no terms (rule R15).
+    // Use the classic commit index, because a fast commit doesn't fix terms (rule R15).
     let known = broken.contains(.appendShortcutReadsFast) ? log.frontier : log.committed
     if message.index < known {
-      // All of this is known to be committed here.
+      // The append starts below the commit index, so just tell the leader how far this log is committed.
       send(Message(kind: .appendResponse, to: message.from, index: known))
       return
     }
@@ -137,15 +137,15 @@ extension Replica {
     voteForHeldSlots()
   }
 
-  /// Whether the log has the entry at this position.
+  /// Whether the log contains an entry with this index and term.
   ///
-  /// - Throws: ``RaftError/storage(_:)`` while that cannot be read. The leader asks again.
+  /// - Throws: ``RaftError/storage(_:)`` if the entry is temporarily unreadable. The leader will retry.
   @inline(__always)
   mutating func matches(_ position: EntryPosition) throws(RaftError) -> Bool {
     do { return try log.matches(position) } catch { throw .storage(error) }
   }
 
-  /// Says where the logs may match: no further than the message's position, with no higher term than its.
+  /// Rejects an append, with a hint at where the logs may match: the last entry whose index and term don't exceed the message's.
   private mutating func rejectAppend(_ message: Message, previous: EntryPosition) {
     let ownTerm = log.termOrZero(at: message.index)
     note(
@@ -159,7 +159,8 @@ extension Replica {
         kind: .appendResponse, to: message.from, logTerm: hint.term, index: message.index, reject: true, rejectHint: hint.index))
   }
 
-  /// Appends what is new of the leader's entries. On the fast track, what a conflict cuts beyond them is kept in slots (rule R7).
+  /// Appends the entries that the log doesn't have yet. On the fast track, truncated entries beyond `lastNew` are demoted to slots (rule
+  /// R7).
   private mutating func append(_ entries: [Entry], lastNew: LogIndex, from leader: NodeID) throws(RaftError) {
     var found: LogIndex?
     do { found = try log.conflict(with: entries) } catch { throw .storage(error) }
@@ -187,12 +188,12 @@ extension Replica {
     }
     recordReplacedSlots(through: lastNew, by: leader)
     slots.removeCovered(through: lastNew)
-    // Rule R7: neither what stands above a conflict nor what it cuts is lost.
+    // Rule R7: retain both the truncated entries and the slots above the conflict.
     if !broken.contains(.cutEntriesDropped) { demote(cut) }
     if broken.contains(.slotsAboveConflictDropped) && isConflict { slots.removeAll() }
   }
 
-  /// Records which entries give way, but for those that are kept in slots, and those that a new leader has only stamped anew.
+  /// Records the entries lost to truncation, excluding those demoted to slots and those that only received a new leader's term.
   private mutating func recordCut(from first: LogIndex, by leader: NodeID, keeping kept: [Entry], taking new: ArraySlice<Entry>) {
     guard let entries = try? log.entries(from: max(first, log.firstIndex), sizeInBytesMax: .max) else { return }
     let lost = entries.filter { entry in
@@ -202,7 +203,7 @@ extension Replica {
     if !lost.isEmpty { record(.entriesCut(leader: leader, positions: lost.map(\.position), contents: lost.map(\.content))) }
   }
 
-  /// Records which values in slots give way to others that a leader has placed.
+  /// Records the self-approved entries that were replaced by a different value from the leader.
   mutating func recordReplacedSlots(through last: LogIndex, by leader: NodeID) {
     guard config.recordsDecisions else { return }
     for held in slots.entries where held.index <= last && log.entry(at: held.index)?.content != held.content {

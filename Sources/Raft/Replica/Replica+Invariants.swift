@@ -1,6 +1,6 @@
 extension Replica {
-  /// Checks that the parts of the state agree with each other, and each part with itself. Like all that runs with each message it is
-  /// `mutating`, so that nothing is copied.
+  /// Checks the invariants of each component and their consistency with each other. Like other per-message methods, it is `mutating` to
+  /// avoid a copy.
   package mutating func checkInvariants() throws(BrokenInvariant) {
     try log.checkInvariants()
     try slots.checkInvariants()
@@ -16,7 +16,7 @@ extension Replica {
     }
   }
 
-  /// Rule R15: etcd/raft's order of the frontiers without the fast track; with it, slots stand above the log only.
+  /// Rule R15: without the fast track, etcd/raft's index ordering must hold. With it, all slots must be above the log.
   private mutating func checkFrontiers() throws(BrokenInvariant) {
     if fastPath {
       guard let slot = slots.firstIndex else { return }
@@ -30,7 +30,7 @@ extension Replica {
     )
   }
 
-  /// What holds at a leader: the last entry is of its term, and it knows of no log that is longer than its own.
+  /// Checks that the leader's last entry is from its own term and that no match index exceeds its log.
   private mutating func checkLeader(_ leadership: Leadership) throws(BrokenInvariant) {
     try invariant(leader == id, "leads term \(term), but follows node \(leader)")
     let last = log.lastPosition
@@ -52,9 +52,10 @@ extension Replica {
   }
 }
 
-/// What is checked where it happens, because the state afterwards does not show it.
+/// Checks that must run at the time of the event, because the resulting state would not reveal a violation.
 extension Replica {
-  /// Rule R5: the next index commits fast, whose entry is of the leader's term, and which a fast quorum of voters holds, each counted once.
+  /// Checks rule R5: a fast commit is for the next index, its entry is from the leader's term, and a fast quorum of distinct voters holds
+  /// it.
   package func checkFastCommit(of entry: Entry, _ possibleEntries: PossibleEntries) throws(BrokenInvariant) {
     try invariant(entry.index == log.frontier + 1, "commits index \(entry.index) fast, but the one before it is not committed (R5)")
     try invariant(entry.term == term, "commits index \(entry.index) of term \(entry.term) fast, but leads term \(term) (R5)")
@@ -64,7 +65,7 @@ extension Replica {
       holders.count >= quorum, "commits index \(entry.index) fast, but \(holders.count) voters hold its value, and \(quorum) have to (R5)")
   }
 
-  /// Rule R10: a quorum has granted, and what more than half of it reports at an index is recovered there.
+  /// Checks rule R10: a quorum granted its vote, and every value reported by more than half of those voters is recovered at its index.
   package func checkRecovery(_ recovered: [Entry], from candidacy: Candidacy) throws(BrokenInvariant) {
     try invariant(tracker.tally(candidacy.votes).result == .won, "leads term \(term) without a quorum of grants")
     let grants = tracker.voterNodes.filter { candidacy.votes.vote(of: $0) == true }
@@ -74,7 +75,7 @@ extension Replica {
       if reports.isEmpty { return }
       let position = Int(index - log.lastIndex - 1)
       let choice = position < recovered.count ? recovered[position].content : .none
-      // Counted without ``QuorumSize``, so that a fault there is noticed here.
+      // Avoid ``QuorumSize`` here, so that this check can catch a bug in it.
       for report in reports where 2 * reports.count(where: { $0.content == report.content }) > grants.count {
         try invariant(
           choice == report.content,
@@ -87,7 +88,7 @@ extension Replica {
 }
 
 extension Replica {
-  /// Checks the state after a step, if the node checks itself.
+  /// Checks the invariants after a step, if self-checking is enabled.
   @inline(__always)
   mutating func checkItself() {
     if stateBeforeStep != nil { checkStep() }
@@ -102,6 +103,6 @@ extension Replica {
     stateBeforeStep = monotonicState
   }
 
-  /// Stops the node for what is wrong with its state, as for everything that must never be.
+  /// Halts the node because of an invariant violation.
   mutating func object(_ broken: BrokenInvariant) { halt(broken.description) }
 }

@@ -1,5 +1,5 @@
 extension Replica {
-  /// What a leader does with a message of its term.
+  /// Handles a current-term message as the leader.
   mutating func stepLeader(_ message: Message, _ leadership: inout Leadership) throws(RaftError) {
     switch message.kind {
     case .beat: broadcastHeartbeat(leadership.readOnly.context)
@@ -30,7 +30,7 @@ extension Replica {
     }
   }
 
-  /// Appends what is proposed, after deciding what stands before it on the fast track (rule L3).
+  /// Appends proposed entries, after deciding any pending fast-track indexes before them (rule L3).
   mutating func handleProposal(_ entries: consuming [Entry], _ leadership: inout Leadership) throws(RaftError) {
     guard tracker.progress.position(of: id) != nil else { throw .proposalDropped(.removed) }
     if leadership.transferee != noNode && !broken.contains(.proposalsDuringTransfer) {
@@ -45,7 +45,7 @@ extension Replica {
       }
       try admitAndAppend(entries, &leadership)
     } catch {
-      // What was decided before it stays decided, and need not wait for a heartbeat.
+      // The proposal failed, but the indexes decided above remain. Replicate them now instead of waiting for a heartbeat.
       if log.lastIndex != lastBefore { broadcastAppend(&leadership) }
       throw error
     }
@@ -63,13 +63,13 @@ extension Replica {
     }
   }
 
-  /// Whether a configuration change may enter the log (Raft thesis, section 4.3; rule R14.1); if not, an empty entry takes its place.
+  /// Whether a configuration change may be appended (Raft thesis, section 4.3; rule R14.1). If not, an empty entry replaces it.
   private mutating func admitConfChange(
     _ entry: Entry, at index: LogIndex, _ leadership: inout Leadership
   ) throws(RaftError) -> Bool {
     guard let change = try entry.confChange() else { return true }
     if let objection = objection(to: change, leadership), !config.disableConfChangeValidation {
-      // Named as the second version's change whichever it is, as etcd/raft does.
+      // Always log the change in its V2 form, as etcd/raft does.
       note(.info, "\(name) ignoring conf change \(change.asV2) at config \(tracker.config): \(objection)")
       record(.confChangeRefused(reason: objection))
       return false
@@ -93,7 +93,7 @@ extension Replica {
     return nil
   }
 
-  /// Appends entries with the leader's term, unless the uncommitted tail would exceed its limit.
+  /// Appends entries in the leader's term, unless they would exceed the uncommitted size limit.
   private mutating func appendProposed(_ entries: consuming [Entry], _ leadership: inout Leadership) -> Bool {
     guard increaseUncommittedSize(by: entries.payloadSizeInBytes, &leadership) else {
       note(.warning, "\(name) appending new entries to log would exceed uncommitted entry size limit; dropping proposal")
@@ -110,7 +110,7 @@ extension Replica {
     return true
   }
 
-  /// Gives an entry its place and the leader's term.
+  /// Returns the entry with the given index and the leader's term.
   mutating func stamped(_ entry: consuming Entry, index: LogIndex) -> Entry {
     entry.term = term
     entry.index = index
@@ -122,11 +122,11 @@ extension Replica {
     entry.term = term
     entry.index = index
     entry.insertedBy = fastPath ? .leader : .unknown
-    // Plain proposals are named by the leader that appends them: a proposal that arrives twice is two entries, as in etcd (rule L2).
+    // The leader assigns content IDs to classic proposals, so a duplicated proposal becomes two entries, as in etcd (rule L2).
     entry.content = fastPath && !entry.kind.isConfChange ? proposer.nextContent() : .none
   }
 
-  /// Appends entries that carry their place and term, and lets the leader acknowledge them once they are durable.
+  /// Appends entries whose index and term are already set. The leader acknowledges them to itself once they are durable.
   mutating func appendStamped(_ entries: [Entry], tracedAs event: TraceEventName = .replicate) {
     trace(replicating: entries)
     let last = log.append(entries)
@@ -137,9 +137,8 @@ extension Replica {
     send(Message(kind: .appendResponse, to: id, index: last))
   }
 
-  /// Appends an entry of the fast track, or a no-op, with the leader's term. It passes the limit of the uncommitted tail, but is counted
-  /// (rule L3), unless the application has applied it already, as it may have what a new leader recovers (rule R15): nothing would ever take
-  /// that out of the tail again.
+  /// Appends a fast-track entry or a no-op in the leader's term. It bypasses the uncommitted size limit but still counts toward it (rule
+  /// L3). A recovered entry that is already applied (rule R15) is not counted, because its size would never be subtracted again.
   mutating func appendUnlimited(_ entry: Entry, cause: AppendCause?, _ leadership: inout Leadership) {
     if log.lastIndex >= log.applied { leadership.increaseUncommittedSize(by: entry.payloadSizeInBytes) }
     let entry = stamped(entry, index: log.lastIndex + 1)
@@ -147,12 +146,12 @@ extension Replica {
     appendStamped([entry], tracedAs: cause == nil ? .recover : .replicate)
   }
 
-  /// Appends an empty entry of the leader's term.
+  /// Appends an empty entry in the leader's term.
   mutating func appendNoop(cause: AppendCause, _ leadership: inout Leadership) {
     appendUnlimited(Entry(content: proposer.nextContent()), cause: cause, &leadership)
   }
 
-  /// Counts payload bytes into the uncommitted tail, unless they exceed its limit.
+  /// Adds `size` to the uncommitted size, or returns false if that would exceed the limit.
   func increaseUncommittedSize(by size: UInt64, _ leadership: inout Leadership) -> Bool {
     let isAdmitted = leadership.admits(size, sizeMax: config.uncommittedEntriesSizeMax)
     if !isAdmitted && !broken.contains(.uncommittedTailUnlimited) { return false }

@@ -1,12 +1,13 @@
 extension Replica {
-  /// Takes over the membership found in storage.
+  /// Restores the configuration loaded from storage.
   mutating func restoreMembership(_ state: ConfState) throws(RaftError) {
     switchTo(try Changer(tracker: tracker, lastIndex: log.lastIndex).restore(state))
   }
 
   /// Applies a committed configuration change.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` when it does not fit the configuration, which stays then; ``RaftError/halted(_:)``.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the change is invalid, leaving the configuration unchanged, or
+  ///   ``RaftError/halted(_:)``.
   mutating func applyConfChange(_ change: ConfChangeV2) throws(RaftError) -> ConfState {
     if let haltReason { throw .halted(haltReason) }
     var changer = Changer(tracker: tracker, lastIndex: log.lastIndex)
@@ -25,7 +26,7 @@ extension Replica {
     return confState
   }
 
-  /// Lets a membership take effect.
+  /// Makes a new configuration take effect.
   @discardableResult
   mutating func switchTo(_ changed: ProgressTracker) -> ConfState {
     trace(applying: changed.config)
@@ -38,7 +39,7 @@ extension Replica {
     return confState
   }
 
-  /// What a leader does when another membership has taken effect, be it a voter there or not.
+  /// Updates the leader after a configuration change, which may have removed or demoted it.
   private mutating func leadChangedMembers(isVoter: Bool, _ leadership: inout Leadership) {
     if !isVoter {
       if config.stepDownOnRemoval { return becomeFollower(term: term, leader: noNode) }
@@ -48,7 +49,7 @@ extension Replica {
       }
       return
     }
-    // Given up before the barrier, so that what the transfer held up is decided before it.
+    // Abort the transfer first, so that the indexes it blocked are decided before the barrier.
     if !tracker.config.voters.contains(leadership.transferee) { leadership.transferee = noNode }
     if fastPath { raiseBarrier(&leadership) }
     replicateToChangedMembers(&leadership)
@@ -59,16 +60,16 @@ extension Replica {
       broadcastAppend(&leadership)
       return
     }
-    // New members need not wait for the next heartbeat.
+    // Probe new members now instead of waiting for the next heartbeat.
     for position in tracker.progress.indices where tracker.progress.ids[position] != id {
       _ = maybeSendAppend(position, evenIfEmpty: false, &leadership)
     }
   }
 
-  /// Rule R14.3: nothing goes fast until everything up to the change, and one entry behind it, is committed under the new configuration.
+  /// Rule R14.3: closes the fast track until everything up to the change, plus one later entry, has committed under the new configuration.
   private mutating func raiseBarrier(_ leadership: inout Leadership) {
     if broken.contains(.barrierMissing) { return }
-    // Rule L3: what is held comes before anything classic.
+    // Rule L3: decide pending fast-track indexes before appending a classic entry.
     _ = decideAllHeld(cause: .fastTrackClosed, &leadership)
     leadership.fast.barrier = log.lastIndex + 1
     appendNoop(cause: .barrier, &leadership)

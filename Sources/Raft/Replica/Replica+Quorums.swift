@@ -1,13 +1,13 @@
 extension Replica {
-  /// The votes that decide an index (rule R4), and that elect or commit classically, in one half of a configuration.
+  /// The number of votes, within one half of a configuration, needed to decide an index (rule R4), win an election or commit classically.
   @inline(__always)
   package func decisionQuorum(voters count: Int) -> Int { QuorumSize.classic(voters: count, broken: broken) }
 
-  /// The votes that commit an index (rule R5).
+  /// The number of votes needed for a fast commit (rule R5).
   @inline(__always)
   package func fastCommitQuorum(voters count: Int) -> Int { QuorumSize.fast(voters: count, broken: broken) }
 
-  /// Counts the voters of the present configuration, half by half, by what `agrees` says of each: nil where nothing is known.
+  /// Tallies each half of the current configuration. `agrees` returns a voter's response, or nil if it is unknown.
   package func count(_ agrees: (NodeID) -> Bool?) -> QuorumCount {
     func half(_ config: MajorityConfig) -> QuorumCount.Half {
       let voters = config.voters.ids

@@ -1,8 +1,8 @@
 extension Replica {
-  /// Takes a request for a read index, of this node's application or of a follower's.
+  /// Handles a read index request from the local application or a follower.
   mutating func handleReadRequest(_ message: Message, _ leadership: inout Leadership) {
     guard isReadable(leadership.fast) else {
-      // The leader does not know yet where the commit index of earlier terms stands (Raft thesis, section 6.4).
+      // A new leader doesn't know the latest commit index until it commits an entry in its own term (Raft thesis, section 6.4).
       postponedReads.append(message)
       record(.readPostponed(noop: leadership.fast.noop, commit: log.committed))
       return
@@ -10,16 +10,17 @@ extension Replica {
     serve(message, &leadership)
   }
 
-  /// Whether reads may be served: an entry of the leader's term is committed; on the fast track its own no-op, since recovered entries
-  /// carry its term too (rule R16).
+  /// Whether reads may be served, which requires a committed entry from the leader's term. On the fast track it must be the leader's no-op,
+  /// because recovered entries also carry its term (rule R16).
   private mutating func isReadable(_ fast: FastLeadership) -> Bool {
     if broken.contains(.readsBeforeFirstCommit) { return true }
     if fastPath && !broken.contains(.readsBeforeNoop) { return fast.isNoopCommitted(log.committed) }
-    // A lone voter waits too: the commit index on its disk may be behind what it has answered before a crash.
+    // Even a single voter must wait, because after a crash its stored commit index may be behind what it has already served.
     return (tracker.isSingleton && trustsLoneVoter) || log.termOrZero(at: log.committed) == term
   }
 
-  /// Whether nobody else can have been elected. A leader that was removed may lead on while the one voter that is left elects itself.
+  /// Whether no other node can have been elected. A removed leader may still be acting as leader while the sole remaining voter elects
+  /// itself.
   private var isOnlyVoter: Bool { tracker.isSingleton && (tracker.config.voters.contains(id) || trustsLoneVoter) }
 
   private var trustsLoneVoter: Bool { (config.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce) }
@@ -35,8 +36,8 @@ extension Replica {
     broadcastHeartbeat(leadership.readOnly.context)
   }
 
-  /// Serves the reads that waited for the term's first commit, be it this leadership's or an earlier one's. The index is read now, so that it
-  /// is no older than any of them.
+  /// Serves the reads that were waiting for the term's first commit, including those from an earlier term. Their read index is taken now,
+  /// so it is at least as recent as every request.
   mutating func releasePostponedReads(_ leadership: inout Leadership) {
     if postponedReads.isEmpty || !isReadable(leadership.fast) { return }
     let reads = postponedReads
@@ -44,7 +45,7 @@ extension Replica {
     for read in reads { serve(read, &leadership) }
   }
 
-  /// Counts a heartbeat's answer towards the reads that wait for it.
+  /// Counts a heartbeat response toward the pending reads, and answers those that a quorum has confirmed.
   mutating func confirmReads(_ message: Message, _ leadership: inout Leadership) {
     guard config.readOnlyOption == .safe, !message.context.isEmpty, var number = ReadOnlyRequests.number(in: message.context) else {
       return
@@ -53,7 +54,7 @@ extension Replica {
     leadership.readOnly.acknowledge(message.from, number: number)
     let readOnly = leadership.readOnly
     if readOnly.pending.isEmpty { return }
-    // The leader vouches for itself; a quorum's lowest acknowledged number is what everybody has confirmed.
+    // Find the highest sequence number acknowledged by a quorum. The leader implicitly acknowledges all of them.
     let own = id
     var confirmed = tracker.config.voters.committedIndex { $0 == own ? .max : readOnly.acknowledged(by: $0) }
     if broken.contains(.oneAnswerConfirmsReads) { confirmed = max(confirmed, readOnly.acknowledged(by: message.from)) }
@@ -70,7 +71,7 @@ extension Replica {
     }
   }
 
-  /// Takes the leader's answer to a forwarded request.
+  /// Handles the leader's response to a forwarded read index request.
   mutating func takeReadIndex(_ message: Message) {
     guard message.entries.count == 1 else {
       note(

@@ -1,5 +1,5 @@
 extension Replica {
-  /// Sends each follower what it lacks, or at least the frontiers.
+  /// Sends every follower its missing entries, or an empty append carrying the commit index and fast frontier.
   mutating func broadcastAppend(_ leadership: inout Leadership) {
     var batch = AppendBatch()
     for position in tracker.progress.indices where tracker.progress.ids[position] != id {
@@ -7,7 +7,7 @@ extension Replica {
     }
   }
 
-  /// Sends a follower what it lacks, or at least the frontiers.
+  /// Sends a follower its missing entries, or an empty append carrying the commit index and fast frontier.
   mutating func sendAppend(_ position: Int, _ leadership: inout Leadership) {
     _ = maybeSendAppend(position, evenIfEmpty: true, &leadership)
   }
@@ -20,7 +20,7 @@ extension Replica {
     return maybeSendAppend(position, evenIfEmpty: evenIfEmpty, batch: &batch, &leadership)
   }
 
-  /// Sends a follower the next entries; followers that are equally far get the same batch.
+  /// Sends a follower the next entries, reusing `batch` for followers with the same next index.
   private mutating func maybeSendAppend(_ position: Int, evenIfEmpty: Bool, batch: inout AppendBatch, _ leadership: inout Leadership)
     -> Bool
   {
@@ -32,11 +32,11 @@ extension Replica {
       do throws(StorageError) {
         let previousTerm = try log.term(at: next - 1)
         if !evenIfEmpty && isThrottled { return false }
-        // With its window full, a replicating follower gets empty messages only, so that it can still answer.
+        // If the in-flight window is full, send only empty appends, so that the follower can still respond.
         let entries = isThrottled ? [] : try log.entries(from: next, sizeInBytesMax: config.sizePerMessageMax)
         batch = AppendBatch(first: next, previousTerm: previousTerm, entries: entries, isCut: isThrottled)
       } catch {
-        // What cannot be read now is not gone, and no reason for a snapshot.
+        // A transient read failure doesn't mean that the entries were compacted, so it doesn't call for a snapshot.
         if !error.isTransient { return sendSnapshot(position, &leadership) }
         noteUnreadable("entries that a peer lacks", error)
         return false
@@ -53,13 +53,13 @@ extension Replica {
     return true
   }
 
-  /// Tells everybody that the leader is alive, with the newest read that waits for confirmation (``ReadOnlyRequests/context``).
+  /// Sends a heartbeat to every peer, tagged with the newest pending read (``ReadOnlyRequests/context``).
   mutating func broadcastHeartbeat(_ context: [UInt8]) {
     for position in tracker.progress.indices where tracker.progress.ids[position] != id { sendHeartbeat(position, context: context) }
   }
 
   private mutating func sendHeartbeat(_ position: Int, context: [UInt8]) {
-    // A follower must not be told of a commit index beyond what it is known to hold of this leader's log (both frontiers, rule R15).
+    // Clamp the commit index and fast frontier to the follower's match index, since it may not have later entries (rule R15).
     let match = tracker.progress[at: position].match
     let commit = broken.contains(.heartbeatCommitUnclamped) ? log.committed : min(match, log.committed)
     let fast = broken.contains(.heartbeatFastUnclamped) ? log.frontier : clamp(fast: log.fast, commit: log.committed, lastMatching: match)
@@ -70,7 +70,7 @@ extension Replica {
     tracker.progress[at: position].sentFast(fast)
   }
 
-  /// Takes a follower's, or the leader's own, answer to entries.
+  /// Handles an append response from a follower or from the leader itself.
   mutating func handleAppendResponse(_ message: Message, _ position: Int, _ leadership: inout Leadership) {
     tracker.progress[at: position].recentActive = true
     if message.reject && !broken.contains(.refusedAppendCounts) {
@@ -86,11 +86,11 @@ extension Replica {
       releasePostponedReads(&leadership)
       broadcastAppend(&leadership)
     } else if !isOwn && canBumpFrontiers(position) {
-      // The follower may lack the latest frontiers; this reaches it before the next heartbeat.
+      // The follower may not have the latest commit index or fast frontier. Send them now instead of with the next heartbeat.
       sendAppend(position, &leadership)
     }
     if fastPath { advanceFastTrack(&leadership) }
-    // Freed flow control may allow several messages.
+    // The acknowledgement may have made room in the window for several messages.
     guard !isOwn, let position = tracker.progress.position(of: message.from) else { return }
     while maybeSendAppend(position, evenIfEmpty: false, &leadership) {}
     if message.from == leadership.transferee && maySucceed(position) {
@@ -107,7 +107,7 @@ extension Replica {
     switch tracker.progress[at: position].state {
     case .probe: tracker.progress[at: position].becomeReplicate()
     case .snapshot where tracker.progress[at: position].match + 1 >= log.firstIndex:
-      // Wherever the snapshot came from, the log can take over from here.
+      // The follower can now catch up from the log, regardless of where its snapshot came from.
       note(
         .debug,
         "\(name) recovered from needing snapshot, resumed sending replication messages to \(message.from.hexadecimalName) "
@@ -119,7 +119,7 @@ extension Replica {
     }
   }
 
-  /// Finds out where the logs part, skipping whole terms (Raft thesis, section 3.5).
+  /// Searches for the point where the logs diverge, skipping whole terms (Raft thesis, section 3.5).
   private mutating func handleAppendRejection(_ message: Message, _ position: Int, _ leadership: inout Leadership) {
     let from = message.from.hexadecimalName
     note(
@@ -135,13 +135,13 @@ extension Replica {
     sendAppend(position, &leadership)
   }
 
-  /// Rule R6: commits what a quorum matches, if it is of the leader's term (Raft thesis, section 3.6.2).
+  /// Rule R6: commits the highest index replicated on a quorum, if its entry is from the leader's term (Raft thesis, section 3.6.2).
   ///
-  /// - Returns: whether the commit index rose.
+  /// - Returns: Whether the commit index advanced.
   mutating func maybeCommit(_ leadership: inout Leadership) -> Bool {
     defer { trace(.commit, in: .etcd) }
     let from = log.committed
-    // Most acknowledgements commit nothing.
+    // Fast path: most acknowledgements don't advance the commit index.
     guard tracker.mayCommit(beyond: from) || !broken.isEmpty else { return false }
     let index = broken.isSound ? tracker.committedIndex : brokenCommittedIndex()
     guard index > from, index <= log.lastIndex else { return false }
@@ -158,20 +158,19 @@ extension Replica {
     return true
   }
 
-  /// Takes a sign of life.
   mutating func handleHeartbeatResponse(_ message: Message, _ position: Int, _ leadership: inout Leadership) {
     tracker.progress[at: position].recentActive = true
     tracker.progress[at: position].messageAppendFlowPaused = false
-    // A full window may be full of messages that were lost; an empty one finds out.
+    // The in-flight window may be full of lost messages. Even an empty append gets a response, which unblocks it.
     if tracker.progress[at: position].match < log.lastIndex || tracker.progress[at: position].state == .probe {
       sendAppend(position, &leadership)
     }
     confirmReads(message, &leadership)
   }
 
-  /// Takes the transport's word that a member could not be reached.
+  /// Handles the transport's report that a member is unreachable.
   mutating func handleUnreachable(_ message: Message, _ position: Int) {
-    // Optimistic sending would lose message after message.
+    // Fall back to probing, since pipelined appends would probably be lost too.
     if tracker.progress[at: position].state == .replicate { tracker.progress[at: position].becomeProbe() }
     note(
       .debug,
@@ -179,16 +178,15 @@ extension Replica {
   }
 }
 
-/// The entries from an index on, as one append message carries them.
+/// The contents of one append message, cached for reuse across followers.
 private struct AppendBatch {
-  /// The index of the first entry; 0 for no batch.
+  /// The index of the first entry, or 0 if the batch is unset.
   var first: LogIndex = 0
-  /// The term of the entry before it.
+  /// The term of the entry before `first`.
   var previousTerm: Term = 0
   var entries: [Entry] = []
-  /// Whether the entries were left out because no more may be in flight.
+  /// Whether the entries were omitted because the in-flight window is full.
   var isCut = false
-  /// The payload bytes of the entries.
   var payloadBytes: UInt64 = 0
 
   init() {}

@@ -1,5 +1,5 @@
 extension Replica {
-  /// Forgets what belonged to the former term, and takes a role with what it has.
+  /// Switches to a new role and term, resetting the election timer and replication progress.
   private mutating func reset(term newTerm: Term, state newState: RoleState) {
     if term != newTerm {
       term = newTerm
@@ -19,7 +19,7 @@ extension Replica {
     }
   }
 
-  /// Follows `newLeader`, or nobody yet, in `newTerm`.
+  /// Becomes a follower in `newTerm`. `newLeader` is `noNode` if the leader is unknown.
   mutating func becomeFollower(term newTerm: Term, leader newLeader: NodeID) {
     reset(term: newTerm, state: .follower)
     leader = newLeader
@@ -28,7 +28,7 @@ extension Replica {
     record(.roleChanged(role: .follower, term: newTerm, leader: newLeader.ifAny))
   }
 
-  /// Asks for votes in the next term.
+  /// Becomes a candidate in the next term.
   mutating func becomeCandidate() {
     precondition(role != .leader, "a leader does not campaign")
     reset(term: term + 1, state: .candidate(Candidacy(after: state, broken: broken)))
@@ -38,7 +38,7 @@ extension Replica {
     record(.roleChanged(role: .candidate, term: term, leader: nil))
   }
 
-  /// Asks whether it would be elected. Term and vote stay as they are (Raft thesis, section 9.6).
+  /// Becomes a pre-candidate, leaving the term and vote unchanged (Raft thesis, section 9.6).
   mutating func becomePreCandidate() {
     precondition(role != .leader, "a leader does not campaign")
     leader = noNode
@@ -47,13 +47,13 @@ extension Replica {
     record(.roleChanged(role: .preCandidate, term: term, leader: nil))
   }
 
-  /// Leads: recovers what its voters reported, then appends the no-op of its term (rules R10, R3).
+  /// Becomes the leader: recovers the entries that voters reported, then appends a no-op (rules R10, R3).
   mutating func becomeLeader() {
     guard case .candidate(let candidacy) = state else { preconditionFailure("only a candidate is elected") }
     let recovered = fastPath ? recoveredEntries(from: candidacy) : []
     if checksItself { do throws(BrokenInvariant) { try checkRecovery(recovered, from: candidacy) } catch { object(error) } }
     if haltReason != nil { return }
-    // The whole log counts as a pending configuration change, so that none is proposed before it is applied.
+    // Conservatively assume that the log contains a configuration change, so that no new one is accepted until the whole log is applied.
     let pendingConfIndex = broken.contains(.inheritedConfChangesForgotten) ? 0 : log.lastIndex
     var leadership = Leadership(pendingConfIndex: pendingConfIndex, noop: log.lastIndex + LogIndex(recovered.count) + 1)
     reset(term: term, state: .leading)

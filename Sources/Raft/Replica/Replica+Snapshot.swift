@@ -1,7 +1,7 @@
 extension Replica {
-  /// Sends a follower a snapshot, because what it lacks is compacted.
+  /// Sends a snapshot to a follower that needs compacted entries.
   ///
-  /// - Returns: whether one was sent.
+  /// - Returns: Whether a snapshot was sent.
   mutating func sendSnapshot(_ position: Int, _ leadership: inout Leadership) -> Bool {
     let to = tracker.progress.ids[position]
     if !tracker.progress[at: position].recentActive {
@@ -35,7 +35,7 @@ extension Replica {
     return true
   }
 
-  /// Stops, because nothing can be sent to a follower: the entries that it needs are gone, and no snapshot stands for them.
+  /// Halts the node because a follower needs entries that are neither in the log nor covered by a snapshot.
   private mutating func haltWithoutSnapshot(for position: Int) {
     let match = tracker.progress[at: position].match
     if match > log.lastIndex {
@@ -45,8 +45,8 @@ extension Replica {
     }
   }
 
-  /// Keeps a snapshot back from a member that joined after it was taken, which would refuse it and be sent it again for ever. The application is
-  /// asked for a newer one, once. Until then the leader looks at the latest snapshot at each of the member's signs of life.
+  /// Withholds a snapshot from a member that joined after it was taken, since the member would reject it on every retry. The application is
+  /// asked once for a newer snapshot, and the leader checks for one whenever the member responds.
   private mutating func withhold(_ snapshot: Snapshot, from position: Int, _ leadership: inout Leadership) {
     tracker.progress[at: position].messageAppendFlowPaused = true
     if leadership.snapshotOutgrown == snapshot.index { return }
@@ -60,7 +60,7 @@ extension Replica {
         + "a newer one is needed")
   }
 
-  /// Sends the snapshot that was asked for, if it is there.
+  /// Sends the requested newer snapshot, if the application has stored it.
   mutating func sendAwaitedSnapshot() {
     guard let latest = try? latestSnapshot(), latest.index > snapshotOutgrown else { return }
     lead { replica, leadership in
@@ -74,12 +74,12 @@ extension Replica {
     }
   }
 
-  /// Takes the transport's word on how the delivery of a snapshot ended.
+  /// Handles the transport's report of whether a snapshot was delivered.
   mutating func handleSnapshotStatus(_ message: Message, _ position: Int) {
     guard tracker.progress[at: position].state == .snapshot else { return }
     let from = message.from.hexadecimalName
     if message.reject {
-      // Probing must start from what was known before, not from the snapshot.
+      // Clear the pending snapshot first, so that probing resumes from the match index.
       tracker.progress[at: position].abortSnapshot()
       tracker.progress[at: position].becomeProbe()
       note(
@@ -89,13 +89,13 @@ extension Replica {
       note(
         .debug, "\(name) snapshot succeeded, resumed sending replication messages to \(from) [\(tracker.progress[at: position])]")
     }
-    // Either way the next message waits: for the follower's answer, or for a heartbeat.
+    // Either way, pause until the follower's append response or the next heartbeat.
     tracker.progress[at: position].messageAppendFlowPaused = true
   }
 
-  /// Takes a snapshot from the leader.
+  /// Handles a snapshot from the leader.
   mutating func handleSnapshot(_ message: Message) throws(RaftError) {
-    // A missing one counts as an empty one, which brings nothing new.
+    // Treat a missing snapshot as an empty one, which is ignored.
     let snapshot = message.snapshot ?? Snapshot()
     let isRestored = try restore(snapshot)
     note(
@@ -107,11 +107,11 @@ extension Replica {
     voteForHeldSlots()
   }
 
-  /// Puts the log onto a snapshot, unless the log is as far already.
+  /// Restores the log and configuration from a snapshot, unless the log already covers it.
   ///
-  /// - Returns: whether it was.
+  /// - Returns: Whether the snapshot was restored.
   private mutating func restore(_ snapshot: Snapshot) throws(RaftError) -> Bool {
-    // The classic frontier decides, not what is applied (rule R15).
+    // Compare with the classic commit index, not the applied index (rule R15).
     if snapshot.index <= snapshotFrontier && !broken.contains(.olderSnapshotRestored) { return false }
     guard snapshot.confState.names(id) || broken.contains(.snapshotOfStrangersRestored) else {
       note(
@@ -133,13 +133,13 @@ extension Replica {
     let nobody = ProgressTracker(inflightMessagesMax: tracker.inflightMessagesMax, inflightBytesMax: tracker.inflightBytesMax)
     let restored = try Changer(tracker: nobody, lastIndex: snapshot.index).restore(snapshot.confState)
     note(.info, "log [\(log)] starts to restore snapshot [index: \(snapshot.index), term: \(snapshot.term)]")
-    // Rule R12: what stands above the snapshot may be part of a fast quorum, so it is kept: entries in slots, slots as they are.
+    // Rule R12: anything above the snapshot may be part of a fast quorum, so demote those log entries and keep those slots.
     let cut = try entriesToDemote(above: snapshot.index)
     log.restore(snapshot)
     slots.removeCovered(through: snapshot.index)
     if broken.contains(.snapshotWipesSlots) { slots.removeAll() }
     if !broken.contains(.rebasingDropsEntries) { demote(cut) }
-    // The membership is built anew; what the node knew before has no part in it.
+    // Rebuild the configuration from scratch, discarding the old one.
     tracker = nobody
     switchTo(restored)
     trace(.install, demoting: cut)
@@ -152,7 +152,7 @@ extension Replica {
     return true
   }
 
-  /// Up to where a snapshot brings nothing new.
+  /// The index at or below which a snapshot is obsolete.
   private var snapshotFrontier: LogIndex {
     broken.contains(.snapshotShortcutReadsApplied) ? min(log.applied, log.lastIndex) : log.committed
   }

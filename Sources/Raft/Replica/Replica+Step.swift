@@ -1,7 +1,7 @@
 extension Replica {
-  /// Handles a message. The term comes first: a higher one makes a follower of the node, a lower one is answered or ignored.
+  /// Handles a message. The term is checked first: a higher term makes the node a follower, and a lower one is rejected or ignored.
   ///
-  /// - Throws: ``RaftError`` when the message is refused; the state is as it was, but for a higher term that was taken over.
+  /// - Throws: ``RaftError`` if the message is rejected. The state is unchanged, except that a higher term may have been adopted.
   mutating func step(_ message: Message) throws(RaftError) {
     if let haltReason { throw .halted(haltReason) }
     trace(receiving: message)
@@ -28,7 +28,8 @@ extension Replica {
     }
   }
 
-  /// A node that has heard of a leader within the minimum election timeout neither votes nor takes a new term (Raft thesis, section 4.2.3).
+  /// A node that has heard from a leader within the minimum election timeout neither votes nor updates its term (Raft thesis, section
+  /// 4.2.3).
   private mutating func refusesDuringLease(_ message: Message) -> Bool {
     guard message.kind == .vote || message.kind == .preVote else { return false }
     let isForced = message.context == CampaignKind.transferContext
@@ -54,7 +55,7 @@ extension Replica {
     switch message.kind {
     case .preVote where !broken.contains(.preVoteRaisesTerm): return
     case .preVoteResponse where !message.reject:
-      // Granted pre-votes answer with the term asked for, which nobody has taken yet.
+      // A granted pre-vote carries the requested future term, which no node has entered yet.
       return
     default: break
     }
@@ -71,8 +72,8 @@ extension Replica {
   private mutating func handleLowerTerm(_ message: Message) {
     switch message.kind {
     case .heartbeat where config.checkQuorum || config.preVote, .append where config.checkQuorum || config.preVote:
-      // The sender leads an older term and nobody can depose it by campaigning, since this node's requests would be refused for its lease
-      // or its pre-vote; an answer with the higher term can.
+      // The sender is the leader of an older term. This node cannot depose it by campaigning, because the lease or pre-vote would block
+      // that, so reply with the higher term to make it step down.
       record(
         .messageIgnored(
           kind: message.kind, from: message.from, reason: "term \(message.term) is older than \(term), and it answers with its own"))
@@ -90,7 +91,7 @@ extension Replica {
       send(Message(kind: .preVoteResponse, to: message.from, term: term, reject: true))
     case .storageAppendResponse:
       if message.index != 0 {
-        // The entries may have been replaced in a later term by others with the same index; that write's acknowledgement follows.
+        // The entries may have been overwritten in a later term. Wait for the acknowledgement of that write instead.
         note(
           .info,
           "\(name) [term: \(term)] ignored entry appends from a \(message.kind) message with lower term [term: \(message.term)]")
@@ -120,7 +121,7 @@ extension Replica {
     acknowledgeWrites(message)
   }
 
-  /// What a write makes durable whatever the term: a snapshot, changes of slots, the incarnation.
+  /// Acknowledges the parts of a write that are valid in any term: the snapshot, the slot changes and the incarnation.
   private mutating func acknowledgeWrites(_ message: Message) {
     slots.stable(to: message.slotSequence)
     if fastPath && message.incarnation == proposer.incarnation { proposer.isIncarnationStable = true }
@@ -137,22 +138,22 @@ extension Replica {
     lead { replica, leadership in
       replica.noteApplied(&leadership)
       leadership.reduceUncommittedSize(by: message.entries.payloadSizeInBytes)
-      // What the limit of the uncommitted tail or an unapplied conf change held up goes on (rule L4).
+      // Resume decisions that were blocked by the uncommitted size limit or an unapplied configuration change (rule L4).
       if replica.fastPath { replica.advanceFastTrack(&leadership) }
     }
   }
 
-  /// What a leader does when the application has applied more: leaves a joint configuration that is to be left automatically.
+  /// Called on the leader when the applied index advances. Leaves the joint configuration if `autoLeave` is set.
   private mutating func noteApplied(_ leadership: inout Leadership) {
     if tracker.config.autoLeave && log.applied >= leadership.pendingConfIndex { leaveJointAutomatically(&leadership) }
     noteFastTrackState(&leadership)
   }
 
   private mutating func leaveJointAutomatically(_ leadership: inout Leadership) {
-    // On the fast track a conf change before the own no-op is committed would be refused (rule R14.1); the next applied entry asks again.
+    // On the fast track, a configuration change is rejected until the leader's no-op commits (rule R14.1). The next applied entry retries.
     if fastPath && !leadership.fast.isNoopCommitted(log.committed) { return }
-    // No payload: it decodes to the empty change, and no size limit can refuse it. A transfer in progress can; then the next applied
-    // entry asks again.
+    // An empty payload decodes to the empty change and is never rejected by a size limit. A leadership transfer can reject it, in which
+    // case the next applied entry retries.
     do throws(RaftError) {
       try handleProposal([Entry(kind: .confChangeV2)], &leadership)
       note(.info, "initiating automatic transition out of joint configuration \(tracker.config)")
@@ -163,7 +164,7 @@ extension Replica {
 }
 
 extension Replica {
-  /// Lets a unit of time pass.
+  /// Advances the logical clock by one tick.
   mutating func tick() {
     if haltReason != nil { return }
     if log.readPause.tick() { resumeReading() }
@@ -185,7 +186,7 @@ extension Replica {
       electionElapsed = 0
       if config.checkQuorum { checkQuorumIsActive() }
       guard role == .leader else { return }
-      // A transfer that took an election timeout has failed; the leader goes on.
+      // Abort a leadership transfer that has not completed within an election timeout.
       leadership.transferee = noNode
       if fastPath { advanceFastTrack(&leadership) }
     }
@@ -202,7 +203,7 @@ extension Replica {
       if config.recordsDecisions { record(.quorumLost(count: count { tracker.progress[$0]?.recentActive == true ? true : nil })) }
       becomeFollower(term: term, leader: noNode)
     }
-    // Everybody else has to be heard of again before the next check.
+    // Mark all peers as inactive, so that they must respond again before the next check.
     let own = id
     tracker.updateEach { node, progress in if node != own { progress.recentActive = false } }
   }

@@ -1,22 +1,23 @@
-/// The events; those of etcd/raft's form where it emits them when it is built with its `with_tla` tag. Without a trace logger they cost a comparison with nil.
+/// Trace events. Those of etcd/raft's form are emitted at the same points as in etcd/raft built with the `with_tla` tag. Without a trace
+/// logger, each costs only a nil check.
 extension Replica {
-  /// Tells of an event of the node alone.
+  /// Traces an event that involves no message.
   @inline(__always)
   mutating func trace(_ name: TraceEventName) {
     if traceLogger != nil { emit(name) }
   }
 
-  /// Whether somebody wants the events of a form.
+  /// Whether a trace logger is attached and uses `form`.
   @inline(__always)
   mutating func traces(_ form: TraceForm) -> Bool { traceLogger?.form == form }
 
-  /// Tells of an event that stands here in one form only.
+  /// Traces an event only if the logger uses `form`.
   @inline(__always)
   mutating func trace(_ name: TraceEventName, in form: TraceForm, _ detail: @autoclosure () -> TraceEventDetail = .none) {
     if traces(form) { emit(name, detail: detail()) }
   }
 
-  /// Tells that a follower's log has changed, and which of the entries that were cut from it are kept in slots.
+  /// Traces a change to a follower's log, along with any entries that it demoted.
   @inline(__always)
   mutating func trace(_ name: TraceEventName, demoting cut: [Entry]) {
     guard traces(.full) else { return }
@@ -24,7 +25,7 @@ extension Replica {
     if !cut.isEmpty { emit(.demote, detail: .entries(cut)) }
   }
 
-  /// Does something that is one event in the full form, and several in etcd/raft's.
+  /// Runs `body`, tracing it as a single event in the full form and as its individual events in etcd/raft's form.
   mutating func tracing(as name: TraceEventName, _ body: (inout Replica) throws(RaftError) -> TraceEventDetail) throws(RaftError) {
     let logger = traceLogger
     if traces(.full) { traceLogger = nil }
@@ -34,34 +35,34 @@ extension Replica {
     trace(name, in: .full, detail)
   }
 
-  /// Tells of a message that is sent.
+  /// Traces an outgoing message.
   @inline(__always)
   mutating func trace(sending message: Message) {
     if traceLogger != nil { emit(sending: message) }
   }
 
-  /// Tells of a message that has come, before it is handled.
+  /// Traces an incoming message before it is handled.
   @inline(__always)
   mutating func trace(receiving message: Message) {
     if traceLogger != nil, let name = TraceEventName(receiving: message.kind) { emit(name, message: message) }
   }
 
-  /// Tells of entries that are about to enter the leader's log; of configuration changes ``trace(changing:)`` has told.
+  /// Traces entries that the leader is about to append, except for configuration changes, which ``trace(changing:)`` covers.
   @inline(__always)
   mutating func trace(replicating entries: [Entry]) {
     guard traces(.etcd) else { return }
     for entry in entries where !entry.kind.isConfChange { emit(.replicate) }
   }
 
-  /// Tells of a configuration change that is about to enter the leader's log. The specification knows no change that only leaves a joint
-  /// configuration or updates an address.
+  /// Traces a configuration change that the leader is about to append. Changes that only leave a joint configuration or update a node are
+  /// skipped, because the TLA+ specification doesn't model them.
   mutating func trace(changing change: AnyConfChange) {
     guard traces(.etcd) else { return }
     let changes = change.asV2.changes.filter { $0.kind != .updateNode }
     if !changes.isEmpty { emit(.changeConf, detail: .changes(changes)) }
   }
 
-  /// Tells of a configuration that is about to take effect.
+  /// Traces a configuration that is about to take effect.
   mutating func trace(applying config: TrackerConfig) {
     if traces(.etcd) { emit(.applyConfChange, detail: .voters(config.voters.incoming.voters.ids)) }
   }

@@ -1,5 +1,5 @@
 extension Replica {
-  /// Why nothing would come of a request to transfer the leadership, as far as this node knows.
+  /// Returns why a leadership transfer to `successor` would be rejected, based on this node's local state.
   func transferRefusal(for successor: NodeID) -> TransferRefusal? {
     guard role == .leader else { return leader == noNode ? .noLeader : nil }
     guard let progress = tracker.progress[successor] else { return .stranger }
@@ -8,7 +8,7 @@ extension Replica {
     return successor == transferee ? .underWay : nil
   }
 
-  /// Transfers the leadership to the sender, as soon as its log is complete (Raft thesis, section 3.10).
+  /// Transfers leadership to the sender once its log has caught up (Raft thesis, section 3.10).
   mutating func handleTransferRequest(_ message: Message, _ position: Int, _ leadership: inout Leadership) {
     let successor = message.from
     let successorName = successor.hexadecimalName
@@ -36,7 +36,7 @@ extension Replica {
     }
     note(.info, "\(name) [term \(term)] starts to transfer leadership to \(successorName)")
     record(.transferStarted(to: successor))
-    // The transfer has an election timeout to succeed.
+    // The transfer must complete within one election timeout.
     electionElapsed = 0
     leadership.transferee = successor
     if maySucceed(position) {
@@ -47,7 +47,7 @@ extension Replica {
     }
   }
 
-  /// Whether a member may be told to campaign: it holds the leader's whole log (Raft thesis, section 3.10).
+  /// Whether the member has the leader's entire log and can therefore be told to campaign (Raft thesis, section 3.10).
   @inline(__always)
   func maySucceed(_ position: Int) -> Bool {
     tracker.progress.match(at: position) == log.lastIndex || broken.contains(.transferBeforeLogComplete)

@@ -1,13 +1,13 @@
 extension Replica {
-  /// Rule R17: where one member has the fast path, all have it.
+  /// Rule R17: if one member has the fast path enabled, all members must.
   @inline(__always)
   var demandsFastPathOfPeers: Bool { fastPath && !broken.contains(.memberWithFastPathOff) }
 
-  /// Checks that a message is one that a correct peer can send, whatever this node's state.
+  /// Checks that a correct peer could have sent the message.
   ///
-  /// It is inlined, and what it calls gets the few values that it needs, because each message would else copy the whole state.
+  /// This is inlined, and its helpers are static, to avoid copying the whole state for every message.
   ///
-  /// - Throws: ``RaftError/malformedMessage(_:)``, before anything is changed.
+  /// - Throws: ``RaftError/malformedMessage(_:)``, before any state changes.
   @inline(__always)
   func validate(_ message: Message) throws(RaftError) {
     if broken.contains(.messagesNotValidated) { return }
@@ -16,7 +16,7 @@ extension Replica {
     switch message.kind {
     case .append: try Self.validateAppend(message, fastPath: demandsFastPathOfPeers, anyTerms: takesTermless)
     case .appendResponse:
-      // Without the fast track as in etcd/raft: what a node of another cluster's half acknowledges is a match, and calls for a snapshot.
+      // Without the fast track, follow etcd/raft: an acknowledgement beyond the end of the log counts as a match and triggers a snapshot.
       if fastPath && role == .leader && message.term == term && !message.reject {
         try Self.validateAcknowledgement(message, last: log.lastIndex)
       }
@@ -25,7 +25,7 @@ extension Replica {
     case .fastVote: if fastPath { try Self.validateFastVote(message, broken) }
     case .propose, .readIndex: try Self.require(!message.entries.isEmpty, message, "carries no entry")
     case .snapshot:
-      // A snapshot of term 1 is what a cluster starts from, in term 0. None at all is ignored, as in etcd.
+      // A bootstrap snapshot has term 1 but is sent in term 0. A missing snapshot is ignored, as in etcd.
       try Self.require(
         message.snapshot.map { $0.index < numberMax && $0.term.value < numberMax && ($0.term <= max(message.term, 1) || takesTermless) }
           ?? true,
@@ -41,7 +41,7 @@ extension Replica {
   }
 
   private static func validateNumbers(_ message: Message, mayLackTerm: Bool) throws(RaftError) {
-    // One number with the bits of all of them is as large as the largest; the limit is a power of two.
+    // The limit is a power of two, so checking the bitwise OR of the values checks all of them at once.
     let bits = message.term.value | message.logTerm.value | message.index | message.commit | message.fastCommit | message.rejectHint
     try require(bits < numberMax, message, "carries a number that no cluster reaches")
     let needsTerm = message.kind.demandsTerm && !(mayLackTerm && message.kind.isOfBootstrap)
@@ -83,13 +83,13 @@ extension Replica {
     try validateFastEntries(message, broken)
   }
 
-  /// Rule R2: a vote is a vote in a term. A refusal is none, and carries none.
+  /// Rule R2: a fast vote must carry a term. A rejection is not a vote and must not carry one.
   private static func validateFastVote(_ message: Message, _ broken: BrokenRules) throws(RaftError) {
     try require(message.reject == (message.term == 0), message, "carries \(message.reject ? "a" : "no") term (R2)")
     try validateFastEntries(message, broken)
   }
 
-  /// Entries of the fast track stand in ascending order, have a name, and are no conf changes (rule R13).
+  /// Fast-track entries must be in ascending index order, have a content ID, and not be configuration changes (rule R13).
   private static func validateFastEntries(_ message: Message, _ broken: BrokenRules) throws(RaftError) {
     var last: LogIndex = 0
     if message.kind == .fastVote && message.reject { return }
@@ -110,7 +110,7 @@ extension Replica {
 }
 
 extension MessageKind {
-  /// Kinds that always carry their sender's term.
+  /// Whether messages of this kind must carry a term.
   fileprivate var demandsTerm: Bool {
     switch self {
     case .append, .appendResponse, .vote, .voteResponse, .preVote, .preVoteResponse, .snapshot, .heartbeat, .heartbeatResponse, .timeoutNow:
@@ -121,9 +121,9 @@ extension MessageKind {
     }
   }
 
-  /// Kinds by which a snapshot can be handed over by hand before there was any election.
+  /// Whether this kind is used to install a snapshot manually before the first election.
   fileprivate var isOfBootstrap: Bool { self == .snapshot || self == .appendResponse }
 
-  /// Kinds by which a member without the fast track could do harm to one with it (rule R17).
+  /// Whether this kind could harm a fast-track node if it came from a member without the fast track (rule R17).
   var demandsSameFastPath: Bool { demandsTerm || self == .fastProposal || self == .fastVote }
 }

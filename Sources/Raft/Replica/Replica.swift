@@ -1,81 +1,79 @@
-/// One node's state machine (etcd/raft's `raft` struct): a message or a tick in, changed state and queued messages out.
+/// The Raft state machine of one node (etcd/raft's `raft` struct). It consumes messages and ticks, updates its state and queues outgoing
+/// messages.
 ///
 /// ```
 ///             times out,                receives votes
-///             asks for votes            of a quorum
+///             requests votes            from a quorum
 ///  follower ───────────────▶ candidate ───────────────▶ leader
 ///     ▲    (pre-candidate first, with pre-vote)            │
 ///     └──────────── sees a higher term, or its leader ─────┘
 /// ```
 ///
-/// Many methods that change nothing are `mutating` all the same: they run with each message, and the compiler gives a method that is not
-/// `mutating` a copy of the whole state.
+/// Many read-only methods are declared `mutating` because they run for every message, and the compiler would otherwise copy the whole state
+/// for each call.
 ///
-/// One file for each concern: election, replication, following, snapshots, reads, transfer, membership; and for the fast track: proposing,
-/// voting, deciding, recovering.
+/// Each concern has its own file: election, replication, following, snapshots, reads, transfer and membership, and for the fast track,
+/// proposing, voting, deciding and recovery.
 @usableFromInline
 package struct Replica: Sendable {
   package let config: Config
-  /// The node.
   package var id: NodeID { config.id }
-  /// The latest term seen.
+  /// The current term.
   package internal(set) var term: Term = 0
-  /// Whom the node voted for in that term.
+  /// The candidate that the node voted for in the current term, or `noNode`.
   package internal(set) var vote: NodeID = noNode
-  /// The leader of the term, as far as known.
+  /// The leader of the current term, or `noNode` if it is unknown.
   package internal(set) var leader: NodeID = noNode
-  /// The node's role, with what only a node in this role has.
+  /// The node's role and role-specific state.
   package internal(set) var state = RoleState.follower
   /// The leader-approved log.
   package var log: RaftLog
-  /// The self-approved entries above it.
+  /// The self-approved entries above the log.
   package internal(set) var slots: SelfApprovedSlots
-  /// The membership and the members' progress.
+  /// The configuration and each member's progress.
   package internal(set) var tracker: ProgressTracker
-  /// This node's own fast proposals whose outcome it does not know.
+  /// This node's in-flight fast proposals.
   package var proposer: FastProposer
-  /// Whether the node itself is a learner.
   package internal(set) var isLearner = false
 
   var lastVotingOccasion: VotingOccasion?
   var messages: [Message] = []
   var messagesAfterAppend: [Message] = []
-  /// How many messages the last ready took, for room for the next ones.
+  /// The number of messages in the previous `Ready`, used to reserve capacity for the next.
   private var messageCountLast = 0
   private var messageAfterAppendCountLast = 0
-  /// Reads that came to this node as a leader and wait for an entry of its term to be committed. They outlast a change of role: if the node
-  /// leads again, its first commit answers them (etcd/raft's `pendingReadIndexMessages`).
+  /// Reads received as leader that are waiting for an entry of its term to commit. They survive role changes: if the node is re-elected,
+  /// its first commit answers them (etcd/raft's `pendingReadIndexMessages`).
   package internal(set) var postponedReads: [Message] = []
   var readStates: [ReadState] = []
   var fastOutcomes: [FastOutcome] = []
-  /// What the application is to be asked for.
+  /// A request for a newer snapshot, to be delivered in the next `Ready`.
   var snapshotRequest: SnapshotRequest?
 
-  /// Ticks since the last contact with the leader, or, at a leader, since the last quorum check.
+  /// Ticks since the last contact with the leader or, on the leader, since the last quorum check.
   package var electionElapsed = 0
-  /// The election timeout in ticks, drawn anew in each term.
+  /// The election timeout in ticks, randomized again in each term.
   package var randomizedElectionTimeout = 0
   private var draws: UInt64 = 0
 
-  /// Safety rules that are switched off on purpose; none in a correct node.
+  /// Safety rules that are deliberately disabled. Empty in a correct node.
   package var broken: BrokenRules = []
 
-  /// What the last step left, at a node that checks itself: in tests and simulations. Nil in a user's
-  /// program, where nothing is checked.
+  /// The state after the previous step, used for invariant checks in tests and simulations. Nil in production, where the checks are off.
   var stateBeforeStep: MonotonicState?
-  /// Whether the node checks its own state after each step.
+  /// Whether the node checks its invariants after each step.
   package var checksItself: Bool { stateBeforeStep != nil }
 
-  /// Why the node stopped itself, if it did.
+  /// The reason the node halted, or nil if it is running.
   package internal(set) var haltReason: String?
   var decisions: [Decision] = []
   var logger: (any RaftLogger)?
   var traceLogger: (any TraceLogger)?
-  /// Who takes note of the node's inputs, if anybody does.
+  /// The recorder of the node's inputs, if any.
   var recorder: (any InputRecorder)? {
     didSet { isRecorded = recorder != nil }
   }
-  /// Whether anybody does. Every input asks, and to look into ``recorder`` would copy it.
+  /// Caches `recorder != nil`. This is checked for every input, and reading ``recorder`` would copy it.
   private(set) var isRecorded = false
 
   init(
@@ -99,7 +97,7 @@ package struct Replica: Sendable {
     }
   }
 
-  /// Takes over what storage holds, and follows nobody yet.
+  /// Loads the stored state and becomes a follower with no leader.
   private mutating func start(from initial: InitialState) throws(RaftError) {
     trace(.initState)
     try restoreMembership(initial.confState)
@@ -115,7 +113,7 @@ package struct Replica: Sendable {
         + "lastindex: \(last.index), lastterm: \(last.term)]")
   }
 
-  /// Rule R17: the fast path is on or off for the life of a storage.
+  /// Rule R17: the fast-path setting must not change for the lifetime of the storage.
   private func requireSameFastPath(as initial: InitialState) throws(RaftError) {
     let newest = try newestPlainEntry()
     let wasFast = initial.hardState.incarnation > 0 || !initial.slots.isEmpty || newest?.content.isNone == false
@@ -128,7 +126,7 @@ package struct Replica: Sendable {
     }
   }
 
-  /// The last stored entry that is no conf change: whether it has a name tells which setting wrote it.
+  /// Returns the last stored normal entry. Whether it has a content ID shows which setting it was written with.
   private func newestPlainEntry() throws(RaftError) -> Entry? {
     var index = log.lastIndex
     while index >= log.firstIndex {
@@ -150,11 +148,11 @@ package struct Replica: Sendable {
     vote = broken.contains(.voteForgotten) ? noNode : state.voteOrNoNode
   }
 
-  /// Takes over how far the application is.
+  /// Initializes the applied index from the configuration.
   ///
-  /// What it has applied was committed, but the commit index that said so may have been lost with a crash: it may be written later than the
-  /// application's state, and need not be forced to disk. Without the fast track it is therefore raised to what is applied. With it, what is
-  /// applied may be committed on the fast track only, and the classic frontier stays where it is (rule R15).
+  /// Applied entries are committed, but a crash may have rolled back the stored commit index, which can be written after the application's
+  /// state and is not synced. Without the fast track, the commit index is therefore raised to the applied index. With it, applied entries
+  /// may be only fast-committed, so the commit index is left unchanged (rule R15).
   private mutating func loadApplied() throws(RaftError) {
     if !fastPath && config.applied > log.committed {
       if config.applied > log.lastIndex {
@@ -165,39 +163,37 @@ package struct Replica: Sendable {
     if config.applied > 0 { log.applied(to: config.applied, sizeInBytes: 0) }
   }
 
-  /// The node's name in etcd/raft's log lines.
+  /// The node's ID as it appears in etcd/raft's log messages.
   var name: String { id.hexadecimalName }
 
-  /// Whether the fast track exists for this node (rule R17).
+  /// Whether the fast track is enabled (rule R17).
   var fastPath: Bool { config.enableFastPath }
 
-  /// What must be durable.
   @inline(__always)
   package var hardState: HardState {
-    // Rule R15: the classic frontier.
+    // Rule R15: persist the classic commit index, never the fast frontier.
     let commit = broken.contains(.hardStateStoresFast) ? min(log.frontier, log.lastIndex) : log.committed
     return HardState(term: term, vote: vote, commit: commit, incarnation: proposer.incarnation)
   }
 
-  /// What an application may want to know.
   @inline(__always)
   var softState: SoftState { SoftState(leader: leader.ifAny, role: role) }
 }
 
 extension Replica {
-  /// Writes a line to the node's logger.
+  /// Logs a message, if the node has a logger.
   @inline(__always)
   func note(_ level: LogLevel, _ text: @autoclosure () -> String) {
     if let logger { logger.log(level, text()) }
   }
 
-  /// Keeps a record of a decision, if they are wanted. Where a record is costly to make, the caller asks first.
+  /// Records a decision if recording is enabled. Callers should check that first if the record is expensive to build.
   @inline(__always)
   mutating func record(_ decision: Decision) {
     if config.recordsDecisions { decisions.append(decision) }
   }
 
-  /// Stops the node: it saw what must never be, and whatever it did next could do harm.
+  /// Halts the node after an invariant violation, since continuing could be unsafe.
   mutating func halt(_ reason: String) {
     guard haltReason == nil else { return }
     haltReason = reason
@@ -205,7 +201,7 @@ extension Replica {
     note(.error, "\(name) stopped: \(reason)")
   }
 
-  /// Takes it that something could not be read. A disk that fails is left alone for a while, and the node goes on; what is gone for ever stops it.
+  /// Handles a failed storage read. A transient error pauses reads while the node keeps running; a permanent one halts the node.
   mutating func noteUnreadable(_ what: String, _ error: StorageError) {
     guard error.isTransient else { return halt("cannot read \(what): \(error)") }
     if log.readPause.isActive { return }
@@ -214,7 +210,7 @@ extension Replica {
     note(.warning, "\(name) cannot read \(what), and tries again after \(log.readPause.ticksLeft) ticks: \(error)")
   }
 
-  /// Goes on with what waited for the disk.
+  /// Retries the work that was blocked by a read pause.
   mutating func resumeReading() {
     settleProposals()
     lead { replica, leadership in
@@ -224,20 +220,21 @@ extension Replica {
     }
   }
 
-  /// Enters the term of a bootstrap. No new election timeout is drawn for it: a node times out alike, however it came to its members.
+  /// Enters term 1 during bootstrap. The election timeout is preserved, so that timing doesn't depend on how the node obtained its
+  /// configuration.
   mutating func enterFirstTerm() {
     let (timeout, drawCount) = (randomizedElectionTimeout, draws)
     becomeFollower(term: 1, leader: noNode)
     (randomizedElectionTimeout, draws) = (timeout, drawCount)
   }
 
-  /// A random number below `bound`, a function of the node's seed and the number of draws before it.
+  /// Returns a pseudorandom number below `bound`, determined by the node's seed and the number of previous draws.
   mutating func draw(below bound: Int) -> Int {
     draws += 1
     return Int(UInt64.drawn(seed: config.seed, ordinal: draws, subject: id.value) % UInt64(bound))
   }
 
-  /// Queues a message: at once, or, if it promises something, behind the writes that it promises (rules R11, R18).
+  /// Queues a message, either for immediate sending or until the writes it depends on are durable (rules R11, R18).
   mutating func send(_ message: consuming Message) {
     if message.from == noNode { message.from = id }
     message.fastPath = fastPath
@@ -252,13 +249,13 @@ extension Replica {
     }
   }
 
-  /// Notes how many messages there are, before they are taken.
+  /// Saves the queue sizes as capacity hints. Call this before draining the queues.
   mutating func noteMessageCount() {
     messageCountLast = messages.count
     messageAfterAppendCountLast = messagesAfterAppend.count
   }
 
-  /// Whether a message promises what is not durable yet (``MessageKind/promise``).
+  /// Whether messages of this kind must wait for pending writes (``MessageKind/promise``).
   @inline(__always)
   private func waitsForWrites(_ kind: MessageKind) -> Bool {
     switch kind.promise.order {
@@ -268,7 +265,7 @@ extension Replica {
     }
   }
 
-  /// Rule R18. Where storage writes are synchronous, a ready is written before its messages are sent, so that nothing need be held back.
+  /// Rule R18. Only asynchronous writes require holding vote requests, since otherwise a `Ready` is persisted before its messages are sent.
   @inline(__always)
   private var holdsVoteRequests: Bool {
     config.asyncStorageWrites && !config.sendsVoteRequestsBeforeDurable
@@ -276,7 +273,7 @@ extension Replica {
 }
 
 extension MessageKind {
-  /// Kinds that are sent with the sender's term. Votes have the term of their campaign, what is passed on to the leader has none.
+  /// Whether `send` sets the sender's term. Vote messages carry the campaign's term, and proposals and forwarded reads carry none.
   fileprivate var carriesSenderTerm: Bool {
     switch self {
     case .vote, .preVote, .voteResponse, .preVoteResponse, .propose, .readIndex, .fastProposal: false
@@ -296,11 +293,11 @@ extension Replica: StateEncodable {
     encoder.encode(log)
     encoder.encode(slots)
     encoder.encode(tracker.config)
-    // A new leader begins anew.
+    // Progress only matters on the leader, because it is reset on election.
     if role == .leader { encoder.encode(tracker.progress) }
     encoder.encode(proposer)
     encoder.encode(isLearner)
-    // One of an earlier term is like none: the next one differs from it in any case.
+    // A value from an earlier term is equivalent to nil, since it can never match again.
     encoder.encode(lastVotingOccasion?.term == term ? lastVotingOccasion : nil)
     encoder.encode(messages)
     encoder.encode(messagesAfterAppend)
@@ -310,7 +307,7 @@ extension Replica: StateEncodable {
   }
 
   private func encodeClocks(into encoder: inout StateEncoder) {
-    // A leader that was heard of lately keeps others from being elected (check-quorum's lease), if leaders do step down.
+    // With CheckQuorum, the time since the last contact with the leader determines its lease, so it affects elections.
     if !encoder.omits(.clocks) || config.checkQuorum || role == .leader { encoder.encode(electionElapsed) }
     if !encoder.omits(.clocks) {
       encoder.encode(randomizedElectionTimeout)
@@ -320,7 +317,7 @@ extension Replica: StateEncodable {
 }
 
 extension Replica: StateArchivable {
-  /// Hands over all but the configuration, and what is there for people only. What is in storage is kept beside it.
+  /// Archives everything except the configuration and diagnostic state. Storage is archived separately.
   package mutating func pass(through archive: inout some StateArchive) {
     archive.pass(&term)
     archive.pass(&vote)
@@ -333,7 +330,7 @@ extension Replica: StateArchivable {
     archive.pass(&isLearner)
     archive.pass(&lastVotingOccasion, blank: VotingOccasion(term: 0, leader: noNode)) { $0.pass(&$1) }
     passQueues(through: &archive)
-    // Recordings have it here, whatever the role.
+    // The recording format stores this field here for every role.
     var outgrown = snapshotOutgrown
     archive.pass(counter: &outgrown)
     lead { $1.snapshotOutgrown = outgrown }
@@ -343,7 +340,7 @@ extension Replica: StateArchivable {
     archive.pass(&haltReason, blank: "") { $0.pass(&$1) }
   }
 
-  /// What the next ready takes.
+  /// Archives the queues that the next `Ready` drains.
   private mutating func passQueues(through archive: inout some StateArchive) {
     archive.pass(&messages)
     archive.pass(&messagesAfterAppend)

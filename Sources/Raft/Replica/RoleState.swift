@@ -1,17 +1,13 @@
-/// A node's role, with what only a node in this role has. It changes in the `become…` functions of ``Replica`` only.
+/// A node's role and its role-specific state. Only the `become…` methods of ``Replica`` change the role.
 package enum RoleState: Hashable, Sendable {
-  /// Follows a leader, or waits for one.
   case follower
-  /// Asks whether it would be elected.
   case preCandidate(CampaignVotes)
-  /// Asks for votes.
   case candidate(Candidacy)
-  /// Leads. A leader's functions take the leadership out for each message, so it has to be cheap to move.
+  /// The state is boxed because it is moved out and back for every message.
   case leader(Boxed<Leadership>)
-  /// Leads, while a leader's function has the leadership in its hands and changes it where it is, uncopied. Never between two steps.
+  /// The leader, while its state is moved out for in-place mutation. This case never occurs between steps.
   case leading
 
-  /// The role alone.
   @inline(__always)
   package var role: Role {
     switch self {
@@ -22,7 +18,7 @@ package enum RoleState: Hashable, Sendable {
     }
   }
 
-  /// The votes of the campaign that is under way, if one is.
+  /// The votes of the current campaign, if there is one.
   package var votes: CampaignVotes? {
     switch self {
     case .preCandidate(let votes): votes
@@ -33,35 +29,34 @@ package enum RoleState: Hashable, Sendable {
 }
 
 extension Replica {
-  /// The node's role.
   @inline(__always)
   package var role: Role { state.role }
 
-  /// What only a candidate has; nil in every other role.
+  /// The candidate state, or nil in any other role.
   package var candidacy: Candidacy? {
     if case .candidate(let candidacy) = state { candidacy } else { nil }
   }
 
-  /// What only a leader has; nil in every other role.
+  /// The leader state, or nil in any other role.
   package var leadership: Leadership? {
     if case .leader(let leadership) = state { leadership.wrappedValue } else { nil }
   }
 
-  /// Whom the leadership is being transferred to; `noNode` when it is not, and at nodes that do not lead.
+  /// The target of the leadership transfer, or `noNode` if there is none or the node is not the leader.
   package var transferee: NodeID {
     if case .leader(let leadership) = state { leadership.wrappedValue.transferee } else { noNode }
   }
 
-  /// The index of the snapshot that a leader waits to see replaced by a newer one; 0 when it does not, and at nodes that do not lead.
+  /// The index of the snapshot for which the leader awaits a replacement, or 0 if there is none or the node is not the leader.
   package var snapshotOutgrown: LogIndex {
     if case .leader(let leadership) = state { leadership.wrappedValue.snapshotOutgrown } else { 0 }
   }
 
-  /// How a node answered the campaign that is under way here; nil when it has not, or when there is none.
+  /// Returns how `voter` voted in the current campaign, or nil if it has not responded or there is no campaign.
   package func campaignVote(of voter: NodeID) -> Bool? { state.votes?.vote(of: voter) }
 
-  /// Hands the leadership to a leader's function, which may change it; nothing happens at a node that does not lead. If the node has stepped
-  /// down when the function returns, the leadership is gone.
+  /// Calls `function` with mutable access to the leader state, or does nothing if the node is not the leader. The state is discarded if the
+  /// node steps down during the call.
   @inline(__always)
   mutating func lead<Failure: Error>(_ function: (inout Self, inout Leadership) throws(Failure) -> Void) throws(Failure) {
     guard var leadership = takeLeadership() else { return }
@@ -69,7 +64,7 @@ extension Replica {
     try function(&self, &leadership.wrappedValue)
   }
 
-  /// Takes the leadership out of a leader's state, to be given back; nil at a node that does not lead.
+  /// Moves the leader state out, or returns nil if the node is not the leader. The caller must put it back.
   @inline(__always)
   mutating func takeLeadership() -> Boxed<Leadership>? {
     switch state {
@@ -77,7 +72,7 @@ extension Replica {
     case .leading: preconditionFailure("a leader's function has the leadership already")
     case .follower, .preCandidate, .candidate: return nil
     }
-    // Exchanged, not copied: nothing of it is retained.
+    // Swap instead of copying, to avoid retaining the state.
     var taken = RoleState.leading
     swap(&state, &taken)
     switch consume taken {
@@ -86,7 +81,7 @@ extension Replica {
     }
   }
 
-  /// Gives the leadership back, unless the node has stepped down meanwhile.
+  /// Puts the leader state back, unless the node has stepped down in the meantime.
   @inline(__always)
   mutating func giveBack(_ leadership: consuming Boxed<Leadership>) {
     if case .leading = state { state = .leader(leadership) }

@@ -1,14 +1,14 @@
-/// What a leader asks its application for: a newer snapshot.
+/// The leader's request for the application to take a newer snapshot.
 ///
-/// A node that joined after the latest snapshot was taken is no member in it. It would refuse that snapshot and be sent it again, for ever. So
-/// the leader keeps it back, asks once, and looks again at the node's next sign of life.
+/// A node that joined after the latest snapshot is not in that snapshot's configuration and would reject it on every retry. The leader
+/// therefore withholds it, makes this request once, and checks for a newer snapshot whenever the node responds.
 public struct SnapshotRequest: Hashable, Sendable {
-  /// The node that waits for it. The snapshot's ``Snapshot/confState`` has to name it.
+  /// The node that needs the snapshot. The new snapshot's ``Snapshot/confState`` must include it.
   public var node: NodeID
-  /// The index of the latest snapshot, which does not.
+  /// The index of the latest snapshot, which does not include the node.
   public var newerThan: LogIndex
 
-  /// A leader makes them.
+  /// Creates a request. Normally only the leader does this.
   public init(node: NodeID, newerThan: LogIndex) {
     self.node = node
     self.newerThan = newerThan

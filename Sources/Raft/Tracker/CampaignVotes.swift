@@ -1,4 +1,4 @@
-/// What voters have answered a campaign.
+/// The votes received in a campaign.
 package struct CampaignVotes: Hashable, Sendable {
   private struct Answer: Hashable, Sendable {
     var voter: NodeID
@@ -7,15 +7,14 @@ package struct CampaignVotes: Hashable, Sendable {
 
   private var answers: [Answer] = []
 
-  /// Begins without an answer.
   package init() {}
 
-  /// Takes an answer. A voter's first one counts.
+  /// Records a vote. Only a voter's first response counts.
   package mutating func record(_ voter: NodeID, granted: Bool) {
     if vote(of: voter) == nil { answers.append(Answer(voter: voter, isGranted: granted)) }
   }
 
-  /// Whether a node granted its vote; nil when it has not answered.
+  /// Returns whether `voter` granted its vote, or nil if it has not responded.
   package func vote(of voter: NodeID) -> Bool? {
     for answer in answers where answer.voter == voter { return answer.isGranted }
     return nil
@@ -23,7 +22,7 @@ package struct CampaignVotes: Hashable, Sendable {
 }
 
 extension ProgressTracker {
-  /// The number of voters that granted and that refused, and what it means (etcd/raft's `TallyVotes`).
+  /// Returns the number of granted and rejected votes, and the election result (etcd/raft's `TallyVotes`).
   package func tally(_ votes: CampaignVotes) -> (granted: Int, rejected: Int, result: VoteResult) {
     var granted = 0
     var rejected = 0
@@ -41,7 +40,7 @@ extension ProgressTracker {
 extension CampaignVotes: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     let answers = encoder.known(answers) { $0.voter }
-    // Whoever answered first does not matter.
+    // Sort by voter, since the order of responses is irrelevant.
     encoder.encode(answers.count)
     for answer in answers.sorted(by: { $0.voter < $1.voter }) {
       encoder.encode(answer.voter)

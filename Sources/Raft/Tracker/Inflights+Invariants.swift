@@ -1,5 +1,5 @@
 extension Inflights {
-  /// Checks that the messages ascend, and that their number and bytes are what the window says.
+  /// Checks that the messages are in index order and match the window's count and byte total.
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     if count == 0 && bytes == 0 { return }

@@ -1,35 +1,35 @@
-/// The append messages that were sent to a peer and not acknowledged: a window that limits both their number and their bytes.
+/// A sliding window of unacknowledged append messages to a peer, limited by both count and size.
 ///
-/// A ring buffer, which grows as needed up to the limit, since most peers never fill their window.
+/// It is a ring buffer that grows on demand, since most peers never fill their window.
 public struct Inflights: Sendable {
   struct Message: Hashable, Sendable {
     var index: LogIndex
     var bytes: UInt64
   }
 
-  /// How many messages may be in flight.
+  /// The maximum number of messages in flight.
   public let messagesMax: Int
-  /// From how many bytes in flight the window is full; 0 sets no limit.
+  /// The number of in-flight bytes at which the window is full. 0 means no limit.
   public let bytesMax: UInt64
-  /// How many messages are in flight.
+  /// The number of messages in flight.
   public private(set) var count = 0
-  /// How many bytes of payload are in flight.
+  /// The number of payload bytes in flight.
   public private(set) var bytes: UInt64 = 0
   private var start = 0
   private var ring: [Message] = []
 
-  /// Nothing is in flight at first.
+  /// Creates an empty window with the given limits.
   public init(messagesMax: Int, bytesMax: UInt64 = 0) {
     self.messagesMax = messagesMax
     self.bytesMax = bytesMax
   }
 
-  /// Whether no more may be sent.
+  /// Whether the window has no room for another message.
   public var isFull: Bool { count == messagesMax || (bytesMax != 0 && bytes >= bytesMax) }
 
-  /// Notes that a message was sent whose last entry has the index and whose payloads have that many bytes.
+  /// Records a sent message, given the index of its last entry and its payload size.
   ///
-  /// The window must not be full; indexes must ascend. Complexity: constant, save when the ring grows.
+  /// The window must not be full, and indexes must increase. Complexity: amortized constant.
   package mutating func add(index: LogIndex, bytes: UInt64) {
     precondition(!isFull, "cannot add to a full window")
     if count == ring.count { grow() }
@@ -38,7 +38,7 @@ public struct Inflights: Sendable {
     self.bytes += bytes
   }
 
-  /// Notes that everything up to the index is acknowledged.
+  /// Frees the messages acknowledged up to `index`.
   package mutating func freeTo(_ index: LogIndex) {
     while count > 0 && ring[start].index <= index {
       bytes -= ring[start].bytes
@@ -57,7 +57,7 @@ public struct Inflights: Sendable {
 
   private func wrapped(_ position: Int) -> Int { position >= ring.count ? position - ring.count : position }
 
-  /// Only ever called when the ring is full to its capacity, so that the messages fill it from `start` around to `start`.
+  /// Called only when the ring is full, so the messages run from `start` all the way around to `start`.
   private mutating func grow() {
     let size = Swift.min(messagesMax, Swift.max(1, ring.count * 2))
     var larger: [Message] = []
@@ -69,18 +69,18 @@ public struct Inflights: Sendable {
     start = 0
   }
 
-  /// A message in flight, counted from the oldest.
+  /// Returns the in-flight message at `offset` from the oldest.
   func message(_ offset: Int) -> Message { ring[wrapped(start + offset)] }
 }
 
 extension Inflights: Hashable {
-  /// Whether the same messages are in flight under the same limits, wherever the ring starts.
+  /// Compares the limits and the in-flight messages, ignoring the layout of the ring buffer.
   public static func == (left: Inflights, right: Inflights) -> Bool {
     left.messagesMax == right.messagesMax && left.bytesMax == right.bytesMax && left.count == right.count
       && (0..<left.count).allSatisfy { left.message($0) == right.message($0) }
   }
 
-  /// Hashes what ``==(_:_:)`` compares.
+  /// Hashes the limits and the in-flight messages, consistent with ``==(_:_:)``.
   public func hash(into hasher: inout Hasher) {
     hasher.combine(messagesMax)
     hasher.combine(bytesMax)
@@ -90,7 +90,7 @@ extension Inflights: Hashable {
 }
 
 extension Inflights {
-  /// Hands over what is in flight, oldest first.
+  /// Encodes the in-flight messages, oldest first.
   func encode(into encoder: inout StateEncoder) {
     encoder.encode(count)
     for offset in 0..<count {

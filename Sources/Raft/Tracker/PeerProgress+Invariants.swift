@@ -1,9 +1,9 @@
 extension PeerProgress {
-  /// Checks that what is sent next lies behind what matches, and that what is in flight lies in between.
+  /// Checks that `match < next` and that all in-flight messages lie between them.
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     try inflights.checkInvariants()
-    // A follower may claim more than the leader has, and then gets a snapshot; the fast track refuses the claim.
+    // A follower that acknowledges more than the leader has is sent a snapshot. With the fast track, the acknowledgement is rejected.
     try invariant(match < next || state == .snapshot, "the follower matches up to index \(match), but \(next) is sent next")
     switch state {
     case .replicate:
@@ -14,6 +14,6 @@ extension PeerProgress {
     }
     try invariant(
       state == .snapshot || pendingSnapshot == 0, "a snapshot of index \(pendingSnapshot) is on its way to a follower in \(state)")
-    // A refusal may take `next` back below the snapshot that is on its way, as with etcd/raft (`MaybeDecrTo`).
+    // `next` is not compared with the pending snapshot, because a rejection can move it lower, as in etcd/raft (`MaybeDecrTo`).
   }
 }

@@ -1,29 +1,29 @@
-/// What a leader knows of a peer's log, and how it replicates to the peer (etcd/raft's `tracker.Progress`).
+/// The leader's view of a peer's log and replication state (etcd/raft's `tracker.Progress`).
 ///
-/// Always `match < next`: everything up to ``match`` is known to be the leader's own log; ``next`` is what is sent next.
+/// Invariant: `match < next`. The peer's log matches the leader's up to ``match``, and ``next`` is the next index to send.
 public struct PeerProgress: Hashable, Sendable {
-  /// The last index up to which the peer's log is known to be the leader's.
+  /// The highest index up to which the peer's log is known to match the leader's.
   public package(set) var match: LogIndex
-  /// The first index of the next append message. In between lies what is in flight.
+  /// The index of the next entry to send. Entries between ``match`` and this index are in flight.
   public package(set) var next: LogIndex
-  /// The highest commit index that was sent to the peer, lowered when the message that carried it can have had no effect.
+  /// The highest commit index sent to the peer. It is lowered if the message that carried it could not have taken effect.
   public private(set) var sentCommit: LogIndex = 0
-  /// The highest fast frontier that was sent to the peer (rule R15), kept as ``sentCommit`` is.
+  /// The highest fast frontier sent to the peer (rule R15), maintained in the same way as ``sentCommit``.
   public private(set) var sentFastCommit: LogIndex = 0
-  /// How the leader replicates to the peer.
+  /// The replication state.
   public private(set) var state = ProgressState.probe
-  /// The index of the snapshot that the peer is to restore, in ``ProgressState/snapshot``; else 0.
+  /// The index of the snapshot sent to the peer in ``ProgressState/snapshot``, otherwise 0.
   public private(set) var pendingSnapshot: LogIndex = 0
-  /// Whether the peer was heard of within the last election timeout. Only the leader's check of its quorum clears it.
+  /// Whether the peer has responded within the last election timeout. Only the leader's quorum check resets it.
   public package(set) var recentActive: Bool
-  /// Whether appends wait: for the answer to a probe, or for the window to open. A heartbeat's answer lets one more through.
+  /// Whether appends are paused, waiting for a probe response or for room in the window. A heartbeat response allows one more append.
   public package(set) var messageAppendFlowPaused = false
-  /// Whether the peer has no vote.
+  /// Whether the peer is a learner.
   public package(set) var isLearner: Bool
-  /// What is in flight in ``ProgressState/replicate``.
+  /// The in-flight append messages, used in ``ProgressState/replicate``.
   public package(set) var inflights: Inflights
 
-  /// A member is probed first.
+  /// Creates a progress in the probe state.
   package init(match: LogIndex = 0, next: LogIndex, inflights: Inflights, isLearner: Bool = false, recentActive: Bool = false) {
     self.match = match
     self.next = next
@@ -32,7 +32,7 @@ public struct PeerProgress: Hashable, Sendable {
     self.recentActive = recentActive
   }
 
-  /// Whether nothing is to be appended for now.
+  /// Whether sending appends to the peer is paused.
   public var isPaused: Bool { state == .snapshot || messageAppendFlowPaused }
 }
 
@@ -44,13 +44,13 @@ extension PeerProgress {
     inflights.reset()
   }
 
-  /// A message beyond `next - 1` that carried a frontier was lost or refused, so that the peer cannot have taken it over further than that.
+  /// Messages beyond `next - 1` were lost or rejected, so the peer cannot have learned either frontier beyond that index.
   private mutating func lowerSentFrontiers() {
     sentCommit = min(sentCommit, next - 1)
     sentFastCommit = min(sentFastCommit, next - 1)
   }
 
-  /// Probes from behind what matches, or, after a snapshot, from behind the snapshot, on the assumption that it arrived.
+  /// Switches to probing after `match` or, if a snapshot was sent, after the snapshot, assuming that it arrived.
   package mutating func becomeProbe() {
     let snapshot = state == .snapshot ? pendingSnapshot : 0
     reset(to: .probe)
@@ -58,13 +58,13 @@ extension PeerProgress {
     lowerSentFrontiers()
   }
 
-  /// Replicates from behind what matches.
+  /// Switches to replicating, starting after `match`.
   package mutating func becomeReplicate() {
     reset(to: .replicate)
     next = match + 1
   }
 
-  /// Waits for a snapshot of the index to arrive.
+  /// Switches to waiting for the snapshot at `index` to arrive.
   package mutating func becomeSnapshot(_ index: LogIndex) {
     reset(to: .snapshot)
     pendingSnapshot = index
@@ -73,12 +73,12 @@ extension PeerProgress {
     sentFastCommit = index
   }
 
-  /// Forgets the snapshot that was on its way, because it did not arrive.
+  /// Clears the pending snapshot after its delivery failed.
   package mutating func abortSnapshot() { pendingSnapshot = 0 }
 
-  /// Takes over that the peer matches up to the index.
+  /// Records that the peer's log matches up to `index`.
   ///
-  /// - Returns: whether that is news.
+  /// - Returns: Whether `match` advanced.
   package mutating func maybeUpdate(_ index: LogIndex) -> Bool {
     if index <= match { return false }
     match = index
@@ -87,9 +87,10 @@ extension PeerProgress {
     return true
   }
 
-  /// Steps back after a refusal of the append behind index `rejected`. The peer suggests that its log may match up to `matchHint`.
+  /// Lowers `next` after the peer rejects the append that follows index `rejected`. `matchHint` is the peer's guess at where the logs
+  /// match.
   ///
-  /// - Returns: whether the refusal was current; a stale one changes nothing.
+  /// - Returns: False if the rejection is stale, in which case nothing changes.
   package mutating func maybeDecrease(rejected: LogIndex, matchHint: LogIndex) -> Bool {
     if state == .replicate {
       if rejected <= match { return false }
@@ -97,16 +98,16 @@ extension PeerProgress {
       lowerSentFrontiers()
       return true
     }
-    // Outside of replication one append is out at a time, so that any refusal of another one is an old one.
+    // When not replicating, only one append is outstanding, so a rejection of any other index is stale.
     if next - 1 != rejected { return false }
-    // Compared before one is added, since the hint is the peer's word and may be any number.
+    // Compare before adding 1, because the hint is untrusted and could overflow.
     next = max(matchHint < rejected ? matchHint + 1 : rejected, match + 1)
     lowerSentFrontiers()
     messageAppendFlowPaused = false
     return true
   }
 
-  /// Notes that an append with so many entries and bytes of payload was sent. Not in ``ProgressState/snapshot``.
+  /// Records a sent append with `count` entries and `bytes` of payload. Must not be called in ``ProgressState/snapshot``.
   package mutating func sentEntries(_ count: Int, bytes: UInt64) {
     switch state {
     case .replicate:
@@ -122,21 +123,21 @@ extension PeerProgress {
     }
   }
 
-  /// Whether sending the commit index can let the peer commit more than what was sent before does. A peer cannot commit beyond `next - 1`.
+  /// Whether sending `index` as the commit index could advance the peer's. A peer cannot commit beyond `next - 1`.
   package func canBumpCommit(_ index: LogIndex) -> Bool { index > sentCommit && sentCommit < next - 1 }
 
-  /// Notes that the commit index was sent.
+  /// Records the commit index that was sent.
   package mutating func sentCommit(_ index: LogIndex) { sentCommit = index }
 
-  /// Whether sending the fast frontier can let the peer's rise. A peer clamps it as it does the commit index (rule R15).
+  /// Whether sending `index` as the fast frontier could advance the peer's. Peers clamp it like the commit index (rule R15).
   package func canBumpFast(_ index: LogIndex) -> Bool { index > sentFastCommit && sentFastCommit < next - 1 }
 
-  /// Notes that the fast frontier was sent.
+  /// Records the fast frontier that was sent.
   package mutating func sentFast(_ index: LogIndex) { sentFastCommit = index }
 }
 
 extension PeerProgress: CustomStringConvertible {
-  /// etcd/raft's form, such as `StateReplicate match=14 next=18 paused inflight=3[full]`.
+  /// The progress in etcd/raft's format, such as `StateReplicate match=14 next=18 paused inflight=3[full]`.
   public var description: String {
     var text = "\(state) match=\(match) next=\(next)"
     if isLearner { text += " learner" }

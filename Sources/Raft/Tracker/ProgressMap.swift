@@ -1,24 +1,23 @@
-/// The progress of each member, ascending by node.
+/// The progress of each member, sorted by node ID.
 ///
-/// Kept as two arrays side by side: a lookup goes through a handful of numbers, and a progress is changed where it lies, so that its
-/// in-flight window is never copied.
+/// It uses parallel arrays, so that a lookup scans only a few IDs and a progress is mutated in place without copying its in-flight window.
 public struct ProgressMap: Hashable, Sendable {
-  /// The nodes, ascending.
+  /// The members' IDs in ascending order.
   public private(set) var ids: [NodeID] = []
   private var values: [PeerProgress] = []
 
-  /// No members.
+  /// Creates an empty map.
   public init() {}
 
-  /// How many members there are.
+  /// The number of members.
   public var count: Int { ids.count }
 
   /// The positions of the members, for ``subscript(at:)``.
   public var indices: Range<Int> { ids.indices }
 
-  /// Where the node stands, if it is a member. Positions change when the membership does.
+  /// Returns the position of a node, or nil if it is not a member. Membership changes invalidate positions.
   public func position(of id: NodeID) -> Int? {
-    // Members are mostly numbered one after the other.
+    // IDs are usually consecutive, so try the expected position first.
     guard !ids.isEmpty, id >= ids[0] else { return nil }
     let guess = Int(clamping: id.value - ids[0].value)
     if guess < ids.count && ids[guess] == id { return guess }
@@ -26,31 +25,29 @@ public struct ProgressMap: Hashable, Sendable {
     return nil
   }
 
-  /// The progress at a position, to read or to change in place.
+  /// Accesses the progress at a position without copying it.
   public package(set) subscript(at position: Int) -> PeerProgress {
     _read { yield values[position] }
     _modify { yield &values[position] }
   }
 
-  /// Whether nothing is to be appended to a member for now; see ``PeerProgress/isPaused``.
+  /// Whether appends to a member are paused; see ``PeerProgress/isPaused``.
   func isPaused(at position: Int) -> Bool { values[position].state == .snapshot || values[position].messageAppendFlowPaused }
 
-  /// Whether a member's window is full, so that it gets empty appends only.
+  /// Whether a member's in-flight window is full, so that it only receives empty appends.
   package func isThrottled(at position: Int) -> Bool { values[position].state == .replicate && values[position].inflights.isFull }
 
-  /// Up to where a member's log is known to be the leader's.
   func match(at position: Int) -> LogIndex { values[position].match }
 
-  /// Whether a node is known to hold the leader's log durably up to an index. Of a node that is no member nothing is known.
+  /// Whether `node` is known to have persisted the leader's log up to `index`. False for non-members.
   @inline(__always)
   package func hasMatched(_ index: LogIndex, _ node: NodeID) -> Bool { position(of: node).map { match(at: $0) >= index } ?? false }
 
-  /// The first index of the next append to a member.
   func next(at position: Int) -> LogIndex { values[position].next }
 
-  /// The highest index that at least so many members with a vote match.
+  /// Returns the highest index matched by at least `quorum` voters.
   ///
-  /// Complexity: quadratic, which for a handful of members beats sorting; nothing is copied.
+  /// Complexity: quadratic, which beats sorting for a few members and avoids copying.
   func indexMatched(byAtLeast quorum: Int) -> LogIndex {
     var best: LogIndex = 0
     for position in values.indices where values[position].match > best && !values[position].isLearner {
@@ -60,19 +57,19 @@ public struct ProgressMap: Hashable, Sendable {
     return best
   }
 
-  /// How many members with a vote match beyond the index. Outside of a joint configuration these are the voters.
+  /// Returns the number of non-learners whose match index exceeds `index`. Outside a joint configuration, these are exactly the voters.
   func countMatching(beyond index: LogIndex) -> Int {
     var count = 0
     for position in values.indices where values[position].match > index && !values[position].isLearner { count += 1 }
     return count
   }
 
-  /// A copy of the progress of a node, if it is a member.
+  /// A copy of a node's progress, or nil if it is not a member.
   public subscript(id: NodeID) -> PeerProgress? { position(of: id).map { values[$0] } }
 
-  /// Changes the progress of a node in place.
+  /// Mutates a node's progress in place.
   ///
-  /// - Returns: what `change` returns, or nil when the node is no member.
+  /// - Returns: The result of `change`, or nil if the node is not a member.
   @discardableResult
   package mutating func withProgress<Result>(_ id: NodeID, _ change: (inout PeerProgress) -> Result) -> Result? {
     guard let position = position(of: id) else { return nil }
@@ -90,19 +87,19 @@ public struct ProgressMap: Hashable, Sendable {
     }
   }
 
-  /// Removes a member, if it is there.
+  /// Removes a member, if present.
   package mutating func remove(_ id: NodeID) {
     guard let position = position(of: id) else { return }
     ids.remove(at: position)
     values.remove(at: position)
   }
 
-  /// The nodes with their progress, ascending.
+  /// Each member with its progress, sorted by ID.
   public var pairs: [(id: NodeID, progress: PeerProgress)] { zip(ids, values).map { ($0, $1) } }
 }
 
 extension ProgressMap: CustomStringConvertible {
-  /// One line a member, ascending, each ended by a line feed: `1: StateProbe match=0 next=1`.
+  /// One newline-terminated line per member, sorted by ID: `1: StateProbe match=0 next=1`.
   public var description: String {
     pairs.reduce(into: "") { $0 += "\($1.id): \($1.progress)\n" }
   }
@@ -117,7 +114,7 @@ extension ProgressMap: StateEncodable {
 }
 
 extension ProgressMap {
-  /// Keeps the members' progress, or gives it back.
+  /// Saves or restores the progress of all members.
   mutating func pass(through archive: inout some StateArchive, emptyInflights: Inflights) {
     archive.pass(&ids)
     archive.pass(&values, blank: PeerProgress(next: 0, inflights: emptyInflights))

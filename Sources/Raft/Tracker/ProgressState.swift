@@ -1,17 +1,17 @@
-/// How a leader replicates to a peer (etcd/raft's `tracker.StateType`).
+/// The state of replication from the leader to a peer (etcd/raft's `tracker.StateType`).
 ///
 /// ```
 ///            accepted                     compacted
 ///   probe ────────────► replicate   any ────────────► snapshot
-///     ▲                     │                            │
-///     └── refused, unreachable ──┴── delivered or failed ┘
+///     ▲                      │                           │
+///     └ rejected/unreachable ┴──── delivered or failed ──┘
 /// ```
 public enum ProgressState: UInt8, Hashable, Sendable, CaseIterable, CustomStringConvertible {
-  /// One append at a time, until the leader knows where the peer's log matches its own.
+  /// The leader sends one append at a time until it finds where the peer's log matches its own.
   case probe
-  /// Appends are sent ahead of their acknowledgement.
+  /// The leader pipelines appends without waiting for acknowledgements.
   case replicate
-  /// Nothing is appended until the peer has a snapshot.
+  /// The leader sends no appends until the peer has received a snapshot.
   case snapshot
 
   /// etcd/raft's name, such as `StateProbe`.

@@ -1,11 +1,10 @@
 extension ProgressTracker {
-  /// Checks the membership as etcd/raft does, and the progress of each member.
+  /// Checks etcd/raft's membership invariants and the progress of each member.
   package func checkInvariants() throws(BrokenInvariant) {
     do { try checkMembership() } catch { throw BrokenInvariant(description: "\(error)") }
     try checkProgress()
   }
 
-  /// Checks the progress of each member.
   private func checkProgress() throws(BrokenInvariant) {
     for position in progress.indices {
       do { try progress[at: position].checkInvariants() } catch {

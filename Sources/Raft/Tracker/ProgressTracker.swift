@@ -1,46 +1,47 @@
-/// The membership with the progress of its members (etcd/raft's `tracker.ProgressTracker`; the votes of a campaign are the candidate's).
+/// Tracks the configuration and each member's progress (etcd/raft's `tracker.ProgressTracker`, except that votes are stored by the
+/// candidate).
 public struct ProgressTracker: Hashable, Sendable {
-  /// The membership.
+  /// The current membership configuration.
   public package(set) var config = TrackerConfig()
   /// The progress of each voter and learner.
   public package(set) var progress = ProgressMap()
-  /// How many messages may be in flight to a member.
+  /// The maximum number of in-flight messages per member.
   public let inflightMessagesMax: Int
-  /// How many bytes may be in flight to a member; 0 sets no limit.
+  /// The maximum number of in-flight bytes per member. 0 means no limit.
   public let inflightBytesMax: UInt64
 
-  /// Members come by a ``Changer``.
+  /// Creates a tracker with no members. Use a ``Changer`` to add them.
   public init(inflightMessagesMax: Int, inflightBytesMax: UInt64 = 0) {
     self.inflightMessagesMax = inflightMessagesMax
     self.inflightBytesMax = inflightBytesMax
   }
 
-  /// An empty window of the tracker's size.
+  /// An empty in-flight window with the tracker's limits.
   package var emptyInflights: Inflights { Inflights(messagesMax: inflightMessagesMax, bytesMax: inflightBytesMax) }
 
-  /// The membership as it is stored.
+  /// The configuration in its stored form.
   public var confState: ConfState { config.confState }
 
-  /// Whether a single voter decides alone.
+  /// Whether the configuration has exactly one voter and is not joint.
   public var isSingleton: Bool { config.voters.incoming.voters.count == 1 && !config.voters.isJoint }
 
-  /// The voters of both halves, ascending.
+  /// The voters of both halves, sorted by ID.
   public var voterNodes: [NodeID] { config.voters.voters.ids }
 
-  /// The learners, ascending.
+  /// The learners, sorted by ID.
   public var learnerNodes: [NodeID] { config.learners.ids }
 
-  /// Goes through all members in the order of their ids.
+  /// Calls `body` for each member in ID order.
   public func visit(_ body: (NodeID, PeerProgress) -> Void) {
     for position in progress.indices { body(progress.ids[position], progress[at: position]) }
   }
 
-  /// Goes through all members in the order of their ids and lets each progress be changed in place.
+  /// Calls `body` for each member in ID order, allowing its progress to be mutated in place.
   package mutating func updateEach(_ body: (NodeID, inout PeerProgress) -> Void) {
     for position in progress.indices { body(progress.ids[position], &progress[at: position]) }
   }
 
-  /// Changes the progress of a node in place; nil when the node is no member.
+  /// Mutates a node's progress in place. Returns nil if the node is not a member.
   @discardableResult
   package mutating func withProgress<Result>(_ id: NodeID, _ change: (inout PeerProgress) -> Result) -> Result? {
     progress.withProgress(id, change)
@@ -48,30 +49,30 @@ public struct ProgressTracker: Hashable, Sendable {
 }
 
 extension ProgressTracker {
-  /// The highest index that a quorum of the voters matches.
+  /// The highest index replicated on a quorum of voters.
   ///
-  /// Complexity: an insertion sort of the voters' indexes, or quadratic for a handful of voters; nothing is allocated.
+  /// Complexity: quadratic for a few voters, otherwise an insertion sort of their indexes. Neither allocates.
   public var committedIndex: LogIndex {
     let voters = config.voters.incoming.voters.count
     if config.voters.isJoint || voters == 0 || voters > Self.handful { return committedIndex { $0.match } }
     return progress.indexMatched(byAtLeast: QuorumSize.classic(voters: voters))
   }
 
-  /// Up to how many voters a quorum is found by counting.
+  /// The maximum number of voters for which the quorum index is found by counting rather than sorting.
   private static let handful = 16
 
-  /// Whether a quorum of the voters may match beyond the index: a quick answer, which is never no where ``committedIndex`` says yes.
+  /// A cheap, conservative check of whether ``committedIndex`` may exceed `index`. It has no false negatives.
   ///
-  /// Complexity: linear; nothing is copied.
+  /// Complexity: linear, with no copying.
   func mayCommit(beyond index: LogIndex) -> Bool {
     if config.voters.isJoint { return true }
     return progress.countMatching(beyond: index) >= QuorumSize.classic(voters: config.voters.incoming.voters.count)
   }
 
-  /// The highest index that a quorum of the voters has reached, by what `index` says of each.
+  /// Returns the highest index reached by a quorum of voters, using `index` to get each voter's value.
   @inline(__always)
   package func committedIndex(by index: (PeerProgress) -> LogIndex) -> LogIndex {
-    // Voters are asked for in ascending order within a half, as the members stand: a cursor replaces a lookup for each.
+    // Each half queries its voters in ID order, which is also the order of the map, so a cursor avoids a lookup per voter.
     var cursor = 0
     return config.voters.committedIndex { id in
       if cursor >= progress.count || progress.ids[cursor] > id { cursor = 0 }
@@ -81,7 +82,7 @@ extension ProgressTracker {
     }
   }
 
-  /// Whether a quorum of the voters was heard of within the last election timeout.
+  /// Whether a quorum of voters has responded within the last election timeout.
   public var quorumActive: Bool {
     config.voters.voteResult { id in
       guard let position = progress.position(of: id), !progress[at: position].isLearner else { return nil }

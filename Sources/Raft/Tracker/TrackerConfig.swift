@@ -1,15 +1,15 @@
-/// The membership as a node works with it (etcd/raft's `tracker.Config`).
+/// A node's active membership configuration (etcd/raft's `tracker.Config`).
 public struct TrackerConfig: Hashable, Sendable {
-  /// The voters; two sets of them while a joint change is under way.
+  /// The voters. There are two sets during a joint change.
   public var voters: JointConfig
-  /// Whether the leader leaves a joint configuration by itself.
+  /// Whether the leader automatically leaves a joint configuration.
   public var autoLeave: Bool
-  /// Members that hold the log but have no vote, disjoint from the voters of both halves.
+  /// Members that replicate the log but don't vote. A learner is never a voter in either half.
   public var learners: NodeIDSet
-  /// Voters of the outgoing half that become learners when the joint configuration is left: until then they count as voters there.
+  /// Outgoing voters that become learners when the cluster leaves the joint configuration. Until then they still vote.
   public var learnersNext: NodeIDSet
 
-  /// Outside of a joint change there are only voters and learners.
+  /// Creates a configuration. Only `voters` and `learners` are set unless it is joint.
   public init(
     voters: JointConfig = JointConfig(), learners: NodeIDSet = [], learnersNext: NodeIDSet = [], autoLeave: Bool = false
   ) {
@@ -19,7 +19,7 @@ public struct TrackerConfig: Hashable, Sendable {
     self.autoLeave = autoLeave
   }
 
-  /// The membership as it is stored.
+  /// The configuration in its stored form.
   public var confState: ConfState {
     ConfState(
       voters: voters.incoming.voters.ids, learners: learners.ids, votersOutgoing: voters.outgoing.voters.ids,
@@ -28,7 +28,7 @@ public struct TrackerConfig: Hashable, Sendable {
 }
 
 extension TrackerConfig: CustomStringConvertible {
-  /// etcd/raft's form, such as `voters=(1 2 3)&&(1) learners=(4) learners_next=(5) autoleave`.
+  /// The configuration in etcd/raft's format, such as `voters=(1 2 3)&&(1) learners=(4) learners_next=(5) autoleave`.
   public var description: String {
     var text = "voters=\(voters)"
     if !learners.isEmpty { text += " learners=\(learners)" }

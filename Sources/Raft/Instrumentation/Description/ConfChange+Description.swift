@@ -1,5 +1,5 @@
 extension AnyConfChange: CustomStringConvertible {
-  /// Protobuf's text form on one line, as etcd/raft's log lines have it:
+  /// The change in single-line protobuf text format, as in etcd/raft's logs:
   /// `transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:3}`.
   public var description: String {
     switch self {
@@ -10,15 +10,15 @@ extension AnyConfChange: CustomStringConvertible {
 }
 
 extension ConfChange: CustomStringConvertible {
-  /// Protobuf's text form on one line, without an empty context and an identifier of 0. The identifier stands last: the schema declares it
-  /// there, although its field has the first number.
+  /// The change in single-line protobuf text format, omitting an empty context and a zero ID. The ID comes last because the schema declares
+  /// it last, even though it is field 1.
   public var description: String {
     "type:\(kind.name) node_id:\(node)" + contextField(context) + (id == 0 ? "" : " id:\(id)")
   }
 }
 
 extension ConfChangeV2: CustomStringConvertible {
-  /// Protobuf's text form on one line, without an empty context.
+  /// The change in single-line protobuf text format, omitting an empty context.
   public var description: String {
     let steps = changes.map { " changes:{type:\($0.kind.name) node_id:\($0.node)}" }.joined()
     return "transition:\(transition.name)" + steps + contextField(context)

@@ -1,5 +1,5 @@
 extension Entry {
-  /// etcd/raft's form, such as `1/4 EntryNormal "x"`; a content identifier of the fast track follows as `id=2.1.7`.
+  /// Returns the entry in etcd/raft's format, such as `1/4 EntryNormal "x"`. A content ID is appended as `id=2.1.7`.
   public func describe(_ formatter: EntryFormatter = quotedText) -> String {
     var text = "\(term)/\(index) \(kind)"
     let payload = describePayload(formatter)
@@ -19,14 +19,14 @@ extension Entry {
 }
 
 extension Array where Element == Entry {
-  /// One line an entry, each ended by a line feed.
+  /// Returns one newline-terminated line per entry.
   public func describe(_ formatter: EntryFormatter = quotedText) -> String {
     reduce(into: "") { $0 += $1.describe(formatter) + "\n" }
   }
 }
 
 extension SlotWrite {
-  /// The entry that is inserted behind a `+`, or the index that is emptied behind a `-`.
+  /// Returns `+` followed by the inserted entry, or `-` followed by the cleared index.
   public func describe(_ formatter: EntryFormatter = quotedText) -> String {
     switch self {
     case .insert(let entry): "+\(entry.describe(formatter))"

@@ -1,2 +1,2 @@
-/// How payloads are shown in the text forms of entries, messages and readies. The default is ``quotedText(_:)``.
+/// Formats payloads in the descriptions of entries, messages and ``Ready`` values. The default is ``quotedText(_:)``.
 public typealias EntryFormatter = ([UInt8]) -> String

@@ -1,8 +1,8 @@
 extension Message {
-  /// etcd/raft's form, such as `1->2 MsgApp Term:1 Log:1/3 Commit:3 Entries:[1/4 EntryNormal "x"]`.
+  /// Returns the message in etcd/raft's format, such as `1->2 MsgApp Term:1 Log:1/3 Commit:3 Entries:[1/4 EntryNormal "x"]`.
   ///
-  /// What only the fast track has is shown where it is present: `Fast:` behind the commit index, then `Incarnation:`, `SlotSequence:`,
-  /// `Hints:` with the part of a split grant, and `SlotWrites:` behind the entries.
+  /// Fast-track fields appear only when set: `Fast:` after the commit index, then `Incarnation:`, `SlotSequence:` and `Hints:` (the part
+  /// number of a split vote response), and `SlotWrites:` after the entries.
   public func describe(_ formatter: EntryFormatter = quotedText) -> String { describe(formatter, indentation: "") }
 
   private func describe(_ formatter: EntryFormatter, indentation: String) -> String {
@@ -31,7 +31,7 @@ extension Message {
     return text
   }
 
-  /// A single item stands on the line, more stand on lines of their own.
+  /// Puts a single item inline, and multiple items on separate lines.
   private func bracketed(_ items: [String], _ indentation: String) -> String {
     if items.count == 1 { return "[\(items[0])]" }
     return "[" + items.reduce(into: "") { $0 += "\n\(indentation)  \($1)" } + "\n\(indentation)]"
@@ -39,6 +39,6 @@ extension Message {
 }
 
 extension Message: CustomStringConvertible {
-  /// The message with quoted payloads.
+  /// The message in etcd/raft's format, with quoted payloads.
   public var description: String { describe() }
 }

@@ -1,5 +1,5 @@
 extension NodeID {
-  /// The node as etcd/raft's messages and log lines name it: in hexadecimal; a storage thread by its name; the number 0 as `None`.
+  /// The ID as etcd/raft prints it: hexadecimal for a node, a name for a storage thread, and `None` for 0.
   public var targetName: String {
     switch self {
     case noNode: "None"
@@ -9,6 +9,6 @@ extension NodeID {
     }
   }
 
-  /// The number in hexadecimal, as etcd/raft's log lines name nodes.
+  /// The ID in hexadecimal, as in etcd/raft's log messages.
   package var hexadecimalName: String { value < 10 ? String(value) : String(value, radix: 16) }
 }

@@ -1,6 +1,6 @@
-/// Bytes in double quotes with everything escaped that a terminal could not show (the form of Go's `%q`).
+/// Returns the bytes as a double-quoted string with non-printable characters escaped, like Go's `%q`.
 ///
-/// Bytes that are no UTF-8 are shown as `\x` and two digits.
+/// Bytes that are not valid UTF-8 are written as `\x` followed by two hexadecimal digits.
 public func quotedText(_ bytes: [UInt8]) -> String {
   var text = "\""
   var rest = bytes[...]
@@ -43,7 +43,7 @@ private func isPrintable(_ scalar: Unicode.Scalar) -> Bool {
   }
 }
 
-/// The length in bytes of the UTF-8 sequence at the start, 0 when there is no valid one.
+/// Returns the length in bytes of the leading UTF-8 sequence, or 0 if it is invalid.
 private func scalarLength(_ bytes: ArraySlice<UInt8>) -> Int {
   let first = bytes[bytes.startIndex]
   let length = first < 0x80 ? 1 : first < 0xc2 ? 0 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 0

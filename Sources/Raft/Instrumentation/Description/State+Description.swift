@@ -1,5 +1,5 @@
 extension HardState: CustomStringConvertible {
-  /// etcd/raft's form, such as `Term:1 Vote:1 Commit:4`; no vote is left out, and so is no incarnation.
+  /// The state in etcd/raft's format, such as `Term:1 Vote:1 Commit:4`. The vote and incarnation are omitted if unset.
   public var description: String {
     var text = "Term:\(term)"
     if let vote { text += " Vote:\(vote)" }
@@ -10,18 +10,18 @@ extension HardState: CustomStringConvertible {
 }
 
 extension SoftState: CustomStringConvertible {
-  /// etcd/raft's form, such as `Lead:1 State:StateFollower`.
+  /// The state in etcd/raft's format, such as `Lead:1 State:StateFollower`.
   public var description: String { "Lead:\(leader ?? noNode) State:\(role)" }
 }
 
 extension ConfState: CustomStringConvertible {
-  /// etcd/raft's form, such as `Voters:[1 2] VotersOutgoing:[] Learners:[3] LearnersNext:[] AutoLeave:false`.
+  /// The configuration in etcd/raft's format, such as `Voters:[1 2] VotersOutgoing:[] Learners:[3] LearnersNext:[] AutoLeave:false`.
   public var description: String {
     "Voters:\(list(voters)) VotersOutgoing:\(list(votersOutgoing)) Learners:\(list(learners)) "
       + "LearnersNext:\(list(learnersNext)) AutoLeave:\(autoLeave)"
   }
 
-  /// Protobuf's text form on one line, without empty lists.
+  /// The configuration in single-line protobuf text format, omitting empty lists.
   var protobufText: String {
     func fields(_ name: String, _ ids: [NodeID]) -> [String] { ids.map { "\(name):\($0)" } }
     let lists =
@@ -34,11 +34,11 @@ extension ConfState: CustomStringConvertible {
 }
 
 extension Snapshot: CustomStringConvertible {
-  /// etcd/raft's form: the index, the term and the membership.
+  /// The index, term and configuration, in etcd/raft's format.
   public var description: String { "Index:\(index) Term:\(term) ConfState:\(confState)" }
 }
 
 extension ReadState: CustomStringConvertible {
-  /// etcd/raft's form: the index and the bytes of the request, such as `{5 [99 116 120]}`.
+  /// The index and request context in etcd/raft's format, such as `{5 [99 116 120]}`.
   public var description: String { "{\(index) [" + requestContext.map(String.init).joined(separator: " ") + "]}" }
 }

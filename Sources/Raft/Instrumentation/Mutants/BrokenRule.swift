@@ -1,105 +1,106 @@
-/// A guard of the core that can be switched off on purpose, to see what breaks without it. Each is named for what a node without it does.
+/// A mutant: a check in the core that can be deliberately disabled to see what breaks. Each case is named for the resulting faulty
+/// behavior.
 ///
-/// The catalogue of mutants says of each what it leads to; a switch is one guarded branch at the place of its rule.
+/// The mutant catalog describes the consequences of each. Every mutant is a single conditional at the point where its rule is enforced.
 package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   /// R1: ⌈n/2⌉ counts as a classic quorum.
   case halfIsClassicQuorum
-  /// R1: C(n) counts as a fast quorum.
+  /// R1: a classic quorum counts as a fast quorum.
   case classicQuorumCommitsFast
-  /// R3: the leader's gate is always open.
+  /// R3: the leader opens the fast track before its no-op commits.
   case leaderGateAlwaysOpen
-  /// R2: the voter's gate is always open.
+  /// R2: a voter fills slots even though its last leader-approved entry is from an earlier term.
   case voterGateAlwaysOpen
-  /// R7: what a conflict cuts is dropped.
+  /// R7: entries truncated by a conflict are dropped instead of demoted.
   case cutEntriesDropped
   /// R9: stale leader-approved entries are not reported.
   case staleEntriesUnreported
   /// R8: slots count when logs are compared.
   case slotsCountAsLog
-  /// R2: votes of older terms count.
+  /// R2: fast votes from earlier terms are counted.
   case votesOfOlderTermsCount
-  /// R9: voters report nothing.
+  /// R9: voters send no hints.
   case nothingReported
-  /// R10: the candidate's own slot wins.
+  /// R10: recovery always prefers the candidate's own slot.
   case ownSlotWins
   /// R2: a newer proposal overwrites a slot.
   case slotOverwritten
-  /// R11: a vote leaves before its slot is durable.
+  /// R11: a fast vote is sent before its slot is durable.
   case voteBeforeDurable
-  /// R5: an index commits fast before those below it.
+  /// R5: an index is fast-committed before the indexes below it.
   case fastCommitOutOfOrder
   /// R10: recovered entries keep their old term.
   case recoveredKeepOldTerm
   /// R10, harmless: recovery stops at the first index without a majority.
   case recoveryStopsWithoutMajority
-  /// R10, harmless: recovery fills an index without a majority with an empty entry and goes on.
+  /// R10, harmless: recovery fills an index without a majority with an empty entry and continues.
   case recoveryFillsWithoutMajority
-  /// R10: recovery asks for a majority of all voters instead of those heard.
+  /// R10: recovery requires a majority of all voters instead of a majority of those that granted their vote.
   case recoveryByMajorityOfAllVoters
-  /// R4: the leader replaces what it has decided.
+  /// R4: the leader replaces a value that it has already decided.
   case decisionReplaced
-  /// R12: compaction reaches beyond the classic frontier.
+  /// R12: the log is compacted beyond the classic commit index.
   case compactionBeyondCommit
   /// R7: slots above a conflict are dropped.
   case slotsAboveConflictDropped
-  /// R14.3: no barrier after a configuration change.
+  /// R14.3: no barrier is appended after a configuration change.
   case barrierMissing
   /// R14.5: nodes campaign with unapplied configuration changes.
   case campaignWithUnappliedConfChange
-  /// R14.4: the commit index reaches the disk later than the entries it came with.
+  /// R14.4: the commit index is persisted later than the entries it arrived with.
   case commitIndexStoredLate
   /// R13: configuration changes are demoted, reported and recovered.
   case confChangesInSlots
-  /// R15: a fast commit advances the classic frontier.
+  /// R15: a fast commit advances the classic commit index.
   case fastCommitRaisesCommit
-  /// R15: the shortcut for appends reads the higher frontier.
+  /// R15: the check for already committed appends uses the fast frontier.
   case appendShortcutReadsFast
-  /// R15: the shortcut for snapshots reads what is applied.
+  /// R15: the check for obsolete snapshots uses the applied index.
   case snapshotShortcutReadsApplied
-  /// R15: the hard state stores the higher frontier.
+  /// R15: the hard state stores the fast frontier as the commit index.
   case hardStateStoresFast
-  /// R15: the fast frontier is not cut by the last matching index.
+  /// R15: the fast frontier is not clamped to the last matching index.
   case fastFrontierUnclamped
-  /// R15: a snapshot wipes the slots above it.
+  /// R15: restoring a snapshot clears the slots above it.
   case snapshotWipesSlots
-  /// R12: re-basing on a snapshot drops what stands above it.
+  /// R12: restoring a snapshot drops the log entries above it instead of demoting them.
   case rebasingDropsEntries
   /// R16: reads are served as soon as any entry of the term is committed.
   case readsBeforeNoop
-  /// Identity: content identifiers without a durable incarnation.
+  /// Content IDs: the incarnation is not incremented on restart.
   case incarnationForgotten
-  /// R17: members with the fast path off are heard.
+  /// R17: messages from members with the fast path off are accepted.
   case memberWithFastPathOff
-  /// R18: requests for votes leave before what they claim is durable.
+  /// R18: vote requests are sent before the state they advertise is durable.
   case voteRequestBeforeDurable
 
   // MARK: Elections
 
-  /// Raft thesis 3.4: a node votes for everybody in a term.
+  /// Raft thesis 3.4: a node votes for several candidates in one term.
   case severalVotesInTerm
-  /// Raft thesis 3.6.1: a vote is granted whatever the candidate's log.
+  /// Raft thesis 3.6.1: a vote is granted regardless of the candidate's log.
   case logsNotCompared
-  /// Raft thesis 3.8: a restart forgets the vote.
+  /// Raft thesis 3.8: a node forgets its vote on restart.
   case voteForgotten
-  /// Raft thesis 3.8: a grant leaves before the vote is durable.
+  /// Raft thesis 3.8: a vote response is sent before the vote is durable.
   case grantBeforeDurable
-  /// Raft thesis 3.3: grants of older terms count.
+  /// Raft thesis 3.3: votes granted in earlier terms are counted.
   case grantsOfOlderTermsCount
-  /// Raft thesis 3.4: grants are kept from one campaign to the next.
+  /// Raft thesis 3.4: votes carry over from one campaign to the next.
   case olderGrantsKept
-  /// Raft thesis 3.4: a refusal counts as a grant.
+  /// Raft thesis 3.4: a rejection counts as a granted vote.
   case refusalCountsAsGrant
-  /// Raft thesis 4.3: in a joint configuration a majority of both halves together elects.
+  /// Raft thesis 4.3: in a joint configuration, a majority of the union of both halves wins an election.
   case electionByUnion
-  /// Raft thesis 4.3: in a joint configuration the incoming half elects.
+  /// Raft thesis 4.3: in a joint configuration, a majority of the incoming half alone wins an election.
   case electionByIncomingHalf
-  /// Raft thesis 9.6: a granted pre-vote is taken for a vote.
+  /// Raft thesis 9.6: granting a pre-vote records a real vote.
   case preVoteTakesVote
-  /// Raft thesis 9.6: a request for a pre-vote raises the term.
+  /// Raft thesis 9.6: a pre-vote request raises the recipient's term.
   case preVoteRaisesTerm
   /// Raft thesis 4.2.3, 6.4.1: a follower of a live leader votes for another node.
   case leaseNotHonoured
-  /// Raft thesis 6.2, 6.4.1: a leader without a quorum still leads.
+  /// Raft thesis 6.2, 6.4.1: a leader that has lost its quorum doesn't step down.
   case lostQuorumIgnored
   /// Raft thesis 4.2.1: a learner campaigns.
   case learnerCampaigns
@@ -107,76 +108,76 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case campaignBeforeSnapshotInstalled
   /// Raft thesis 3.4: all election timeouts are equal.
   case timeoutsNotRandom
-  /// R10, R18: a candidate leads before its own vote is durable.
+  /// R10, R18: a candidate becomes leader before its own vote is durable.
   case ledBeforeOwnVoteDurable
 
-  /// Raft 9.6: requests for pre-votes of older terms are heard.
+  /// Raft thesis 9.6: pre-vote requests from earlier terms are processed.
   case olderPreVotesHeard
 
   // MARK: Replication, storage and snapshots
 
-  /// Raft thesis 3.5: an append is taken without a look at the entry before it.
+  /// Raft thesis 3.5: an append is accepted without checking the preceding entry.
   case previousEntryUnchecked
-  /// Raft thesis 3.5: an append cuts what follows it, though it matches.
+  /// Raft thesis 3.5: an append truncates later entries even though there is no conflict.
   case matchingTailCut
-  /// Raft thesis 3.5: a follower acknowledges all that it holds.
+  /// Raft thesis 3.5: a follower acknowledges its whole log instead of only the matched part.
   case acknowledgesBeyondMatch
-  /// Raft thesis 3.5: a refused append counts as an acknowledgement.
+  /// Raft thesis 3.5: a rejected append counts as an acknowledgement.
   case refusedAppendCounts
-  /// Raft thesis 3.3: appends of older terms are taken.
+  /// Raft thesis 3.3: appends from earlier terms are accepted.
   case appendsOfOlderTermsTaken
-  /// Raft thesis 3.3: acknowledgements of older terms count.
+  /// Raft thesis 3.3: acknowledgements from earlier terms are counted.
   case acknowledgementsOfOlderTermsCount
-  /// Raft thesis 3.8: an acknowledgement leaves before its entries are durable.
+  /// Raft thesis 3.8: an acknowledgement is sent before its entries are durable.
   case acknowledgementBeforeDurable
-  /// Raft thesis 10.2.1: a leader counts itself before its entries are durable.
+  /// Raft thesis 10.2.1: the leader counts itself toward a quorum before its entries are durable.
   case leaderCountsUnwritten
-  /// Raft thesis 3.6.2, figure 3.7: entries of older terms commit by counting.
+  /// Raft thesis 3.6.2, figure 3.7: entries from earlier terms are committed by counting replicas.
   case olderTermsCommittedByCount
-  /// Raft thesis 4.3: in a joint configuration a majority of both halves together commits.
+  /// Raft thesis 4.3: in a joint configuration, a majority of the union of both halves commits an entry.
   case commitByUnion
-  /// Raft thesis 4.3: in a joint configuration the incoming half commits.
+  /// Raft thesis 4.3: in a joint configuration, a majority of the incoming half alone commits an entry.
   case commitByIncomingHalf
   /// Raft thesis 4.2.1: learners count towards a commit.
   case learnersAcknowledge
-  /// etcd/raft: a heartbeat carries the whole commit index.
+  /// etcd/raft: a heartbeat's commit index is not clamped to the follower's match index.
   case heartbeatCommitUnclamped
-  /// Raft thesis 3.5: a follower clamps an append's commit index by its own log.
+  /// Raft thesis 3.5: a follower clamps an append's commit index to its last index instead of the last matching one.
   case commitClampedByOwnLog
-  /// etcd/raft: a commit index beyond the log is taken.
+  /// etcd/raft: a commit index beyond the end of the log is accepted.
   case commitBeyondLogTaken
-  /// etcd/raft: every refusal sends the leader back to probing.
+  /// etcd/raft: even a stale rejection sends the leader back to probing.
   case staleRefusalsHeeded
-  /// R11, thesis 10.2.1: acknowledgements of writes of an older term count by index.
+  /// R11, thesis 10.2.1: storage acknowledgements from an earlier term are matched by index alone.
   case olderWritesCountByIndex
-  /// R11, thesis 10.2.1: an acknowledged write counts for what has replaced its entries.
+  /// R11, thesis 10.2.1: a storage acknowledgement marks entries as stable even though they were overwritten after the write began.
   case replacedEntriesCountAsWritten
   /// etcd/raft: entries are applied before this node has written them.
   case unwrittenEntriesApplied
   /// Raft thesis 5.2: a snapshot below the commit index is restored.
   case olderSnapshotRestored
-  /// Raft thesis 5.2: a snapshot replaces a log that has its last entry.
+  /// Raft thesis 5.2: a snapshot replaces a log that already contains the snapshot's last entry.
   case matchingLogRebased
-  /// etcd/raft: a node restores a snapshot in which it is no member.
+  /// etcd/raft: a node restores a snapshot whose configuration doesn't include it.
   case snapshotOfStrangersRestored
   /// etcd/raft: messages are not validated.
   case messagesNotValidated
-  /// etcd/raft: answers of nodes that are no members are heard.
+  /// etcd/raft: responses from non-members are processed.
   case strangersHeard
-  /// etcd/raft: the uncommitted tail has no limit.
+  /// etcd/raft: the uncommitted size limit is ignored.
   case uncommittedTailUnlimited
-  /// Raft thesis 3.10: a leader takes proposals while it transfers its leadership.
+  /// Raft thesis 3.10: the leader accepts proposals during a leadership transfer.
   case proposalsDuringTransfer
-  /// Raft thesis 3.10: the successor is told to campaign before its log is complete.
+  /// Raft thesis 3.10: the transfer target is told to campaign before its log has caught up.
   case transferBeforeLogComplete
-  /// etcd/raft: the leadership is transferred to a learner.
+  /// etcd/raft: leadership can be transferred to a learner.
   case transferToLearner
 
   // MARK: Membership
 
-  /// Raft thesis 4.1, R14.1: a configuration change is appended while another is not applied.
+  /// Raft thesis 4.1, R14.1: a configuration change is appended while another is still unapplied.
   case confChangeDespitePending
-  /// R14.1: a new leader does not look for configuration changes in its log.
+  /// R14.1: a new leader ignores unapplied configuration changes in its log.
   case inheritedConfChangesForgotten
   /// R14.1: a configuration change is appended before the leader's no-op has committed.
   case confChangeBeforeNoop
@@ -191,95 +192,95 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   /// R14.3: the fast track opens before the barrier has committed.
   case barrierUnheeded
 
-  // MARK: Votes and commits of the fast track
+  // MARK: Fast votes and commits
 
-  /// R4, R5: a vote that arrives twice counts twice.
+  /// R4, R5: a duplicated vote is counted twice.
   case repeatedVoteCounts
-  /// R5: the leader counts by its vote and by its log.
+  /// R5: the leader is counted twice, once for its vote and once for its log.
   case leaderCountedTwice
-  /// R5, R11: the leader's log counts before it is durable.
+  /// R5, R11: the leader's entry counts toward a fast quorum before it is durable.
   case leaderVotesBeforeDurable
-  /// R14.6: learners' votes count.
+  /// R14.6: learners' fast votes are counted.
   case learnersCommitFast
   /// R5: acknowledgements count as fast votes.
   case acknowledgementsCountAsVotes
-  /// R5: an entry of an older term commits fast.
+  /// R5: an entry from an earlier term is fast-committed.
   case fastCommitOfOlderTerm
-  /// R2: a node votes for what is proposed, even if its slot holds another value.
+  /// R2: a node votes for the proposed value even if its slot holds a different one.
   case votesForWhatIsProposed
   /// R2: a slot is filled although a leader-approved entry covers its index.
   case coveredSlotFilled
-  /// R11, identity: a proposal leaves before its incarnation is durable.
+  /// R11, content IDs: a fast proposal is sent before the node's incarnation is durable.
   case namedBeforeIncarnationDurable
-  /// R11: demoted entries reach the disk later than what replaced them.
+  /// R11: demoted entries are persisted later than the entries that replaced them.
   case slotsWrittenAfterEntries
-  /// R7: a slot's former content wins over a demoted entry.
+  /// R7: a slot's earlier content is restored instead of the demoted entry.
   case formerSlotContentWins
-  /// R15: a receiver clamps an append's fast frontier by its own log.
+  /// R15: a follower clamps an append's fast frontier to its last index instead of the last matching one.
   case fastFrontierClampedByOwnLog
-  /// R15: a heartbeat carries the whole fast frontier.
+  /// R15: a heartbeat's fast frontier is not clamped to the follower's match index.
   case heartbeatFastUnclamped
   /// R15: a late message lowers the fast frontier.
   case fastFrontierFalls
-  /// L1: a refusal moves a proposal to another index.
+  /// L1: a rejection moves a proposal to another index.
   case refusalMovesProposal
-  /// L5: slots fill however far ahead.
+  /// L5: slots are filled regardless of the window.
   case windowUnbounded
   /// L4: votes are not repeated.
   case votesNotRepeated
-  /// L4: a node does not vote for what it held before it knew the leader.
+  /// L4: a node never votes for slots that it filled before it knew the leader.
   case heldSlotsNotVotedFor
-  /// L3: the leader's clock decides nothing.
+  /// L3: the leader's decision timeout never fires.
   case undecidedForEver
-  /// L3: the leader does not decide what is held while the fast track is closed.
+  /// L3: the leader doesn't decide pending indexes while the fast track is closed.
   case heldUndecidedWhileClosed
-  /// L3: a classic entry is appended before what is held below it.
+  /// L3: a classic entry is appended without first deciding pending fast-track indexes.
   case classicPassesHeld
-  /// L3: the leader decides while it transfers its leadership.
+  /// L3: the leader decides indexes during a leadership transfer.
   case decidesDuringTransfer
-  /// L1: a proposer sends nothing again.
+  /// L1: a proposer never retransmits.
   case proposalsSentOnce
 
   // MARK: Reports and recovery
 
   /// R9: a report ends at the first gap.
   case hintsCutAtGap
-  /// R9: a report leaves out what is known to be committed.
+  /// R9: a report omits entries that are known to be committed.
   case hintsCutAtCommit
-  /// R9: a report is cut to one message.
+  /// R9: a report is truncated to one message.
   case hintsCutBySize
-  /// R9: a grant counts before all of its report has come.
+  /// R9: a vote is counted before all parts of its report have arrived.
   case grantCountsInParts
-  /// R9: a vote that is granted again reports nothing.
+  /// R9: a repeated vote response carries no hints.
   case repeatedGrantWithoutHints
-  /// R9: reports are kept from one campaign to the next.
+  /// R9: reports carry over from one campaign to the next.
   case olderReportsKept
-  /// R10: a candidate leaves its own slots out.
+  /// R10: a candidate ignores its own slots during recovery.
   case ownSlotsNotRecovered
-  /// R10, identity: recovered entries get new names.
+  /// R10, content IDs: recovered entries get new content IDs.
   case recoveredRenamed
-  /// R12: a vote is granted to a candidate whose log ends below what is compacted.
+  /// R12: a node votes for a candidate whose log ends before the node's last compacted index.
   case belowCompactedGranted
 
   // MARK: Reads
 
   /// Raft thesis 6.4: a read is served without a round of heartbeats.
   case readsUnconfirmed
-  /// thesis 6.4: where there is one voter, a read is served at once, whoever that voter is and whatever is committed.
+  /// Raft thesis 6.4: with a single voter, a read is served immediately, even if that voter is another node or nothing has committed yet.
   case loneVoterReadsAtOnce
   /// Raft thesis 6.4: a read is served before an entry of the term has committed.
   case readsBeforeFirstCommit
-  /// R16: a read is served at the classic commit index.
+  /// R16: a read uses the classic commit index instead of the fast frontier.
   case readsAtClassicCommit
-  /// Raft thesis 6.4: one answer confirms a read.
+  /// Raft thesis 6.4: a single heartbeat response confirms a read.
   case oneAnswerConfirmsReads
-  /// Raft thesis 6.4: the answer to an older heartbeat confirms a read.
+  /// Raft thesis 6.4: a response to an earlier heartbeat confirms a read.
   case olderRoundsConfirmReads
 
-  // MARK: Names and the one setting
+  // MARK: Content IDs and the fast-path setting
 
-  /// identity: two payloads under one name are not noticed.
+  /// Content IDs: different payloads with the same ID go undetected.
   case payloadsNotCompared
-  /// R17: a node starts with another setting of the fast path than its storage was written with.
+  /// R17: a node starts with a fast-path setting that differs from the one its storage was written with.
   case otherFastPathAccepted
 }

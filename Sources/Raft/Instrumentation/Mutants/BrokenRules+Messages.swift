@@ -1,10 +1,10 @@
-/// What mutants hear and send. Searches ask the same, to leave out only what no node would notice.
+/// Which messages mutants accept and send. Searches use the same queries, so that they prune only messages that no node would act on.
 extension BrokenRules {
-  /// Whether a proposal is taken although its slot is filled.
+  /// Whether a proposal overwrites an occupied slot.
   @inline(__always)
   package var overwritesSlots: Bool { contains(.slotOverwritten) }
 
-  /// Whether messages of this kind are heard although their term is over.
+  /// Whether messages of this kind from an earlier term are processed.
   package func hearsOlderTerm(of kind: MessageKind) -> Bool {
     switch kind {
     case .fastVote: contains(.votesOfOlderTermsCount)
@@ -16,7 +16,7 @@ extension BrokenRules {
     }
   }
 
-  /// Whether messages of this kind leave before what they promise is durable.
+  /// Whether messages of this kind are sent before the state they depend on is durable.
   @inline(__always)
   package func leavesEarly(_ kind: MessageKind) -> Bool { !isEmpty && leavesEarlyWhenBroken(kind) }
 

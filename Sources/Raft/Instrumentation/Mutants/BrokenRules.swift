@@ -1,7 +1,7 @@
-/// Guards that are switched off on purpose, to see what breaks without them.
+/// A set of checks that are deliberately disabled for mutation testing.
 ///
-/// No public API reaches this set. Without the trait `Program` every query is a constant, so the optimizer removes the hooks and a library
-/// user's core contains no mutants.
+/// The set is not accessible through public API. Without the `Program` trait every query is a constant, so the optimizer removes the hooks
+/// and library users get a core with no mutants.
 package struct BrokenRules: Hashable, Sendable {
   @inline(__always)
   private static var hooksAreCompiledIn: Bool {
@@ -17,10 +17,9 @@ package struct BrokenRules: Hashable, Sendable {
   private var third: UInt64 = 0
   private var ties: UInt64 = 0
 
-  /// Switches nothing off.
   package init() {}
 
-  /// Whether the guard is switched off.
+  /// Whether `rule` is disabled.
   @inline(__always)
   package func contains(_ rule: BrokenRule) -> Bool {
     guard Self.hooksAreCompiledIn else { return false }
@@ -32,15 +31,15 @@ package struct BrokenRules: Hashable, Sendable {
     }
   }
 
-  /// Whether no guard is switched off, and no tie ends otherwise than usual.
+  /// Whether no rule is disabled and all ties are broken in the default way.
   @inline(__always)
   package var isEmpty: Bool { !Self.hooksAreCompiledIn || first | second | third | ties == 0 }
 
-  /// Whether no guard is switched off. How ties end is free.
+  /// Whether no rule is disabled. Tie-breaking may still differ from the default.
   @inline(__always)
   package var isSound: Bool { !Self.hooksAreCompiledIn || first | second | third == 0 }
 
-  /// Switches a guard off.
+  /// Disables `rule`.
   package mutating func insert(_ rule: BrokenRule) {
     let bit: UInt64 = 1 << UInt64(rule.rawValue & 63)
     switch rule.rawValue >> 6 {
@@ -50,7 +49,6 @@ package struct BrokenRules: Hashable, Sendable {
     }
   }
 
-  /// Switches off what `other` does.
   package mutating func formUnion(_ other: BrokenRules) {
     first |= other.first
     second |= other.second
@@ -58,29 +56,25 @@ package struct BrokenRules: Hashable, Sendable {
     ties |= other.ties
   }
 
-  /// What either switches off.
   package func union(_ other: BrokenRules) -> BrokenRules {
     var result = self
     result.formUnion(other)
     return result
   }
 
-  /// Whether nothing is switched off that `other` switches off.
   package func isDisjoint(with other: BrokenRules) -> Bool {
     first & other.first | second & other.second | third & other.third | ties & other.ties == 0
   }
 }
 
 extension BrokenRules: ExpressibleByArrayLiteral {
-  /// Switches these guards off.
   package init(arrayLiteral rules: BrokenRule...) {
     for rule in rules { insert(rule) }
   }
 }
 
 extension BrokenRules {
-  /// Switches off the guards of these names, which stand between commas, such as `cutEntriesDropped,slotOverwritten`; nil if there is none of
-  /// such a name.
+  /// Parses a comma-separated list of rule names, such as `cutEntriesDropped,slotOverwritten`. Returns nil if a name is unknown.
   package init?(names: String) {
     for name in names.split(separator: ",") {
       guard let rule = BrokenRule.allCases.first(where: { "\($0)" == name }) else { return nil }
@@ -89,32 +83,32 @@ extension BrokenRules {
   }
 }
 
-/// No mutant but a liberty that R4 and R10 give: which of equally supported values wins.
+/// Alternative tie-breaks. These are not mutants: rules R4 and R10 allow any of the tied values to win.
 extension BrokenRules {
-  /// The highest identifier wins everywhere, instead of the lowest.
+  /// Makes the highest content ID win ties at every index, instead of the lowest.
   package static let tiesToHighest = (1...tiedIndexMax).reduce(into: BrokenRules()) { $0.formUnion(tiesToHighest(at: $1)) }
 
-  /// The highest identifier wins at one index. Those from 23 on are taken together.
+  /// Makes the highest content ID win ties at one index. Indexes from 23 onward share one setting.
   package static func tiesToHighest(at index: LogIndex) -> BrokenRules {
     var rules = BrokenRules()
     rules.ties = 1 << min(index, tiedIndexMax)
     return rules
   }
 
-  /// Whether the highest identifier wins at this index.
+  /// Whether the highest content ID wins a tie at `index`.
   @inline(__always)
   package func highestWins(at index: LogIndex) -> Bool {
     Self.hooksAreCompiledIn && ties != 0 && ties >> min(index, Self.tiedIndexMax) & 1 != 0
   }
 
-  /// The second lowest identifier wins at one index, where three or more tie.
+  /// Makes the second-lowest content ID win a tie of three or more values at one index.
   package static func tiesToMiddle(at index: LogIndex) -> BrokenRules {
     var rules = BrokenRules()
     rules.ties = 1 << (middleBit + min(index, tiedIndexMax))
     return rules
   }
 
-  /// Whether the second lowest identifier wins at this index.
+  /// Whether the second-lowest content ID wins a tie at `index`.
   @inline(__always)
   func middleWins(at index: LogIndex) -> Bool {
     Self.hooksAreCompiledIn && ties >> (Self.middleBit + min(index, Self.tiedIndexMax)) & 1 != 0

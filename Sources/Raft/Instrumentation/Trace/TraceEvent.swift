@@ -1,25 +1,25 @@
-/// One step of a node, with the state that the node has at that moment (etcd/raft's `TracingEvent`).
+/// A traced event, with the node's state at the time (etcd/raft's `TracingEvent`).
 public struct TraceEvent: Hashable, Sendable {
-  /// What happened.
+  /// The type of event.
   public var name: TraceEventName
-  /// The node.
+  /// The node that emitted the event.
   public var node: NodeID
-  /// Its term, vote and commit index, be they durable yet or not.
+  /// The node's term, vote and commit index, whether or not they are durable yet.
   public var state: HardState
-  /// Its role.
+  /// The node's role.
   public var role: Role
-  /// The last index of its log.
+  /// The last index of the node's log.
   public var lastIndex: LogIndex
-  /// The voters of its configuration.
+  /// The voters in the node's configuration.
   public var voters: JointConfig
-  /// The message that is sent or received.
+  /// The message being sent or received, if any.
   public var message: Message?
-  /// What else belongs to the event.
+  /// Additional data specific to the event.
   public var detail: TraceEventDetail
-  /// What the node holds; in the form ``TraceForm/full`` only.
+  /// A summary of the node's log and slots. Set only in ``TraceForm/full``.
   public var holdings: TraceHoldings?
 
-  /// The state is that of the node when the event is told.
+  /// Creates an event from the node's state at the time it is emitted.
   public init(
     name: TraceEventName, node: NodeID, state: HardState, role: Role, lastIndex: LogIndex, voters: JointConfig, message: Message? = nil,
     detail: TraceEventDetail = .none

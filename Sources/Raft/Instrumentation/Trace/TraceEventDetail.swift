@@ -1,21 +1,21 @@
-/// What belongs to some ``TraceEvent``s only.
+/// Additional data attached to some kinds of ``TraceEvent``.
 public enum TraceEventDetail: Hashable, Sendable {
-  /// Nothing.
+  /// No additional data.
   case none
-  /// The sender's progress of itself, when it sends entries: what of its log is durable.
+  /// The sender's own progress when it sends entries, which shows how much of its log is durable.
   case progress(match: LogIndex, next: LogIndex)
-  /// The steps of a configuration change that enters a leader's log.
+  /// The operations of a configuration change that the leader is appending.
   case changes([ConfChangeSingle])
   /// The incoming voters of the configuration that is about to take effect.
   case voters([NodeID])
-  /// The entries that the event is about.
+  /// The entries involved in the event.
   case entries([Entry])
-  /// How far the application is at a start, the barrier of a fast commit, or the index of a read.
+  /// The applied index at startup, the barrier index of a fast commit, or a read index.
   case index(LogIndex)
-  /// The voters whose grants have elected a leader.
+  /// The voters that elected the leader.
   case grants([NodeID])
-  /// What a ready lets the application apply, and whether ``RawNode/traceWrite()`` is going to tell of it.
+  /// The committed entries in a ``Ready``, and whether a ``RawNode/traceWrite()`` call will follow for it.
   case work(committed: [Entry], isWritten: Bool)
-  /// What the disk holds after a write.
+  /// The contents of storage after a write.
   case disk(HardState, TraceHoldings)
 }

@@ -1,82 +1,82 @@
-/// What a ``TraceEvent`` tells: by etcd/raft's names, and from ``start`` on in the form ``TraceForm/full`` only.
+/// The type of a ``TraceEvent``. The cases before ``start`` use etcd/raft's names; the rest occur only in ``TraceForm/full``.
 public enum TraceEventName: String, Hashable, Sendable, CaseIterable {
-  /// A node is made, before it looks into its storage.
+  /// The node was created and has not loaded its stored state yet.
   case initState = "InitState"
-  /// The node is a candidate from now on.
+  /// The node became a candidate.
   case becomeCandidate = "BecomeCandidate"
-  /// The node is a follower from now on, if only of another term.
+  /// The node became a follower, or remained one in a new term.
   case becomeFollower = "BecomeFollower"
-  /// The node leads from now on; its no-op is not in its log yet.
+  /// The node became the leader and has not appended its no-op yet.
   case becomeLeader = "BecomeLeader"
-  /// A leader has looked whether it can commit more; its state tells whether it did.
+  /// The leader tried to advance its commit index. The event's state shows whether it did.
   case commit = "Commit"
-  /// An entry is about to enter a leader's log.
+  /// The leader is about to append an entry.
   case replicate = "Replicate"
-  /// A configuration change is about to enter a leader's log.
+  /// The leader is about to append a configuration change.
   case changeConf = "ChangeConf"
   /// A configuration is about to take effect.
   case applyConfChange = "ApplyConfChange"
-  /// A ready was taken: everything in the state is being made durable.
+  /// The application took a ``Ready``, so the current state is being persisted.
   case ready = "Ready"
-  /// Entries, a heartbeat or a snapshot are sent.
+  /// An append, heartbeat or snapshot is being sent.
   case sendAppendEntriesRequest = "SendAppendEntriesRequest"
-  /// Entries, a heartbeat or a snapshot have come, and are about to be handled.
+  /// An append, heartbeat or snapshot was received and is about to be handled.
   case receiveAppendEntriesRequest = "ReceiveAppendEntriesRequest"
-  /// The answer to entries, a heartbeat or a snapshot is sent.
+  /// A response to an append, heartbeat or snapshot is being sent.
   case sendAppendEntriesResponse = "SendAppendEntriesResponse"
-  /// The answer to entries, a heartbeat or a snapshot has come, and is about to be handled.
+  /// A response to an append, heartbeat or snapshot was received and is about to be handled.
   case receiveAppendEntriesResponse = "ReceiveAppendEntriesResponse"
-  /// A vote is asked for.
+  /// A vote request is being sent.
   case sendRequestVoteRequest = "SendRequestVoteRequest"
-  /// The request for a vote has come, and is about to be handled.
+  /// A vote request was received and is about to be handled.
   case receiveRequestVoteRequest = "ReceiveRequestVoteRequest"
-  /// A vote is granted or refused.
+  /// A vote response is being sent.
   case sendRequestVoteResponse = "SendRequestVoteResponse"
-  /// A grant or refusal has come, and is about to be handled.
+  /// A vote response was received and is about to be handled.
   case receiveRequestVoteResponse = "ReceiveRequestVoteResponse"
 
-  /// The node has read its storage.
+  /// The node loaded its stored state.
   case start = "Start"
-  /// The founding members stand at the head of the log.
+  /// The initial members were appended at the start of the log.
   case bootstrap = "Bootstrap"
-  /// The oldest write that waited is durable.
+  /// The oldest pending write became durable.
   case persist = "Persist"
-  /// A follower has taken entries of its leader into its log.
+  /// A follower appended entries from the leader.
   case accept = "Accept"
-  /// A follower has learned that more is committed.
+  /// A follower learned that more entries are committed.
   case learn = "Learn"
-  /// A follower's log begins anew at a snapshot.
+  /// A follower replaced its log with a snapshot.
   case install = "Install"
-  /// A leader has fixed the index of a read.
+  /// The leader chose the index for a read.
   case read = "Read"
-  /// A leader lets a read be answered.
+  /// The leader answered a read index request.
   case answerRead = "AnswerRead"
-  /// A fast proposal is sent.
+  /// A fast proposal is being sent.
   case fastPropose = "FastPropose"
-  /// A fast proposal has come, and is about to be handled.
+  /// A fast proposal was received and is about to be handled.
   case receiveFastProposal = "ReceiveFastProposal"
-  /// A proposed entry has filled a slot (rule R2).
+  /// A proposed entry was stored in a slot (rule R2).
   case insert = "Insert"
-  /// A node tells the leader what its slots hold, or a proposer that its index is taken.
+  /// A fast vote is being sent to the leader, or a rejection to a proposer whose index is occupied.
   case sendFastVote = "SendFastVote"
-  /// A fast vote has come, and is about to be handled.
+  /// A fast vote was received and is about to be handled.
   case receiveFastVote = "ReceiveFastVote"
-  /// A leader has appended its choice for an index (rule R4).
+  /// The leader appended its chosen value for an index (rule R4).
   case decide = "Decide"
-  /// A leader has committed an index by a fast quorum (rule R5).
+  /// The leader committed an index with a fast quorum (rule R5).
   case fastCommit = "FastCommit"
-  /// A new leader has appended what its voters reported (rule R10).
+  /// A new leader appended an entry that its voters reported (rule R10).
   case recover = "Recover"
-  /// Entries that were cut from the log are kept in slots (rule R7).
+  /// Entries truncated from the log were moved into slots (rule R7).
   case demote = "Demote"
 }
 
 extension TraceEventName {
-  /// The names of the form ``TraceForm/etcd``.
+  /// The events that occur in ``TraceForm/etcd``.
   public static let ofEtcd = Array(allCases.prefix { $0 != .start })
 
-  /// The name for sending a message of the kind; nil for kinds that no event tells of. The specification knows heartbeats and snapshots as
-  /// requests to append, and no pre-votes.
+  /// The event for sending a message of this kind, or nil if it is not traced. The TLA+ specification models heartbeats and snapshots as
+  /// append requests, and doesn't model pre-votes.
   init?(sending kind: MessageKind) {
     switch kind {
     case .append, .heartbeat, .snapshot: self = .sendAppendEntriesRequest
@@ -89,7 +89,7 @@ extension TraceEventName {
     }
   }
 
-  /// The name for receiving a message of the kind; nil for kinds that no event tells of.
+  /// The event for receiving a message of this kind, or nil if it is not traced.
   init?(receiving kind: MessageKind) {
     switch kind {
     case .append, .heartbeat, .snapshot: self = .receiveAppendEntriesRequest

@@ -1,8 +1,8 @@
-/// Which events a ``TraceLogger`` is told of.
+/// The set of events that a ``TraceLogger`` receives.
 public enum TraceForm: String, Hashable, Sendable, CaseIterable {
-  /// Those of etcd/raft, each at the same place. They know classic Raft with synchronous writes only.
+  /// etcd/raft's events, emitted at the same points. They cover only classic Raft with synchronous writes.
   case etcd
-  /// Also the fast track, the disk, starts and reads. Each event is told when it has happened, with the node's ``TraceEvent/holdings``. The
-  /// application calls ``RawNode/traceWrite()``.
+  /// Additionally covers the fast track, storage, startup and reads. Each event is emitted after it happens and includes
+  /// ``TraceEvent/holdings``. The application must call ``RawNode/traceWrite()``.
   case full
 }

@@ -1,11 +1,11 @@
-/// What a node holds beside its hard state, in memory or on its disk.
+/// A summary of a node's log and slots, either in memory or on disk.
 public struct TraceHoldings: Hashable, Sendable {
-  /// Where the leader-approved log ends.
+  /// The position of the last leader-approved entry.
   public var last: EntryPosition
-  /// Up to which index the log is only left as a snapshot.
+  /// The last compacted index.
   public var compacted: LogIndex
-  /// Up to which index the values are committed, on either track (rule R15).
+  /// The highest index committed on either track (rule R15).
   public var frontier: LogIndex
-  /// The self-approved entries, ascending by index.
+  /// The self-approved entries, in index order.
   public var slots: [Entry]
 }

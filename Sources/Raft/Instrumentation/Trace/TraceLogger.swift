@@ -1,14 +1,14 @@
-/// Where a node's ``TraceEvent``s go (etcd/raft's `TraceLogger`). Together with those of the other nodes they can be checked against the
-/// TLA+ specification that etcd/raft publishes.
+/// A destination for a node's ``TraceEvent`` values (etcd/raft's `TraceLogger`). The combined traces of all nodes can be checked against
+/// etcd/raft's TLA+ specification.
 public protocol TraceLogger: AnyObject, Sendable {
-  /// Takes an event, at the moment it happens.
+  /// Receives an event synchronously, as it happens.
   func trace(_ event: TraceEvent)
 
-  /// Which events it wants. It never changes.
+  /// The set of events to receive. The value must not change.
   var form: TraceForm { get }
 }
 
 extension TraceLogger {
-  /// The events of etcd/raft.
+  /// Defaults to etcd/raft's events.
   public var form: TraceForm { .etcd }
 }

@@ -1,8 +1,8 @@
-/// What the mutants of rules R4 and R5 decide and commit.
+/// Mutants that violate the decision and commit rules (R4, R5).
 extension Replica {
-  /// `decisionReplaced`: an index that was decided but is not committed is decided again when another value has more votes.
+  /// The `decisionReplaced` mutant: re-decides an uncommitted index when another value has more votes.
   ///
-  /// - Returns: whether an entry was replaced; everything above it is gone then.
+  /// - Returns: Whether an entry was replaced, which truncates all later entries.
   mutating func replaceDecided(_ leadership: inout Leadership) -> Bool {
     for tally in leadership.fast.possibleEntries.tallies where tally.index > log.frontier && tally.index <= log.lastIndex {
       guard let entry = log.entry(at: tally.index), entry.term == term else { continue }
@@ -22,7 +22,7 @@ extension Replica {
     return false
   }
 
-  /// `fastCommitOutOfOrder`: the highest decided index with a fast quorum, whatever stands below it.
+  /// The `fastCommitOutOfOrder` mutant: returns the highest decided index with a fast quorum, ignoring lower indexes.
   func indexCommittedOutOfOrder(_ possibleEntries: PossibleEntries) -> LogIndex? {
     let quorum = fastCommitQuorum(voters: tracker.config.voters.incoming.voters.count)
     return possibleEntries.tallies.last { tally in

@@ -1,12 +1,12 @@
-/// What mutants send and take for written.
+/// Mutants that send wrong messages or mishandle storage acknowledgements.
 extension Replica {
-  /// Takes everything up to an index for written, whatever was written there.
+  /// Marks all entries up to `index` as stable without checking which entries were actually written.
   mutating func countAsWritten(through index: LogIndex) {
     guard index >= log.unstable.offset, let term = log.unstable.term(at: index) else { return }
     log.unstable.stable(to: EntryPosition(term: term, index: index))
   }
 
-  /// `votesForWhatIsProposed`: votes for what is proposed, whatever the slots hold.
+  /// The `votesForWhatIsProposed` mutant: votes for the proposed entries regardless of what the slots hold.
   mutating func voteForProposed(_ entries: [Entry]) {
     guard leader != noNode, let last = entries.last else { return }
     send(Message(kind: .fastVote, to: leader, index: last.index, entries: entries))
@@ -14,9 +14,9 @@ extension Replica {
 }
 
 extension Message {
-  /// By how many indexes a request for a vote claims more than its sender's log. It is 0 at a correct node, and none reads it.
+  /// How many indexes a vote request claims beyond the end of the sender's log. Correct nodes leave this at 0 and never read it.
   ///
-  /// A mutant of rule R8 says so in a field that requests have no use for. So its voters still report all that rule R9 asks for.
+  /// The rule R8 mutant stores it in a field that vote requests don't use, so that voters still report everything that rule R9 requires.
   var overclaim: LogIndex {
     get { min(rejectHint, index) }
     set { rejectHint = newValue }

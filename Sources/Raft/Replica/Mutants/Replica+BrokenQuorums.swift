@@ -1,12 +1,12 @@
-/// What the mutants of rule R1 count as a quorum.
+/// Mutants that miscount quorums (rule R1).
 extension Replica {
-  /// What a quorum of one half has acknowledged, however large this node takes a quorum to be. An empty half agrees to everything.
+  /// The index acknowledged by a quorum of one half, using this node's possibly wrong quorum size. An empty half imposes no limit.
   private func indexMatched(in half: MajorityConfig) -> LogIndex {
     let matches = half.voters.ids.compactMap { tracker.progress[$0]?.match }.sorted(by: >)
     return matches.isEmpty ? .max : matches[decisionQuorum(voters: matches.count) - 1]
   }
 
-  /// What mutants take for committed.
+  /// The commit index as computed by the enabled mutants.
   mutating func brokenCommittedIndex() -> LogIndex {
     let voters = tracker.config.voters
     let progress = tracker.progress
@@ -19,7 +19,7 @@ extension Replica {
     return min(indexMatched(in: voters.incoming), indexMatched(in: voters.outgoing))
   }
 
-  /// `acknowledgementsCountAsVotes`: the voters that voted for a value, or acknowledged it.
+  /// The `acknowledgementsCountAsVotes` mutant: counts the voters that either voted for the value or acknowledged its index.
   func holdersOrAcknowledgers(
     of content: ContentID, at index: LogIndex, among voters: NodeIDSet, _ possibleEntries: PossibleEntries
   ) -> Int {

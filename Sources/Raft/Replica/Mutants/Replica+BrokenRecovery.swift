@@ -1,6 +1,6 @@
-/// What the mutants of rule R10 recover.
+/// Mutants that violate the recovery rules (R9, R10).
 extension Replica {
-  /// What is reported, where a mutant leaves something out.
+  /// Returns the hints to report, minus any that a mutant omits.
   func brokenHints(_ held: [Entry], above index: LogIndex) -> [Entry] {
     if broken.contains(.hintsCutAtCommit) { return held.filter { $0.index > log.frontier } }
     if broken.contains(.hintsCutAtGap) {
@@ -13,7 +13,7 @@ extension Replica {
     return held
   }
 
-  /// The choice among the reports, where a mutant makes it.
+  /// Returns the value to recover, letting a mutant override the correct choice.
   func brokenChoice(
     own: Entry?, entries: [Entry], grants: Int, choice: (entry: Entry, supporters: Int)?
   ) -> (entry: Entry, supporters: Int)? {
