@@ -1,4 +1,4 @@
-/// The check sum CRC-32C (Castagnoli), eight bytes at a time.
+/// The CRC-32C (Castagnoli) checksum, computed eight bytes at a time.
 package struct CheckSum {
   private static let tables: [UInt32] = {
     var tables = [UInt32](repeating: 0, count: 8 * 256)
@@ -14,9 +14,9 @@ package struct CheckSum {
     return tables
   }()
 
-  /// The sum of bytes that follow on others.
+  /// Computes the checksum of `bytes`, optionally continuing an earlier one.
   ///
-  /// - Parameter before: the sum of the others.
+  /// - Parameter before: The checksum of the preceding bytes.
   package static func sum(of bytes: UnsafeRawBufferPointer, after before: UInt32 = 0) -> UInt32 {
     tables.withUnsafeBufferPointer { tables in
       var sum = ~before

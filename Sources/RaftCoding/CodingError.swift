@@ -1,23 +1,23 @@
-/// Why bytes are no value of the kind that was asked for. Nothing that a peer or a disk hands over traps.
+/// An error decoding a value. Malformed input from a peer or a disk throws this error and never traps.
 public enum CodingError: Error, Hashable, Sendable {
-  /// The bytes end within a value.
+  /// The input ends in the middle of a value.
   case truncated
-  /// The bytes were written in a format that this version of the library does not know.
+  /// The input uses a format version that this library doesn't support.
   case unknownVersion(UInt64)
-  /// The bytes are a value of another kind.
+  /// The input encodes a different type of value.
   case otherKind(found: UInt64, expected: String)
-  /// A field has an encoding that its schema does not have.
+  /// A field's wire type doesn't match the schema.
   case wrongEncoding(field: UInt64, of: String)
-  /// A field number that cannot be, or a number longer than 64 bits.
+  /// The input is malformed, for example with an invalid field number or a varint longer than 64 bits.
   case malformed(String)
-  /// A number that names none of the known cases, such as the kind of a message.
+  /// An enumeration value, such as a message kind, is unknown.
   case unknownCase(UInt64, of: String)
-  /// More of something than ``CodingLimits`` allows.
+  /// The input exceeds one of the ``CodingLimits``.
   case limitExceeded(String, limit: Int)
 }
 
 extension CodingError: CustomStringConvertible {
-  /// The error in words, with the numbers that were compared.
+  /// A description of the error, including the offending values.
   public var description: String {
     switch self {
     case .truncated: "the bytes end within a value"

@@ -1,12 +1,12 @@
 /// The format of encoded values.
 ///
-/// An encoded value begins with the number of the format's version and that of the value's kind; behind them stands the value in protobuf's
-/// encoding, with etcd/raft's fields, and the fast track's beside them.
+/// An encoded value consists of the format version, a type tag, and the value in protobuf encoding. The protobuf fields are those of
+/// etcd/raft plus additional ones for the fast track.
 ///
-/// What is promised: bytes of version 1 are read by every later release. A field that is added has a number that version 1 does not use, is left
-/// out while it says nothing, and is passed over by those who do not know it. What cannot be passed over, or means something else, is a new
-/// version, which older releases refuse by name.
+/// Every future release will read version 1. New fields use unused field numbers, are omitted when empty, and are skipped by older readers.
+/// A change that cannot be skipped safely, or that alters a field's meaning, requires a new version, which older releases reject with an
+/// error that names it.
 public enum CodingFormat {
-  /// The version that is written, and the only one that is read.
+  /// The version that this library writes, and the only one it reads.
   public static let version: UInt64 = 1
 }

@@ -1,17 +1,16 @@
-/// The most that is believed of bytes from elsewhere. Each is checked before anything of that size is made, so that a few bytes cannot ask for
-/// much memory.
+/// Limits for decoding untrusted input. Each is checked before allocating, so that a small input cannot trigger a large allocation.
 public struct CodingLimits: Hashable, Sendable {
-  /// The most bytes of a payload, of a snapshot's data and of a context.
+  /// The maximum size in bytes of an entry's payload, a snapshot's data or a message context.
   public var payloadBytesMax = 1 << 30
-  /// The most entries, or slot writes, in one value.
+  /// The maximum number of entries, or of slot writes, in one value.
   public var entriesMax = 1 << 20
-  /// The most nodes in one list of a membership.
+  /// The maximum number of nodes in each list of a configuration.
   public var membersMax = 1 << 16
-  /// The most responses in a message.
+  /// The maximum number of responses in a message.
   public var responsesMax = 1 << 16
-  /// How deep messages may lie in each other's responses. Nodes write one level.
+  /// The maximum nesting depth of messages within responses. Nodes produce only one level.
   public var responseDepthMax = 2
 
-  /// The usual limits.
+  /// Creates the default limits.
   public init() {}
 }

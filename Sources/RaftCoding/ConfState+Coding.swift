@@ -1,17 +1,17 @@
 import Raft
 
 extension ConfState: WireValue {
-  /// What errors call it.
+  /// The type's name in error messages.
   public static var wireName: String { "a membership" }
-  /// The number of its kind in front of its bytes.
+  /// The type tag that precedes the encoded fields.
   public static var wireKind: UInt64 { 6 }
 
-  /// The lists with etcd/raft's numbers of their fields.
+  /// The node lists, with their etcd/raft field numbers.
   private static var lists: [(field: UInt64, path: WritableKeyPath<ConfState, [NodeID]>)] {
     [(1, \.voters), (2, \.learners), (3, \.votersOutgoing), (4, \.learnersNext)]
   }
 
-  /// How many bytes its fields take.
+  /// The size in bytes of the encoded fields.
   public var wireByteCount: Int {
     var size = WireSize()
     for (field, path) in Self.lists {
@@ -21,7 +21,7 @@ extension ConfState: WireValue {
     return size.count
   }
 
-  /// Writes its fields.
+  /// Encodes the configuration's fields.
   public func write(to writer: inout WireWriter) {
     for (field, path) in Self.lists {
       for id in self[keyPath: path] { writer.fieldAlways(field, id.value) }
@@ -29,7 +29,7 @@ extension ConfState: WireValue {
     writer.field(5, autoLeave)
   }
 
-  /// Reads it from all fields that are left.
+  /// Decodes a configuration from the reader's remaining fields.
   public init(reading reader: inout WireReader) throws(CodingError) {
     self.init()
     while let field = try reader.next() {
@@ -41,7 +41,7 @@ extension ConfState: WireValue {
     }
   }
 
-  /// Takes one node, or, as newer writers of protobuf may pack them, several.
+  /// Decodes a single node ID or a packed list, which newer protobuf encoders may produce.
   private mutating func take(
     _ field: WireReader.Field, into path: WritableKeyPath<ConfState, [NodeID]>, _ reader: WireReader
   ) throws(CodingError) {

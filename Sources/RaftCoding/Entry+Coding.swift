@@ -1,12 +1,12 @@
 import Raft
 
 extension Entry: WireValue {
-  /// What errors call it.
+  /// The type's name in error messages.
   public static var wireName: String { "an entry" }
-  /// The number of its kind in front of its bytes.
+  /// The type tag that precedes the encoded fields.
   public static var wireKind: UInt64 { 2 }
 
-  /// etcd/raft's numbers, and from 101 on those of the fast track.
+  /// Protobuf field numbers. They match etcd/raft's, and fast-track fields start at 101.
   private enum Field {
     static let kind: UInt64 = 1
     static let term: UInt64 = 2
@@ -18,7 +18,7 @@ extension Entry: WireValue {
     static let contentSequence: UInt64 = 104
   }
 
-  /// How many bytes its fields take.
+  /// The size in bytes of the encoded fields.
   public var wireByteCount: Int {
     var size = WireSize()
     if kind != .normal || namesNormalKind { size.fieldAlways(Field.kind, UInt64(kind.rawValue)) }
@@ -32,7 +32,7 @@ extension Entry: WireValue {
     return size.count
   }
 
-  /// Writes its fields.
+  /// Encodes the entry's fields.
   public func write(to writer: inout WireWriter) {
     if kind != .normal || namesNormalKind { writer.fieldAlways(Field.kind, UInt64(kind.rawValue)) }
     writer.field(Field.term, term.value)
@@ -44,7 +44,7 @@ extension Entry: WireValue {
     writer.field(Field.contentSequence, content.sequence)
   }
 
-  /// Reads it from all fields that are left.
+  /// Decodes an entry from the reader's remaining fields.
   public init(reading reader: inout WireReader) throws(CodingError) {
     self.init()
     while let field = try reader.next() {

@@ -1,12 +1,12 @@
 import Raft
 
 extension HardState: WireValue {
-  /// What errors call it.
+  /// The type's name in error messages.
   public static var wireName: String { "a hard state" }
-  /// The number of its kind in front of its bytes.
+  /// The type tag that precedes the encoded fields.
   public static var wireKind: UInt64 { 3 }
 
-  /// How many bytes its fields take.
+  /// The size in bytes of the encoded fields.
   public var wireByteCount: Int {
     var size = WireSize()
     size.field(1, term.value)
@@ -16,7 +16,7 @@ extension HardState: WireValue {
     return size.count
   }
 
-  /// Writes its fields.
+  /// Encodes the hard state's fields.
   public func write(to writer: inout WireWriter) {
     writer.field(1, term.value)
     writer.field(2, voteOrNoNode.value)
@@ -24,7 +24,7 @@ extension HardState: WireValue {
     writer.field(101, incarnation)
   }
 
-  /// Reads it from all fields that are left.
+  /// Decodes a hard state from the reader's remaining fields.
   public init(reading reader: inout WireReader) throws(CodingError) {
     self.init()
     while let field = try reader.next() {

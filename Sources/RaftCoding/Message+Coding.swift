@@ -1,12 +1,12 @@
 import Raft
 
 extension Message: WireValue {
-  /// What errors call it.
+  /// The type's name in error messages.
   public static var wireName: String { "a message" }
-  /// The number of its kind in front of its bytes.
+  /// The type tag that precedes the encoded fields.
   public static var wireKind: UInt64 { 1 }
 
-  /// etcd/raft's numbers, and from 101 on those of the fast track. They are written in this order.
+  /// Protobuf field numbers, in the order they are written. They match etcd/raft's, and fast-track fields start at 101.
   enum Field {
     static let kind: UInt64 = 1
     static let to: UInt64 = 2
@@ -31,7 +31,7 @@ extension Message: WireValue {
     static let hintPartCount: UInt64 = 107
   }
 
-  /// How many bytes its fields take.
+  /// The size in bytes of the encoded fields.
   public var wireByteCount: Int {
     var size = WireSize()
     size.field(Field.kind, kind.wireNumber)
@@ -63,7 +63,7 @@ extension Message: WireValue {
     return size.count
   }
 
-  /// Writes its fields.
+  /// Encodes the message's fields.
   public func write(to writer: inout WireWriter) {
     let hasAttachments = hasAttachments
     writer.field(Field.kind, kind.wireNumber)
@@ -95,7 +95,7 @@ extension Message: WireValue {
     writer.field(Field.hintPartCount, UInt64(hintPartCount))
   }
 
-  /// Reads it from all fields that are left.
+  /// Decodes a message from the reader's remaining fields.
   public init(reading reader: inout WireReader) throws(CodingError) {
     let depthMax = reader.limits.responseDepthMax
     if reader.depth > depthMax { throw .limitExceeded("messages in each other", limit: depthMax) }
@@ -123,7 +123,7 @@ extension Message: WireValue {
 }
 
 extension MessageKind {
-  /// etcd/raft's number; the fast track's kinds stand so far behind them that etcd/raft's later ones do not meet them.
+  /// etcd/raft's number for this kind. Fast-track kinds start at 101 to avoid colliding with future etcd/raft kinds.
   var wireNumber: UInt64 {
     switch self {
     case .fastProposal: 101

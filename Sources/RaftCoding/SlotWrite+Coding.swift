@@ -1,12 +1,12 @@
 import Raft
 
 extension SlotWrite: WireValue {
-  /// What errors call it.
+  /// The type's name in error messages.
   public static var wireName: String { "a slot write" }
-  /// The number of its kind in front of its bytes.
+  /// The type tag that precedes the encoded fields.
   public static var wireKind: UInt64 { 4 }
 
-  /// How many bytes its fields take.
+  /// The size in bytes of the encoded fields.
   public var wireByteCount: Int {
     var size = WireSize()
     switch self {
@@ -16,7 +16,7 @@ extension SlotWrite: WireValue {
     return size.count
   }
 
-  /// Writes its fields.
+  /// Encodes the slot write's fields.
   public func write(to writer: inout WireWriter) {
     switch self {
     case .insert(let entry):
@@ -26,7 +26,7 @@ extension SlotWrite: WireValue {
     }
   }
 
-  /// Reads it from all fields that are left. The last of the two that it can have counts, as in a protobuf `oneof`.
+  /// Decodes a slot write from the reader's remaining fields. If both fields are present the last one wins, as in a protobuf `oneof`.
   public init(reading reader: inout WireReader) throws(CodingError) {
     var write: SlotWrite?
     while let field = try reader.next() {

@@ -1,12 +1,12 @@
 import Raft
 
 extension Snapshot: WireValue {
-  /// What errors call it.
+  /// The type's name in error messages.
   public static var wireName: String { "a snapshot" }
-  /// The number of its kind in front of its bytes.
+  /// The type tag that precedes the encoded fields.
   public static var wireKind: UInt64 { 5 }
 
-  /// The bytes of the membership, the index and the term, which are a value of their own.
+  /// The size of the nested metadata message, which holds the configuration, index and term.
   private var metadataByteCount: Int {
     var size = WireSize()
     let membership = confState.wireByteCount
@@ -16,7 +16,7 @@ extension Snapshot: WireValue {
     return size.count
   }
 
-  /// How many bytes its fields take.
+  /// The size in bytes of the encoded fields.
   public var wireByteCount: Int {
     var size = WireSize()
     size.field(1, data)
@@ -25,7 +25,7 @@ extension Snapshot: WireValue {
     return size.count
   }
 
-  /// Writes its fields.
+  /// Encodes the snapshot's fields.
   public func write(to writer: inout WireWriter) {
     writer.field(1, data)
     let metadata = metadataByteCount
@@ -41,7 +41,7 @@ extension Snapshot: WireValue {
     writer.field(3, term.value)
   }
 
-  /// Reads it from all fields that are left.
+  /// Decodes a snapshot from the reader's remaining fields.
   public init(reading reader: inout WireReader) throws(CodingError) {
     var (data, confState, index, term): ([UInt8], ConfState, LogIndex, Term) = ([], ConfState(), 0, 0)
     while let field = try reader.next() {

@@ -1,12 +1,12 @@
 import Raft
 
 extension StorageWrite: WireValue {
-  /// What errors call it.
+  /// The type's name in error messages.
   public static var wireName: String { "a storage write" }
-  /// The number of its kind in front of its bytes.
+  /// The type tag that precedes the encoded fields.
   public static var wireKind: UInt64 { 7 }
 
-  /// How many bytes its fields take.
+  /// The size in bytes of the encoded fields.
   public var wireByteCount: Int {
     var size = WireSize()
     if let hardState { size.message(1, count: hardState.wireByteCount) }
@@ -16,7 +16,7 @@ extension StorageWrite: WireValue {
     return size.count
   }
 
-  /// Writes its fields.
+  /// Encodes the storage write's fields.
   public func write(to writer: inout WireWriter) {
     if let hardState { writer.value(1, hardState) }
     if let snapshot { writer.value(2, snapshot) }
@@ -24,7 +24,7 @@ extension StorageWrite: WireValue {
     for position in slotWrites.indices { writer.value(4, slotWrites[position]) }
   }
 
-  /// Reads it from all fields that are left.
+  /// Decodes a storage write from the reader's remaining fields.
   public init(reading reader: inout WireReader) throws(CodingError) {
     self.init()
     while let field = try reader.next() {
@@ -40,7 +40,7 @@ extension StorageWrite: WireValue {
 }
 
 extension WireWriter {
-  /// Writes a value as a field, be it empty.
+  /// Writes a nested value as a field, even if it is empty.
   @inline(__always)
   mutating func value(_ number: UInt64, _ value: some WireValue) {
     header(number, count: value.wireByteCount)
@@ -49,20 +49,20 @@ extension WireWriter {
 }
 
 extension WireReader {
-  /// Reads a value that is a field of another.
+  /// Decodes a nested value from a field.
   @inline(__always)
   func value<Value: WireValue>(_ field: Field, of kind: StaticString) throws(CodingError) -> Value {
     var inner = within(try field.bytes(of: kind))
     return try Value(reading: &inner)
   }
 
-  /// Reads one value of a list.
+  /// Decodes one element of a repeated field and appends it to `list`.
   @inline(__always)
   func append<Value: WireValue>(_ field: Field, to list: inout [Value], of kind: StaticString) throws(CodingError) {
     if list.count >= limits.entriesMax { throw .limitExceeded("entries", limit: limits.entriesMax) }
     list.append(try value(field, of: kind))
   }
 
-  /// The next number of a packed list, nil at its end.
+  /// Returns the next number in a packed field, or nil at its end.
   mutating func nextPacked() throws(CodingError) -> UInt64? { isAtEnd ? nil : try number() }
 }

@@ -1,6 +1,6 @@
 import Raft
 
-/// The seldom fields of a message while it is read. They are gathered first, since each change of a message's attachments copies them.
+/// Accumulates a message's rarely used fields during decoding, because each change to a message's attachments copies all of them.
 struct WireAttachments {
   private var hasAny = false
   private var snapshot: Snapshot?
@@ -13,7 +13,7 @@ struct WireAttachments {
   private var hintPart: UInt32 = 0
   private var hintPartCount: UInt32 = 0
 
-  /// Takes a field, and passes over one that nobody knows.
+  /// Decodes a field, skipping it if it is unknown.
   mutating func take(_ field: WireReader.Field, _ reader: WireReader) throws(CodingError) {
     hasAny = true
     switch field.number {
@@ -35,7 +35,7 @@ struct WireAttachments {
     }
   }
 
-  /// Gives a message what was gathered.
+  /// Sets the accumulated fields on `message`.
   func attach(to message: inout Message) {
     if !hasAny { return }
     if let snapshot { message.snapshot = snapshot }

@@ -1,16 +1,14 @@
-/// Reads the fields of a value in protobuf's encoding, from bytes that nobody vouches for.
+/// Reads protobuf fields from untrusted bytes.
 ///
-/// It goes along a buffer by positions, so that nothing is copied but payloads.
+/// It tracks offsets into a shared buffer, so only payloads are copied.
 public struct WireReader {
-  /// The value of a field.
   enum Value {
     case number(UInt64)
-    /// Where the field's bytes lie.
+    /// The range of the field's bytes in the buffer.
     case bytes(Range<Int>)
     case other
   }
 
-  /// A field with its number.
   struct Field {
     var number: UInt64
     var value: Value
@@ -18,7 +16,7 @@ public struct WireReader {
 
   let buffer: UnsafeRawBufferPointer
   let limits: CodingLimits
-  /// How many messages this one lies in.
+  /// The nesting depth of the message being read.
   var depth = 0
   private var position: Int
   private let end: Int
@@ -38,13 +36,12 @@ public struct WireReader {
     end = range.upperBound
   }
 
-  /// A reader of what a field contains.
+  /// Returns a reader for the contents of a length-delimited field.
   func within(_ range: Range<Int>) -> WireReader { WireReader(self, range) }
 
-  /// Whether nothing is left.
   var isAtEnd: Bool { position == end }
 
-  /// The next field, nil at the end.
+  /// Returns the next field, or nil at the end of the input.
   @inline(__always)
   mutating func next() throws(CodingError) -> Field? {
     if position == end { return nil }
@@ -64,7 +61,7 @@ public struct WireReader {
     }
   }
 
-  /// A number in protobuf's variable length.
+  /// Reads a varint.
   @inline(__always)
   mutating func number() throws(CodingError) -> UInt64 {
     guard position < end else { throw .truncated }
@@ -96,7 +93,7 @@ public struct WireReader {
     return start..<position
   }
 
-  /// The bytes of a field, copied.
+  /// Copies a field's bytes, enforcing the payload size limit.
   func payload(_ range: Range<Int>, _ what: String) throws(CodingError) -> [UInt8] {
     if range.count > limits.payloadBytesMax { throw .limitExceeded("bytes of \(what)", limit: limits.payloadBytesMax) }
     return Array(UnsafeRawBufferPointer(rebasing: buffer[range]))
@@ -104,17 +101,17 @@ public struct WireReader {
 }
 
 extension WireReader.Field {
-  /// The number, where the schema has one.
+  /// Returns the field's varint value, or throws if it has another wire type.
   @inline(__always)
   func number(of kind: StaticString) throws(CodingError) -> UInt64 {
     guard case .number(let number) = value else { throw wrongEncoding(kind) }
     return number
   }
 
-  /// The truth value, where the schema has one: as in protobuf, whatever is not 0 is true.
+  /// Returns the field as a Boolean. As in protobuf, any nonzero value is true.
   func boolean(of kind: StaticString) throws(CodingError) -> Bool { try number(of: kind) != 0 }
 
-  /// The bytes, where the schema has some.
+  /// Returns the range of a length-delimited field, or throws if it has another wire type.
   @inline(__always)
   func bytes(of kind: StaticString) throws(CodingError) -> Range<Int> {
     guard case .bytes(let range) = value else { throw wrongEncoding(kind) }

@@ -1,23 +1,23 @@
-/// A value that can be encoded: ``Message``, ``Entry``, ``HardState``, ``SlotWrite``, ``StorageWrite``, ``Snapshot``, ``ConfState``.
+/// A type with a wire encoding: ``Message``, ``Entry``, ``HardState``, ``SlotWrite``, ``StorageWrite``, ``Snapshot`` and ``ConfState``.
 ///
-/// Encoding and decoding is the identity, and the same value always gives the same bytes.
+/// Values round-trip exactly, and encoding is deterministic.
 public protocol WireValue: Sendable {
-  /// What the value is called in errors.
+  /// The type's name in error messages.
   static var wireName: String { get }
-  /// The number of the value's kind in front of its bytes.
+  /// The type tag that precedes the encoded fields.
   static var wireKind: UInt64 { get }
-  /// How many bytes ``write(to:)`` writes.
+  /// The number of bytes that ``write(to:)`` produces.
   var wireByteCount: Int { get }
-  /// Writes the value's fields.
+  /// Encodes the value's fields.
   func write(to writer: inout WireWriter)
-  /// Reads a value from all fields that are left.
+  /// Decodes a value from the reader's remaining fields.
   init(reading reader: inout WireReader) throws(CodingError)
 }
 
 extension WireValue {
-  /// The value's bytes, behind the version of the format and the value's kind.
+  /// Encodes the value, prefixed with the format version and its type tag.
   ///
-  /// Complexity: linear in the bytes; one allocation.
+  /// Complexity: linear in the encoded size, with a single allocation.
   public func encoded() -> [UInt8] {
     var writer = WireWriter(reservedBytes: wireByteCount + 2)
     writer.number(CodingFormat.version)
@@ -26,17 +26,16 @@ extension WireValue {
     return writer.bytes
   }
 
-  /// The value's fields alone, in protobuf's encoding: what etcd/raft's nodes read, who pass over the fast track's fields.
+  /// Encodes the value as plain protobuf, with no prefix. etcd/raft nodes can read the result, and skip the fast-track fields.
   public func protobufEncoded() -> [UInt8] {
     var writer = WireWriter(reservedBytes: wireByteCount)
     write(to: &writer)
     return writer.bytes
   }
 
-  /// Reads a value that ``encoded()`` wrote.
+  /// Decodes a value produced by ``encoded()``.
   ///
-  /// - Throws: ``CodingError``: for another version, for a value of another kind, for bytes that are no value, or for more of something than
-  ///   the limits allow.
+  /// - Throws: ``CodingError`` if the input has an unknown version or the wrong type tag, is malformed, or exceeds `limits`.
   public init(decoding bytes: [UInt8], limits: CodingLimits = CodingLimits()) throws(CodingError) {
     self = try Self.read(bytes, limits: limits) { reader throws(CodingError) in
       let version = try reader.number()
@@ -47,7 +46,7 @@ extension WireValue {
     }
   }
 
-  /// Reads fields in protobuf's encoding, such as etcd/raft's nodes write.
+  /// Decodes a value from plain protobuf, such as that produced by etcd/raft.
   ///
   /// - Throws: ``CodingError``.
   public init(decodingProtobuf bytes: [UInt8], limits: CodingLimits = CodingLimits()) throws(CodingError) {

@@ -1,5 +1,4 @@
-/// Writes the fields of a value in protobuf's encoding. The same value gives the same bytes: fields stand in the order of this library, and what
-/// says nothing is left out.
+/// Writes protobuf fields. The output is deterministic: fields are written in a fixed order, and default values are omitted.
 public struct WireWriter {
   package private(set) var bytes: [UInt8] = []
 
@@ -7,13 +6,13 @@ public struct WireWriter {
     if reservedBytes > 0 { bytes.reserveCapacity(reservedBytes) }
   }
 
-  /// Forgets what was written, and keeps the room.
+  /// Clears the output but keeps its capacity.
   package mutating func removeAll() { bytes.removeAll(keepingCapacity: true) }
 
-  /// Writes bytes as they are.
+  /// Appends raw bytes.
   package mutating func append(_ value: some Sequence<UInt8>) { bytes.append(contentsOf: value) }
 
-  /// Writes a number without a field.
+  /// Writes a varint with no field tag.
   package mutating func number(_ value: UInt64) {
     var rest = value
     while rest >= 0x80 {
@@ -23,23 +22,23 @@ public struct WireWriter {
     bytes.append(UInt8(truncatingIfNeeded: rest))
   }
 
-  /// Writes a number field, unless it is 0.
+  /// Writes a varint field unless the value is 0.
   @inline(__always)
   mutating func field(_ number: UInt64, _ value: UInt64) {
     if value != 0 { fieldAlways(number, value) }
   }
 
-  /// Writes a number field, be it 0.
+  /// Writes a varint field even if the value is 0.
   @inline(__always)
   mutating func fieldAlways(_ number: UInt64, _ value: UInt64) {
     self.number(number << 3)
     self.number(value)
   }
 
-  /// Writes a truth value, unless it is false.
+  /// Writes a Boolean field unless the value is false.
   mutating func field(_ number: UInt64, _ value: Bool) { if value { fieldAlways(number, 1) } }
 
-  /// Writes bytes, unless there are none.
+  /// Writes a bytes field unless the value is empty.
   @inline(__always)
   mutating func field(_ number: UInt64, _ value: [UInt8]) {
     if value.isEmpty { return }
@@ -47,7 +46,7 @@ public struct WireWriter {
     bytes.append(contentsOf: value)
   }
 
-  /// Announces bytes of this count, which the caller writes next.
+  /// Writes the tag and length of a length-delimited field. The caller writes the contents next.
   @inline(__always)
   mutating func header(_ number: UInt64, count: Int) {
     self.number(number << 3 | 2)
@@ -55,11 +54,11 @@ public struct WireWriter {
   }
 }
 
-/// How many bytes fields take, counted as ``WireWriter`` writes them.
+/// Computes the number of bytes that ``WireWriter`` would write for the same fields.
 struct WireSize {
   private(set) var count = 0
 
-  /// The length of a number in protobuf's variable length.
+  /// The length of `value` as a varint.
   @inline(__always)
   static func length(_ value: UInt64) -> Int { (64 - (value | 1).leadingZeroBitCount + 6) / 7 }
 
@@ -76,7 +75,7 @@ struct WireSize {
   @inline(__always)
   mutating func field(_ number: UInt64, _ value: [UInt8]) { if !value.isEmpty { message(number, count: value.count) } }
 
-  /// A field of bytes, be there none.
+  /// Counts a length-delimited field, even if it is empty.
   @inline(__always)
   mutating func message(_ number: UInt64, count bytes: Int) {
     count += Self.length(number << 3) + Self.length(UInt64(bytes)) + bytes

@@ -1,27 +1,27 @@
 import Raft
 
-/// A decision as a structured event: a name, values under their names, and both as text. Nodes record decisions with `Config.recordsDecisions`.
+/// A decision as a structured event, with a name and named values. Enable `Config.recordsDecisions` to make a node record decisions.
 ///
 /// ```
 /// committed fast: index 5, content 1.1.3, holders [1, 2, 3], quorum 3, voters 4
 /// ```
 public struct DecisionEvent: Hashable, Sendable, CustomStringConvertible {
-  /// A value of a decision.
+  /// One of a decision's associated values.
   public struct Value: Hashable, Sendable {
-    /// What it is, such as `quorum`.
+    /// The value's label, such as `quorum`.
     public var name: String
-    /// What it says.
+    /// The value, formatted as text.
     public var text: String
   }
 
-  /// What was decided: the name of the `Decision`'s case.
+  /// The name of the `Decision` case.
   public let name: String
-  /// The numbers that led to it, and what came of it.
+  /// The decision's inputs and results.
   public let values: [Value]
 
-  /// Takes the event out of a decision.
+  /// Creates an event from a decision.
   public init(_ decision: Decision) {
-    // A case is a name and, mostly, a payload; several values in it are a tuple.
+    // Reflection exposes an enum case as a label and a payload, which is a tuple if there are several associated values.
     let payload = Mirror(reflecting: decision).children.first
     name = payload?.label ?? "\(decision)"
     values = payload.map { Self.values(of: $0.value) } ?? []
@@ -33,7 +33,7 @@ public struct DecisionEvent: Hashable, Sendable, CustomStringConvertible {
     return parts.children.map { Value(name: $0.label ?? "value", text: "\($0.value)") }
   }
 
-  /// The event as text.
+  /// The name and values on one line.
   public var description: String {
     let words = name.reduce(into: "") { $0 += $1.isUppercase ? " \($1.lowercased())" : "\($1)" }
     return values.isEmpty ? words : "\(words): " + values.map { "\($0.name) \($0.text)" }.joined(separator: ", ")

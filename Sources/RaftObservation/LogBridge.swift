@@ -1,7 +1,7 @@
 import Logging
 import Raft
 
-/// Hands a node's log lines, which are etcd/raft's word for word, to swift-log.
+/// Forwards a node's log messages, which match etcd/raft's word for word, to swift-log.
 ///
 /// ```swift
 /// let node = try RawNode(config: config, storage: storage, logger: LogBridge(Logger(label: "raft")))
@@ -9,15 +9,17 @@ import Raft
 public final class LogBridge: RaftLogger {
   private let logger: Logger
 
-  /// - Parameter logger: where the lines go, with whatever metadata it has.
+  /// Creates a bridge to a swift-log logger.
+  ///
+  /// - Parameter logger: The destination. Its metadata is attached to every message.
   public init(_ logger: Logger) { self.logger = logger }
 
-  /// Passes a line on, whose text is made only if the logger wants its level.
+  /// Forwards a message. The text is built only if the logger's level is enabled.
   public func log(_ level: LogLevel, _ message: @autoclosure () -> String) {
     logger.log(level: Self.level(of: level), "\(message())")
   }
 
-  /// Writes decisions as events, with their values as metadata.
+  /// Logs decisions as structured events, with their values as metadata.
   public func log(_ decisions: [Decision], level: Logger.Level = .debug) {
     if logger.logLevel > level { return }
     for decision in decisions {

@@ -1,8 +1,8 @@
 import Raft
 
-/// What a decision adds to which counter.
+/// The counter increment for a decision.
 struct NodeCount {
-  /// A counter: its name, and by what it differs from others of that name.
+  /// Identifies a counter by its name and an optional dimension.
   struct Metric: Hashable {
     let name: String
     let label: String?
@@ -14,7 +14,7 @@ struct NodeCount {
   let metric: Metric
   let amount: UInt64
 
-  /// - Returns: nil for what is not counted.
+  /// Returns nil if the decision is not counted.
   init?(_ decision: Decision) {
     switch decision {
     case .campaignStarted(_, preVote: false, _): self.init("elections")
@@ -41,6 +41,6 @@ struct NodeCount {
     self.amount = amount
   }
 
-  /// Without the numbers in it, which would make a metric of each.
+  /// Returns the case name without its associated values, which would create a separate metric for every value.
   private static func caseName(_ value: Any) -> String { Mirror(reflecting: value).children.first?.label ?? "\(value)" }
 }

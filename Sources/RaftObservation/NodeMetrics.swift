@@ -1,23 +1,25 @@
 import Metrics
 import Raft
 
-/// Counts what a node does, for swift-metrics. Feed it after each ready.
+/// Reports a node's activity to swift-metrics. Update it after each `Ready`.
 ///
 /// ```swift
 /// metrics.count(node.takeDecisions())                       // with `Config.recordsDecisions`
 /// metrics.measure(node.basicStatus, node.fastStatus)
 /// ```
 ///
-/// | metric | what it is |
+/// | Metric | Meaning |
 /// | --- | --- |
-/// | `raft_elections_total` | elections that this node has begun |
-/// | `raft_leaderships_total` | terms that it has led |
-/// | `raft_commits_total`, `track` = `fast` or `classic` | entries that it has committed as leader; both tracks may commit an entry |
-/// | `raft_classic_proposals_total`, `reason` | proposals that could not go fast |
-/// | `raft_fall_backs_total`, `cause` | indexes that it has decided without a quorum of votes |
-/// | `raft_refusals_total`, `kind` | votes, appends, slots and others that it has refused |
-/// | `raft_term`, `raft_commit_index`, `raft_applied_index` | where it stands |
-/// | `raft_unapplied_entries`, `raft_pending_proposals`, `raft_slots` | its queues: committed and not applied, proposed fast without an outcome, self-approved |
+/// | `raft_elections_total` | Elections started by this node |
+/// | `raft_leaderships_total` | Terms in which it was the leader |
+/// | `raft_commits_total`, `track` = `fast` or `classic` | Entries committed as leader; an entry may count on both tracks |
+/// | `raft_classic_proposals_total`, `reason` | Proposals that could not use the fast track |
+/// | `raft_fall_backs_total`, `cause` | Indexes decided without a quorum of votes |
+/// | `raft_refusals_total`, `kind` | Rejected votes, appends, fast proposals and other requests |
+/// | `raft_term`, `raft_commit_index`, `raft_applied_index` | The current term, commit index and applied index |
+/// | `raft_unapplied_entries` | Entries that are committed but not yet applied |
+/// | `raft_pending_proposals` | Fast proposals whose outcome is not yet known |
+/// | `raft_slots` | Self-approved entries |
 public struct NodeMetrics: Sendable {
   private let dimensions: [(String, String)]
   private let factory: any MetricsFactory
@@ -33,9 +35,11 @@ public struct NodeMetrics: Sendable {
     case slots
   }
 
+  /// Creates the metrics for a node.
+  ///
   /// - Parameters:
-  ///   - node: becomes the dimension `node` of each metric.
-  ///   - factory: where the metrics live; usually where the whole program's do.
+  ///   - node: The value of every metric's `node` dimension.
+  ///   - factory: The metrics backend. Defaults to the process-wide one.
   public init(node: NodeID, factory: any MetricsFactory = MetricsSystem.factory) {
     let dimensions = [("node", "\(node)")]
     self.dimensions = dimensions
@@ -44,7 +48,7 @@ public struct NodeMetrics: Sendable {
       uniqueKeysWithValues: Gauge.allCases.map { ($0, Meter(label: "raft_\($0.rawValue)", dimensions: dimensions, factory: factory)) })
   }
 
-  /// Adds decisions to the counters.
+  /// Updates the counters from recorded decisions.
   public mutating func count(_ decisions: [Decision]) {
     for decision in decisions {
       if let count = NodeCount(decision) { counter(for: count.metric).increment(by: count.amount) }
@@ -58,7 +62,7 @@ public struct NodeMetrics: Sendable {
     return counter
   }
 
-  /// Sets the gauges.
+  /// Updates the gauges from the node's status.
   public func measure(_ status: BasicStatus, _ fast: FastStatus? = nil) {
     let committed = max(status.hardState.commit, fast?.fast ?? 0)
     set(.term, status.hardState.term.value)

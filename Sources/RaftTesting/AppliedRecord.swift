@@ -1,8 +1,8 @@
 import Raft
 
-/// What the nodes of a trial have applied: the first of them to come to an index says what all others have to find there.
+/// Records what the nodes in a trial have applied. The first node to apply an index defines the expected entry and state for all others.
 struct AppliedRecord {
-  /// What ends a trial.
+  /// A failure that ends the trial.
   struct Flaw: Error {
     let kind: StateMachineFlaw.Kind
     let node: NodeID
@@ -11,10 +11,10 @@ struct AppliedRecord {
 
   private var payloads: [LogIndex: [UInt8]] = [:]
   private var states: [LogIndex: [UInt8]] = [:]
-  /// The highest index that a node has applied.
+  /// The highest index applied by any node.
   private(set) var lastIndex: LogIndex = 0
 
-  /// Compares an entry and the state after it with what others had there.
+  /// Checks an applied entry and the resulting state against those of the other nodes.
   mutating func note(_ entry: Entry, state: [UInt8], by node: NodeID) throws(Flaw) {
     lastIndex = max(lastIndex, entry.index)
     if let payload = payloads[entry.index], payload != entry.data {
@@ -25,12 +25,12 @@ struct AppliedRecord {
     states[entry.index] = state
   }
 
-  /// Compares a state that came out of a snapshot with the one that went in.
+  /// Checks that a state restored from a snapshot equals the state that was snapshotted.
   func compareRestored(_ state: [UInt8], at index: LogIndex, by node: NodeID) throws(Flaw) {
     try compare(state, at: index, by: node, .snapshotDiffers)
   }
 
-  /// The beginning of it is enough to see what it is about.
+  /// Formats a state for an error message, truncating it if it is long.
   private static func text(of state: [UInt8]) -> String {
     "\"" + String(decoding: state.prefix(60), as: UTF8.self) + (state.count > 60 ? "…\" (\(state.count) bytes)" : "\"")
   }

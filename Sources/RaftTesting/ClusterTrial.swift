@@ -1,6 +1,6 @@
 import Raft
 
-/// The schedule of one seed: three nodes, and what happens to them.
+/// A randomized run of a three-node cluster, determined by one seed.
 struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
   private let seed: UInt64
   private var random: TrialRandom
@@ -35,14 +35,14 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     case 1...3: nodes[place].keepState()
     case 4...13:
       proposalCount += 1
-      // Without a leader it is refused, as clients know it.
+      // The proposal is rejected if there is no leader, as it would be for a real client.
       _ = try? nodes[place].raw.propose(Machine.payload(proposalCount))
     case 14...38: nodes[place].raw.tick()
     default: try deliverOne()
     }
   }
 
-  /// Any message: so they overtake each other. Some are lost, some come twice.
+  /// Delivers a random message, which reorders them. Some are dropped and some are duplicated.
   private mutating func deliverOne() throws {
     if inFlight.isEmpty { return }
     let position = random.draw(below: min(inFlight.count, 8))
@@ -54,7 +54,7 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
 
   private mutating func deliver(_ message: Message, isLost: Bool = false) {
     if !isLost { _ = nodes[Int(message.to) - 1].raw.step(batch: [message]) }
-    // The leader sends nothing else until it hears how a snapshot fared.
+    // The leader pauses replication to the follower until the snapshot's status is reported.
     if message.kind == .snapshot { nodes[Int(message.from) - 1].raw.reportSnapshot(message.to, succeeded: !isLost) }
   }
 
@@ -62,7 +62,7 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     for place in nodes.indices { inFlight += try nodes[place].carryOut(&record) }
   }
 
-  /// Nothing is lost any more, and time passes: then all nodes have to end with the same.
+  /// Runs the cluster without faults until all nodes converge.
   private mutating func comeToRest() throws {
     for _ in 0..<400 {
       for place in nodes.indices { nodes[place].raw.tick() }
@@ -74,7 +74,8 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     throw unrest("another node up to \(record.lastIndex)")
   }
 
-  /// Delivers what is in flight, and what comes of it. Nodes that have lost what they acknowledged can answer each other for ever.
+  /// Delivers messages until none are in flight. The loop is bounded, because nodes that lost acknowledged data can exchange messages
+  /// forever.
   private mutating func deliverAll() throws {
     for _ in 0..<1_000 {
       if inFlight.isEmpty { return }

@@ -1,10 +1,10 @@
 import Raft
 
-/// The library's own storage, which keeps everything: for trials of a state machine alone.
+/// In-memory storage that never loses data. Use it to test a state machine in isolation.
 public enum MemoryStorageUnderTest: StorageUnderTest {
-  /// An empty one.
+  /// Creates empty storage.
   public static func create() -> MemoryStorage { MemoryStorage() }
 
-  /// The same one.
+  /// Returns the storage unchanged.
   public static func reopen(_ storage: MemoryStorage, crash: StorageCrash) -> MemoryStorage { storage }
 }

@@ -1,16 +1,16 @@
 import Raft
 
-/// Finds out whether a state machine can be replicated, and whether it and a storage get through what happens to servers. Three nodes run both,
-/// while messages are lost, doubled and overtaken, processes are killed, the power fails, and snapshots stand in for the log.
+/// Tests that a state machine can be replicated and that it and its storage survive faults. It runs them on three nodes with dropped,
+/// duplicated and reordered messages, process crashes, power failures and log compaction.
 public enum StateMachineConformance {
-  /// What is wrong; empty where nothing is. Of each seed the first flaw is told.
+  /// Runs the tests and returns the first failure for each seed. An empty result means that all of them passed.
   ///
   /// - Parameters:
-  ///   - storage: what the nodes write to.
-  ///   - fast: whether the nodes use the fast track.
-  ///   - seeds: each makes its own schedule; the same seed makes the same.
-  ///   - steps: how much happens with each seed.
-  /// - Throws: what the storage throws where it must not fail, and the state machine when it cannot be restored.
+  ///   - storage: The storage that the nodes use.
+  ///   - fast: Whether the nodes use the fast track.
+  ///   - seeds: The seeds to run. Each one determines a reproducible schedule.
+  ///   - steps: The number of random steps per seed.
+  /// - Throws: Any unexpected storage error, or the state machine's error if it cannot be restored from a snapshot.
   public static func flaws<Machine: StateMachineUnderTest, Subject: StorageUnderTest>(
     of machine: Machine.Type, on storage: Subject.Type = MemoryStorageUnderTest.self, fast: Bool = true,
     seeds: ClosedRange<UInt64> = 1...20,

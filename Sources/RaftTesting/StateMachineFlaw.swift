@@ -1,30 +1,30 @@
 import Raft
 
-/// What goes wrong in a cluster that runs a state machine on a storage.
+/// A failure found by ``StateMachineConformance``.
 public struct StateMachineFlaw: Hashable, Sendable, CustomStringConvertible {
-  /// The kinds of flaws.
+  /// The kinds of failure.
   public enum Kind: String, Hashable, Sendable, CaseIterable {
-    /// Two nodes have applied the same entries, and have other states: the state machine depends on something else too.
+    /// Two nodes applied the same entries but reached different states, so the state machine is not deterministic.
     case statesDiffer = "nodes differ after the same entries"
-    /// The state after a restart from a snapshot is not the one that the snapshot was taken of.
+    /// The state restored from a snapshot differs from the state that was snapshotted.
     case snapshotDiffers = "a snapshot gives back another state"
-    /// Two nodes have applied different entries at an index: a storage has lost what it promised.
+    /// Two nodes applied different entries at the same index, so storage lost an acknowledged write.
     case entriesDiffer = "nodes have applied different entries"
-    /// A node has stopped, or cannot start from its storage.
+    /// A node halted or could not restart from its storage.
     case nodeStopped = "a node has stopped"
-    /// The nodes do not come to the same state although nothing disturbs them any more.
+    /// The nodes did not converge after the faults stopped.
     case noRest = "the nodes do not come to rest"
   }
 
-  /// What kind of flaw it is.
+  /// The kind of failure.
   public var kind: Kind
-  /// The seed, for looking again.
+  /// The seed that reproduces the failure.
   public var seed: UInt64
-  /// The node where it showed.
+  /// The node on which the failure was detected.
   public var node: NodeID
-  /// What was expected, and what came.
+  /// The expected and actual results.
   public var detail: String
 
-  /// The flaw in one sentence.
+  /// A one-sentence description of the failure.
   public var description: String { "\(kind.rawValue), at node \(node) with seed \(seed): \(detail)" }
 }

@@ -1,4 +1,4 @@
-/// A state machine as the conformance suite drives it.
+/// A state machine that can be tested with ``StateMachineConformance``.
 ///
 /// ```swift
 /// struct Counter: StateMachineUnderTest {
@@ -11,18 +11,18 @@
 /// }
 /// ```
 public protocol StateMachineUnderTest {
-  /// The state before anything was applied.
+  /// Creates the initial state.
   init()
 
-  /// The state that a snapshot holds.
+  /// Restores the state from snapshot data.
   init(restoring data: [UInt8]) throws
 
-  /// Applies a committed payload. What comes of it may depend on the state and the payload only: no clock, no random number, no order of a `Set`.
+  /// Applies a committed payload. This must be deterministic: it must not depend on clocks, random numbers or `Set` iteration order.
   mutating func apply(_ payload: [UInt8])
 
-  /// The state as bytes: equal states have equal ones.
+  /// The serialized state. Equal states must produce equal bytes.
   var snapshot: [UInt8] { get }
 
-  /// A payload to propose. Each number stands for a request of a client; the same payload may be applied twice.
+  /// Returns the payload for client request `number`. The same payload may be applied more than once.
   static func payload(_ number: Int) -> [UInt8]
 }

@@ -1,14 +1,14 @@
 import Raft
 
-/// Finds out whether a storage keeps what a node relies on. Random writes, as nodes make them, go to the storage and to a model of it; everything
-/// that can be read is compared after each of them, and again after crashes.
+/// Tests that a storage implementation provides the guarantees that a node relies on. It applies realistic random writes to both the
+/// storage and a model, and compares everything readable after each write and each crash.
 public enum StorageConformance {
-  /// What is wrong with a storage; empty for one that can be used. Of each seed the first flaw is told.
+  /// Runs the tests and returns the first failure for each seed. An empty result means that all of them passed.
   ///
   /// - Parameters:
-  ///   - seeds: each makes its own writes and crashes; the same seed makes the same.
-  ///   - writes: how many writes a seed makes.
-  /// - Throws: what the storage throws where it must not fail.
+  ///   - seeds: The seeds to run. Each one determines a reproducible sequence of writes and crashes.
+  ///   - writes: The number of writes per seed.
+  /// - Throws: Any unexpected storage error.
   public static func flaws<Subject: StorageUnderTest>(
     of subject: Subject.Type, seeds: ClosedRange<UInt64> = 1...50, writes: Int = 60
   ) throws -> [StorageFlaw] {

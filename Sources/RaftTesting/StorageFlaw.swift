@@ -1,28 +1,28 @@
-/// What a storage does that a node cannot live with.
+/// A failure found by ``StorageConformance``.
 public struct StorageFlaw: Hashable, Sendable, CustomStringConvertible {
-  /// The kinds of flaws.
+  /// The kinds of failure.
   public enum Kind: String, Hashable, Sendable, CaseIterable {
-    /// A read does not give back what was written.
+    /// A read did not return what was written.
     case wrongRead = "a read is wrong"
-    /// A crash has left a part of a write.
+    /// A crash or failed write left a write partially applied.
     case tornWrite = "a write is torn"
-    /// A crash has taken back what was synced.
+    /// A crash lost a synced write.
     case lostWrite = "a synced write is lost"
-    /// A write that has failed looks as if it was done.
+    /// A failed write was reported as successful.
     case hiddenFailure = "a failed write is not told"
-    /// A read that must be refused is answered, or the other way round.
+    /// A read succeeded when it should have failed, or vice versa.
     case wrongError = "an error is wrong"
   }
 
-  /// What kind of flaw it is.
+  /// The kind of failure.
   public var kind: Kind
-  /// The seed and the number of the write after which it showed, for looking again.
+  /// The seed that reproduces the failure.
   public var seed: UInt64
-  /// How many writes there had been.
+  /// The number of writes completed before the failure was detected.
   public var writeCount: Int
-  /// What was expected, and what came.
+  /// The expected and actual results.
   public var detail: String
 
-  /// The flaw in one sentence.
+  /// A one-sentence description of the failure.
   public var description: String { "\(kind.rawValue) after \(writeCount) writes of seed \(seed): \(detail)" }
 }

@@ -1,13 +1,13 @@
 import Raft
 
-/// The writes and crashes of one seed.
+/// A randomized sequence of writes and crashes, determined by one seed.
 struct StorageTrial<Subject: StorageUnderTest> {
   private let seed: UInt64
   private var random: TrialRandom
   private var storage: Subject.Store
-  /// What the storage holds, and what it held after each write since the last sync, the newest last.
+  /// The expected contents at the last sync and after each later write. The last element is the current state.
   private var models = [MemoryStorage()]
-  /// What it held before.
+  /// All earlier states, used to distinguish lost writes from torn ones.
   private var history: [MemoryStorage] = []
   private var writeCount = 0
   private var term: Term = 1
@@ -48,7 +48,8 @@ struct StorageTrial<Subject: StorageUnderTest> {
     return difference(from: next).map { flaw($0.kind, $0.detail) }
   }
 
-  /// A write as a node makes it: entries that follow on the log or replace its end, a vote, a commit index alone, slots, or a snapshot.
+  /// Generates a realistic write: entries that extend or overwrite the log's tail, a vote, a commit index alone, slot changes or a
+  /// snapshot.
   private mutating func nextWrite() -> (StorageWrite, mustSync: Bool) {
     let last = model.lastIndex()
     var state = model.hardState
@@ -85,19 +86,19 @@ struct StorageTrial<Subject: StorageUnderTest> {
   private mutating func crash() throws -> StorageFlaw? {
     let kind: StorageCrash = draw(below: 2) == 0 ? .process : .power
     storage = try Subject.reopen(storage, crash: kind)
-    // A killed process takes nothing back, and syncs nothing either; a power failure may take back what came after the last sync.
+    // A process crash neither loses nor syncs anything. A power failure may lose the writes since the last sync.
     let possible = kind == .process ? [model] : models.reversed()
     for state in possible where difference(from: state) == nil {
       if kind == .power { models = [state] }
       return nil
     }
     let found = difference(from: possible[0])?.detail ?? ""
-    // What it has never held as a whole is put together from parts.
+    // Contents that match no earlier state must come from a torn write.
     let isOld = history.contains { difference(from: $0) == nil }
     return flaw(isOld ? .lostWrite : .tornWrite, "\(kind.words): \(found)")
   }
 
-  /// A process that dies in the middle of a write leaves all or nothing of it.
+  /// Checks that a write interrupted by a process crash is applied either completely or not at all.
   private mutating func crashWriting() throws -> StorageFlaw? {
     let write = nextWrite().0
     guard let found = try Subject.reopen(storage, killedWriting: write, permille: draw(below: 1000)) else { return nil }
@@ -110,7 +111,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
     return difference(from: next).map { flaw(.tornWrite, "after the process was killed in the middle of a write: \($0.detail)") }
   }
 
-  /// A write that fails says so, and changes nothing.
+  /// Checks that a failed write throws and changes nothing.
   private mutating func failWriting() throws -> StorageFlaw? {
     guard Subject.breakDisk(of: &storage, true) else { return nil }
     let (write, mustSync) = nextWrite()
@@ -129,7 +130,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
 extension StorageTrial {
   private typealias Difference = (kind: StorageFlaw.Kind, detail: String)
 
-  /// The first thing that can be read and is not as in the model.
+  /// Returns the first readable difference between the storage and the model.
   private func difference(from model: MemoryStorage) -> Difference? {
     do {
       let state = try storage.initialState()

@@ -1,6 +1,6 @@
 import Raft
 
-/// A storage as the conformance suite drives it: it can be thrown away and opened again, as a crash does.
+/// Tells the conformance tests how to create a storage and reopen it after a simulated crash.
 ///
 /// ```swift
 /// struct MyStorageUnderTest: StorageUnderTest {
@@ -10,42 +10,43 @@ import Raft
 /// let flaws = try StorageConformance.flaws(of: MyStorageUnderTest.self)
 /// ```
 public protocol StorageUnderTest {
-  /// The storage.
+  /// The storage type being tested.
   associatedtype Store: DurableStorage
 
-  /// A new and empty storage.
+  /// Creates new, empty storage.
   static func create() throws -> Store
 
-  /// What is found after a crash. The storage that is given is not used any more.
+  /// Simulates a crash and returns the reopened storage. The original instance is not used again.
   static func reopen(_ storage: Store, crash: StorageCrash) throws -> Store
 
-  /// What is found when the process was killed in the middle of this write, with so many thousandths of its bytes in the file: cut the file there.
+  /// Simulates a process crash during `write` and returns the reopened storage. Truncate the write to `permille` thousandths of its bytes.
   ///
-  /// - Returns: nil where that cannot be tried, as it is unless you say otherwise.
+  /// - Returns: Nil if this simulation is not supported, which is the default.
   static func reopen(_ storage: Store, killedWriting write: StorageWrite, permille: Int) throws -> Store?
 
-  /// Lets all writes fail, as a full disk does, or work again.
+  /// Makes all writes fail as if the disk were full, or restores normal operation.
   ///
-  /// - Returns: false where that cannot be tried, as it is unless you say otherwise.
+  /// - Returns: False if this simulation is not supported, which is the default.
   static func breakDisk(of storage: inout Store, _ isBroken: Bool) -> Bool
 }
 
 extension StorageUnderTest {
-  /// It cannot be tried.
+  /// Returns nil, which skips the tests of interrupted writes.
   public static func reopen(_ storage: Store, killedWriting write: StorageWrite, permille: Int) throws -> Store? { nil }
 
-  /// It cannot be tried.
+  /// Returns false, which skips the tests of failed writes.
   public static func breakDisk(of storage: inout Store, _ isBroken: Bool) -> Bool { false }
 }
 
-/// How a storage ends.
+/// The kind of crash to simulate.
 public enum StorageCrash: Hashable, Sendable, CaseIterable {
-  /// The process is killed: what the system has taken is on disk.
+  /// The process is killed. Everything already handed to the operating system survives.
   case process
-  /// The power fails: only what was synced is sure to be on disk. What was not may be there up to any write, never a later one without an earlier.
+  /// The power fails. Only synced writes are guaranteed to survive. Unsynced writes may survive too, but only as a prefix of the write
+  /// order.
   case power
 
-  /// The crash in words.
+  /// A phrase that describes the crash in failure messages.
   public var words: String {
     switch self {
     case .process: "after the process was killed"

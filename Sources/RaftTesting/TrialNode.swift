@@ -1,6 +1,6 @@
 import Raft
 
-/// A server of a trial: a node, its storage, and its state machine, which keeps nothing on disk but snapshots.
+/// One server in a trial: a node, its storage, and a state machine that is persisted only through snapshots.
 struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
   let id: NodeID
   private var config: Config
@@ -20,12 +20,12 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
 
   private static func start(_ config: Config, _ storage: Subject.Store) throws -> RawNode<Subject.Store> {
     var raw = try RawNode(config: config, storage: storage)
-    // A node that crashed before it had written anything has promised nothing, and begins anew.
+    // A node that crashed before its first write has acknowledged nothing, so it can safely bootstrap again.
     if storage.lastIndex() == 0 { try raw.bootstrap(peers: (1...3).map { Peer(id: $0) }) }
     return raw
   }
 
-  /// Crashes the server and starts it from what its storage has kept.
+  /// Crashes the server and restarts it from storage.
   mutating func restart(after crash: StorageCrash, _ record: inout AppliedRecord) throws {
     let storage = try Subject.reopen(raw.storage, crash: crash)
     config.seed &+= 1_000_000
@@ -37,14 +37,14 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     if !latest.isEmpty { try install(latest, record) }
   }
 
-  /// Keeps the state aside for a snapshot.
+  /// Captures the current state as a snapshot draft.
   mutating func keepState() {
     if appliedIndex > 0 { drafts.keep(machine.snapshot, at: appliedIndex, members: members) }
   }
 
-  /// Carries out what the node wants done.
+  /// Processes every pending `Ready`.
   ///
-  /// - Returns: the messages to the other nodes.
+  /// - Returns: The messages to send to other nodes.
   mutating func carryOut(_ record: inout AppliedRecord) throws -> [Message] {
     var messages: [Message] = []
     while raw.hasReady() {
@@ -76,7 +76,7 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     try record.compareRestored(machine.snapshot, at: snapshot.index, by: id)
   }
 
-  /// Puts a snapshot in front of the log behind it, in one write.
+  /// Atomically writes a snapshot together with the log entries after it.
   private mutating func write(_ snapshot: Snapshot) throws {
     let (first, end) = (snapshot.index + 1, raw.storage.lastIndex() + 1)
     let entries = first < end ? try raw.storage.entries(from: first, to: end, sizeInBytesMax: .max) : []

@@ -1,14 +1,14 @@
 import Raft
 
-/// The random numbers of a trial: the same seed gives the same ones.
+/// A seeded, deterministic random number generator.
 struct TrialRandom {
   private let seed: UInt64
-  /// How many have been drawn.
+  /// The number of values drawn so far.
   private(set) var count: UInt64 = 0
 
   init(seed: UInt64) { self.seed = seed }
 
-  /// A number from 0 up to, not including, `bound`.
+  /// Returns a number in `0..<bound`.
   mutating func draw(below bound: Int) -> Int {
     count += 1
     return Int(UInt64.drawn(seed: seed, ordinal: count) % UInt64(bound))
