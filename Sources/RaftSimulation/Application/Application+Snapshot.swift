@@ -1,7 +1,7 @@
 import Raft
 
 extension Application {
-  /// The whole state, the table of requests included, as the bytes of a snapshot.
+  /// The whole state, including client sessions, encoded as snapshot data.
   public var encoded: [UInt8] {
     var writer = ByteWriter()
     writer.write(number: appliedIndex)
@@ -21,7 +21,7 @@ extension Application {
     return writer.bytes
   }
 
-  /// Reads the bytes of a snapshot; nil when they are none.
+  /// Decodes snapshot data. Returns nil if it is malformed.
   public init?(decoding bytes: [UInt8]) {
     var reader = ByteReader(bytes)
     guard let appliedIndex = reader.readNumber(), let history = reader.readNumber(), let pairs = Self.readPairs(&reader),

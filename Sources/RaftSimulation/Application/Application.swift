@@ -1,26 +1,25 @@
 import Raft
 
-/// The state machine above a node: a key–value store with a table of the requests that have taken effect.
+/// The replicated state machine: a key-value store with client sessions for deduplicating requests.
 ///
-/// It is written to disk together with the index it has applied, in one step. That is what real stores do, and it is the harder case for
-/// the fast track: after a crash the application may be ahead of the durable commit index (rule R15). Clusters can be told to lose it in a
-/// crash instead; then it starts from the latest snapshot.
+/// Its state is persisted atomically with its applied index. Real stores do this, and it is the harder case for the fast track: after a
+/// crash the application may be ahead of the durable commit index (rule R15). A cluster can instead be configured to lose the state in a
+/// crash and restart from the latest snapshot.
 public struct Application: Hashable, Sendable {
-  /// The last entry that was applied.
   public private(set) var appliedIndex: LogIndex = 0
-  /// What is stored, ascending by key.
+  /// The stored pairs, sorted by key.
   public private(set) var pairs: [KeyValue] = []
-  /// A fingerprint of everything that was applied, in order: equal at the same index on all nodes.
+  /// A running checksum of all applied entries. It must be equal on all nodes at the same index.
   public private(set) var history: UInt64 = 0
   private(set) var sessions: [ClientSession] = []
 
-  /// A state that nobody knows, of an application that is another one.
+  /// Creates a placeholder for a real node's application, whose state is unknown.
   init(unknownAt index: LogIndex) {
     appliedIndex = index
     history = Self.unknownHistory
   }
 
-  /// Stands for a history whose beginning nobody knows.
+  /// The sentinel `history` value for an application whose earlier entries are unknown.
   static let unknownHistory = UInt64.max
 
   public init() {}
@@ -32,18 +31,17 @@ public struct Application: Hashable, Sendable {
     self.sessions = sessions
   }
 
-  /// Notes that another application has applied an entry.
+  /// Advances the applied index without interpreting the entry, for a real node's application.
   mutating func pass(_ entry: Entry) -> Effect {
     appliedIndex = entry.index
     return .foreign
   }
 
-  /// The value under a key.
   public func value(of key: String) -> String? {
     pairs.first { $0.key == key }?.value
   }
 
-  /// Applies an entry. Its term is not looked at: it may differ between nodes (rule R15).
+  /// Applies an entry. The term is ignored because it may differ between nodes (rule R15).
   public mutating func apply(_ entry: Entry) -> Effect {
     appliedIndex = entry.index
     if history != Self.unknownHistory {
@@ -87,7 +85,7 @@ public struct Application: Hashable, Sendable {
 extension Application: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(appliedIndex)
-    // What is stored, and which requests took effect, comes from what was applied.
+    // The pairs and sessions are determined by the applied entries, so the checksum covers them.
     encoder.encode(history)
   }
 }

@@ -1,16 +1,13 @@
 import Raft
 
-/// What the application is asked to do, as it travels in the payload of a log entry.
+/// A command for the application, carried in the payload of a log entry.
 ///
-/// The name of the request makes each command unique, so that the state machine can tell a second copy from a second wish (rule L2:
-/// exactly-once is the state machine's).
+/// The request ID makes each command unique, so the state machine can distinguish a duplicate from a new, identical request. Exactly-once
+/// semantics are the state machine's responsibility (rule L2).
 public struct ApplicationCommand: Hashable, Sendable {
-  /// Who asks, and how often they had asked before.
   public var request: RequestID
-  /// What is asked for.
   public var operation: Operation
 
-  /// What is asked for.
   public enum Operation: Hashable, Sendable {
     /// An opaque value that is only recorded.
     case record(String)
@@ -28,7 +25,7 @@ extension ApplicationCommand {
   private static let recordCode: UInt8 = 1
   private static let putCode: UInt8 = 2
 
-  /// The command as a payload.
+  /// The command encoded as an entry payload.
   public var encoded: [UInt8] {
     var writer = ByteWriter()
     switch operation {
@@ -46,7 +43,7 @@ extension ApplicationCommand {
     return writer.bytes
   }
 
-  /// Reads a payload; nil when it is not a command.
+  /// Decodes an entry payload. Returns nil if it is not a valid command.
   public init?(decoding bytes: [UInt8]) {
     var reader = ByteReader(bytes)
     guard let code = reader.readByte(), let client = reader.readNumber(), let number = reader.readNumber(),
@@ -55,7 +52,7 @@ extension ApplicationCommand {
     self.init(request: RequestID(client: NodeID(client), number: number), operation: operation)
   }
 
-  /// Who made the request in a payload that is a command; nil when it is none. Reads no further than that.
+  /// Decodes only the request ID from a payload. Returns nil if the payload is not a command.
   static func request(in bytes: [UInt8]) -> RequestID? {
     var reader = ByteReader(bytes)
     guard let code = reader.readByte(), code == recordCode || code == putCode, let client = reader.readNumber(),

@@ -1,4 +1,4 @@
-/// Reads what ``ByteWriter`` wrote. Bytes that nobody wrote this way read as nil, never as a trap.
+/// Decodes the output of ``ByteWriter``. Returns nil on malformed input and never traps.
 package struct ByteReader {
   private let bytes: [UInt8]
   private var position = 0
@@ -7,7 +7,6 @@ package struct ByteReader {
     self.bytes = bytes
   }
 
-  /// Whether everything was read.
   package var isAtEnd: Bool { position == bytes.count }
 
   package mutating func readByte() -> UInt8? {

@@ -1,4 +1,4 @@
-/// Writes numbers and texts as bytes, in the variable-length form that keeps small numbers small.
+/// Encodes numbers as varints, and strings and byte arrays with a length prefix.
 package struct ByteWriter {
   package private(set) var bytes: [UInt8] = []
 

@@ -1,12 +1,12 @@
 import Raft
 
-/// Which requests of a client have taken effect. A client may have several on their way, and they may arrive in any order, so the highest
-/// number alone would not do.
+/// Tracks which of a client's requests have been applied. The highest request number is not enough, because a client may have several
+/// requests in flight and they may commit in any order.
 struct ClientSession: Hashable, Sendable {
   let client: NodeID
-  /// All requests up to this number took effect.
+  /// All requests up to and including this number have been applied.
   private(set) var through: UInt64
-  /// Requests beyond it that took effect, ascending.
+  /// The applied requests above `through`, sorted.
   private(set) var ahead: [UInt64]
 
   init(client: NodeID, through: UInt64 = 0, ahead: [UInt64] = []) {
@@ -15,7 +15,7 @@ struct ClientSession: Hashable, Sendable {
     self.ahead = ahead
   }
 
-  /// Notes a request; false when it took effect before.
+  /// Marks a request as applied. Returns false if it is a duplicate.
   mutating func accept(_ number: UInt64) -> Bool {
     if number <= through || ahead.contains(number) { return false }
     let position = ahead.firstIndex { $0 > number } ?? ahead.count

@@ -1,13 +1,13 @@
-/// What applying an entry did to the application.
+/// The result of applying an entry.
 public enum Effect: Hashable, Sendable {
-  /// Nothing: the entry has no payload.
+  /// The entry carries no application payload.
   case none
-  /// The value was recorded.
+  /// An opaque value was recorded.
   case recorded(String)
-  /// The value was stored.
+  /// A key was written.
   case stored(KeyValue)
-  /// The request had taken effect before, so this copy of it changed nothing.
+  /// The request had already been applied, so this duplicate was ignored.
   case duplicate(RequestID)
-  /// The payload is not the application's.
+  /// The payload is not a command of this application.
   case foreign
 }

@@ -1,13 +1,13 @@
 import Raft
 
-/// A copy of a disk, with what the application keeps on it.
+/// A saved copy of a disk, including the application's durable state.
 struct KeptDisk: Hashable, Sendable {
   let storage: MemoryStorage
   let application: Application
   let confState: ConfState
 
-  /// Whether it has lost nothing that another copy of the same disk promises: the term, the vote, the log and the slots. Commit indexes and cut logs
-  /// promise nothing.
+  /// Returns whether this copy has the same term, vote, log and slots as `other`. The commit index and compaction are ignored because other
+  /// nodes do not rely on them.
   func keepsPromises(of other: KeptDisk) -> Bool {
     let last = other.storage.lastIndex()
     func state(_ disk: KeptDisk) -> HardState {

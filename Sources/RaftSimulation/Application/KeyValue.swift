@@ -1,8 +1,6 @@
-/// What is stored under a key.
+/// A key-value pair in the store.
 public struct KeyValue: Hashable, Sendable {
-  /// The key.
   public var key: String
-  /// The value.
   public var value: String
 
   public init(key: String, value: String) {

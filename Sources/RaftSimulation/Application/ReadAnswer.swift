@@ -1,13 +1,12 @@
 import Raft
 
-/// The answer to a linearizable read.
+/// The result of a linearizable read.
 public struct ReadAnswer: Hashable, Sendable {
-  /// What was asked for.
   public var request: ReadRequest
-  /// The value, or nil when nothing is stored under the key.
+  /// The value, or nil if the key does not exist.
   public var value: String?
-  /// What the node had applied when it answered.
+  /// The node's applied index when it served the read.
   public var applied: LogIndex
-  /// The event in which it answered.
+  /// The event in which the read was served.
   public var event: Int
 }

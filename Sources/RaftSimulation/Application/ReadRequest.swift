@@ -1,24 +1,23 @@
 import Raft
 
-/// A linearizable read on its way: first the leader fixes an index, then the application has to get there.
+/// A pending linearizable read. It first obtains a read index from the leader, then waits for the application to reach that index.
 public struct ReadRequest: Hashable, Sendable {
-  /// Its number in the run, counted from 1.
+  /// The read's sequence number in the run, starting at 1.
   public var number: Int
-  /// The node at which the client waits.
+  /// The node that the client sent the read to.
   public var node: NodeID
-  /// The key that is read.
   public var key: String
-  /// The event in which it was asked for.
+  /// The event in which the read was requested.
   public var event: Int
-  /// The index that the application has to reach, once it is known.
+  /// The read index, once known.
   public var index: LogIndex?
-  /// Whether a leader fixed the index by its lease while a leader of a higher term had been elected already. A lease assumes that clocks and
-  /// messages keep to bounds; where they did not, nothing is promised, and the answer is not judged.
+  /// Whether the read index came from the lease of a leader that had already been superseded. Leases assume bounded clock drift and message
+  /// delay and guarantee nothing otherwise, so such a read is not checked for linearizability.
   public internal(set) var isBeyondLease = false
-  /// For how many ticks it has waited since the client last asked. Reads may get lost, and the core does not repeat them: the client does.
+  /// The ticks since the client last sent the read. Reads can be lost, and retrying is the client's job.
   var ticksWaited = 0
 
-  /// The bytes that identify the request to the core.
+  /// The request context passed to `readIndex`.
   package var context: [UInt8] {
     var writer = ByteWriter()
     writer.write(number: UInt64(number))

@@ -1,10 +1,9 @@
 import Raft
 
-/// Names a client's request: each node has one client, which counts its requests from 1.
+/// Identifies a client request. Each node has one client, which numbers its requests from 1.
 public struct RequestID: Hashable, Comparable, Sendable, CustomStringConvertible {
-  /// The node at which the client asks.
+  /// The node that the client is attached to.
   public var client: NodeID
-  /// The position among the client's requests, counted from 1.
   public var number: UInt64
 
   public init(client: NodeID, number: UInt64) {
@@ -17,6 +16,6 @@ public struct RequestID: Hashable, Comparable, Sendable, CustomStringConvertible
     (left.client, left.number) < (right.client, right.number)
   }
 
-  /// `S3's request 2`.
+  /// Formatted as `S3's request 2`.
   public var description: String { "\(nodeName(client))'s request \(number)" }
 }

@@ -1,6 +1,6 @@
 import Raft
 
-/// All nodes apply the same entries in the same order, without gaps; also through snapshots.
+/// Checks that all nodes apply the same entries in the same order without gaps, including across snapshots.
 struct AppliedAgree: Checker {
   static let name = "applied-agree"
   static let rule = "R15"

@@ -1,6 +1,6 @@
 import Raft
 
-/// Nothing is applied beyond what the node knows to be committed on either track.
+/// Checks that a node applies only entries that it knows are committed on either track.
 struct AppliedBounded: Checker {
   static let name = "applied-bounds"
   static let rule = "R15"

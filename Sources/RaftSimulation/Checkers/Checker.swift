@@ -1,11 +1,11 @@
-/// One safety property, judged observation by observation.
+/// Checks one safety property incrementally, one observation at a time.
 protocol Checker: Sendable {
-  /// Its name in `expect violation NAME`.
+  /// The name used in `expect violation NAME`.
   static var name: String { get }
-  /// The rules that it rests on.
+  /// The protocol rules that the property depends on.
   static var rule: String { get }
-  /// What it claims, in one sentence.
+  /// A one-sentence statement of the property.
   static var claim: String { get }
-  /// Takes an observation in; returns what is wrong with it, if something is.
+  /// Processes an observation. Returns a description of the violation, if there is one.
   mutating func judge(_ observation: Observation) -> String?
 }

@@ -1,6 +1,6 @@
 import Raft
 
-/// A content identifier names one payload for ever; otherwise "equal" votes could be for different values.
+/// Checks that a content ID always identifies the same payload. Otherwise, matching votes could be for different values.
 struct ContentIdentity: Checker {
   static let name = "content-identity"
   static let rule = "R5, R11"

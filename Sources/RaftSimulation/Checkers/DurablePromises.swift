@@ -1,18 +1,24 @@
 import Raft
 
-/// What a message promises is on the sender's disk before it leaves (`MessageKind.promise`, rules R11 and R18), kind by kind: requests for votes
-/// with the log and the slots they speak for; grants with what they report; fast votes with the entries they are for; names with the count of
-/// starts in them; leadership with the leader's own vote; snapshots; and acknowledged entries, which must be those that the leader of the term
-/// has (rule R15: a fast commit fixes no term, so what is committed fast may still be another entry than the leader's).
+/// Checks that everything a message promises is on the sender's disk before it is sent (`MessageKind.promise`, rules R11 and R18):
 ///
-/// A real node takes several messages before it writes. So one write may hold a promise and what rightly overtakes it: a leader's entry that covers
-/// a slot, or a later term. That is the same as a promise that left before, and is late.
+/// - Vote requests: the candidate's own vote, log and slots.
+/// - Vote grants: the vote and the reported entries.
+/// - Fast votes: the entries voted for.
+/// - Fast proposals: the incarnation in their content IDs.
+/// - Messages from a leader: its own vote, and any snapshot that it sends.
+/// - Append acknowledgements: the entries, which must match those of the term's leader. A fast commit does not fix the term, so a
+///   fast-committed entry may still differ from the leader's (rule R15).
+///
+/// A real node steps several messages before it writes, so one write may contain both a promise and something that legitimately supersedes
+/// it, such as a leader's entry that covers a slot, or a later term. That is allowed: it is equivalent to a message that was sent earlier
+/// and delayed.
 struct DurablePromises: Checker {
   static let name = "durable-promises"
   static let rule = "R11, R15, R18"
   static let claim = "A message leaves only after everything that it promises is on its sender's disk."
 
-  /// The log of a term's leader, as far as it is known.
+  /// The known part of a leader's log.
   private struct LeaderLog: Sendable {
     let leader: NodeID
     let firstIndex: LogIndex
@@ -23,7 +29,7 @@ struct DurablePromises: Checker {
     }
   }
 
-  /// The slots of a node when it asked for votes.
+  /// A candidate's slots at the start of its campaign.
   private struct Campaign: Sendable {
     let term: Term
     let slots: [Entry]
@@ -76,7 +82,7 @@ struct DurablePromises: Checker {
 // MARK: - Elections
 
 extension DurablePromises {
-  /// Rule R18. Once a later term is on disk, this one is not campaigned for again, and what the request claims does no harm.
+  /// Rule R18. If a later term is on disk, the node can never campaign in this term again, so the request is harmless.
   private func objection(toRequest message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term { return nil }
@@ -84,7 +90,7 @@ extension DurablePromises {
       return "asks for votes in term \(message.term), but its own vote in it is not on its disk"
     }
     let isHeld = disk.lastIndex() >= message.index && (try? disk.term(at: message.index)) == message.logTerm
-    // A slot that is named for the log's end is R8's concern (`slotsCountAsLog`); it is durable.
+    // A request that claims a slot as the end of the log violates R8 (`slotsCountAsLog`), not durability.
     if !isHeld && !disk.slots.contains(where: { $0.index == message.index }) {
       return "asks for votes with a log up to \(message.index) of term \(message.logTerm), which is not on its disk"
     }
@@ -105,7 +111,7 @@ extension DurablePromises {
     return "reports \(EntryValue(entry).quoted) at \(entry.index), which is not on its disk"
   }
 
-  /// A leader's own vote is on its disk, so that it never leads the term again in another life.
+  /// A leader's own vote must be on disk, so that it cannot win the same term again after a restart.
   private func objection(toLeadershipIn message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term || (state.term == message.term && state.vote == message.from) { return nil }
@@ -151,7 +157,7 @@ extension DurablePromises {
 
   private static func lastTerm(on disk: MemoryStorage) -> Term { (try? disk.term(at: disk.lastIndex())) ?? 0 }
 
-  /// Whether the disk holds an entry, or what a leader has put in its place since a term began.
+  /// Returns whether the disk has the entry, or a replacement from a leader of `term` or later.
   private static func holds(_ entry: Entry, on disk: MemoryStorage, since term: Term) -> Bool {
     if entry.index <= disk.lastIndex() && lastTerm(on: disk) >= term { return true }
     if disk.slots.contains(where: { $0.index == entry.index && $0.hasSameValue(as: entry) }) { return true }

@@ -1,7 +1,7 @@
 import Raft
 
-/// Election safety (Raft thesis, figure 3.2): at most one leader in a term. A node that restarts has forgotten what it led with, so leading a
-/// term in two lives is leading it twice (rule R18).
+/// Checks election safety (Raft thesis, figure 3.2): there is at most one leader per term. A restart loses the leader's in-memory state, so
+/// a node that wins the same term again after restarting counts as a second leader (rule R18).
 struct ElectionSafety: Checker {
   static let name = "one-leader"
   static let rule = "R1, R18"

@@ -1,13 +1,14 @@
 import Raft
 
 extension Entry {
-  /// Whether both stand for the same value: the same content identifier and the same payload, in whatever term. A fast commit fixes the
-  /// value at an index, not its term (rule R15).
+  /// Returns whether two entries have the same content ID and payload, regardless of term. A fast commit fixes the value at an index but
+  /// not its term (rule R15).
   package func hasSameValue(as other: Entry) -> Bool {
     content == other.content && kind == other.kind && data == other.data
   }
 
-  /// The value in few letters; where those of another value are the same, as with two no-ops, with what tells them apart.
+  /// Returns a short label for the value. If a different value in `other` has the same label, as two no-ops do, adds the content ID or
+  /// term.
   func tag(beside other: Entry) -> String {
     let tag = EntryValue(self).quoted
     if tag != EntryValue(other).quoted || hasSameValue(as: other) { return tag }

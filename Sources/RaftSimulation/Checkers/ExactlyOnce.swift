@@ -1,6 +1,6 @@
 import Raft
 
-/// Exactly-once application (rule L2): plain proposals are at-least-once, and the state machine makes one effect of all copies.
+/// Checks exactly-once application (rule L2). Plain proposals are at-least-once, so the state machine must deduplicate them.
 struct ExactlyOnce: Checker {
   static let name = "exactly-once"
   static let rule = "L2"

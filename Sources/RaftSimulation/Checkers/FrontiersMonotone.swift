@@ -1,6 +1,6 @@
 import Raft
 
-/// While a node runs, neither of its frontiers goes back (rule R15), nor does what it has applied.
+/// Checks that a running node's commit index, fast frontier (rule R15) and applied index never decrease.
 struct FrontiersMonotone: Checker {
   static let name = "frontiers"
   static let rule = "R15"

@@ -1,5 +1,5 @@
 extension Invariants {
-  /// The rules of Raft itself that a safety property rests on: what is cited where there is no fast track.
+  /// Returns the classic Raft rules that a property depends on, which are cited when the fast track is disabled.
   static func rulesOfRaft(behind checker: String) -> String {
     switch checker {
     case ElectionSafety.name: "one vote a term, majority, durability"
@@ -15,7 +15,7 @@ extension Invariants {
     }
   }
 
-  /// What a safety property claims, without the words of the fast track where there is none.
+  /// Returns the statement of a property, without fast track terminology if the fast track is disabled.
   package static func claim(of checker: String, fastPath: Bool) -> String {
     let claim = catalogue.first { $0.name == checker }?.claim ?? ""
     if fastPath { return claim }

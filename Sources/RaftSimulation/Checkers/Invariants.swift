@@ -1,4 +1,4 @@
-/// All safety properties together.
+/// Runs all the safety checkers.
 public struct Invariants: Sendable {
   private var electionSafety = ElectionSafety()
   private var oneVote = OneVote()
@@ -15,10 +15,9 @@ public struct Invariants: Sendable {
   private var durablePromises = DurablePromises()
   private var noHalt = NoHalt()
 
-  /// Makes checkers that have seen nothing.
   public init() {}
 
-  /// Shows an observation to every checker.
+  /// Passes an observation to every checker and returns the violations found.
   public mutating func judge(_ observation: Observation, event: Int) -> [Violation] {
     var found: [Violation] = []
     Self.ask(&electionSafety, observation, event, &found)
@@ -45,7 +44,7 @@ public struct Invariants: Sendable {
     found.append(Violation(checker: Asked.name, rule: Asked.rule, explanation: explanation, event: event))
   }
 
-  /// Name, rule and claim of each checker, in the order in which they are asked.
+  /// The descriptions of all checkers, in the order they run.
   public static let catalogue: [InvariantDescription] = [
     describe(ElectionSafety.self), describe(OneVote.self), describe(LogMatching.self),
     describe(LeaderAppendOnly.self), describe(LeaderCompleteness.self), describe(OneValue.self), describe(OneIndex.self),
@@ -59,12 +58,12 @@ public struct Invariants: Sendable {
   }
 }
 
-/// What a checker is about.
+/// Describes a safety property.
 public struct InvariantDescription: Hashable, Sendable {
-  /// Its name in `expect violation NAME`.
+  /// The name used in `expect violation NAME`.
   public var name: String
-  /// The rules that it rests on.
+  /// The protocol rules that the property depends on.
   public var rule: String
-  /// What it claims, in one sentence.
+  /// A one-sentence statement of the property.
   public var claim: String
 }

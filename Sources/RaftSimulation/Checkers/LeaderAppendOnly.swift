@@ -1,12 +1,12 @@
 import Raft
 
-/// Leader append-only (Raft thesis, figure 3.2): a leader never overwrites or deletes entries in its log; it only appends.
+/// Checks leader append-only (Raft thesis, figure 3.2): a leader never overwrites or deletes entries in its log.
 struct LeaderAppendOnly: Checker {
   static let name = "leader-append-only"
   static let rule = "R4, R10"
   static let claim = "A leader changes nothing in its log while it leads; it only appends."
 
-  /// What is known of a leader's log from some index on.
+  /// The known suffix of a leader's log.
   private struct LeaderLog: Sendable {
     let term: Term
     let firstIndex: LogIndex
@@ -30,7 +30,7 @@ struct LeaderAppendOnly: Checker {
 
   private mutating func note(_ node: NodeID, _ term: Term, firstIndex: LogIndex, _ entries: [Entry]) -> String? {
     guard let seen = leaderLogs[node], seen.term == term, seen.firstIndex <= firstIndex else {
-      // A log that reaches further down takes the place of what was known, once it has been compared.
+      // If the new log starts at a lower index in the same term, keep it and check the previously seen entries against it.
       let before = leaderLogs[node]
       leaderLogs[node] = LeaderLog(term: term, firstIndex: firstIndex, log: PagedArray(entries))
       guard let before, before.term == term else { return nil }

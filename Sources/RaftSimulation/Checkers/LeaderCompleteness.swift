@@ -1,7 +1,7 @@
 import Raft
 
-/// Leader completeness (Raft thesis, figure 3.2), by value: what was committed in a term is in the log of every leader of a later term,
-/// from the moment of its election. On the fast track recovery has put it there (rule R10).
+/// Checks leader completeness (Raft thesis, figure 3.2), comparing values only: a value committed in one term is in the log of every later
+/// leader from the moment it is elected. For fast commits, recovery ensures this (rule R10).
 struct LeaderCompleteness: Checker {
   static let name = "leader-completeness"
   static let rule = "R5, R8, R9, R10"
@@ -9,7 +9,7 @@ struct LeaderCompleteness: Checker {
 
   private struct Committed: Sendable {
     let entry: Entry
-    /// The lowest term in which a node knew it to be committed.
+    /// The lowest term in which any node knew the entry was committed.
     var term: Term
   }
 
@@ -35,7 +35,7 @@ struct LeaderCompleteness: Checker {
     }
   }
 
-  /// A leader that was deposed may learn of a commit only after its successor was elected; then the successor must have it already.
+  /// A deposed leader may learn of a commit after its successor is elected. The successor must already have the entry.
   private mutating func note(_ entry: Entry, _ term: Term) -> String? {
     indexLast = max(indexLast, entry.index)
     if let before = committed[entry.index] {

@@ -1,7 +1,7 @@
 import Raft
 
-/// Log matching (Raft thesis, figure 3.2): two leader-approved entries of the same index and term are the same entry and follow the same
-/// entry. By induction the logs are the same up to there.
+/// Checks log matching (Raft thesis, figure 3.2): two leader-approved entries with the same index and term are identical and have the same
+/// predecessor. By induction, the logs are identical up to that index.
 struct LogMatching: Checker {
   static let name = "log-matching"
   static let rule = "R7, R10"
@@ -9,7 +9,7 @@ struct LogMatching: Checker {
 
   private struct Known: Sendable {
     let entry: Entry
-    /// The term of the entry before, or 0 while it is not known.
+    /// The term of the preceding entry, or 0 if unknown.
     var previousTerm: Term
   }
 

@@ -1,12 +1,12 @@
 import Raft
 
-/// No node stops itself: it does so only when it sees what must never be.
+/// Checks that no node halts. A node halts only when it detects a broken invariant.
 struct NoHalt: Checker {
   static let name = "no-halt"
   static let rule = "R5"
   static let claim = "No node stops itself because it saw what must never be."
 
-  /// Said once, not at every later input.
+  /// The nodes already reported, so that each halt is reported only once.
   private var halted: Set<NodeID> = []
 
   mutating func judge(_ observation: Observation) -> String? {

@@ -1,39 +1,41 @@
 import Raft
 
-/// Something that the checkers are told. Each is as large as the change it speaks of, so that judging an event costs what the event did.
+/// A state change reported to the checkers. Observations are incremental, so the cost of checking an event is proportional to what it
+/// changed.
 public enum Observation: Sendable {
-  /// A node came up; its application still knew everything up to `applied`.
+  /// A node started with its application at index `applied`.
   case started(NodeID, applied: LogIndex)
-  /// A node stopped itself, or cannot go on.
+  /// A node halted or cannot continue.
   case halted(NodeID, reason: String)
-  /// A node made a hard state durable.
+  /// A node persisted its hard state.
   case hardState(NodeID, HardState)
-  /// A node made leader-approved entries durable, behind an entry of the given term (0 when it is not known).
+  /// A node persisted leader-approved entries. `previousTerm` is the term of the preceding entry, or 0 if unknown.
   case appended(NodeID, previousTerm: Term, [Entry])
-  /// A node made a self-approved entry durable.
+  /// A node persisted a self-approved entry.
   case slotFilled(NodeID, Entry)
-  /// A node asks for votes in this term while it holds these self-approved entries.
+  /// A node started a campaign with these self-approved entries in its slots.
   case campaigned(NodeID, term: Term, slots: [Entry])
-  /// A message is about to leave a node whose disk holds this.
+  /// A node is about to send a message, and its disk has these contents.
   case promised(Message, disk: MemoryStorage)
-  /// A node's frontiers are here now.
+  /// A node's commit index or fast frontier changed.
   case frontiers(NodeID, commit: LogIndex, fast: LogIndex)
-  /// A node, in this term, knows the entry to be committed.
+  /// A node in this term learned that the entry is committed.
   case committed(NodeID, Entry, term: Term)
-  /// A node applied an entry while its frontier stood where it says; `history` fingerprints all that it has applied.
+  /// A node applied an entry. `frontier` is the highest index that it knew was committed, and `history` is the checksum of everything it
+  /// has applied.
   case applied(NodeID, Entry, history: UInt64, frontier: LogIndex)
-  /// A node's application took over the state of a snapshot.
+  /// A node's application was restored from a snapshot.
   case restored(NodeID, application: Application, index: LogIndex)
-  /// A node that leads in this term added entries to its log, which are not durable yet.
+  /// The leader of this term appended entries, which are not yet durable.
   case led(NodeID, term: Term, [Entry])
-  /// A client's request took effect in a node's application when it applied this index.
+  /// A client request took effect when a node applied this index.
   case tookEffect(NodeID, RequestID, index: LogIndex)
-  /// A node became leader with this log, whose first entry stands at `firstIndex`.
+  /// A node became leader with this log, which starts at `firstIndex`.
   case elected(NodeID, term: Term, firstIndex: LogIndex, log: [Entry])
 }
 
 extension Observation {
-  /// Whom it is about.
+  /// The node that was observed.
   var node: NodeID {
     switch self {
     case .started(let node, _), .halted(let node, _), .hardState(let node, _), .appended(let node, _, _), .slotFilled(let node, _),

@@ -1,7 +1,7 @@
 import Raft
 
-/// A proposal of the fast track takes effect at one index at most (rules L1, L2). Plain proposals have no content identifier and are
-/// outside of this: they are at-least-once.
+/// Checks that a fast proposal is committed at no more than one index (rules L1, L2). Plain proposals are exempt: they have no content ID
+/// and are at-least-once.
 struct OneIndex: Checker {
   static let name = "one-index"
   static let rule = "L1, L2"

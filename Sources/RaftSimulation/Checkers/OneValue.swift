@@ -1,6 +1,7 @@
 import Raft
 
-/// State machine safety (Raft thesis, figure 3.2), by value: one value at an index for ever, whoever commits or applies it, in any term.
+/// Checks state machine safety (Raft thesis, figure 3.2), comparing values only: all nodes commit and apply the same value at an index, in
+/// every term.
 struct OneValue: Checker {
   static let name = "one-value"
   static let rule = "R2, R4, R5, R10"

@@ -1,6 +1,7 @@
 import Raft
 
-/// One vote a term, also across restarts (Raft thesis, section 3.4), and terms that never go back on disk.
+/// Checks that a node votes at most once per term, even across restarts (Raft thesis, section 3.4), and that its durable term never
+/// decreases.
 struct OneVote: Checker {
   static let name = "one-vote"
   static let rule = "R11"

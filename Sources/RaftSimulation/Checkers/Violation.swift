@@ -1,15 +1,15 @@
-/// A safety property that was broken.
+/// A violation of a safety property.
 public struct Violation: Hashable, Sendable, CustomStringConvertible {
   /// The name of the checker, as in `expect violation NAME`.
   public var checker: String
-  /// The rules that the property rests on, such as `R5, R10`.
+  /// The protocol rules that the property depends on, such as `R5, R10`.
   public var rule: String
-  /// What was seen, in words.
+  /// A description of what was observed.
   public var explanation: String
-  /// The event in which it was seen.
+  /// The event in which the violation was detected.
   public var event: Int
 
-  /// What a disk did before that no disk may, in words; nil when none did. Then it is the disk's fault, not the protocol's.
+  /// A description of any earlier disk faults. If set, the violation is blamed on the disk rather than the protocol.
   public var diskFault: String?
 
   public init(checker: String, rule: String, explanation: String, event: Int) {
@@ -19,6 +19,6 @@ public struct Violation: Hashable, Sendable, CustomStringConvertible {
     self.event = event
   }
 
-  /// `one-value (R5, R10): …`.
+  /// Formatted as `one-value (R5, R10): …`.
   public var description: String { "\(checker) (\(rule)): \(explanation)" + (diskFault.map { ", because of what disks did: \($0)" } ?? "") }
 }

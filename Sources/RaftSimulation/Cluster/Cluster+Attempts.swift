@@ -1,21 +1,22 @@
 import Raft
 
 extension Cluster {
-  /// Says why an input comes to nothing.
+  /// Records why the input is not applicable.
   mutating func noteImpossible(_ reason: String) { draft.add(.impossible(reason: reason)) }
 
-  /// The position of the node that an input names; where there is no such node, that is said.
+  /// Returns the node's position in `nodes`. If there is no such node, records that and returns nil.
   mutating func knownPosition(of id: NodeID) -> Int? {
     let position = position(of: id)
     if position == nil { noteImpossible("there is no \(nodeName(id))") }
     return position
   }
 
-  /// Hands an input to a core and carries out what it wants done. An input that the core refuses is a fact, not an end.
+  /// Passes an input to a node and processes the resulting Readys. If the node throws, the error is recorded as a fact and the run
+  /// continues.
   ///
   /// - Parameters:
-  ///   - message: the message that the input is, if it is one.
-  ///   - bytes: how many bytes of payload are proposed, where it is no message.
+  ///   - message: The message being stepped, if the input is one.
+  ///   - bytes: The size of the proposed payload, if the input is not a message.
   mutating func attempt(
     at position: Int, with message: Message? = nil, proposing bytes: UInt64 = 0,
     _ input: (inout RawNode<MemoryStorage>) throws(RaftError) -> Void
@@ -30,7 +31,7 @@ extension Cluster {
     pump(at: position)
   }
 
-  /// What a core's error means here, as far as that is known.
+  /// Translates a Raft error into a more specific reason, if there is one.
   private mutating func denial(for error: RaftError, at position: Int, _ message: Message?, proposing bytes: UInt64) -> Denial? {
     switch error {
     case .proposalDropped(let refusal):
@@ -45,11 +46,11 @@ extension Cluster {
     }
   }
 
-  /// How a message does not fit what the node holds. Nodes that keep to the rules send no such message, so a disk has lost something.
+  /// Explains how a message contradicts the node's log. Correct nodes never send such a message, so a disk must have lost data.
   mutating func mismatch(of message: Message, at position: Int) -> Denial? {
     let id = nodes[position].id
     guard let (committed, last, term) = inspect(position, { ($0.replica.log.committed, $0.replica.log.lastIndex, $0.replica.term) }),
-      // What a leader of an older term sends may differ, and is not taken for its term alone.
+      // A message from an older term may legitimately conflict, and is rejected for its term anyway.
       message.term >= term
     else { return nil }
     let fault = diskFaults.last { $0.node == id }

@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// Notes what is so before an event.
+  /// Captures the part of the event's context that precedes it.
   mutating func noteCircumstancesBefore() {
     guard settings.recordsDecisions else { return }
     for position in nodes.indices {
@@ -14,7 +14,7 @@ extension Cluster {
     draft.circumstances.newestLeader = newestLeader
   }
 
-  /// Adds what is so when the event has happened.
+  /// Captures the rest of the context once the event has been processed.
   mutating func noteCircumstances() {
     guard settings.recordsDecisions else { return }
     if nodes.indices.contains(where: { nodes[$0].isDiskLying }) { draft.circumstances.lies = lies }
@@ -36,7 +36,7 @@ extension Cluster {
     return Backlog(applied: applied, written: raft.storage.lastIndex(), isHeld: nodes[position].isApplicationHeld)
   }
 
-  /// What disks have acknowledged and not written, and would lose by a crash.
+  /// The writes that lying disks have acknowledged but would lose in a crash.
   var lies: [DiskFault] {
     nodes.indices.compactMap { position in
       guard nodes[position].isDiskLying, let event = nodes[position].firstLieEvent, let kept = nodes[position].keptDisk else { return nil }

@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// A client at the node proposes something.
+  /// Proposes an operation from the node's client.
   mutating func propose(_ operation: ApplicationCommand.Operation, at id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
     requestCounts[Int(id)] += 1
@@ -17,7 +17,7 @@ extension Cluster {
     if draft.facts.count == count { notePassing(of: .propose, at: position) }
   }
 
-  /// The client at the node asks for the same once more, because it has heard nothing. No input of a journal does this: it is for measuring.
+  /// Retries a proposal that got no response. Used only for measurements; no journal input does this.
   package mutating func proposeAgain(_ data: [UInt8], at id: NodeID) {
     guard let position = position(of: id), nodes[position].isAlive else { return }
     eventCount += 1
@@ -27,7 +27,7 @@ extension Cluster {
     draft = EventDraft()
   }
 
-  /// A client at the node asks for a linearizable read.
+  /// Starts a linearizable read from the node's client.
   mutating func read(_ key: String, at id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
     readCount += 1
@@ -39,7 +39,7 @@ extension Cluster {
     if draft.facts.count == count { notePassing(of: .readIndex, at: position) }
   }
 
-  /// Lets clients that have waited for an election timeout ask again.
+  /// Retries the reads that have waited an election timeout for a read index.
   mutating func repeatReads(at position: Int) {
     for which in nodes[position].reads.indices where nodes[position].reads[which].index == nil {
       nodes[position].reads[which].ticksWaited += 1
@@ -52,7 +52,7 @@ extension Cluster {
     }
   }
 
-  /// Gives waiting reads the indexes that the core has fixed for them.
+  /// Assigns the read indexes from a Ready to the pending reads.
   mutating func fixReads(_ states: [ReadState], at position: Int) {
     for state in states {
       guard let which = nodes[position].reads.firstIndex(where: { $0.context == state.requestContext }) else { continue }
@@ -63,7 +63,7 @@ extension Cluster {
     }
   }
 
-  /// Looks at whether a leader that answers a read by its lease has a successor already.
+  /// Flags the read if this response comes from a superseded leader that is relying on its lease.
   mutating func noteLease(_ answer: Message, at position: Int) {
     guard isDeposed(at: position), let reader = self.position(of: answer.to) else { return }
     for which in nodes[reader].reads.indices where nodes[reader].reads[which].context == answer.entries.first?.data {
@@ -71,13 +71,13 @@ extension Cluster {
     }
   }
 
-  /// Whether the node leads by its lease while a leader of a higher term has been elected.
+  /// Returns whether the node still serves lease reads as leader although a leader with a higher term has been elected.
   private func isDeposed(at position: Int) -> Bool {
     guard settings.readsByLease, let status = nodes[position].raft?.basicStatus else { return false }
     return status.softState.role == .leader && status.hardState.term < leaderTermLast
   }
 
-  /// Answers the reads whose index the application has reached.
+  /// Answers the reads whose read index has been applied.
   mutating func answerReads(at position: Int) {
     let applied = nodes[position].application.appliedIndex
     guard nodes[position].reads.contains(where: { $0.index ?? .max <= applied }) else { return }
@@ -99,7 +99,7 @@ extension Cluster {
 }
 
 extension Cluster {
-  /// Where the node is, if it runs; otherwise the event says why nothing happens.
+  /// Returns the node's position in `nodes` if it is running. Otherwise records why the input is not applicable and returns nil.
   mutating func runningPosition(of id: NodeID) -> Int? {
     guard let position = knownPosition(of: id) else { return nil }
     guard nodes[position].isAlive else {

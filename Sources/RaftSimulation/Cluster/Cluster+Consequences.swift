@@ -1,15 +1,16 @@
 import Raft
 
-/// What came of an input where the core records nothing: that something was passed on, refused, or not needed. For those who watch only.
+/// Records outcomes for which the Raft core records no decision, such as a request being forwarded, rejected or ignored. These are used
+/// only for explanations.
 extension Cluster {
-  /// What a node was when a message reached it.
+  /// A node's state just before it steps a message.
   struct Arrival {
     let standing: NodeStanding
     let progress: ProgressMark?
     let factCount: Int
   }
 
-  /// Looks at a node before a message reaches it; nil where nobody watches.
+  /// Captures the receiver's state before it steps the message. Returns nil if decisions are not being recorded.
   mutating func arrival(of message: Message, at position: Int) -> Arrival? {
     guard settings.recordsDecisions else { return nil }
     let count = draft.facts.count
@@ -23,7 +24,7 @@ extension Cluster {
     }
   }
 
-  /// Says what came of a message where nothing else does.
+  /// Records the outcome of a message if no decision already explains it.
   mutating func noteConsequence(of message: Message, _ before: Arrival, at position: Int) {
     let id = nodes[position].id
     guard nodes[position].isAlive else { return }
@@ -34,7 +35,8 @@ extension Cluster {
       draft.insert(.progressed(id, message.from, from: was, to: now), at: before.factCount)
       return
     }
-    // A leader that learns of its successor steps down first, and takes nothing from it all the same.
+    // A stale leader steps down on hearing from its successor but still rejects the conflicting entries, so check even if facts were
+    // recorded.
     if message.kind == .append, let differing = mismatch(of: message, at: position), !hasDenied(since: before.factCount) {
       draft.add(.denied(id, differing))
     }
@@ -57,7 +59,7 @@ extension Cluster {
     draft.facts[count...].contains { if case .denied = $0 { true } else { false } }
   }
 
-  /// Says what a node does with a proposal or a read that it cannot serve by itself at once.
+  /// Records what a node did with a request that it cannot serve immediately: confirm it with a quorum, forward it or drop it.
   mutating func notePassing(of kind: MessageKind, at position: Int) {
     guard settings.recordsDecisions, nodes[position].isAlive, let replica = inspect(position, { $0.replica }) else { return }
     let id = nodes[position].id
@@ -71,20 +73,20 @@ extension Cluster {
     }
   }
 
-  /// Says why a node does not stand for election.
+  /// Records why a node did not start an election.
   mutating func denyCampaign(at position: Int) {
     let (id, leader) = (nodes[position].id, leader)
     let place = leader.flatMap { self.position(of: $0) }
     let isVoterForLeader = place.flatMap { place in inspect(place) { $0.replica.tracker.config.voters.contains(id) } } == true
     deny(at: position) { replica in
       let denial = replica.denialOfCampaign()
-      // Who counts it already may not have told it yet.
+      // The leader may already count the node as a voter before the node has learned of the change.
       if let leader, isVoterForLeader, denial == .learner(id) || denial == .stranger(id) { return .promotionUnapplied(leader: leader) }
       return denial
     }
   }
 
-  /// Says why nothing came of an order.
+  /// Records why a request had no effect.
   mutating func deny(at position: Int, _ reason: (Replica) -> Denial?) {
     guard settings.recordsDecisions, let denial = inspect(position, { reason($0.replica) }) ?? nil else { return }
     draft.add(.denied(nodes[position].id, denial))

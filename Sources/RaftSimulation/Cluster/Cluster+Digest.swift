@@ -1,14 +1,14 @@
 import Raft
 
 extension Cluster: StateEncodable {
-  /// A fingerprint of everything that can influence what happens next, the same on every machine. What was only observed is not in it.
+  /// A fingerprint of all state that can affect future behavior, stable across machines. Data that is only observed is excluded.
   public var digest: UInt64 { fingerprint().high }
 
   package func encode(into encoder: inout StateEncoder) {
     encode(into: &encoder, nodes: nodes.map { $0.fingerprint(omitting: encoder.omissions) })
   }
 
-  /// The same for whoever has the nodes' fingerprints already.
+  /// Encodes the cluster using precomputed node fingerprints.
   package func encode(into encoder: inout StateEncoder, nodes: [Fingerprint]) {
     for node in nodes { encoder.fingerprint.combine(node) }
     encoder.encode(network)

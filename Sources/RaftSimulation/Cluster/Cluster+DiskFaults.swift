@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// Lets a slow disk write nothing for now, or go on.
+  /// Stalls or resumes a slow disk.
   mutating func stallDisk(_ id: NodeID, _ isStalled: Bool) {
     guard let position = runningPosition(of: id) else { return }
     guard settings.hasSlowDisks, nodes[position].isDiskStalled != isStalled else {
@@ -14,7 +14,7 @@ extension Cluster {
     draft.mark(isStalled ? .fault : .heal)
   }
 
-  /// Keeps a copy of a disk; one that lies goes back to it with the next crash.
+  /// Saves a copy of a node's disk. If `isLying`, the next crash reverts the disk to that copy.
   mutating func keepDisk(_ id: NodeID, isLying: Bool) {
     guard let position = knownPosition(of: id) else { return }
     nodes[position].keptDisk = nodes[position].copyOfDisk
@@ -25,7 +25,7 @@ extension Cluster {
     if isLying { draft.mark(.fault) }
   }
 
-  /// Replaces the disk of a node that is down, by the copy that was kept or by an empty one.
+  /// Replaces the disk of a crashed node with the saved copy or with an empty disk.
   mutating func replaceDisk(_ id: NodeID, byCopy: Bool) {
     guard let position = position(of: id), !nodes[position].isAlive, !byCopy || nodes[position].keptDisk != nil else {
       let reason = node(id).map { $0.isAlive ? "\(nodeName(id)) is up; crash it first" : "no copy of the disk of \(nodeName(id)) was kept" }
@@ -45,7 +45,7 @@ extension Cluster {
     note(DiskFault(node: id, kind: kind, event: eventCount, before: former, after: nodes[position].copyOfDisk))
   }
 
-  /// Notes when a disk that lies first acknowledges what others will rely on.
+  /// Records the first event in which a lying disk acknowledges a write that other nodes will rely on.
   mutating func noteLie(at position: Int) {
     guard nodes[position].isDiskLying, nodes[position].firstLieEvent == nil, let kept = nodes[position].keptDisk,
       !kept.keepsPromises(of: nodes[position].copyOfDisk)
@@ -53,7 +53,7 @@ extension Cluster {
     nodes[position].firstLieEvent = eventCount
   }
 
-  /// What disks did that bears on these nodes, of each node the last; where none of theirs did anything, what all did.
+  /// Returns the latest disk fault of each of these nodes or, if they have had none, of every node.
   func diskFaults(concerning ids: [NodeID]) -> [DiskFault] {
     let latest = diskFaults.indices.filter { position in !diskFaults[(position + 1)...].contains { $0.node == diskFaults[position].node } }
       .map { diskFaults[$0] }
@@ -61,7 +61,8 @@ extension Cluster {
     return own.isEmpty ? latest : own
   }
 
-  /// What disks did that can have brought about what is seen at a node: its own, and those of the nodes that it counted in this event.
+  /// Describes the disk faults that may have caused a violation at `node`: its own, and those of the nodes it counted toward a quorum in
+  /// this event.
   func faultWords(behind node: NodeID) -> String? {
     var concerned = [node]
     for fact in draft.facts {
@@ -75,7 +76,6 @@ extension Cluster {
     return faults.isEmpty ? nil : faults.map { $0.words(in: eventCount) }.joined(separator: "; ")
   }
 
-  /// Keeps in mind what a disk did.
   mutating func note(_ fault: DiskFault) {
     diskFaults.append(fault)
     draft.add(.diskFailed(fault))
@@ -84,7 +84,7 @@ extension Cluster {
 }
 
 extension SimulatedNode {
-  /// Whether there is a copy of its disk from earlier.
+  /// Whether a copy of the disk has been saved.
   package var hasKeptDisk: Bool { keptDisk != nil }
 
   var copyOfDisk: KeptDisk { KeptDisk(storage: disk, application: application, confState: confState) }

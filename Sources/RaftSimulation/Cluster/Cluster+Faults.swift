@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// Takes a node down, now or at its next write.
+  /// Crashes a node, either now or at its next write.
   mutating func crash(_ id: NodeID, _ point: CrashPoint) {
     guard let position = runningPosition(of: id) else { return }
     if point == .now {
@@ -12,7 +12,7 @@ extension Cluster {
     }
   }
 
-  /// The node loses its memory. Messages that it has sent stay on their way.
+  /// Discards the node's in-memory state. Messages that it has already sent stay in flight.
   mutating func goDown(at position: Int, _ point: CrashPoint) {
     let lostCount = nodes[position].waitingWrites.count
     let reads = nodes[position].reads
@@ -22,7 +22,7 @@ extension Cluster {
     draft.add(.crashed(nodes[position].id, point))
     if lostCount > 0 { draft.add(.writesLost(nodes[position].id, count: lostCount)) }
     if !reads.isEmpty { draft.add(.readsLost(nodes[position].id, reads)) }
-    // A disk that had nothing to write since has told no lie.
+    // A lying disk causes a fault only if something was written since it started lying.
     let isLying = nodes[position].isDiskLying
     nodes[position].isDiskLying = false
     if isLying, let kept = nodes[position].keptDisk, !kept.keepsPromises(of: nodes[position].copyOfDisk) {
@@ -33,7 +33,7 @@ extension Cluster {
     draft.mark(.fault)
   }
 
-  /// Starts a node again from its disk.
+  /// Restarts a node from its disk.
   mutating func restart(_ id: NodeID) {
     guard let position = knownPosition(of: id) else { return }
     guard !nodes[position].isAlive else { return noteImpossible("\(nodeName(id)) is up already") }
@@ -47,7 +47,7 @@ extension Cluster {
     pump(at: position)
   }
 
-  /// Makes a core from the node's disk. A disk that no core can be made from is a fault of ours, and is reported as a broken property.
+  /// Creates the Raft node from its disk. A failure here indicates a bug, so it is reported as an invariant violation.
   mutating func start(at position: Int) {
     let id = nodes[position].id
     let seed = randomness.draw(.nodeSeed, subject: id.value, ordinal: UInt64(nodes[position].startCount))

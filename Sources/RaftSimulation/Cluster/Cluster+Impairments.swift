@@ -1,8 +1,7 @@
 import Raft
 
-/// What is not as it should be, and not broken either: links that lose some messages or are slow, clocks that are wrong, settings that differ.
+/// Degraded conditions short of failure: lossy or slow links, clock skew and per-node settings.
 extension Cluster {
-  /// Lets links lose so many of 100 messages.
   mutating func setLoss(_ links: [Link], percent: Int) {
     let changed = network.setLoss(links, percent: percent)
     guard !changed.isEmpty else {
@@ -12,7 +11,7 @@ extension Cluster {
     draft.mark(percent == 0 ? .heal : .fault)
   }
 
-  /// Lets messages on links take at least so long.
+  /// Sets the minimum latency of links.
   mutating func setLatency(_ links: [Link], microseconds: UInt64) {
     let changed = links.filter { network.ownLatencyMicroseconds(on: $0) ?? 0 != microseconds }
     guard !changed.isEmpty else {
@@ -22,7 +21,7 @@ extension Cluster {
     draft.add(.latencySet(changed, microseconds: microseconds))
   }
 
-  /// Lets a node's clock run faster or slower than the others.
+  /// Sets a node's clock rate as a percentage of normal.
   mutating func setClock(_ id: NodeID, percent: Int) {
     guard let position = knownPosition(of: id) else { return }
     guard nodes[position].clockPercent != percent else {
@@ -36,7 +35,7 @@ extension Cluster {
     draft.mark(percent == 100 ? .heal : .fault)
   }
 
-  /// Gives a node a setting of its own, which it reads when it starts next.
+  /// Overrides a setting for one node, effective from its next start.
   mutating func configure(_ id: NodeID, _ setting: NodeSetting) {
     guard let position = knownPosition(of: id) else { return }
     if let objection = objection(to: setting) { return noteImpossible(objection) }
@@ -46,7 +45,7 @@ extension Cluster {
     draft.add(.configured(id, setting, isUp: nodes[position].isAlive))
   }
 
-  /// Why no node of this cluster could start with a setting; nil when it could.
+  /// Returns why the setting is invalid for this cluster, or nil if it is valid.
   package func objection(to setting: NodeSetting) -> String? {
     if setting.name == .checkQuorum, setting.value == 0, settings.readsByLease {
       return "reads are answered by lease here, and a leader has a lease only if it checks its quorum"

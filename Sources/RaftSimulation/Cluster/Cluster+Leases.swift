@@ -1,12 +1,12 @@
 import Raft
 
 extension Cluster {
-  /// The property that reads by lease see every write that was committed before them. Leases do not promise it.
+  /// The property that a lease read sees every write committed before it began. Leases do not guarantee this.
   package static let leaseProperty = InvariantDescription(
     name: "lease-reads-current", rule: "lease reads",
     claim: "A read that is answered by lease sees every write that was committed before it began.")
 
-  /// Looks at what a leader did not know whose lease had outlived its leadership.
+  /// Records a lease read served by a superseded leader, and checks whether it missed a committed write.
   mutating func noteLeaseOverrun(_ answer: ReadAnswer) {
     let won = elections.elections.last { if case .won = $0.outcome { $0.term == leaderTermLast } else { false } }
     guard let leader = won?.candidate ?? leader else { return }

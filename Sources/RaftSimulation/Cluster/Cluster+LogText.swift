@@ -1,8 +1,9 @@
 import Raft
 
 extension Cluster {
-  /// A node's log in the form of a log matrix: `[·1]= [a1]! .. (b1)`. `[]` is leader-approved, `()` self-approved, `..` nothing; `!` and
-  /// `=` tell which track committed the entry first, where the node knows of the commit.
+  /// Formats a node's log as a row of the log matrix: `[·1]= [a1]! .. (b1)`. `[]` is a leader-approved entry, `()` a self-approved entry
+  /// and `..` a gap. An entry that the node knows is committed is marked with the track that first committed it: `!` for fast, `=` for
+  /// classic.
   public func logText(of node: SimulatedNode, naming name: (Entry) -> String = { "\(EntryValue($0).tag)\($0.term)" }) -> String {
     let disk = node.disk
     let approved =

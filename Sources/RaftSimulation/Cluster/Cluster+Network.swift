@@ -1,11 +1,11 @@
 import Raft
 
 extension Cluster {
-  /// Delivers a message. Time moves on to the moment when it was due.
+  /// Delivers a message and advances time to when it was due.
   mutating func deliver(_ number: MessageNumber) {
     guard let item = network.message(number) else { return noteImpossible("message \(number) is not in flight") }
     var receiver: String { nodeName(item.message.to) }
-    // A person may deliver what is held back; a cut link or a node that is down still stops it.
+    // A held message can be delivered explicitly, but not over a cut link or to a crashed node.
     switch network.passage(of: item) {
     case .cutOff: noteImpossible("the link from \(nodeName(item.sender)) to \(receiver) is cut")
     case .receiverDown: noteImpossible("\(receiver) is down")
@@ -28,15 +28,14 @@ extension Cluster {
     reportSnapshot(item, hasArrived: true)
   }
 
-  /// A message is thrown away.
   mutating func drop(_ number: MessageNumber) {
     guard let message = network.take(number) else { return noteImpossible("message \(number) is not in flight") }
     draft.add(.dropped(message))
     reportSnapshot(message, hasArrived: false)
   }
 
-  /// What a transport owes the core: the sender of a snapshot hears how its transfer ended, since until then it sends the receiver nothing
-  /// else. A transfer whose end the sender cannot hear of has failed for it.
+  /// Reports the outcome of a snapshot transfer to the sender, as a transport must: replication to the receiver is paused until then. The
+  /// transfer counts as failed if the return link is cut.
   private mutating func reportSnapshot(_ item: InFlightMessage, hasArrived: Bool) {
     guard item.message.kind == .snapshot, let sender = position(of: item.sender), nodes[sender].isAlive else { return }
     let succeeded = hasArrived && !network.isCut(item.link.reversed)
@@ -44,7 +43,7 @@ extension Cluster {
     attempt(at: sender) { node throws(RaftError) in node.reportSnapshot(item.message.to, succeeded: succeeded) }
   }
 
-  /// Lets clocks tick. With all clocks time moves on, and what could not be delivered in time is lost.
+  /// Ticks one node's clock, or all clocks if `id` is nil. Ticking all clocks also advances time and drops overdue undeliverable messages.
   mutating func tick(_ id: NodeID?) {
     if let id {
       guard let position = runningPosition(of: id) else { return }
@@ -62,7 +61,7 @@ extension Cluster {
     for position in nodes.indices where nodes[position].isAlive { runClock(at: position) }
   }
 
-  /// Lets a node's clock run for the time between two ticks of a right one.
+  /// Advances a node's clock by one normal tick interval, scaled by its clock rate.
   private mutating func runClock(at position: Int) {
     let time = nodes[position].clockRemainder + nodes[position].clockPercent
     nodes[position].clockRemainder = time % 100
@@ -79,7 +78,7 @@ extension Cluster {
     }
   }
 
-  /// Lets messages of a kind pass no more, or again.
+  /// Blocks or unblocks a message kind on links.
   mutating func setBlocked(_ links: [Link], _ kind: MessageKind, _ isBlocked: Bool) {
     let changed = network.setBlocked(links, kind, isBlocked)
     guard !changed.isEmpty else { return noteImpossible(isBlocked ? "\(kind) does not pass there already" : "\(kind) passes there") }
@@ -87,7 +86,7 @@ extension Cluster {
     draft.mark(isBlocked ? .fault : .heal)
   }
 
-  /// Lets everything pass again, and as fast as at first.
+  /// Removes all network faults.
   mutating func heal() {
     let wasImpaired = network.isImpaired
     network.restoreLinks()
@@ -101,7 +100,7 @@ extension Cluster {
     }
   }
 
-  /// Cuts or mends links.
+  /// Cuts or heals links.
   mutating func setCut(_ links: [Link], _ isCut: Bool) {
     let changed = network.setCut(links, isCut)
     guard !changed.isEmpty else { return noteImpossible(isCut ? "the link is cut already" : "no link is cut") }

@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// Tells the checkers something, and keeps what they find.
+  /// Passes an observation to the checkers and records any violations.
   mutating func judge(_ observation: Observation) {
     note(invariants.judge(observation, event: eventCount), seenAt: observation.node)
   }
@@ -12,7 +12,7 @@ extension Cluster {
     if !settings.fastPath {
       for position in found.indices { found[position].rule = Invariants.rulesOfRaft(behind: found[position].checker) }
     }
-    // With a rule switched off nobody can say that the disk alone did it.
+    // If a rule is disabled, the violation cannot be blamed on a disk fault alone.
     if settings.mutants.isEmpty {
       for position in found.indices { found[position].diskFault = faultWords(behind: node) }
     }
@@ -20,7 +20,7 @@ extension Cluster {
     violations.append(contentsOf: found)
   }
 
-  /// Looks at whether the answer to a read can be explained.
+  /// Checks that the result of a read is linearizable.
   mutating func judgeRead(_ answer: ReadAnswer) {
     guard let wrong = clientHistory.note(answer) else { return }
     note(
@@ -28,15 +28,15 @@ extension Cluster {
       seenAt: answer.request.node)
   }
 
-  /// Looks at what a leader adds to its log, before it is durable.
+  /// Checks the entries that a leader appends, before they are durable.
   mutating func noteLed(_ entries: [Entry], at position: Int) {
-    // A slow disk may take its time, and what is told of an entry names its value at once.
+    // Register the values now: explanations need them before a slow disk finishes the write.
     for entry in entries { values.learn(entry) }
     guard !entries.isEmpty, let status = inspect(position, { $0.basicStatus }), status.softState.role == .leader else { return }
     judge(.led(nodes[position].id, term: status.hardState.term, entries))
   }
 
-  /// Looks at what an entry did to an application, and tells the client that waits at the node.
+  /// Checks the effect of an applied entry and completes the request if its client is at this node.
   mutating func noteEffect(_ effect: Effect, of entry: Entry, at position: Int) {
     let isEffective: Bool
     switch effect {
@@ -50,7 +50,7 @@ extension Cluster {
     if request.client == id { clientHistory.end(request, event: eventCount) }
   }
 
-  /// Looks at what a node has just made durable.
+  /// Checks a write that has just become durable.
   mutating func noteWritten(_ write: StorageWrite, at position: Int) {
     let id = nodes[position].id
     if let state = write.hardState { judge(.hardState(id, state)) }
@@ -70,7 +70,7 @@ extension Cluster {
     }
   }
 
-  /// Looks at whether a node asks for votes, before anything of that is durable.
+  /// Reports a new campaign to the checkers, before any of its state is durable.
   mutating func noteCampaign(at position: Int) {
     guard inspect(position, { $0.replica.role == .candidate }) == true, let raft = nodes[position].raft else { return }
     let term = raft.replica.term
@@ -79,14 +79,14 @@ extension Cluster {
     judge(.campaigned(nodes[position].id, term: term, slots: raft.replica.slots.entries))
   }
 
-  /// Looks at a message that is about to leave. Rules R11 and R18: what it promises must be on disk.
+  /// Checks an outgoing message: everything that it promises must already be on disk (rules R11 and R18).
   mutating func judgeSending(_ message: Message, at position: Int) {
     if message.kind == .fastProposal { for entry in message.entries { values.learn(entry) } }
     guard message.kind.isJudgedByDisk && !message.reject else { return }
     judge(.promised(message, disk: disk(at: position)))
   }
 
-  /// Looks at how far a node knows values to be fixed, and which.
+  /// Reports changes to the node's commit index and fast frontier, along with the newly committed entries.
   mutating func noteFrontiers(at position: Int) {
     guard let (commit, fast) = inspect(position, { ($0.replica.log.committed, $0.replica.log.fast) }) else { return }
     let before = nodes[position].observed
@@ -114,7 +114,7 @@ extension Cluster {
     }
   }
 
-  /// Looks at whether a node has become leader.
+  /// Reports the election if the node has just become leader.
   mutating func noteRole(at position: Int) {
     let known = nodes[position].observed.leaderTerm
     guard inspect(position, { $0.replica.role == .leader && $0.replica.term != known }) == true, let raft = nodes[position].raft else {
@@ -128,12 +128,12 @@ extension Cluster {
     judge(.elected(nodes[position].id, term: status.hardState.term, firstIndex: log.firstIndex, log: log.allEntries))
   }
 
-  /// Keeps in mind who was elected last.
+  /// Tracks the leader with the highest term.
   mutating func noteLeader(_ id: NodeID, of term: Term) {
     if term > leaderTermLast { newestLeader = Circumstances.Leader(node: id, term: term) }
   }
 
-  /// Looks at whether a node has stopped itself.
+  /// Reports to the checkers if the node has halted.
   mutating func noteHalt(at position: Int) {
     guard let halted = inspect(position, { $0.haltReason }), let reason = halted else { return }
     judge(.halted(nodes[position].id, reason: withNodeNames(reason)))
@@ -141,7 +141,7 @@ extension Cluster {
 }
 
 extension MessageKind {
-  /// Whether what a message of this kind promises can be looked up on its sender's disk.
+  /// Whether messages of this kind make promises that can be checked against the sender's disk.
   fileprivate var isJudgedByDisk: Bool {
     switch self {
     case .vote, .voteResponse, .append, .heartbeat, .timeoutNow, .snapshot, .appendResponse, .fastProposal, .fastVote: true

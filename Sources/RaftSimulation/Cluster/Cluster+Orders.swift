@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// Tells a node to start an election.
+  /// Asks a node to start an election.
   mutating func campaign(_ id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
     draft.add(.campaignAsked(id))
@@ -10,7 +10,7 @@ extension Cluster {
     if draft.facts.count == count { denyCampaign(at: position) }
   }
 
-  /// Tells the leader, or the node that is named, to hand over its leadership.
+  /// Asks the given node, or the current leader if nil, to transfer leadership.
   mutating func transfer(to id: NodeID, from asked: NodeID? = nil) {
     guard let (leader, position) = self.asked(asked) else { return }
     draft.add(.transferAsked(from: leader, to: id))
@@ -21,7 +21,6 @@ extension Cluster {
     if draft.facts.count == count { notePassing(of: .transferLeader, at: position) }
   }
 
-  /// Makes a node forget who leads.
   mutating func forgetLeader(_ id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
     draft.add(.forgetAsked(id))
@@ -37,25 +36,25 @@ extension Cluster {
     }
   }
 
-  /// Stops or allows new fast proposals at all nodes (rule R17).
+  /// Enables or suspends new fast proposals on all nodes (rule R17).
   mutating func switchFastProposals(_ isOn: Bool) {
     fastProposalsOn = isOn
     draft.add(.fastProposalsSwitched(isOn))
     for position in nodes.indices { nodes[position].raft?.raw.fastProposalsSuspended = !isOn }
   }
 
-  /// Whom a node is handing over to, where somebody watches.
+  /// Returns the target of the node's leadership transfer, if any. Always nil if decisions are not being recorded.
   mutating func successor(at position: Int) -> NodeID? {
     settings.recordsDecisions ? inspect(position) { $0.replica.transferee }?.ifAny : nil
   }
 
-  /// Says so when a request for a transfer has ended the one before it. One that names the leader itself does that too.
+  /// Records that a transfer request aborted the previous transfer. A request that names the leader itself also aborts it.
   mutating func noteReplaced(successor former: NodeID?, at position: Int, factCount: Int) {
     guard let former, inspect(position, { $0.replica.role == .leader && $0.replica.transferee != former }) == true else { return }
     draft.insert(.transferReplaced(nodes[position].id, former: former), at: factCount)
   }
 
-  /// Who is asked for what only a leader can do: the node that is named, or else whoever leads.
+  /// Resolves the target of a leader-only request: the given node, or the current leader if nil.
   private mutating func asked(_ id: NodeID?) -> (NodeID, Int)? {
     if let id { return runningPosition(of: id).map { (id, $0) } }
     guard let leader, let position = position(of: leader) else {
@@ -65,7 +64,7 @@ extension Cluster {
     return (leader, position)
   }
 
-  /// Proposes a membership change at the leader, and starts the nodes that are new in it.
+  /// Proposes a membership change at the leader and starts any new nodes that it adds.
   mutating func changeMembers(_ changes: [MemberChange], _ confChange: AnyConfChange, at asked: NodeID? = nil, fact: (NodeID) -> Fact) {
     let last = NodeID(ClusterSettings.nodeCountMax)
     if changes.contains(where: { !(1...last).contains($0.node) }) {
@@ -75,21 +74,21 @@ extension Cluster {
     draft.add(fact(leader))
     let isNeedless = !changes.isEmpty && !confChange.asV2.entersJoint.useJoint && isNeedless(changes, at: position)
     for change in changes where change.kind != .remove && self.position(of: change.node) == nil { join(change.node) }
-    // Joining may have moved the leader's place in the array.
+    // Inserting new nodes may have changed the leader's position in the array.
     let place = self.position(of: leader) ?? position
     let (count, bytes) = (draft.facts.count, UInt64(confChange.encoded().data.count))
     attempt(at: place, proposing: bytes) { node throws(RaftError) in try node.proposeConfChange(confChange) }
     if draft.facts.count == count { notePassing(of: .propose, at: place) }
-    // A change that is refused does not go through the log at all.
+    // A rejected change is never appended to the log.
     let isAppended = draft.facts[count...].contains {
       if case .decision(leader, .appended(_, _, _, .confChange)) = $0 { true } else { false }
     }
     if isNeedless && isAppended { draft.insert(.unneeded(leader, .membership), at: count) }
   }
 
-  /// Whether the members are already as they are to be, and no change is under way that would alter that.
+  /// Returns whether the configuration already matches the changes and no other change is pending.
   private mutating func isNeedless(_ changes: [MemberChange], at position: Int) -> Bool {
-    // Who does not lead may know less of the membership than the leader, which is asked in the end.
+    // A follower's configuration may be stale, and the proposal is forwarded to the leader anyway.
     guard settings.recordsDecisions, let replica = inspect(position, { $0.replica }), replica.role == .leader else { return false }
     let (config, log) = (replica.tracker.config, replica.log)
     let isUnderWay =
@@ -105,8 +104,8 @@ extension Cluster {
     }
   }
 
-  /// Starts a new node with an empty log. Like one that is told the founding members on its command line, it knows the membership that
-  /// the cluster began with, and learns all later changes from the log; of a bootstrapped cluster it knows nothing but what the log says.
+  /// Starts a new node with an empty log. It knows the initial configuration, as if given on its command line, and learns later changes
+  /// from the log. In a bootstrapped cluster it learns the whole configuration from the log.
   private mutating func join(_ id: NodeID) {
     let place = nodes.firstIndex { $0.id > id } ?? nodes.count
     nodes.insert(SimulatedNode(id: id, confState: storedConfState), at: place)

@@ -1,23 +1,23 @@
 import Raft
 
 extension Cluster {
-  /// Looks at a running node in place. That makes it this cluster's own, so it is for a node that the event changes anyway.
+  /// Accesses a running node in place. This triggers copy-on-write, so use it only for nodes that the event modifies anyway.
   @inline(__always)
   mutating func inspect<Value>(_ position: Int, _ look: (inout RawNode<MemoryStorage>) -> Value) -> Value? {
     nodes[position].isAlive ? look(&nodes[position].raft!.raw) : nil
   }
 
-  /// A node's disk. To ask a running node for it would copy the node.
+  /// Returns a node's disk, avoiding the copy of the running node that `SimulatedNode.disk` would make.
   func disk(at position: Int) -> MemoryStorage {
     if let raft = nodes[position].raft { return raft.storage }
     return nodes[position].disk
   }
 
-  /// Not inlined, or the recorded state would be copied for each message of every cluster.
+  /// Not inlined, because the recorded state would then be copied for every message, even in clusters without recordings.
   @inline(never)
   private func isFollowingRecording(_ position: Int) -> Bool { nodes[position].recorded?.isFollowing == true }
 
-  /// Carries out everything that a node wants done, in the order in which a ready asks for it, until it wants nothing more.
+  /// Runs the node's Ready loop until it has no more work, handling each Ready in the required order.
   mutating func pump(at position: Int) {
     while inspect(position, { $0.hasReady() }) == true {
       let hasty = inspect(position) { $0.messagesBeforeDurable } ?? []
@@ -56,12 +56,12 @@ extension Cluster {
     if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStanding($0.replica) } }
   }
 
-  /// Makes a ready's writes durable. False when the node crashed over it.
+  /// Persists a Ready. Returns false if the node crashed at this write.
   private mutating func write(_ ready: Ready, at position: Int) -> Bool {
     write(ready.storageWrite, at: position)
   }
 
-  /// Makes a write durable. False when the node crashed over it.
+  /// Persists a write. Returns false if the node crashed at this write.
   package mutating func write(_ write: StorageWrite, at position: Int) -> Bool {
     guard !write.isEmpty else {
       traceWrite(at: position)
@@ -88,7 +88,7 @@ extension Cluster {
   }
 
   private mutating func traceWrite(at position: Int) {
-    // A simulated disk can always be read.
+    // Reading a simulated disk cannot fail.
     if traceLogger != nil { try? nodes[position].raft?.raw.traceWrite() }
   }
 
@@ -96,7 +96,7 @@ extension Cluster {
     for message in messages {
       judgeSending(message, at: position)
       if settings.readsByLease && message.kind == .readIndexResponse { noteLease(message, at: position) }
-      // What a real node is said to have sent may name anybody.
+      // A recorded message may name nodes that are not in the cluster.
       guard !message.to.isLocalThread, self.position(of: message.to) != nil, self.position(of: message.from) != nil else { continue }
       network.send(
         message, from: nodes[position].id, at: time, cause: cause, event: eventCount,
@@ -108,7 +108,7 @@ extension Cluster {
     }
   }
 
-  /// Replaces the application's state by a snapshot's, unless it knows as much already (rule R15).
+  /// Restores the application from a snapshot, unless it has already applied that far (rule R15).
   mutating func install(_ snapshot: Snapshot?, at position: Int) {
     guard let snapshot, snapshot.index > nodes[position].application.appliedIndex else { return }
     let id = nodes[position].id
@@ -129,7 +129,7 @@ extension Cluster {
     let id = nodes[position].id
     let frontier = nodes[position].observed.frontier
     for entry in entries {
-      // What a real application does with an entry nobody knows.
+      // The effect of an entry on a real application is unknown.
       let isForeign = nodes[position].recorded?.isFollowing == true
       let effect = isForeign ? nodes[position].application.pass(entry) : nodes[position].application.apply(entry)
       judge(.applied(id, entry, history: nodes[position].application.history, frontier: frontier))
@@ -137,7 +137,7 @@ extension Cluster {
       draft.add(.applied(id, entry.index, effect))
       guard entry.kind.isConfChange else { continue }
       if nodes[position].recorded?.isFollowing == true {
-        // Its recording says when.
+        // The recording determines when the change is applied.
         nodes[position].recorded?.unappliedChanges.append(entry)
       } else {
         applyConfChange(entry, at: position)
@@ -153,7 +153,7 @@ extension Cluster {
       nodes[position].confState = confState
       if settings.isApplicationDurable { nodes[position].raft?.storage.appliedConfState = confState }
       draft.mark(.membership)
-      // Newcomers cannot start from a snapshot that does not name them, and behind a cut log nothing else is left for them.
+      // Once the log is compacted, a new member can only catch up from a snapshot, and that snapshot's configuration must include it.
       if nodes[position].disk.firstIndex() > 1 { takeSnapshot(at: position, .members) }
     } catch {
       let leavesNoVoter = (try? entry.confChange()).map { !nodes[position].confState.keepsVoter(after: $0) } ?? false
@@ -163,7 +163,7 @@ extension Cluster {
     }
   }
 
-  /// Says so when a leader has given up handing over, because the membership that it has applied has no vote for the successor.
+  /// Records that the leader aborted a transfer because the configuration it just applied no longer has the transferee as a voter.
   private mutating func noteSuccessor(_ successor: NodeID, at position: Int) {
     guard settings.recordsDecisions, successor != noNode,
       inspect(position, { $0.replica.role == .leader && $0.replica.transferee == noNode }) == true
@@ -172,7 +172,7 @@ extension Cluster {
     draft.add(.successorDemoted(nodes[position].id, successor: successor))
   }
 
-  /// Takes over the decisions that a core recorded.
+  /// Moves the node's recorded decisions into the current event.
   mutating func collectDecisions(at position: Int) {
     guard settings.recordsDecisions, let decisions = inspect(position, { $0.takeDecisions() }), !decisions.isEmpty else { return }
     let id = nodes[position].id

@@ -1,32 +1,33 @@
 import Raft
 
 extension SimulatedNode {
-  /// Whether a write waits for its disk that will get there by itself.
+  /// Whether the node has queued writes and its disk is not stalled.
   package var isWriting: Bool { !waitingWrites.isEmpty && !isDiskStalled }
 }
 
 extension Cluster {
-  /// What a step does: the oldest write that waits for a slow disk, or else the oldest deliverable message; when there is none, all clocks tick.
+  /// The input for a single step: complete the oldest queued write, otherwise deliver the next deliverable message, otherwise tick all
+  /// clocks.
   package var nextStepInput: Input {
     if let firstWriting { return .persist(firstWriting) }
     return network.nextDeliverable.map { .deliver($0.number) } ?? .tick(nil)
   }
 
-  /// How many messages are on their way, and how many writes wait for slow disks.
+  /// The number of in-flight messages plus queued writes.
   package var waitingCount: Int { nodes.indices.reduce(network.messages.count) { $0 + nodes[$1].waitingWrites.count } }
 
-  /// Whether two live nodes can talk to each other.
+  /// Returns whether messages can pass in both directions between two nodes.
   func isConnected(_ one: NodeID, _ other: NodeID) -> Bool {
     one == other || !(network.losesEverything(on: Link(from: one, to: other)) || network.losesEverything(on: Link(from: other, to: one)))
   }
 
-  /// The live nodes that a live node can talk to, itself included, ascending.
+  /// Returns the live nodes connected to this one, including itself, sorted by ID.
   func reach(of id: NodeID) -> [NodeID] {
     nodes.filter { $0.isAlive && isConnected(id, $0.id) }.map(\.id)
   }
 
-  /// Whether a node that may lead can talk to a quorum of its own configuration; the core counts. A leader that has removed itself goes on
-  /// leading until somebody else does, as in etcd/raft.
+  /// Returns whether a leader or voter can reach a quorum of its own configuration. A leader that has removed itself still qualifies,
+  /// because it keeps leading until it is replaced, as in etcd/raft.
   private func reachesQuorum(_ node: SimulatedNode) -> Bool {
     guard let replica = node.raft?.replica else { return false }
     let voters = replica.tracker.config.voters
@@ -35,23 +36,24 @@ extension Cluster {
     return voters.voteResult { id in reach.contains(id) && self.node(id)?.isDiskStalled != true } == .won
   }
 
-  /// Whether some node could still become or stay leader. Without one, clocks bring nothing about.
+  /// Whether some node could become or remain leader. If not, further ticks cannot make progress.
   package var isQuorumAlive: Bool { nodes.contains(where: reachesQuorum) }
 
-  /// Whether all that is on its way has come to its end: there is a leader, and everybody it can talk to holds its log, knows all of it to
-  /// be committed, has applied it, and has nothing left to vote on, to propose or to read.
+  /// Whether the cluster is quiescent: there is a leader, and every member it can reach has replicated, committed and applied its whole log
+  /// and has no pending votes, proposals or reads.
   public var isSettled: Bool {
     if nodes.contains(where: \.isWriting) { return false }
     guard let id = leader, let leader = node(id), let raft = leader.raft, reachesQuorum(leader) else { return false }
     let config = raft.replica.tracker.config
     if config.voters.isJoint && config.autoLeave || raft.basicStatus.leadTransferee != nil { return false }
-    // What a follower holds in a slot without the leader's knowing may stay there until something covers it: its proposer wants it no more, or
-    // that one would not be at rest. So it is when the proposer crashed, and the vote was lost or came from a learner, which nobody counts.
+    // Ignore follower slots that the leader does not know about. They may stay filled until the log covers them, and no proposer is
+    // waiting for them, or it would fail the check below. This happens when the proposer crashed and the vote was lost or came from a
+    // learner.
     let knowsUndecided = raft.replica.fastTallies.contains { $0.decided == nil }
     if knowsUndecided || !raft.replica.slots.isEmpty { return false }
     return reach(of: id).allSatisfy { other in
       let isMember = config.voters.contains(other) || config.learners.contains(other)
-      // A disk that is stalled stays so until it is let go.
+      // A stalled disk cannot catch up until it is explicitly resumed.
       return !isMember || node(other).map { $0.isDiskStalled || hasCaughtUp($0, with: raft) } == true
     }
   }
@@ -62,12 +64,12 @@ extension Cluster {
     let last = leader.replica.log.lastPosition
     let knowsLeader = raft.replica.term == leader.replica.term && raft.replica.leader == leader.replica.id
     let holdsAll = log.lastPosition == last && log.committed == last.index
-    // An application that is held up stays so until it is let go, like a message that is held back.
+    // A paused application, like a held message, waits until it is explicitly resumed.
     let hasApplied = node.isApplicationHeld || node.application.appliedIndex == last.index && node.reads.isEmpty
     return knowsLeader && holdsAll && hasApplied && raft.replica.proposer.pending.isEmpty
   }
 
-  /// A number that grows with everything that counts as getting on; terms do not.
+  /// A measure of progress: the sum of all applied indexes, commit indexes and fast frontiers. Term changes do not count.
   var progressMark: UInt64 {
     nodes.reduce(0) { sum, node in
       sum + node.application.appliedIndex + (node.raft?.replica.log.committed ?? 0) + (node.raft?.replica.log.fast ?? 0)

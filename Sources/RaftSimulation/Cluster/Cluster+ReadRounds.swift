@@ -1,15 +1,15 @@
 import Raft
 
-/// A round of heartbeats that has confirmed a read. The leader forgets it at once, and a screen goes on showing it.
+/// A heartbeat round that confirmed a read. It is saved for the UI because the leader discards it immediately.
 package struct ReadRound: Sendable {
   package let request: ReadRequest
   package let event: Int
-  /// Who had answered then.
+  /// The nodes that had responded when the read was confirmed.
   package let count: QuorumCount
 }
 
 extension Cluster {
-  /// Keeps the count where the answer to a heartbeat has confirmed a read.
+  /// Saves the quorum if the event was a heartbeat response that confirmed a read.
   mutating func noteReadRound(_ record: EventRecord) {
     guard readCount > 0, case .delivered(let item)? = record.facts.first, item.message.kind == .heartbeatResponse else { return }
     for case .decision(let leader, .readIndexed(_, let asker)) in record.facts {

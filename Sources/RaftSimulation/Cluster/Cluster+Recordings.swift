@@ -1,11 +1,12 @@
 import Raft
 
-/// Lets happen what recordings say. The nodes take what the real ones took, and hand out and confirm their work where these did; nothing moves by itself.
+/// Replays recordings. Each node receives the same inputs as the real node and calls `ready` and `advance` at the same points. The
+/// simulation initiates nothing.
 extension Cluster {
-  /// After how many microseconds a message that has not arrived is taken for lost.
+  /// How long a message may stay in flight before it is presumed lost, in microseconds.
   private static let patience: UInt64 = 2_000_000
 
-  /// Lets happen what a recording says.
+  /// Replays one recorded step.
   mutating func follow(_ step: RecordedStep) {
     guard settings.isRecorded else { return noteImpossible("this cluster is simulated from its beginning, and follows no recording") }
     time = max(time, step.time)
@@ -22,7 +23,7 @@ extension Cluster {
         return noteImpossible("\(nodeName(step.node)) follows no recording")
       }
       let tickCount = inputs.prefix { $0 == .tick }.count
-      // Ticks are worth a word where something came of them, or nothing else happened.
+      // Report ticks only if they triggered work or the step contains nothing else.
       if tickCount > 0 && (tickCount == inputs.count || inputs[tickCount].isFollowUp(at: step.node)) {
         draft.add(tickCount > 1 ? .recorded(step.node, .ticked(tickCount)) : .ticked(step.node))
       }
@@ -34,7 +35,7 @@ extension Cluster {
     }
   }
 
-  /// Lets all nodes go on by themselves from where their recordings have brought them, since somebody acts.
+  /// Switches all nodes from replay to simulation, continuing from their current state.
   mutating func leaveRecordings() {
     for position in nodes.indices where nodes[position].recorded?.isFollowing == true {
       nodes[position].recorded?.isFollowing = false
@@ -67,7 +68,7 @@ extension Cluster {
     judge(.started(id, applied: applied))
   }
 
-  /// Others may have given orders too. So one that changes nothing here is not impossible.
+  /// Applies a recorded link command. Another client may have made the same change already, so a no-op is not reported as an error.
   private mutating func carryOutOrdered(_ input: Input) {
     let before = draft
     carryOut(input)
@@ -84,7 +85,7 @@ extension Cluster {
     draft.mark(.fault)
   }
 
-  /// Says what an input is, before anything comes of it.
+  /// Records the fact that describes an input, before the input is processed.
   private mutating func tell(_ input: NodeInput, at position: Int) {
     let id = nodes[position].id
     switch input {
@@ -101,7 +102,7 @@ extension Cluster {
     case .reportSnapshot(let other, let succeeded): draft.add(.snapshotReported(id, to: other, succeeded: succeeded))
     case .step(let message) where !input.isFollowUp(at: id): arrive(message, at: id)
     case .compacted(let first): draft.add(.compacted(id, first - 1))
-    // What follows needs a word only where nothing has said what it follows.
+    // Report follow-up inputs only if the event has no other facts yet.
     case .applyConfChange(let change): if draft.facts.isEmpty { draft.add(.recorded(id, .appliedChange(Self.value(of: change)))) }
     case .snapshotRead(let snapshot): if draft.facts.isEmpty { draft.add(.recorded(id, .snapshotRead(snapshot.index))) }
     case .ready, .advance, .step: if draft.facts.isEmpty { draft.add(.recorded(id, .worked)) }
@@ -113,7 +114,7 @@ extension Cluster {
     return EntryValue(Entry(kind: kind, data: data))
   }
 
-  /// Takes an arriving message from the network, if its sending is known.
+  /// Removes a delivered message from the network if its send was recorded.
   private mutating func arrive(_ message: Message, at id: NodeID) {
     guard let item = network.messages.first(where: { $0.message.from == message.from && $0.message.to == id && $0.message == message })
     else {
@@ -124,7 +125,7 @@ extension Cluster {
     cause = Cause(request: item.request, delay: item.delay)
   }
 
-  /// Takes out what has been on its way for too long. Whoever has a recording would have said that it arrived.
+  /// Drops messages that have been in flight for too long. If the receiver is being recorded, it would have recorded their arrival by now.
   private mutating func giveUpMessages() {
     let late = network.messages.filter { $0.sentAt + Self.patience < time }
     if late.isEmpty { return }
@@ -179,15 +180,15 @@ extension Cluster {
     applyEntries(ready.committedEntries.filter { $0.index > applied }, at: position)
   }
 
-  /// Lets the writes reach the disk up to the one that an answer of the append thread is about.
+  /// Completes the queued writes up to and including the one that produced this response.
   private mutating func finishWrites(answeredBy answer: Message, at position: Int) {
     guard let last = nodes[position].waitingWrites.firstIndex(where: { $0.responses.contains(answer) }) else { return }
-    // Each of the node's own answers of one write is an input of its own; the first of them says that the write is done.
+    // A write can have several self-addressed responses, each a separate input. The first one shows that the write is complete.
     for _ in 0...last { finishWrite(at: position) }
     finishUnansweredWrites(at: position)
   }
 
-  /// Writes of which the node hears nothing are taken for done as soon as those before them are.
+  /// Completes queued writes that have no self-addressed response as soon as all earlier writes are complete.
   private mutating func finishUnansweredWrites(at position: Int) {
     let id = nodes[position].id
     while let first = nodes[position].waitingWrites.first, !first.responses.contains(where: { $0.to == id }) { finishWrite(at: position) }
@@ -201,7 +202,7 @@ extension Cluster {
     send(message.responses.filter { $0.to != id }, from: position)
   }
 
-  /// Looks at a node behind what it took.
+  /// Observes a node's state after it has processed a step's inputs.
   private mutating func settleRecorded(at position: Int) {
     guard nodes[position].isAlive else { return }
     noteFrontiers(at: position)

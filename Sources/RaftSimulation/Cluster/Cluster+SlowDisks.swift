@@ -1,16 +1,16 @@
 import Raft
 
-/// Slow disks: what a node wants written waits behind what waits already, while the node goes on (etcd/raft's asynchronous storage writes).
-/// A crash loses all that waits, so crashes between two inputs leave every prefix of the writes. The application is a thread of its own too, and
-/// may be held up while the protocol goes on.
+/// Slow disks: writes are queued while the node keeps running (etcd/raft's asynchronous storage writes). A crash loses the whole queue, so
+/// crashing between inputs can leave any prefix of the writes on disk. The application also runs as a separate thread and can be paused
+/// while the protocol continues.
 extension Cluster {
-  /// Carries out what a ready asks for, but for the write, which begins to wait.
+  /// Handles a Ready, queueing its write instead of performing it.
   mutating func carryOutBesideDisk(_ ready: Ready, at position: Int) {
     let applying = ready.messages.first { $0.kind == .storageApply }
     for message in ready.messages where message.kind == .storageAppend {
       nodes[position].waitingWrites.append(message)
       if settings.recordsDecisions {
-        // What is told of an entry names its value, be it written or not.
+        // Explanations need an entry's value even before it is written.
         for entry in message.entries { values.learn(entry) }
         let count = nodes[position].waitingWrites.count
         draft.add(.writeWaits(nodes[position].id, nodes[position].news(inWrite: count - 1), waiting: count))
@@ -19,7 +19,7 @@ extension Cluster {
     send(ready.messages.filter { $0.kind != .storageAppend && $0.kind != .storageApply }, from: position)
     noteFrontiers(at: position)
     if let applying {
-      // What is applied is on disk already, so the application need not wait for the disk.
+      // Entries handed out for application are already on disk, so they need not wait for queued writes.
       nodes[position].waitingApplies.append(applying)
       if !nodes[position].isApplicationHeld { applyWaiting(at: position) }
     }
@@ -27,7 +27,7 @@ extension Cluster {
     if ready.snapshotRequest != nil { takeSnapshot(at: position, .newcomer) }
   }
 
-  /// Lets the oldest write that waits at a node reach its disk, and what it promises leave.
+  /// Completes the node's oldest queued write and sends the responses that depend on it.
   mutating func persist(_ id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
     if nodes[position].isDiskStalled { return noteImpossible("the disk of \(nodeName(id)) is stalled") }
@@ -43,7 +43,7 @@ extension Cluster {
     pump(at: position)
   }
 
-  /// Lets a node's application take no committed entries for now, or go on with those that wait.
+  /// Pauses or resumes the application of committed entries.
   mutating func holdApplication(_ id: NodeID, _ isHeld: Bool) {
     guard let position = runningPosition(of: id) else { return }
     guard settings.hasSlowDisks, nodes[position].isApplicationHeld != isHeld else {
@@ -60,18 +60,18 @@ extension Cluster {
   mutating func applyWaiting(at position: Int) {
     while !nodes[position].waitingApplies.isEmpty {
       let message = nodes[position].waitingApplies.removeFirst()
-      // A snapshot may have brought some of them while they waited.
+      // A snapshot may have covered some of the entries while they were queued.
       let applied = nodes[position].application.appliedIndex
       applyEntries(message.entries.filter { $0.index > applied }, at: position)
       answer(message.responses, at: position)
     }
   }
 
-  /// Hands the answers of a storage thread to the node itself, and lets those to others leave.
+  /// Steps a storage thread's self-addressed responses and sends the rest.
   private mutating func answer(_ responses: [Message], at position: Int) {
     let id = nodes[position].id
     for response in responses where response.to == id {
-      // The node's own answers are refused when they have come too late; that is no fault.
+      // The node rejects stale responses, which is expected.
       try? nodes[position].raft?.raw.step(response)
     }
     collectDecisions(at: position)
@@ -80,7 +80,7 @@ extension Cluster {
 }
 
 extension SimulatedNode {
-  /// What a write that waits makes durable, without the parts of the hard state that an earlier write or the disk holds already.
+  /// Returns a queued write without the hard state fields that are unchanged from the previous write or the disk.
   package func news(inWrite position: Int) -> StorageWrite {
     var write = waitingWrites[position].storageWrite
     let before = waitingWrites[..<position].last { $0.storageWrite.hardState != nil }?.storageWrite.hardState ?? disk.hardState

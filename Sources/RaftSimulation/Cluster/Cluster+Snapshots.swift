@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// Takes a snapshot of what the node has applied.
+  /// Takes a snapshot of the node's applied state.
   mutating func snapshot(_ id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
     let count = draft.facts.count
@@ -14,7 +14,7 @@ extension Cluster {
     pump(at: position)
   }
 
-  /// Drops the node's log up to an index, after a snapshot if there is none that reaches so far.
+  /// Compacts the node's log up to an index, taking a snapshot first if the latest one does not cover it.
   mutating func compact(_ id: NodeID, to wanted: LogIndex?) {
     guard let position = runningPosition(of: id), let raft = nodes[position].raft else { return }
     let most = min(raft.raw.compactionIndexMax, nodes[position].application.appliedIndex)
@@ -40,7 +40,7 @@ extension Cluster {
     pump(at: position)
   }
 
-  /// Keeps the application's state at the index it has applied.
+  /// Captures the application's state at its applied index as an unpublished snapshot.
   mutating func takeSnapshot(at position: Int, _ cause: SnapshotCause) {
     let node = nodes[position]
     guard node.application.appliedIndex > node.disk.snapshot().index else { return }
@@ -48,7 +48,7 @@ extension Cluster {
       index: node.application.appliedIndex, data: node.application.encoded, confState: node.confState, cause: cause)
   }
 
-  /// Makes a kept state the latest snapshot once the classic frontier has reached it (rule R15).
+  /// Publishes the pending snapshot once the classic commit index has reached it (rule R15).
   mutating func publishSnapshot(at position: Int) {
     guard let waiting = nodes[position].unpublishedSnapshot else { return }
     guard waiting.index > nodes[position].disk.snapshot().index else {
@@ -68,7 +68,7 @@ extension Cluster {
     }
   }
 
-  /// Why a node drops nothing of its log: it is cut there already, or the snapshot that would stand for it may not be used yet.
+  /// Explains why nothing can be compacted: the log is already compacted that far, or the required snapshot cannot be published yet.
   private func reasonToKeep(_ index: LogIndex, at position: Int) -> String {
     let (applied, commit) = (nodes[position].application.appliedIndex, nodes[position].disk.hardState.commit)
     guard index >= nodes[position].disk.firstIndex(), applied > commit else { return "has nothing to drop up to \(index)" }

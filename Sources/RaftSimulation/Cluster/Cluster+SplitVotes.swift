@@ -1,16 +1,16 @@
 import Raft
 
 extension Cluster {
-  /// Who could vote for a candidate in a term, half by half: agreeing are those who have, opposing those who have voted for another, or have
-  /// seen a higher term.
+  /// Tallies the votes for a candidate in a term, for each half of the configuration. A voter counts against the candidate if it voted for
+  /// another node or has moved to a higher term.
   package func votes(for candidate: NodeID, in term: Term, ignoring fresh: [NodeID] = []) -> QuorumCount? {
     votes(for: candidate, in: term, ignoring: fresh, hardStates)
   }
 
-  /// Of each node, by position.
+  /// The term and vote of each node, in the order of `nodes`.
   private var hardStates: [HardState] {
     nodes.indices.map { position in
-      // Only the term and the vote count; to ask for more would copy the node.
+      // Only the term and vote are needed, and reading the full hard state would copy the node.
       guard let raft = nodes[position].raft else { return disk(at: position).hardState }
       return HardState(term: raft.replica.term, vote: raft.replica.vote.ifAny)
     }
@@ -26,9 +26,9 @@ extension Cluster {
     }
   }
 
-  /// Notes that the votes which were given in this event leave a term without a winner.
+  /// Records a split vote if the votes cast in this event made the term unwinnable.
   mutating func noteSplitVote() {
-    // With a rule switched off nobody knows who may win.
+    // If a rule is disabled, the usual vote count does not predict who can win.
     guard settings.recordsDecisions, settings.mutants.isEmpty else { return }
     var term: Term = 0
     var fresh: [NodeID] = []
@@ -52,7 +52,7 @@ extension Cluster {
   private func canAnybodyWin(_ term: Term, ignoring fresh: [NodeID]) -> Bool {
     let states = hardStates
     func canWin(_ position: Int) -> Bool { votes(for: nodes[position].id, in: term, ignoring: fresh, states)?.isOutOfReach == false }
-    // Mostly the first candidate can, and nobody else need be counted for.
+    // Fast path: the first candidate can usually still win, which avoids a tally for every node.
     let first = nodes.indices.first { states[$0].term == term && states[$0].vote == nodes[$0].id }
     return first.map(canWin) == true || nodes.indices.contains(where: canWin)
   }

@@ -1,7 +1,7 @@
 import Raft
 
 extension Cluster {
-  /// What keeps the cluster from rest, node by node, in words; empty when it is at rest.
+  /// Describes why the cluster has not settled, node by node. Empty if it has.
   package var unrest: [String] {
     let writing = nodes.filter(\.isWriting)
     if !writing.isEmpty { return writing.map { "\(nodeName($0.id)) has \(counted($0.waitingWrites.count, "write")) waiting for its disk" } }
@@ -18,7 +18,7 @@ extension Cluster {
     return reasons + obstructions.prefix(3)
   }
 
-  /// Why no quorum can bring anything about, in words.
+  /// Describes why no quorum is available.
   package var quorumlessness: String {
     let stalled = nodes.filter { $0.isAlive && $0.isDiskStalled }.map(\.id)
     if stalled.isEmpty { return "no quorum is up and connected" }
@@ -26,7 +26,7 @@ extension Cluster {
       + (stalled.count == 1 ? "is stalled" : "are stalled")
   }
 
-  /// Which links are cut in one direction only, and which kinds of message do not pass where, in words.
+  /// Describes the one-way cuts and the blocked message kinds.
   private var obstructions: [String] {
     let oneWay = network.cutLinks.filter { !network.isCut($0.reversed) }
       .map { "nothing passes from \(nodeName($0.from)) to \(nodeName($0.to))" }

@@ -1,69 +1,64 @@
 import Raft
 
-/// A whole cluster as one value: nodes with their disks and applications, the network between them, the time, and what was observed.
+/// A simulated cluster as a value type: the nodes with their disks and applications, the network, the clock and the observed history.
 ///
-/// It changes only by ``apply(_:)``, which is a pure function of the state and the input. A copy is therefore a checkpoint, and the same
-/// settings and inputs give the same cluster on any machine.
+/// It changes only through ``apply(_:)``, which is a pure function of the state and the input. A copy is therefore a checkpoint, and the
+/// same settings and inputs produce the same cluster on any machine.
 public struct Cluster: Sendable {
-  /// How it was set up.
   @Boxed package private(set) var settings: ClusterSettings
-  /// The nodes, ascending by identifier.
+  /// The nodes, sorted by ID.
   public internal(set) var nodes: [SimulatedNode]
-  /// Messages and links.
   public internal(set) var network: Network
-  /// The time in microseconds.
+  /// The simulated time in microseconds.
   public internal(set) var time: UInt64 = 0
-  /// How many inputs were applied.
+  /// The number of inputs applied so far.
   public internal(set) var eventCount = 0
   /// Whether nodes make new fast proposals.
   public internal(set) var fastProposalsOn = true
-  /// Which indexes are committed.
   public internal(set) var commits = CommitHistory()
-  /// The values behind the identifiers in the core's records.
+  /// The values of the entries that recorded decisions refer to.
   @Boxed package internal(set) var values = ValueRegistry()
-  /// What clients proposed, in order.
+  /// The clients' proposals, in order.
   package internal(set) var requests = PagedArray<Request>()
   /// The answers to reads, in order.
   package internal(set) var readAnswers = PagedArray<ReadAnswer>()
-  /// The round that has confirmed a read last.
+  /// The most recent heartbeat round that confirmed a read.
   @Boxed package internal(set) var lastReadRound: ReadRound?
-  /// The safety properties that were broken, in order.
+  /// The invariant violations so far, in order.
   public internal(set) var violations: [Violation] = []
-  /// What disks did that no disk may, in order.
+  /// The disk faults so far, in order.
   public internal(set) var diskFaults: [DiskFault] = []
-  /// Properties that were broken and that nobody promises, in order: reads by lease that answered with the past.
+  /// Violations of properties that the protocol does not guarantee, namely stale lease reads, in order.
   public internal(set) var unpromised: [Violation] = []
-  /// The elections so far.
   public internal(set) var elections = ElectionHistory()
-  /// What clients did with the store, as they saw it.
+  /// The reads and writes as observed by clients, for linearizability checking.
   @Boxed package internal(set) var clientHistory = ClientHistory()
-  /// The safety properties.
   @Boxed package internal(set) var invariants = Invariants()
 
-  /// When all clocks tick next in play mode, in microseconds.
+  /// The time of the next global tick in play mode, in microseconds.
   package var nextTickAt: UInt64
   package var readCount = 0
-  /// Who was elected in the highest term that has had a leader.
+  /// The leader elected in the highest term so far.
   var newestLeader: Circumstances.Leader?
-  /// What the nodes were before the last event. Most events change none of it, and their records share one array.
+  /// The state of each node before the last event. Most events leave it unchanged, so their records share one array.
   var standings: [Circumstances.Standing] = []
-  /// How many requests the client at each node has made; counting them anew would cost more with each.
+  /// The number of requests made by each node's client, cached because recounting would get slower as the run grows.
   var requestCounts = [UInt64](repeating: 0, count: ClusterSettings.nodeCountMax + 1)
-  /// What the current event has done so far.
+  /// The effects of the current event so far.
   var draft = EventDraft()
-  /// The causal path that the current event continues.
+  /// The causal chain that the current event belongs to.
   var cause = Cause.input
 
   package let randomness: Randomness
-  /// Where the nodes' trace events go. Copies share it, so only a replay that nobody else looks at has one.
+  /// Receives the nodes' trace events. Copies of the cluster share it, so set it only for a private replay.
   let traceLogger: (any TraceLogger)?
-  /// Who takes note of what a node takes, from each of its starts on. Copies share that too.
+  /// Creates the input recorder for a node each time it starts. Also shared by copies of the cluster.
   let recorder: (@Sendable (NodeID) -> any InputRecorder)?
 
-  /// Starts a cluster: all nodes up, no leader, logs empty but for the founding members of ``ClusterSettings/bootstrap``.
+  /// Creates a cluster with all nodes running and no leader. Logs are empty, except for the entries added by ``ClusterSettings/bootstrap``.
   public init(settings: ClusterSettings) { self.init(settings: settings, traceLogger: nil) }
 
-  /// Starts a cluster that tells of every step of its nodes, or of what they take.
+  /// Creates a cluster whose nodes log trace events or record their inputs.
   package init(
     settings: ClusterSettings, traceLogger: (any TraceLogger)?, recorder: (@Sendable (NodeID) -> any InputRecorder)? = nil
   ) {
@@ -77,7 +72,7 @@ public struct Cluster: Sendable {
     network = Network(latency: latency)
     nextTickAt = settings.tickMicroseconds
     nodes = []
-    // The clients of the real nodes have numbers too.
+    // Start simulated request numbers high so that they do not collide with those of real clients.
     if settings.isRecorded { requestCounts = requestCounts.map { _ in 1 << 32 } }
     let founders = initialConfState
     for id in founders.voters + founders.learners {
@@ -94,10 +89,10 @@ public struct Cluster: Sendable {
     draft = EventDraft()
   }
 
-  /// The membership that every storage knows from its first start.
+  /// The configuration that each node's storage is initialized with.
   package var storedConfState: ConfState { settings.bootstrap ? ConfState() : initialConfState }
 
-  /// Gives a new node the founding members as the head of its log.
+  /// Bootstraps a new node, writing the initial members at the start of its log.
   private mutating func found(with members: [NodeID], at position: Int) {
     do throws(RaftError) {
       try nodes[position].raft?.raw.bootstrap(peers: members.map { Peer(id: $0) })
@@ -106,7 +101,7 @@ public struct Cluster: Sendable {
     }
   }
 
-  /// The membership that the cluster begins with.
+  /// The cluster's initial configuration.
   package var initialConfState: ConfState {
     let learners = (0..<settings.learnerCount).map { NodeID(settings.nodeCount + 1 + $0) }
     return ConfState(voters: (1...settings.nodeCount).map(NodeID.init), learners: learners)
@@ -114,22 +109,22 @@ public struct Cluster: Sendable {
 }
 
 extension Cluster {
-  /// The first node whose disk has a write to finish. It goes by position, so that no node is copied.
+  /// The first node with a write to complete. Iterates by index to avoid copying nodes.
   var firstWriting: NodeID? { nodes.indices.first { nodes[$0].isWriting }.map { nodes[$0].id } }
 
-  /// What is due next as time goes by: a write, the arrival of a message, or a tick.
+  /// The next input in simulated time: a write, a message delivery or a tick.
   package var nextDueInput: Input {
     if let firstWriting { return .persist(firstWriting) }
     guard let next = network.nextDeliverable, next.dueAt <= nextTickAt else { return .tick(nil) }
     return .deliver(next.number)
   }
 
-  /// The node with this identifier. Complexity: linear in the number of nodes.
+  /// Returns the node with this ID. Takes time linear in the number of nodes.
   public func node(_ id: NodeID) -> SimulatedNode? {
     position(of: id).map { nodes[$0] }
   }
 
-  /// The protocol of the node with this identifier, while it is up.
+  /// Returns the node's Raft state machine, or nil if it is down.
   package func running(_ id: NodeID) -> RunningNode? { position(of: id).flatMap { nodes[$0].raft } }
 
   func position(of id: NodeID) -> Int? {
@@ -139,7 +134,7 @@ extension Cluster {
   /// The highest term that has had a leader.
   var leaderTermLast: Term { newestLeader?.term ?? 0 }
 
-  /// The live leader of the highest term, if there is one.
+  /// The live leader with the highest term, if any.
   public var leader: NodeID? {
     var best: (term: Term, id: NodeID)?
     for position in nodes.indices {
@@ -152,7 +147,7 @@ extension Cluster {
 }
 
 extension Cluster {
-  /// Carries out an input and everything that it sets off: readies, writes, messages, applying, the checks.
+  /// Applies an input and processes all its effects: Readys, writes, outgoing messages, committed entries and invariant checks.
   @discardableResult
   public mutating func apply(_ input: Input) -> EventRecord {
     eventCount += 1
@@ -172,7 +167,7 @@ extension Cluster {
     return record
   }
 
-  /// Whoever acts leaves the recordings: from there on the cluster is simulated.
+  /// Any input that is not a recorded step ends the replay. From then on the cluster is simulated.
   private mutating func leaveRecordings(for input: Input) {
     if case .recorded = input { return }
     leaveRecordings()

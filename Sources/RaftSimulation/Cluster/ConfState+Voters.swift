@@ -1,7 +1,7 @@
 import Raft
 
 extension ConfState {
-  /// Whether anybody has a vote after a change.
+  /// Returns whether at least one voter remains after the change.
   func keepsVoter(after change: AnyConfChange) -> Bool {
     var voters = Set(self.voters)
     for step in change.asV2.changes {

@@ -1,15 +1,15 @@
 import Raft
 
-/// What a node has of its recording.
+/// The replay state of a node that comes from a recording.
 package struct RecordedState: Sendable {
-  /// Whether anything is known of it now.
+  /// Whether the node's current state is known.
   package internal(set) var isKnown = false
-  /// Whether its disk is known.
+  /// Whether the contents of its disk are known.
   var hasDisk = false
-  /// Whether it does what its recording says. It stops doing so when somebody acts: from there on it is simulated.
+  /// Whether the node is still replaying its recording. After the first user input it is simulated instead.
   var isFollowing = false
-  /// How the real node was configured.
+  /// The real node's configuration.
   var config: Config?
-  /// Changes of the membership that were handed out and not applied yet.
+  /// Configuration changes that were handed to the application but not yet applied.
   var unappliedChanges: [Entry] = []
 }

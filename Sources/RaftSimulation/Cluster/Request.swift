@@ -1,11 +1,9 @@
 import Raft
 
-/// What a client asked for, and when.
+/// A client's proposal.
 public struct Request: Hashable, Sendable {
-  /// Its name.
   public var id: RequestID
-  /// What it proposes.
   public var value: EntryValue
-  /// The event in which it was made.
+  /// The event in which it was proposed.
   public var event: Int
 }

@@ -1,14 +1,14 @@
 import Raft
 
-/// The protocol of a node that is up. To look into an optional is to copy it, so it is one pointer wide. Its accessors are
-/// inlined, or whoever looks at one field would copy all of them.
+/// The Raft state machine of a running node. It is boxed because unwrapping an optional copies the value. The accessors are inlined so that
+/// reading one field does not copy the whole node.
 @usableFromInline
 package struct RunningNode: Sendable {
   @usableFromInline var box: Boxed<RawNode<MemoryStorage>>
 
   init(raw: RawNode<MemoryStorage>) { box = Boxed(wrappedValue: raw) }
 
-  /// The node itself. The getter of a property wrapper would copy it.
+  /// Uses `_read` and `_modify` because a property wrapper's getter would copy the node.
   @inlinable package var raw: RawNode<MemoryStorage> {
     _read { yield box.wrappedValue }
     _modify { yield &box.wrappedValue }
@@ -18,7 +18,7 @@ package struct RunningNode: Sendable {
     _read { yield raw.replica }
   }
 
-  /// The disk.
+  /// The node's disk.
   package var storage: MemoryStorage {
     _read { yield raw.replica.log.storage.memory }
     _modify { yield &raw.storage }
@@ -26,7 +26,7 @@ package struct RunningNode: Sendable {
 
   package var role: Role { raw.replica.state.role }
   package var term: Term { raw.replica.term }
-  /// As the log's own; to ask the log would copy it.
+  /// Equivalent to `log.frontier`, which would copy the log.
   package var frontier: LogIndex { max(raw.replica.log.committed, raw.replica.log.fast) }
   package var basicStatus: BasicStatus { raw.basicStatus }
   package var fastStatus: FastStatus { raw.fastStatus }

@@ -1,51 +1,47 @@
 import Raft
 
-/// One node: its disk, its application, and, while it runs, the protocol's state machine.
+/// A simulated node: its disk, its application and, while it is running, its Raft state machine.
 public struct SimulatedNode: Sendable {
-  /// Its identifier.
   public let id: NodeID
-  /// The protocol; nil while the node is down. The storage inside is the disk.
+  /// The Raft state machine, or nil while the node is down. Its storage serves as the disk.
   package internal(set) var raft: RunningNode?
-  /// The application.
   @Boxed package internal(set) var application = Application()
-  /// The membership that the application has applied.
+  /// The configuration that the application has applied.
   @Boxed package internal(set) var confState: ConfState
-  /// How often the node was started.
+  /// The number of times the node has started.
   public internal(set) var startCount = 0
-  /// Where it crashes at its next write, if it does.
+  /// The crash scheduled for the node's next write, if any.
   public internal(set) var crashPoint: CrashPoint?
-  /// Reads that its clients wait for.
+  /// The pending client reads.
   public internal(set) var reads: [ReadRequest] = []
-  /// Writes that wait for a slow disk, oldest first: messages to the node's append thread.
+  /// The writes queued for a slow disk, oldest first, as messages to the append thread.
   public internal(set) var waitingWrites: [Message] = []
-  /// Whether its application takes no committed entries for now. A restart does not change that.
+  /// Whether the application is paused. This persists across restarts.
   public internal(set) var isApplicationHeld = false
-  /// Committed entries that wait for the application, oldest first: messages to the node's apply thread.
+  /// The committed entries queued for the application, oldest first, as messages to the apply thread.
   public internal(set) var waitingApplies: [Message] = []
-  /// Whether its slow disk writes nothing for now.
   public internal(set) var isDiskStalled = false
-  /// Whether its disk says that it has written what it has not: a crash goes back to ``keptDisk``.
+  /// Whether the disk acknowledges writes without persisting them. If so, a crash reverts it to ``keptDisk``.
   public internal(set) var isDiskLying = false
-  /// How fast its clock runs, in percent.
+  /// The clock rate as a percentage of normal.
   public internal(set) var clockPercent = 100
-  /// What is left of a tick of its clock, in percent.
+  /// The accumulated fraction of a tick, in percent.
   var clockRemainder = 0
-  /// The settings that it has of its own from its next start on, by name.
+  /// The setting overrides to use at the next start, sorted by name.
   public internal(set) var ownSettings: [NodeSetting] = []
-  /// The event in which its disk first acknowledged what it did not write.
+  /// The first event in which the disk acknowledged a write without persisting it.
   var firstLieEvent: Int?
-  /// A copy of its disk from earlier.
+  /// A saved copy of the disk.
   @Boxed var keptDisk: KeptDisk?
-  /// The event in which the copy was made.
+  /// The event in which `keptDisk` was saved.
   var keptDiskEvent: Int?
-  /// A snapshot that waits until the classic frontier has reached it (rule R15).
+  /// A snapshot waiting for the classic commit index to reach it (rule R15).
   @Boxed package internal(set) var unpublishedSnapshot: UnpublishedSnapshot?
-  /// What it has of its recording, in a cluster that comes from recordings.
+  /// The replay state, if the cluster comes from recordings.
   @Boxed package internal(set) var recorded: RecordedState?
-  /// What the checkers were last told.
+  /// The state last reported to the checkers.
   package var observed = ObservedState()
 
-  /// Whether it runs.
   public var isAlive: Bool { raft != nil }
 
   @Boxed private var diskWhileDown: MemoryStorage
@@ -56,17 +52,17 @@ public struct SimulatedNode: Sendable {
     diskWhileDown = MemoryStorage(snapshot: Snapshot(confState: confState), hardState: HardState())
   }
 
-  /// Whether nothing is known of it now: it has no recording, or none of this time.
+  /// Whether the node's state is unknown because no recording covers the current time.
   public var isUnknown: Bool { recorded?.isKnown == false }
 
-  /// What is durable.
+  /// The node's durable state.
   public var disk: MemoryStorage {
     raft?.storage ?? diskWhileDown
   }
 }
 
 extension SimulatedNode {
-  /// Starts the protocol from the disk. `seed` is new at each start.
+  /// Starts the Raft state machine from the disk. `seed` differs for each start.
   mutating func start(
     settings: ClusterSettings, seed: UInt64, fastProposalsSuspended: Bool, traceLogger: (any TraceLogger)?
   ) throws {
@@ -84,14 +80,14 @@ extension SimulatedNode {
     diskWhileDown = MemoryStorage()
   }
 
-  /// Puts another disk into the node, which is down.
+  /// Replaces the disk. The node must be down.
   mutating func putDisk(_ kept: KeptDisk) {
     diskWhileDown = kept.storage
     application = kept.application
     confState = kept.confState
   }
 
-  /// Becomes the node that a recording begins with. What its application stores is not in a recording.
+  /// Adopts the initial state from a recording. Recordings do not include the application's data.
   mutating func follow(_ node: RawNode<MemoryStorage>, isSameLife: Bool) {
     raft = RunningNode(raw: node)
     raft?.storage.appliedConfState = node.replica.tracker.confState
@@ -112,13 +108,13 @@ extension SimulatedNode {
     observed.standing = NodeStanding(node.replica)
   }
 
-  /// Lets what a ready asks of the disk and of the application wait.
+  /// Queues a Ready's messages to the append and apply threads.
   mutating func addWaiting(_ messages: [Message]) {
     waitingWrites += messages.filter { $0.kind == .storageAppend }
     waitingApplies += messages.filter { $0.kind == .storageApply }
   }
 
-  /// Takes the memory away.
+  /// Discards all in-memory state.
   mutating func crash() {
     diskWhileDown = disk
     raft = nil
@@ -151,7 +147,7 @@ extension SimulatedNode {
     config.stepDownOnRemoval = !settings.leadsWhenRemoved
     config.asyncStorageWrites = settings.hasSlowDisks
     if settings.readsByLease { config.readOnlyOption = .leaseBased }
-    // `memberWithFastPathOff`: the last voter is a member with the fast path off.
+    // The `memberWithFastPathOff` mutant disables the fast path on the last voter.
     let isOdd = settings.mutants.broken.contains(.memberWithFastPathOff) && id == NodeID(settings.nodeCount)
     config.enableFastPath = settings.fastPath && !isOdd
     config.inflightBytesMax = UInt64(limits.inflightBytesMax)
@@ -171,7 +167,7 @@ extension SimulatedNode {
   }
 }
 
-/// The application's state at an index, kept until it may become the latest snapshot.
+/// The application's state at an index, held until it can be published as the latest snapshot.
 package struct UnpublishedSnapshot: Hashable, Sendable {
   package let index: LogIndex
   let data: [UInt8]
@@ -179,16 +175,16 @@ package struct UnpublishedSnapshot: Hashable, Sendable {
   let cause: SnapshotCause
 }
 
-/// What the simulation knew of a running node after the last event that touched it.
+/// The observed state of a running node after the last event that involved it.
 package struct ObservedState: Hashable, Sendable {
   var commit: LogIndex = 0
   var fast: LogIndex = 0
   var leaderTerm: Term = 0
   var candidateTerm: Term = 0
-  /// What the node was, where its decisions are recorded.
+  /// Set only when decisions are recorded.
   var standing: NodeStanding?
 
-  /// Up to where the values are known to be fixed.
+  /// The highest index known to be committed on either track.
   package var frontier: LogIndex { max(commit, fast) }
 }
 
@@ -209,7 +205,7 @@ extension SimulatedNode: StateEncodable {
     encoder.encode(waitingWrites)
     encoder.encode(waitingApplies)
     encoder.encode(unpublishedSnapshot)
-    // Each start draws its election timeouts anew.
+    // The start count seeds the randomized election timeouts.
     if !encoder.omits(.counts) { encoder.encode(startCount) }
   }
 }

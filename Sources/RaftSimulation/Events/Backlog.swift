@@ -1,11 +1,11 @@
 import Raft
 
-/// What a node knew to be committed when an event had happened, and had not applied.
+/// The state of a node that has committed but unapplied entries at the end of an event.
 public struct Backlog: Hashable, Sendable {
-  /// Up to where it had applied its log.
+  /// The last applied index.
   public var applied: LogIndex
-  /// Up to where its log was on its disk.
+  /// The last index written to disk.
   public var written: LogIndex
-  /// Whether its application took nothing for now.
+  /// Whether the application is paused.
   public var isHeld: Bool
 }

@@ -1,23 +1,18 @@
 import Raft
 
-/// What was so around an event, where somebody watches. What an event means often rests on more than what it changed: who leads, whose disk lies, what was
-/// sent by it.
+/// The context needed to explain an event, such as the current leader, any lying disks and the messages sent. Collected only when decisions
+/// are recorded.
 public struct Circumstances: Hashable, Sendable {
-  /// A message that left in the event.
+  /// A message sent during the event.
   public struct Sending: Hashable, Sendable {
-    /// Its number.
     public var number: MessageNumber
-    /// Its kind.
     public var kind: MessageKind
-    /// The way it takes.
     public var link: Link
   }
 
-  /// A node that has led a term.
+  /// A node and the term in which it was elected.
   public struct Leader: Hashable, Sendable {
-    /// The node.
     public var node: NodeID
-    /// The term.
     public var term: Term
   }
 
@@ -26,32 +21,31 @@ public struct Circumstances: Hashable, Sendable {
     var standing: NodeStanding?
   }
 
-  /// Each event has them and few are read, so nothing is hashed.
+  /// The state of each node before the event. An array rather than a dictionary, because it is stored for every event and rarely read.
   var standings: [Standing] = []
-  /// Who was elected in the highest term that had had a leader before the event, up or not.
+  /// The leader with the highest term before the event, even if it is down.
   public internal(set) var newestLeader: Leader?
-  /// Whose disks only pretended to write when the event began.
+  /// The nodes whose disks were acknowledging writes without persisting them when the event began.
   public internal(set) var lyingDisks: [NodeID] = []
-  /// What these disks have acknowledged and not written when the event has happened: the next crash takes it back.
+  /// The writes that those disks have acknowledged but not persisted by the end of the event. The next crash loses them.
   public internal(set) var lies: [DiskFault] = []
-  /// The messages that left in the event, in order.
+  /// The messages sent during the event, in order.
   public internal(set) var sent: [Sending] = []
-  /// Those among them that had waited for a write which reached a disk in the event.
+  /// The subset of `sent` that was waiting for a disk write that completed during the event.
   public internal(set) var released: [Sending] = []
-  /// The indexes at which leaders have counted fast votes in the event, as they were afterwards.
+  /// The indexes at which leaders counted fast votes during the event, with their state at the end of it.
   public internal(set) var counted: [CountedIndex] = []
-  /// What nodes knew to be committed when the event had happened, and had not applied.
+  /// The nodes that have committed but unapplied entries at the end of the event.
   public internal(set) var backlogs: [NodeID: Backlog] = [:]
-  /// Whether the sender of the message that arrives has its receiver among its members; nil where it is down.
+  /// Whether the receiver of the delivered message is in the sender's configuration, or nil if the sender is down.
   public internal(set) var isReceiverMember: Bool?
 
-  /// Nothing is known.
   package init() {}
 
-  /// What a node was before the event; nil where it was down.
+  /// Returns the node's state before the event, or nil if it was down.
   public func standing(of node: NodeID) -> NodeStanding? { standings.first { $0.node == node }?.standing }
 
-  /// Who has been elected in a later term than the one that a node leads, or takes part in.
+  /// Returns the newest leader if it is another node and its term is higher than this node's.
   public func successor(of node: NodeID) -> Leader? {
     guard let newestLeader, newestLeader.node != node, let term = standing(of: node)?.term, newestLeader.term > term else { return nil }
     return newestLeader

@@ -1,33 +1,30 @@
 import Raft
 
-/// An index at which a leader has counted fast votes in an event, as it was for the leader when the event had happened.
+/// The leader's state, at the end of an event, for an index at which it counted fast votes.
 public struct CountedIndex: Hashable, Sendable {
-  /// What keeps a leader from using votes, however many there are.
+  /// Why a leader cannot act on the votes, regardless of how many it has.
   public enum Hindrance: Hashable, Sendable {
-    /// This index, which comes before, has no decision yet.
+    /// This earlier index is still undecided.
     case undecided(LogIndex)
-    /// This index, which comes before, is not committed yet.
+    /// This earlier index is still uncommitted.
     case uncommitted(LogIndex)
-    /// The leader hands its leadership over, and decides nothing meanwhile.
+    /// A leadership transfer is in progress, during which the leader decides nothing.
     case handingOver(to: NodeID)
-    /// The leader's entries that are not committed have reached their limit.
+    /// The leader has reached its limit on uncommitted entries.
     case tailFull
-    /// The fast track is closed.
     case closed(FastTrackClosure)
   }
 
-  /// The leader.
   public var leader: NodeID
-  /// The index.
   public var index: LogIndex
-  /// What the leader has placed there; nil while it has decided nothing.
+  /// The value that the leader chose for the index, or nil if it is undecided.
   public var placed: ContentID?
-  /// What keeps it from deciding there, or, where it has, from committing that fast.
+  /// What prevents the leader from deciding the index or, once decided, from committing it on the fast track.
   public var hindrance: Hindrance?
 }
 
 extension CountedIndex {
-  /// Looks at a leader; nil where the node leads no more.
+  /// Returns nil if the node is no longer the leader.
   init?(_ index: LogIndex, at leader: Replica) {
     guard leader.role == .leader else { return nil }
     (self.leader, self.index) = (leader.id, index)

@@ -1,9 +1,9 @@
-/// When a node that is to crash goes down.
+/// When an injected crash takes effect.
 public enum CrashPoint: UInt8, Hashable, Sendable, CaseIterable {
-  /// At once, between two inputs.
+  /// Immediately, between two inputs.
   case now
-  /// When it next has something to write: the write is lost, and so are the messages that would have followed it.
+  /// Just before the next write. Both the write and the messages that would follow it are lost.
   case beforeWrite
-  /// Right after it has next written something: the write is kept, the messages that would have followed it never leave.
+  /// Just after the next write. The write is durable, but the messages that would follow it are never sent.
   case afterWrite
 }

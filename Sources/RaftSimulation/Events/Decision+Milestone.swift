@@ -1,7 +1,8 @@
 import Raft
 
 extension Decision {
-  /// What a timeline shows of the decision. Elections and commits are not among them: the cluster marks those when it sees them first.
+  /// The timeline marker for this decision, if any. Elections and commits are excluded because the cluster marks them when it first
+  /// observes them.
   var milestone: MilestoneKind? {
     switch self {
     case .decided: .decision

@@ -1,54 +1,53 @@
 import Raft
 
-/// Why something that a node was asked for comes to nothing, with the numbers that decide it.
+/// Why a node rejected or ignored a request, with the details needed to explain it.
 public enum Denial: Hashable, Sendable {
-  /// The node knows no leader in its term to pass it on to.
+  /// The node knows of no leader in its term to forward the request to.
   case noLeader(term: Term)
-  /// The leader is handing its leadership over, and takes no proposals meanwhile.
+  /// The leader drops proposals while a leadership transfer is in progress.
   case handingOver(to: NodeID)
-  /// The node leads, but is no member any more.
+  /// The node is still the leader but has been removed from the configuration.
   case removed
-  /// The leader's entries that are not committed or not applied have so many bytes, and the proposal with its own does not fit. So many of the bytes are
-  /// committed, and wait for an application that may be held up.
+  /// The proposal would take the size of the leader's uncommitted or unapplied entries (`bytes`) over the limit. `committed` is the part
+  /// that is only waiting for the application, which may be paused.
   case tailFull(bytes: UInt64, committed: UInt64, isHeld: Bool, proposed: UInt64, bytesMax: UInt64)
-  /// The node leads already.
+  /// The node is already the leader.
   case leads(term: Term)
-  /// The node is a learner, which cannot be elected.
+  /// The node is a learner and cannot be elected.
   case learner(NodeID)
-  /// The node is no member.
+  /// The node is not in the configuration.
   case stranger(NodeID)
-  /// The node counts as a voter for this leader, but has not applied that change itself.
+  /// The leader counts the node as a voter, but the node has not yet applied that change.
   case promotionUnapplied(leader: NodeID)
-  /// The node that was to take over is no member.
+  /// The transferee is not in the configuration.
   case successorUnknown(NodeID)
-  /// A snapshot is on its way to the node's disk.
+  /// The node is still installing a snapshot.
   case installing
-  /// A membership change is committed that the node has not applied.
+  /// The node has a committed but unapplied configuration change.
   case unappliedChange(applied: LogIndex, commit: LogIndex)
-  /// The leadership is being handed over to this node already.
+  /// A leadership transfer to this node is already in progress.
   case underWay(NodeID)
-  /// The node leads itself, and follows nobody whom it could forget.
+  /// The node is the leader itself, so it has no leader to forget.
   case followsItself(term: Term)
-  /// The node knows no leader that it could forget.
+  /// The node has no known leader to forget.
   case forgetsNobody
-  /// Reads are answered by lease, and a lease rests on followers that keep to their leader.
+  /// Lease-based reads are enabled, and they rely on followers not forgetting their leader.
   case leaseHolds
-  /// The application has applied nothing since the node's latest snapshot.
+  /// Nothing has been applied since the node's latest snapshot.
   case snapshotCurrent(LogIndex)
-  /// A committed membership change would leave nobody who votes, so it has no effect.
+  /// A committed configuration change has no effect because it would remove all voters.
   case noVoterLeft(index: LogIndex)
-  /// The leader says that more is committed than the node's log has: it has lost what it had acknowledged, by what its disk did.
+  /// The leader's commit index is beyond the end of the node's log: a disk fault lost entries that the node had acknowledged.
   case logLost(commit: LogIndex, last: LogIndex, DiskFault?)
-  /// The leader has another entry where the node knows one to be committed, by what disks did.
+  /// The leader's entry conflicts with one that the node has committed, as a result of disk faults.
   case committedDiffers(index: LogIndex, leader: NodeID, [DiskFault])
-  /// A follower has acknowledged more than the leader's log has, by what the leader's disk did.
+  /// A follower acknowledged an index beyond the end of the leader's log, as a result of a fault of the leader's disk.
   case acknowledgedBeyond(index: LogIndex, last: LogIndex, by: NodeID, DiskFault?)
-  /// The node has stopped itself.
   case halted
 }
 
 extension Replica {
-  /// Why a proposal with so many bytes of payload was dropped, with the numbers.
+  /// Explains why a proposal with a payload of `bytes` was dropped.
   func denial(for refusal: ProposalRefusal, proposing bytes: UInt64, isApplicationHeld: Bool) -> Denial? {
     switch refusal {
     case .noLeader: return .noLeader(term: term)
@@ -64,7 +63,7 @@ extension Replica {
     }
   }
 
-  /// Why the node does not stand for election when it is told to.
+  /// Explains why the node ignored a request to campaign.
   package func denialOfCampaign() -> Denial? {
     if role == .leader { return .leads(term: term) }
     if isLearner { return .learner(id) }
@@ -74,7 +73,7 @@ extension Replica {
     return isChangeUnapplied ? .unappliedChange(applied: log.applied, commit: log.committed) : .installing
   }
 
-  /// Why a leader does not hand its leadership over.
+  /// Explains why the node did not start a leadership transfer.
   func denialOfTransfer(to successor: NodeID) -> Denial? {
     guard role == .leader else { return leader == noNode ? .noLeader(term: term) : nil }
     guard let progress = tracker.progress[successor] else { return .successorUnknown(successor) }
@@ -82,7 +81,7 @@ extension Replica {
     return successor == id ? .leads(term: term) : .underWay(successor)
   }
 
-  /// Why a node does not forget its leader.
+  /// Explains why the node did not forget its leader.
   func denialOfForgetting() -> Denial {
     if role == .leader { return .followsItself(term: term) }
     return leader == noNode ? .forgetsNobody : .leaseHolds

@@ -1,32 +1,29 @@
 import Raft
 
-/// Something that a disk did and no disk may do. Raft takes for granted that what a disk has acknowledged stays there.
+/// A violation of Raft's assumption that acknowledged writes are durable.
 public struct DiskFault: Hashable, Sendable {
-  /// What the disk did.
   public enum Kind: Hashable, Sendable {
-    /// It had said that it had written what it had not.
+    /// The disk acknowledged writes without persisting them.
     case lied
-    /// It was replaced by an empty one.
+    /// The disk was replaced by an empty one.
     case wiped
-    /// It was replaced by a copy that was made in this event.
+    /// The disk was replaced by a copy made in the given event.
     case old(event: Int?)
   }
 
-  /// Whose disk.
   public var node: NodeID
-  /// What it did.
   public var kind: Kind
-  /// Where the log on it ended before.
+  /// The last log index before the fault.
   public var lastBefore: LogIndex
-  /// Where it ends now.
+  /// The last log index after the fault.
   public var last: LogIndex
-  /// The event in which it did: of a disk that lied, the first in which it acknowledged what it did not write.
+  /// The event in which the fault occurred. For a lying disk, this is the first event with a falsely acknowledged write.
   public var event: Int
-  /// What it held in slots, and holds neither there nor in its log any more: votes on the fast track.
+  /// The lost fast votes: entries that were in slots and are now in neither a slot nor the log.
   public var lostSlots: [Entry]
-  /// Its vote and the term of that, where they are lost.
+  /// The previous hard state, if the vote in it was lost.
   public var lostVote: HardState?
-  /// The terms in which it may have voted and does not know any more; nil when it knows all its votes.
+  /// The terms in which the node may have cast a vote that it no longer remembers, or nil if there are none.
   public var doubtfulTerms: ClosedRange<Term>?
 
   init(node: NodeID, kind: Kind, event: Int, before: KeptDisk, after: KeptDisk) {
@@ -44,20 +41,20 @@ public struct DiskFault: Hashable, Sendable {
     lostVote = vote.vote != nil && (vote.term != now.term || vote.vote != now.vote) ? vote : nil
   }
 
-  /// The terms of which a node that has gone back from one state to an older one no longer knows whether it voted.
+  /// Returns the terms in which a node may have forgotten a vote after its hard state was rolled back from `former` to `now`.
   private static func doubtfulTerms(from now: HardState, to former: HardState) -> ClosedRange<Term>? {
     guard now.term < former.term || now.term == former.term && now.vote != former.vote else { return nil }
-    // Who has voted in the term that it is back in votes for nobody else there.
+    // If the restored state has a vote, the node cannot have voted differently in that term.
     let first = now.vote == nil ? now.term : now.term + 1
     return first <= former.term ? first...former.term : nil
   }
 
-  /// Whether what a node acknowledged at an index may be lost.
+  /// Returns whether the node may have lost an entry that it acknowledged at `index`.
   package func concerns(_ index: LogIndex) -> Bool { last < index && index <= lastBefore || !lostSlots.isEmpty }
 
-  /// `S2's disk came back empty (event 12); its log ended at 5, and ends at 0 now`, or what else is lost
+  /// Describes the fault and what was lost: `S2's disk came back empty (event 12); its log ended at 5, and ends at 0 now`.
   ///
-  /// - Parameter event: the event that is told of, which needs no number.
+  /// - Parameter event: The event being described. The fault's event number is omitted if it is the same.
   package func words(in event: Int) -> String {
     var losses =
       lostSlots.isEmpty
@@ -67,9 +64,9 @@ public struct DiskFault: Hashable, Sendable {
     return "\(deed(in: event)); \(losses.joined(separator: "; "))"
   }
 
-  /// `S2's disk came back empty (event 12)`
+  /// Describes the fault alone: `S2's disk came back empty (event 12)`.
   ///
-  /// - Parameter told: the event that is told of, which needs no number.
+  /// - Parameter told: The event being described. The fault's event number is omitted if it is the same.
   package func deed(in told: Int) -> String {
     let what =
       switch kind {

@@ -1,9 +1,7 @@
-/// What only a leader can serve.
+/// A request that only the leader can serve.
 public enum Errand: Hashable, Sendable {
-  /// A value for the log.
   case proposal
-  /// A linearizable read.
   case read
-  /// The transfer of its leadership.
+  /// A leadership transfer.
   case transfer
 }

@@ -1,6 +1,6 @@
 import Raft
 
-/// What an event has done so far.
+/// Accumulates the effects of the current event.
 struct EventDraft: Sendable {
   private(set) var facts: [Fact] = []
   private(set) var touched: [TouchedEntry] = []
@@ -9,12 +9,12 @@ struct EventDraft: Sendable {
   var circumstances = Circumstances()
 
   mutating func add(_ fact: Fact) {
-    // Most events have a few, and to grow is to move them.
+    // Most events have only a few facts, so reserving up front avoids reallocations.
     if facts.isEmpty { facts.reserveCapacity(4) }
     facts.append(fact)
   }
 
-  /// Puts a fact before others that it led to.
+  /// Inserts a fact before its already recorded consequences.
   mutating func insert(_ fact: Fact, at position: Int) {
     facts.insert(fact, at: position)
   }

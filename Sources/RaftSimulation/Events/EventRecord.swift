@@ -1,22 +1,21 @@
 import Raft
 
-/// What one event of the journal was, and what it set off.
+/// One event in the journal: an input and its effects.
 public struct EventRecord: Hashable, Sendable {
-  /// Its position in the journal, counted from 1.
+  /// The position in the journal, starting at 1.
   public var number: Int
-  /// The input.
   public var input: Input
-  /// The simulation's time after it, in microseconds.
+  /// The simulated time after the event, in microseconds.
   public var time: UInt64
-  /// What happened, in order; the first fact is the input itself.
+  /// What happened, in order. The first fact describes the input itself.
   public var facts: [Fact] = []
-  /// The entries that some node wrote.
+  /// The entries written by any node.
   public var touched: [TouchedEntry] = []
-  /// What a timeline shows of it, without repetitions.
+  /// The timeline markers for the event, without duplicates.
   public var milestones: [MilestoneKind] = []
-  /// The safety properties that it broke.
+  /// The invariant violations detected during the event.
   public var violations: [Violation] = []
-  /// What was so around it.
+  /// The context needed to explain the event.
   public var circumstances = Circumstances()
 
   package init(number: Int, input: Input, time: UInt64, facts: [Fact]) {
@@ -35,11 +34,9 @@ public struct EventRecord: Hashable, Sendable {
   }
 }
 
-/// An entry that a node wrote in an event.
+/// An entry that a node wrote during an event.
 public struct TouchedEntry: Hashable, Sendable {
-  /// The node.
   public var node: NodeID
-  /// The index.
   public var index: LogIndex
 
   package init(node: NodeID, index: LogIndex) {

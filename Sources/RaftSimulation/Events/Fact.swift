@@ -1,139 +1,132 @@
 import Raft
 
-/// Something that happened in an event, with all that its explanation needs. Texts are made from facts, never stored.
+/// Something that happened during an event, with the data needed to explain it. Display text is generated from facts and never stored.
 public enum Fact: Hashable, Sendable {
   /// A client proposed a value.
   case requested(RequestID, EntryValue)
-  /// A client asked for a read.
+  /// A client requested a read.
   case readAsked(ReadRequest)
-  /// A message arrived.
   case delivered(InFlightMessage)
-  /// A message was thrown away.
   case dropped(InFlightMessage)
-  /// A message was doubled; this is the copy.
+  /// A message was duplicated. The payload is the copy.
   case duplicated(InFlightMessage)
-  /// A message is kept back.
+  /// A message was held back.
   case held(InFlightMessage)
-  /// A message may travel again.
+  /// A held message was released.
   case released(InFlightMessage)
-  /// A message was moved in the order of delivery.
+  /// A message was moved to the front or back of the delivery order.
   case reordered(InFlightMessage, ReorderPlace)
-  /// A message arrives later.
   case delayed(InFlightMessage, microseconds: UInt64)
-  /// A message was lost, because it could not be delivered when it should have arrived.
+  /// A message was lost because it was undeliverable when it was due.
   case lost(InFlightMessage, MessageStatus)
-  /// The clock of a node, or all clocks, ticked.
+  /// One node's clock ticked, or all clocks if nil.
   case ticked(NodeID?)
   /// A node will crash at its next write.
   case crashArmed(NodeID, CrashPoint)
-  /// A node went down.
   case crashed(NodeID, CrashPoint)
-  /// A node came up again; `applied` is what its application still knew.
+  /// A node restarted with its application at index `applied`.
   case restarted(NodeID, applied: LogIndex)
-  /// A new node came up with an empty log.
+  /// A new node started with an empty log.
   case joined(NodeID)
-  /// Links were cut.
   case linksCut([Link])
-  /// Links were mended.
+  /// Cut links were healed.
   case linksMended([Link])
-  /// Messages of a kind pass no more in these directions, or again.
+  /// A message kind was blocked (true) or unblocked (false) on these links.
   case kindBlocked([Link], MessageKind, Bool)
-  /// All kinds of messages pass again.
+  /// All message kinds were unblocked.
   case everythingPasses
-  /// A node's slow disk writes nothing any more, or goes on.
+  /// A node's slow disk stalled (true) or resumed (false).
   case diskStalled(NodeID, Bool)
-  /// A copy of a node's disk is kept; with `isLying` the next crash goes back to it.
+  /// A copy of a node's disk was saved. If `isLying`, the next crash reverts the disk to that copy.
   case diskKept(NodeID, isLying: Bool)
-  /// Links lose so many of 100 messages from now on.
+  /// The loss rate of these links changed.
   case lossSet([Link], percent: Int)
-  /// Messages take at least so long on links from now on.
+  /// The minimum latency of these links changed.
   case latencySet([Link], microseconds: UInt64)
-  /// No link loses messages any more, or has a latency of its own.
+  /// The loss rate and latency of every link were reset.
   case linksRestored
-  /// A node's clock runs at so many percent of the time from now on.
+  /// A node's clock rate changed, as a percentage of normal.
   case clockSet(NodeID, percent: Int)
-  /// A node's clock, which is wrong, ticked so often while right ones ticked once.
+  /// A skewed clock ticked this many times during one normal tick.
   case clockRan(NodeID, ticks: Int)
-  /// A node has a setting of its own from its next start on.
+  /// A setting was overridden for one node, effective from its next start.
   case configured(NodeID, NodeSetting, isUp: Bool)
-  /// A leader that was handing over to one node hands over to another instead.
+  /// A new leadership transfer request aborted the transfer to `former`.
   case transferReplaced(NodeID, former: NodeID)
-  /// A node that is down got a disk that holds the same as the one before.
+  /// The disk of a crashed node was replaced by one with equivalent contents.
   case diskReplaced(NodeID)
-  /// A disk did what no disk may.
+  /// A disk lost acknowledged writes.
   case diskFailed(DiskFault)
-  /// A node was told to start an election.
+  /// A node was asked to start an election.
   case campaignAsked(NodeID)
-  /// The leader was told to hand over its leadership.
+  /// A node was asked to transfer leadership.
   case transferAsked(from: NodeID, to: NodeID)
-  /// A node was told to forget its leader.
+  /// A node was asked to forget its leader.
   case forgetAsked(NodeID)
-  /// New fast proposals were allowed or stopped.
+  /// New fast proposals were enabled or suspended.
   case fastProposalsSwitched(Bool)
   /// A leader was asked to change the membership.
   case memberAsked(MemberChange, leader: NodeID)
-  /// A leader was asked to change several members at once.
+  /// A leader was asked to make several membership changes at once.
   case jointAsked(JointChange, leader: NodeID)
   /// A leader was asked to leave a joint configuration.
   case leaveAsked(leader: NodeID)
-  /// A write waits for a node's slow disk, the last of so many; what it promises waits too.
+  /// A write was queued for a node's slow disk, along with the messages that depend on it. `waiting` is the new queue length.
   case writeWaits(NodeID, StorageWrite, waiting: Int)
-  /// A write reached a node's slow disk; so many still wait.
+  /// A write to a node's slow disk completed. `waiting` is the number still queued.
   case persisted(NodeID, StorageWrite, waiting: Int)
-  /// A node went down with so many writes waiting, which are lost.
+  /// A node crashed and lost its queued writes.
   case writesLost(NodeID, count: Int)
-  /// A node's application takes no committed entries any more, or goes on.
+  /// A node's application was paused (true) or resumed (false).
   case applicationHeld(NodeID, Bool)
-  /// A node took a snapshot.
   case snapshotTaken(NodeID, LogIndex, SnapshotCause)
-  /// A node holds a snapshot that it may not publish yet (rule R15).
+  /// A node has a snapshot that it may not publish yet (rule R15).
   case snapshotWaits(NodeID, LogIndex, commit: LogIndex)
-  /// A node dropped its log up to an index.
+  /// A node compacted its log up to an index.
   case compacted(NodeID, LogIndex)
-  /// The sender of a snapshot heard how its transfer ended.
+  /// The outcome of a snapshot transfer was reported to its sender.
   case snapshotReported(NodeID, to: NodeID, succeeded: Bool)
-  /// What a node was when it took the decision that follows.
+  /// A node's state just before the decision that follows.
   case was(NodeID, NodeStanding)
-  /// The votes of a term are given, and nobody can win it.
+  /// The vote is split, so no candidate can win the term.
   case voteSplit(SplitVote)
-  /// Where the log of a leader ends for whose entries a node cuts its own, as the decision that follows says.
+  /// The last index of the leader whose entries cause the log truncation in the decision that follows.
   case leaderReaches(NodeID, LogIndex)
-  /// A core recorded a decision.
+  /// A node's Raft core recorded a decision.
   case decision(NodeID, Decision)
-  /// A node commits another value at the index than was committed there before: a safety rule is broken.
+  /// A node committed a different value at an index that was already committed, which is a safety violation.
   case committedOtherwise(NodeID, LogIndex, EntryValue)
   /// An application applied an entry.
   case applied(NodeID, LogIndex, Effect)
-  /// An application's state was replaced by that of a snapshot.
+  /// An application's state was restored from a snapshot.
   case applicationRestored(NodeID, LogIndex)
-  /// A read was answered.
   case readAnswered(ReadAnswer)
-  /// It was answered by the lease of a leader that had a successor already.
+  /// The read was served under the lease of a leader that had already been superseded.
   case leaseOverrun(LeaseOverrun)
-  /// A node went down while clients waited there for reads, which nobody will answer.
+  /// A node crashed with pending reads, which will never be answered.
   case readsLost(NodeID, [ReadRequest])
-  /// A client that has heard nothing of its read asks again.
+  /// A client retried a read that had timed out.
   case readRepeated(ReadRequest)
-  /// A node passed something on to its leader.
+  /// A node forwarded a request to its leader.
   case passedOn(NodeID, to: NodeID, Errand)
-  /// A leader asks a quorum whether it still leads, before a read may be answered at the index.
+  /// A leader is confirming its leadership with a quorum before serving a read at the index.
   case confirming(NodeID, index: LogIndex)
-  /// A leader learnt how far a follower is.
+  /// A leader updated a follower's replication progress.
   case progressed(NodeID, NodeID, from: ProgressMark, to: ProgressMark)
-  /// Nobody needed the message that arrived.
+  /// A message or request was redundant and had no effect.
   case unneeded(NodeID, Unneeded)
-  /// A node forgot its leader, for so many more ticks of whose lease it would have answered no other candidate; nil where it did not hold to a lease.
+  /// A node forgot its leader. `leaseTicks` is how much longer it would have ignored other candidates, or nil if no lease applied.
   case forgot(NodeID, leader: NodeID, leaseTicks: Int?)
-  /// A leader gave up handing its leadership over, since it took an election timeout.
+  /// A leader aborted a leadership transfer after an election timeout.
   case transferGivenUp(NodeID, to: NodeID, ticks: Int)
-  /// A leader gave up handing its leadership over, since the node that was to take over has no vote any more.
+  /// A leader aborted a leadership transfer because the transferee is no longer a voter.
   case successorDemoted(NodeID, successor: NodeID)
-  /// Something that a node was asked for came to nothing.
+  /// A node rejected or ignored a request.
   case denied(NodeID, Denial)
-  /// A core refused an input.
+  /// A node's Raft core returned an error for an input.
   case refused(NodeID, reason: String)
-  /// The input could not be carried out; nothing changed.
+  /// The input was not applicable, so nothing changed.
   case impossible(reason: String)
-  /// A recording says this of the node.
+  /// A fact taken from the node's recording.
   case recorded(NodeID, RecordedFact)
 }

@@ -1,87 +1,83 @@
 import Raft
 
-/// Everything that can be done to a cluster. Each input is one event of the journal, and nothing else ever changes a cluster.
+/// An action on a cluster. Each input becomes one event in the journal, and inputs are the only way to change a cluster.
 public enum Input: Hashable, Sendable {
-  /// The client at the node proposes an opaque value.
+  /// Proposes an opaque value from the node's client.
   case propose(node: NodeID, value: String)
-  /// The client at the node stores a value under a key.
+  /// Writes a key from the node's client.
   case put(node: NodeID, key: String, value: String)
-  /// The client at the node asks for a linearizable read.
+  /// Requests a linearizable read from the node's client.
   case read(node: NodeID, key: String)
-  /// The message arrives.
   case deliver(MessageNumber)
-  /// The message is lost.
   case drop(MessageNumber)
-  /// The message will arrive twice.
   case duplicate(MessageNumber)
-  /// The message is kept back until it is released.
+  /// Holds the message back until it is released.
   case hold(MessageNumber)
-  /// The message may travel again.
+  /// Releases a held message.
   case release(MessageNumber)
-  /// The message is moved in the order of delivery.
+  /// Moves the message to the front or back of the delivery order.
   case reorder(MessageNumber, ReorderPlace)
-  /// The message arrives later by this many microseconds.
   case delay(MessageNumber, microseconds: UInt64)
-  /// The clock of one node ticks, or, with nil, that of every live node and the simulation's.
+  /// Ticks one node's clock. If nil, ticks every live node and advances simulated time.
   case tick(NodeID?)
-  /// The node's clock runs at so many percent of the time.
+  /// Sets the node's clock rate as a percentage of normal.
   case setClock(NodeID, percent: Int)
-  /// The node starts with this setting from now on.
+  /// Overrides a setting for the node, effective from its next start.
   case configure(NodeID, NodeSetting)
-  /// The node loses its memory and keeps its disk.
+  /// Crashes the node. It loses its in-memory state and keeps its disk.
   case crash(NodeID, CrashPoint)
-  /// The node starts again from its disk.
+  /// Restarts the node from its disk.
   case restart(NodeID)
-  /// Messages no longer pass in these directions.
+  /// Blocks all messages on these links.
   case cut([Link])
-  /// Messages pass again in these directions.
+  /// Heals cut links.
   case mend([Link])
-  /// Messages of the kind no longer pass in these directions.
+  /// Blocks one message kind on these links.
   case block([Link], MessageKind)
-  /// Messages of the kind pass again in these directions.
+  /// Unblocks one message kind on these links.
   case unblock([Link], MessageKind)
-  /// So many of 100 messages are lost in these directions.
+  /// Sets the loss rate of these links.
   case loseMessages([Link], percent: Int)
-  /// A message takes at least so many microseconds in these directions.
+  /// Sets the minimum latency of these links.
   case setLatency([Link], microseconds: UInt64)
-  /// Messages pass again in all directions, and as fast as at first.
+  /// Removes all network faults: cuts, blocked kinds, loss and latency overrides.
   case heal
-  /// The node starts an election.
+  /// Starts an election at the node.
   case campaign(NodeID)
-  /// The leader is asked to hand over its leadership.
+  /// Asks the current leader to transfer leadership.
   case transfer(to: NodeID)
-  /// This node, which may lead no more, is asked to hand over its leadership.
+  /// Asks a specific node, which may no longer be the leader, to transfer leadership.
   case transferFrom(NodeID, to: NodeID)
-  /// The node forgets who leads.
+  /// Makes the node forget its current leader.
   case forgetLeader(NodeID)
-  /// Whether nodes make new fast proposals (rule R17: nothing else of the fast track stops).
+  /// Enables or suspends new fast proposals. The rest of the fast track keeps running (rule R17).
   case fastProposals(Bool)
-  /// The node takes a snapshot of what it has applied.
+  /// Takes a snapshot of the node's applied state.
   case snapshot(NodeID)
-  /// The node drops log entries up to the index, or, with nil, as many as it may; it takes a snapshot first if it needs one.
+  /// Compacts the node's log up to the index, or as far as allowed if nil. Takes a snapshot first if necessary.
   case compact(NodeID, LogIndex?)
-  /// The leader is asked to change the membership.
+  /// Proposes a membership change at the current leader.
   case member(MemberChange)
-  /// This node, which may lead no more, is asked to change the membership.
+  /// Proposes a membership change at a specific node, which may no longer be the leader.
   case memberAt(NodeID, MemberChange)
-  /// The leader is asked to change several members at once.
+  /// Proposes several membership changes at once at the current leader.
   case joint(JointChange)
-  /// The leader is asked to leave a joint configuration.
+  /// Asks the current leader to leave a joint configuration.
   case leaveJoint
-  /// The oldest write that waits for the node's slow disk reaches it.
+  /// Completes the oldest write queued for the node's slow disk.
   case persist(NodeID)
-  /// The node's slow disk writes nothing for now, or goes on; time goes on meanwhile.
+  /// Stalls (true) or resumes (false) the node's slow disk. Time still passes while it is stalled.
   case stallDisk(NodeID, Bool)
-  /// From now on the node's disk says that it has written what it has not: the next crash takes all of it back.
+  /// Makes the node's disk acknowledge writes without persisting them. The next crash loses all of those writes.
   case lyingDisk(NodeID)
-  /// The disk of a node that is down is replaced by an empty one.
+  /// Replaces the disk of a crashed node with an empty one.
   case wipeDisk(NodeID)
-  /// A copy of the node's disk is kept.
+  /// Saves a copy of the node's disk.
   case copyDisk(NodeID)
-  /// The disk of a node that is down is replaced by the copy that was kept of it.
+  /// Replaces the disk of a crashed node with the saved copy.
   case oldDisk(NodeID)
-  /// The node's application takes no committed entries for now, or goes on with those that wait.
+  /// Pauses (true) or resumes (false) the application of committed entries at the node.
   case holdApplication(NodeID, Bool)
-  /// What has really happened, as a recording says.
+  /// Replays a step from a recording of a real node.
   case recorded(RecordedStep)
 }

@@ -1,10 +1,10 @@
 import Raft
 
-/// Several changes of the membership in one entry, which lead through a joint configuration (Raft thesis, section 4.3).
+/// Several membership changes in one entry, made through a joint configuration (Raft thesis, section 4.3).
 public struct JointChange: Hashable, Sendable {
   /// The changes, in order.
   public var changes: [MemberChange]
-  /// Whether a joint configuration is used, and who leaves it.
+  /// Whether a joint configuration is used, and whether it is left automatically.
   public var transition: ConfChangeTransition
 
   public init(_ changes: [MemberChange], transition: ConfChangeTransition = .auto) {
@@ -12,12 +12,12 @@ public struct JointChange: Hashable, Sendable {
     self.transition = transition
   }
 
-  /// The change as the core understands it.
+  /// The equivalent Raft configuration change.
   package var confChange: AnyConfChange {
     .v2(ConfChangeV2(transition: transition, changes: changes.map { ConfChangeSingle(kind: $0.kind.confChangeKind, node: $0.node) }))
   }
 
-  /// The change in words: `make S6 a voter and remove S2, through a joint configuration that has to be left by command`.
+  /// A description such as `make S6 a voter and remove S2, through a joint configuration that has to be left by command`.
   package var words: String {
     let parts = MemberChange.words(for: changes)
     switch transition {
@@ -29,7 +29,7 @@ public struct JointChange: Hashable, Sendable {
 }
 
 extension ConfChangeTransition {
-  /// The word of the command language.
+  /// The keyword in the command language.
   package var word: String {
     switch self {
     case .auto: "auto"

@@ -1,33 +1,31 @@
 import Raft
 
-/// A read that a leader answered by its lease while it had a successor already.
+/// A read that a leader served under its lease after a newer leader had been elected.
 public struct LeaseOverrun: Hashable, Sendable {
   /// The newer leader.
   public var leader: NodeID
-  /// Its term.
+  /// The newer leader's term.
   public var term: Term
-  /// How it could be elected while the lease ran.
+  /// How the newer leader was elected despite the lease.
   public var way: Way
-  /// What the answer missed: the latest value under the key that was committed before the read began; nil when it missed nothing.
+  /// The latest write to the key that was committed before the read began and that the read missed, or nil if the read was not stale.
   public var missed: Missed?
 
-  /// How a node can be elected before the lease of a leader has ended.
+  /// How a node can be elected before the old leader's lease expires.
   public enum Way: Hashable, Sendable {
-    /// These voters had been restarted, and did not know any more that they had heard from a leader.
+    /// These voters restarted and forgot that they had recently heard from a leader.
     case restarts([NodeID])
-    /// The leader had told its successor to stand, which no lease hinders.
+    /// The old leader transferred leadership, which bypasses the lease.
     case transfer
-    /// For its voters the lease was over: by their clocks, or since nothing had reached them for so long.
+    /// The lease had expired for the voters, because of clock skew or because they had not heard from the leader for long enough.
     case time
   }
 
   /// A write that a read should have seen.
   public struct Missed: Hashable, Sendable {
-    /// Where it stands.
     public var index: LogIndex
-    /// What it wrote.
     public var value: String
-    /// The event in which it was committed.
+    /// The event in which the write was committed.
     public var event: Int
   }
 }

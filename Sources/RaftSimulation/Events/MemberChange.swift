@@ -1,20 +1,16 @@
 import Raft
 
-/// A change of the membership that is to be proposed at the leader.
+/// A membership change to propose at the leader.
 public struct MemberChange: Hashable, Sendable {
-  /// What is to become of a node.
   public enum Kind: String, Hashable, Sendable, CaseIterable {
-    /// It becomes a voter.
+    /// Adds the node as a voter, or promotes it.
     case add
-    /// It leaves.
     case remove
-    /// It becomes a learner.
+    /// Adds the node as a learner, or demotes it.
     case learner
   }
 
-  /// What is to become of the node.
   public var kind: Kind
-  /// The node.
   public var node: NodeID
 
   public init(kind: Kind, node: NodeID) {
@@ -22,10 +18,10 @@ public struct MemberChange: Hashable, Sendable {
     self.node = node
   }
 
-  /// The change as the core understands it.
+  /// The equivalent Raft configuration change.
   package var confChange: AnyConfChange { .v1(ConfChange(kind: kind.confChangeKind, node: node)) }
 
-  /// The change in words: `make S6 a voter`.
+  /// A description such as `make S6 a voter`.
   package var words: String {
     switch kind {
     case .add: "make \(nodeName(node)) a voter"
@@ -36,7 +32,7 @@ public struct MemberChange: Hashable, Sendable {
 }
 
 extension MemberChange {
-  /// Several changes in words, those of a kind together: `make S4 and S5 voters, and remove S2`.
+  /// Describes several changes, grouped by kind: `make S4 and S5 voters, and remove S2`.
   package static func words(for changes: [MemberChange]) -> String {
     let parts = Kind.allCases.compactMap { kind -> String? in
       let nodes = changes.filter { $0.kind == kind }.map(\.node)
@@ -52,7 +48,6 @@ extension MemberChange {
 }
 
 extension MemberChange.Kind {
-  /// The kind as the core understands it.
   var confChangeKind: ConfChangeKind {
     switch self {
     case .add: .addNode

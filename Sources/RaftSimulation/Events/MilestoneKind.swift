@@ -1,27 +1,27 @@
-/// The moments that a timeline marks.
+/// The kinds of event that are marked on the timeline.
 public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
   /// A node became leader.
   case election
-  /// A leader chose the value of an index from votes.
+  /// A leader chose the value for an index from the fast votes.
   case decision
-  /// A new leader took a value that voters had reported.
+  /// A new leader recovered a value reported by its voters.
   case recovery
   /// An index was first committed on the fast track.
   case commitFast
   /// An index was first committed on the classic track.
   case commitClassic
-  /// A node went down or a link was cut.
+  /// A fault was injected, such as a crash or a cut link.
   case fault
-  /// A node came up or a link was mended.
+  /// A fault ended, such as by a restart or a healed link.
   case heal
   /// A node took or restored a snapshot.
   case snapshot
-  /// A membership took effect.
+  /// A membership change was applied.
   case membership
-  /// A safety property was broken, or a node stopped itself.
+  /// An invariant was violated or a node halted.
   case violation
 
-  /// What it is called where there is room for a word or two.
+  /// A short display name.
   public var name: String {
     switch self {
     case .commitFast: "fast commit"
@@ -31,7 +31,7 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// The mark on the timeline.
+  /// The character shown on the timeline.
   public var mark: Character {
     switch self {
     case .election: "E"

@@ -1,25 +1,22 @@
 import Raft
 
-/// What a node was when it decided something. A decision says what it came to; why is often told by what was before.
+/// A node's state just before a decision. A decision records only the outcome, and explaining it often requires the previous state.
 public struct NodeStanding: Hashable, Sendable {
-  /// Its role.
   public var role: Role
-  /// Its term.
   public var term: Term
-  /// Whom it followed, or `noNode`.
+  /// The node's known leader, or `noNode`.
   public var leader: NodeID
-  /// Whether it had no vote.
   public var isLearner: Bool
-  /// Whether it had a vote, in one half at least.
+  /// Whether the node was a voter in the incoming or outgoing configuration.
   public var isVoter: Bool
-  /// Whether two halves of voters had to agree.
+  /// Whether the configuration was joint.
   public var isJoint: Bool
-  /// Where its log ended.
+  /// The last log index.
   public var last: LogIndex = 0
-  /// Up to where it had applied its log.
+  /// The last applied index.
   public var applied: LogIndex = 0
-  /// For how many more ticks it would not have answered other candidates, since it had heard from its leader; nil where it knew none or does not check its
-  /// quorum.
+  /// How many more ticks the node would have ignored other candidates because it had recently heard from its leader. Nil if it had no
+  /// leader or CheckQuorum is off.
   public var leaseTicks: Int?
 
   public init(role: Role, term: Term, leader: NodeID = 0, isLearner: Bool = false, isVoter: Bool = true, isJoint: Bool = false) {
@@ -44,7 +41,7 @@ extension NodeStanding {
     }
   }
 
-  /// Takes over what a decision of the node has changed.
+  /// Updates the state to reflect one of the node's decisions.
   mutating func follow(_ decision: Decision, of node: NodeID) {
     switch decision {
     case .roleChanged(let role, let term, let leader): (self.role, self.term, self.leader) = (role, term, leader ?? noNode)
@@ -55,9 +52,9 @@ extension NodeStanding {
     }
   }
 
-  /// Whether a decision cannot be told without what the node was before it.
+  /// Returns whether this state is needed to explain the decision.
   ///
-  /// - Parameter isBroken: whether rules are switched off: then a leader may commit what is not of its term.
+  /// - Parameter isBroken: Whether any rules are disabled, in which case a leader may commit entries from earlier terms.
   func explains(_ decision: Decision, isBroken: Bool) -> Bool {
     switch decision {
     case .committedClassic: isBroken

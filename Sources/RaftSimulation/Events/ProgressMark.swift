@@ -1,14 +1,13 @@
 import Raft
 
-/// How far a leader knows a follower to be, and how it sends to it.
+/// A copy of the leader's replication progress for one follower.
 public struct ProgressMark: Hashable, Sendable {
-  /// Up to where the follower's log is known to be the leader's.
+  /// The highest index at which the follower's log is known to match the leader's.
   public var match: LogIndex
-  /// What is sent next.
+  /// The next index to send.
   public var next: LogIndex
-  /// How it is sent.
   public var state: ProgressState
-  /// Whether nothing is sent for now.
+  /// Whether replication to the follower is paused.
   public var isPaused: Bool
 
   init(_ progress: PeerProgress) {

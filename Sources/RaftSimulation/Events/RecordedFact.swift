@@ -1,43 +1,44 @@
 import Raft
 
-/// What a recording says of a node, where a simulated cluster has no word for it.
+/// A fact from a node's recording that has no equivalent in a simulated cluster.
 public enum RecordedFact: Hashable, Sendable {
-  /// The recording begins: all before is unknown.
+  /// The recording begins. Nothing is known about earlier events.
   case begins(applied: LogIndex)
-  /// It goes on in another file.
+  /// The recording continues in another file.
   case continues
-  /// It begins again: the node was started anew, or something is missing.
+  /// The recording resumes after a restart or a gap.
   case beginsAgain(applied: LogIndex)
-  /// Nothing is known of the node from here on.
+  /// The recording ends, and the node's state is unknown from here on.
   case ends(reason: String)
-  /// The node has founded a cluster with these members.
+  /// The node bootstrapped a cluster with these members.
   case founded([NodeID])
-  /// The node's application has proposed this.
+  /// The application proposed these values.
   case proposed([EntryValue])
-  /// The node's application has proposed a change of the membership.
+  /// The application proposed a membership change.
   case proposedChange(EntryValue)
-  /// The node has taken over a committed change of the membership.
+  /// The node applied a committed membership change.
   case appliedChange(EntryValue)
-  /// The node's application has asked for a read.
+  /// The application requested a read.
   case readAsked
-  /// A message has arrived whose sending nobody has recorded.
+  /// A message arrived that has no matching send in any recording.
   case arrived(Message)
-  /// So many ticks of its clock have passed.
+  /// The node's clock ticked this many times.
   case ticked(Int)
-  /// A message to this node was reported as lost.
+  /// The given peer was reported unreachable.
   case unreachable(NodeID)
-  /// The node's application lets new proposals go fast, or no more.
+  /// The application enabled or suspended new fast proposals.
   case fastProposalsSwitched(Bool)
-  /// The node has read its snapshot at this index, to send it.
+  /// The node read its snapshot at this index in order to send it.
   case snapshotRead(LogIndex)
-  /// The node's disk or application has finished what it had to do.
+  /// The node's disk or application finished pending work.
   case worked
-  /// The real nodes have taken an order, in these words.
+  /// The real nodes executed the fault command with this text.
   case ordered(String)
-  /// So many messages had not arrived after a while.
+  /// This many messages did not arrive in time and are presumed lost.
   case lost(count: Int, to: NodeID)
 
-  /// Whether it happens all the time. While a node is down, each heartbeat to it is reported as lost.
+  /// Whether this is routine background activity. That includes `unreachable`, which is reported for every heartbeat to a node that is
+  /// down.
   public var isRoutine: Bool {
     switch self {
     case .ticked, .worked, .unreachable: true

@@ -1,32 +1,30 @@
 import Raft
 
-/// Something that has really happened to a node, as its recording says.
+/// One step from the recording of a real node.
 public struct RecordedStep: Hashable, Sendable {
-  /// What it is.
   package enum Event: Hashable, Sendable {
-    /// The node is known from here on, as it was then.
+    /// The recording begins with the node in this state.
     case begins(RecordedNode, Beginning)
-    /// The node has taken this, in this order.
+    /// The node processed these inputs, in order.
     case takes([NodeInput])
-    /// Nothing is known of the node from here on, for this reason.
+    /// The recording ends for the given reason.
     case ends(String)
-    /// The nodes have taken an order, in these words. Where it changes links, the input does the same to those of the simulation.
+    /// The nodes executed the fault command with this text. If it changes links, `links` makes the same change in the simulation.
     indirect case obeys(String, links: Input?)
   }
 
   /// How a recording begins.
   package enum Beginning: UInt8, Hashable, Sendable, CaseIterable {
-    /// It is the first that is there.
+    /// This is the node's earliest available recording.
     case first
-    /// It goes on in another file.
+    /// The recording continues from the previous file.
     case continues
-    /// The node was started again, or something is missing.
+    /// The node restarted, or part of the recording is missing.
     case afterGap
   }
 
-  /// The node.
   public let node: NodeID
-  /// When, in microseconds since the first recording began.
+  /// Microseconds since the start of the first recording.
   public let time: UInt64
   package let event: Event
 
@@ -37,9 +35,9 @@ public struct RecordedStep: Hashable, Sendable {
   }
 }
 
-/// A node as it was when its recording began. All copies of the step share it.
+/// A node's state at the start of its recording. This is a class so that all copies of the step share it.
 package final class RecordedNode: Hashable, Sendable {
-  /// The node, with the storage that it had.
+  /// The node, including its storage.
   package let node: RawNode<MemoryStorage>
 
   package init(_ node: RawNode<MemoryStorage>) { self.node = node }
@@ -52,7 +50,7 @@ package final class RecordedNode: Hashable, Sendable {
 }
 
 extension NodeInput {
-  /// Whether it finishes what came before: the node's caller, its disk and its application do that by themselves.
+  /// Returns whether this input only completes earlier work, as inputs from the node's Ready loop, disk and application do.
   package func isFollowUp(at id: NodeID) -> Bool {
     switch self {
     case .ready, .advance, .applyConfChange, .compacted, .snapshotRead: true

@@ -1,11 +1,11 @@
-/// Why a node has taken a snapshot.
+/// Why a node took a snapshot.
 public enum SnapshotCause: UInt8, Hashable, Sendable, CaseIterable {
-  /// It was told to.
+  /// A snapshot was explicitly requested.
   case order
-  /// It was told to cut its log, and a snapshot has to stand for what is cut.
+  /// Compaction was requested, and a snapshot must cover the discarded entries.
   case compaction
-  /// Its members have changed, and its log is cut: newcomers cannot start from a snapshot that does not name them.
+  /// The membership changed after the log was compacted. A new member cannot start from a snapshot whose configuration excludes it.
   case members
-  /// A node that needs a snapshot is no member in the latest one.
+  /// A follower needs a snapshot but is not in the configuration of the latest one.
   case newcomer
 }

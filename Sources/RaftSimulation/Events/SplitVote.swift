@@ -1,17 +1,15 @@
 import Raft
 
-/// A term that nobody can win any more: its votes are given, and no candidate has enough.
+/// A term in which the votes are split so that no candidate can reach a quorum.
 public struct SplitVote: Hashable, Sendable {
-  /// Who has votes of the term.
+  /// One candidate's share of the votes.
   public struct Share: Hashable, Sendable {
-    /// The candidate.
     public var candidate: NodeID
-    /// Who voted for it, itself included, and who did not, half by half.
+    /// The votes for the candidate (including its own) and against it, for each half of the configuration.
     public var count: QuorumCount
   }
 
-  /// The term.
   public var term: Term
-  /// The votes that were given, by candidate, ascending.
+  /// The votes cast, sorted by candidate.
   public var shares: [Share]
 }

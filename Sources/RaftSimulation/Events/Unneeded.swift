@@ -1,15 +1,15 @@
 import Raft
 
-/// Why nobody needed a message.
+/// Why a message or request had no effect.
 public enum Unneeded: Hashable, Sendable {
-  /// An answer to a campaign that is over: what the node is now.
+  /// A vote response arrived after the campaign ended. The payload is the node's current role and term.
   case answer(role: Role, term: Term)
-  /// An acknowledgement or a sign of life for a leader, at a node that does not lead; it may have led the same term.
+  /// An append or heartbeat response reached a node that is not the leader. `hasLed` is true if it was the leader earlier in the same term.
   case acknowledgement(role: Role, term: Term, hasLed: Bool)
-  /// A change of the membership that is as it is already.
+  /// The configuration already matches the requested membership change.
   case membership
-  /// Entries, all of which are known to be committed there.
+  /// The receiver has already committed all the entries.
   case entries(commit: LogIndex)
-  /// A refusal of entries behind an index, at a leader that knows more by now: how far it knows the follower to be.
+  /// An append rejection at `index` is stale. `progress` is what the leader now knows about the follower.
   case refusal(index: LogIndex, by: NodeID, progress: ProgressMark)
 }

@@ -1,11 +1,10 @@
 import Raft
 
-/// Which indexes are committed, and how each came to be.
+/// The committed indexes and how each was committed.
 public struct CommitHistory: Sendable {
-  /// The records, ascending by index; the position in the array is not the index, since nothing is known below the first.
+  /// The records, sorted by index. Array positions are offset from log indexes because nothing is known before the first record.
   package private(set) var records = PagedArray<CommitRecord>()
 
-  /// The record of an index.
   public subscript(index: LogIndex) -> CommitRecord? {
     position(of: index).map { records[$0] }
   }
@@ -13,8 +12,8 @@ public struct CommitHistory: Sendable {
   /// The highest committed index, or 0.
   public var lastIndex: LogIndex { records.last?.index ?? 0 }
 
-  /// How many message delays after its proposal the last of these nodes knew of the index; nil when one does not know, or was told by
-  /// another cause.
+  /// Returns the number of message delays from the proposal until all of `nodes` knew that the index was committed. Returns nil if any of
+  /// them does not know yet, or learned it through an unrelated message.
   public func delays(of index: LogIndex, at nodes: [NodeID]) -> Int? {
     guard let record = self[index] else { return nil }
     var most = 0
@@ -25,7 +24,7 @@ public struct CommitHistory: Sendable {
     return most
   }
 
-  /// Takes over from the record of an event who held what was committed first in it.
+  /// Records the quorum for each index that was first committed in the event.
   mutating func noteCounts(of event: EventRecord, voters: (NodeID) -> [NodeID]) {
     guard records.last?.event == event.number else { return }
     for fact in event.facts {
@@ -50,7 +49,7 @@ public struct CommitHistory: Sendable {
     return Int(index - first)
   }
 
-  /// Notes that a node knows the entry to be committed. Returns true when it is the first to know.
+  /// Records that a node knows the entry is committed. Returns true if it is the first node to know.
   mutating func note(_ entry: Entry, track: CommitTrack, node: NodeID, event: Int, cause: Cause) -> Bool {
     if let position = position(of: entry.index) {
       let request = records[position].request

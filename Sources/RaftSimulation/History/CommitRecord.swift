@@ -1,37 +1,32 @@
 import Raft
 
-/// How an index was committed first, as the simulation saw it.
+/// How an index was first committed, as observed by the simulation.
 public struct CommitRecord: Hashable, Sendable {
-  /// The index.
   public var index: LogIndex
-  /// The entry, with the term that it had where it was committed first.
+  /// The entry, with the term it had on the node that first committed it.
   public var entry: Entry
-  /// The track.
   public var track: CommitTrack
-  /// The node that committed it.
   public var committedBy: NodeID
-  /// The event in which it did.
+  /// The event in which it was committed.
   public var event: Int
-  /// Who held it then, half by half, as the core counted; nil where a node learnt of the commit from another one.
+  /// The quorum that the leader counted, for each half of the configuration. Nil if the node learned of the commit from another node.
   public var count: QuorumCount?
-  /// The request whose value it is, if it is one's.
+  /// The client request that proposed the value, if any.
   public var request: RequestID?
-  /// How many message delays after its proposal it was committed, when one causal path leads from the one to the other.
+  /// The number of message delays from proposal to commit, if a single causal chain connects them.
   public var delaysAtLeader: Int?
-  /// How many message delays after its proposal each node knew of it; nil where another cause told the node.
+  /// The number of message delays from the proposal until each node learned of the commit.
   public var delaysAtNodes: [NodeDelay] = []
 
-  /// When a node came to know.
+  /// How long a node took to learn of a commit.
   public struct NodeDelay: Hashable, Sendable {
-    /// The node.
     public var node: NodeID
-    /// The message delays since the proposal.
+    /// The message delays since the proposal, or nil if the node learned of the commit through an unrelated message.
     public var delays: Int?
   }
 
-  /// What was committed.
   public var value: EntryValue { EntryValue(entry) }
 
-  /// The value in few letters.
+  /// A short label for the value.
   public var tag: String { value.tag }
 }

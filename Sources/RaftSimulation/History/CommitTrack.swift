@@ -1,7 +1,7 @@
-/// The track on which an index was committed first.
+/// The track on which an index was first committed.
 public enum CommitTrack: UInt8, Hashable, Sendable, CaseIterable {
-  /// By votes (rule R5).
+  /// Committed by a fast quorum of votes (rule R5).
   case fast
-  /// By acknowledgements (rule R6).
+  /// Committed by a classic quorum of acknowledgements (rule R6).
   case classic
 }

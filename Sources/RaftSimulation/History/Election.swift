@@ -1,59 +1,54 @@
 import Raft
 
-/// An election as its candidate saw it: who answered what and when, and what it took over when it won (rules R9 and R10).
+/// An election from the candidate's point of view: the vote responses and, if it won, the values it recovered (rules R9 and R10).
 public struct Election: Hashable, Sendable {
-  /// How it ended, or that it has not.
   public enum Outcome: Hashable, Sendable {
-    /// Answers are awaited.
+    /// The candidate is waiting for responses.
     case running
-    /// The candidate leads since this event.
+    /// The candidate became leader in this event.
     case won(event: Int)
-    /// The candidate gave up in this event.
+    /// The campaign ended unsuccessfully in this event.
     case lost(event: Int, reason: Defeat)
   }
 
-  /// Why a candidate gave up.
+  /// Why a candidate lost.
   public enum Defeat: Hashable, Sendable {
-    /// It learnt of a higher term.
+    /// The candidate saw a higher term.
     case higherTerm(Term)
     /// Another node won the term.
     case otherLeader(NodeID)
-    /// A quorum refused.
+    /// A quorum rejected the candidate.
     case refused
-    /// It began another campaign.
+    /// The candidate started a new campaign.
     case campaignedAgain
-    /// It went down.
     case crashed
   }
 
-  /// An answer that reached the candidate.
+  /// A vote response received by the candidate.
   public struct Answer: Hashable, Sendable {
-    /// Who answered.
     public var voter: NodeID
     /// The message, or nil for the candidate's own vote.
     public var message: MessageNumber?
-    /// The event in which it arrived.
+    /// The event in which the response arrived.
     public var event: Int
-    /// Whether it grants the vote, or a part of a grant.
+    /// Whether the response is a grant, or one part of a grant split across messages.
     public var isGrant: Bool
-    /// The entries that it reports (rule R9).
+    /// The entries reported by the voter (rule R9).
     public var entries: [Entry]
-    /// Whether it came after the election was decided, and so counts for nothing (rule R10).
+    /// Whether the response arrived after the election was decided and was therefore ignored (rule R10).
     public var isLate: Bool
 
-    /// The indexes that it reports entries at.
+    /// The indexes of the reported entries.
     public var indexes: [LogIndex] { entries.map(\.index) }
   }
 
-  /// A value that the winner took over, as its core recorded it.
+  /// A value recovered by the winner, as recorded by its Raft core.
   public struct Recovery: Hashable, Sendable {
-    /// The index.
     public var index: LogIndex
-    /// The value.
     public var content: ContentID
-    /// What each of the voters whose grants counted had reported.
+    /// The reports from the voters whose grants were counted.
     public var reports: [HintReport]
-    /// Whether a strict majority of them reported the value.
+    /// Whether a strict majority of those voters reported the value.
     public var isByMajority: Bool
 
     package init(index: LogIndex, content: ContentID, reports: [HintReport], isByMajority: Bool) {
@@ -64,49 +59,43 @@ public struct Election: Hashable, Sendable {
     }
   }
 
-  /// Why a voter refused.
+  /// Why a voter rejected the candidate.
   public struct RefusalReason: Hashable, Sendable {
-    /// Who refused.
     public var voter: NodeID
-    /// Why.
     public var reason: VoteRefusal
   }
 
-  /// Who stood.
   public var candidate: NodeID
-  /// The term.
   public var term: Term
   /// The event in which the campaign began.
   public var event: Int
-  /// Where the candidate's leader-approved log ended.
+  /// The end of the candidate's leader-approved log.
   public var logEnd: EntryPosition
-  /// The answers, in the order of arrival.
+  /// The responses, in order of arrival.
   public var answers: [Answer] = []
-  /// Those whose grants counted, in the order of counting.
+  /// The voters whose grants were counted, in that order.
   public var grants: [NodeID] = []
-  /// Those whose refusals counted.
+  /// The voters whose rejections were counted.
   public var refusals: [NodeID] = []
-  /// Why voters refused, as they said it themselves, in the order of refusing.
+  /// The reasons recorded by the rejecting voters, in order of rejection.
   public var refusalReasons: [RefusalReason] = []
-  /// Who had granted and who had refused when the last answer was counted, half by half, as the core said.
+  /// The candidate's tally after the last counted response, for each half of the configuration.
   public var count: QuorumCount?
-  /// How many grants win, as the core said.
+  /// The number of grants needed to win, as computed by the Raft core.
   public var quorum = 0
-  /// What the winner took over, ascending by index.
+  /// The values recovered by the winner, sorted by index.
   public var recoveries: [Recovery] = []
-  /// The first index at which nobody reported anything, once the core has found it; the winner's no-op stands there.
+  /// The first index for which no voter reported an entry, once known. The winner's no-op goes there.
   public var endIndex: LogIndex?
-  /// How it ended.
   public var outcome = Outcome.running
-  /// Whether the former leader had told the candidate to stand, which no lease hinders.
+  /// Whether the election was started by a leadership transfer, which bypasses leases.
   public var isTransfer = false
-  /// Those who granted their vote after a restart, before they had heard from any leader: what they knew of a lease was lost.
+  /// The voters that granted their vote after restarting and before hearing from a leader, and so had forgotten any lease.
   public var forgetfulVoters: [NodeID] = []
 
-  /// Whether answers are awaited.
   public var isRunning: Bool { outcome == .running }
 
-  /// The answer that carried a voter's report at an index: the one with an entry there, else the voter's first grant.
+  /// Returns the response that carried the voter's report for `index`, or the voter's first grant if it reported nothing there.
   public func source(of voter: NodeID, at index: LogIndex) -> Answer? {
     let grants = answers.filter { $0.voter == voter && $0.isGrant && !$0.isLate }
     return grants.first { $0.indexes.contains(index) } ?? grants.first

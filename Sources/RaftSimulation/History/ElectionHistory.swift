@@ -1,13 +1,13 @@
 import Raft
 
-/// The elections of a run up to a state, taken from the records of its events.
+/// The elections in a run so far, built from its event records.
 public struct ElectionHistory: Sendable {
   /// The elections, in the order in which the campaigns began.
   public private(set) var elections: [Election] = []
-  /// Who has been restarted, and has followed nobody since.
+  /// The nodes that have restarted and not known a leader since.
   private var forgetful: Set<NodeID> = []
 
-  /// Takes in what an event did.
+  /// Updates the history from an event.
   mutating func note(_ record: EventRecord) {
     guard record.facts.contains(where: Self.isRelevant) else { return }
     var arrived: InFlightMessage?
@@ -26,7 +26,7 @@ public struct ElectionHistory: Sendable {
     }
   }
 
-  /// Whether a node has been elected in a term.
+  /// Returns whether the node won the election for `term`.
   func hasLed(_ node: NodeID, _ term: Term) -> Bool {
     elections.contains { election in
       if case .won = election.outcome { election.candidate == node && election.term == term } else { false }
@@ -114,7 +114,7 @@ public struct ElectionHistory: Sendable {
 }
 
 extension EventRecord {
-  /// Whether a leader told a node in it to take over.
+  /// Whether the event delivered a TimeoutNow message.
   fileprivate var isTransfer: Bool {
     if case .delivered(let item)? = facts.first { item.message.kind == .timeoutNow } else { false }
   }

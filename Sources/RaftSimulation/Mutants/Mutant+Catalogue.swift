@@ -1,5 +1,5 @@
 extension Mutant {
-  /// All mutants, in the order of the catalogue: those of the fast track's design, which have numbers, then one for each other guard of the core.
+  /// All mutants in catalogue order: the numbered ones from the fast track design, then one for each remaining guard in the Raft core.
   public static let all: [Mutant] = numbered + guards
 
   private static let numbered = quorumsAndGates + votes + recovery + compaction + membership + frontiers + identity

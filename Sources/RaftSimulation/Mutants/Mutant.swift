@@ -1,39 +1,38 @@
 import Raft
 
-/// A protocol with a rule switched off, to see what the rule is for.
+/// A variant of the protocol with a rule disabled, which shows why the rule is needed.
 public struct Mutant: Hashable, Sendable {
-  /// What is known of it.
+  /// The known effect of disabling the rule.
   public enum Verdict: Hashable, Sendable, CaseIterable {
-    /// It breaks a safety property.
+    /// The mutant violates a safety property.
     case unsafe
-    /// Nothing broke where it was searched; the rule stands for another reason, or costs nothing.
+    /// No search has found a violation. The rule is kept for another reason, or because it costs nothing.
     case safeWhereSearched
-    /// It breaks no safety property, but something may wait for ever, or much too long.
+    /// The mutant is safe, but progress may be very slow or stop entirely.
     case livenessOnly
-    /// Among correct nodes it breaks nothing: the guard is against broken peers, or for the sake of memory.
+    /// The mutant is harmless among correct nodes. The guard protects against faulty peers or bounds memory use.
     case robustnessOnly
   }
 
-  /// Its number in the catalogue, such as `M4`, if it has one.
+  /// The catalogue number, such as `M4`, if any.
   public let number: String?
-  /// What it does, in one word, such as `cutEntriesDropped`.
+  /// An identifier for the injected bug, such as `cutEntriesDropped`.
   public let fault: String
-  /// What it is called: its number, or what it does.
+  /// The catalogue number if there is one, otherwise ``fault``.
   public var name: String { number ?? fault }
-  /// The rules that it breaks, such as `R7`.
+  /// The rules that the mutant breaks, such as `R7`.
   public let rule: String
-  /// What it does instead.
+  /// A description of the mutated behavior.
   public let title: String
-  /// What goes wrong.
+  /// A description of what goes wrong as a result.
   public let consequence: String
-  /// What is known of it.
   public let verdict: Verdict
-  /// The fewest nodes with which it goes wrong, or with which it was searched.
+  /// The smallest cluster size at which the mutant fails or, if it never does, at which it was searched.
   public let nodeCountMin: Int
-  /// Its switches in the core.
+  /// The hooks in the Raft core that the mutant enables.
   package let rules: [BrokenRule]
 
-  /// One of the fast track's design, which has a number.
+  /// Creates a numbered mutant from the fast track design.
   init(
     _ number: String, _ rule: String, _ switches: BrokenRule..., nodes: Int, verdict: Verdict = .unsafe, _ title: String,
     _ consequence: String
@@ -41,7 +40,7 @@ public struct Mutant: Hashable, Sendable {
     self.init(number, rule, switches, nodes, verdict, title, consequence)
   }
 
-  /// One for a guard of the core.
+  /// Creates an unnumbered mutant that disables one guard in the Raft core.
   init(rule: String, _ guarded: BrokenRule, nodes: Int, verdict: Verdict = .unsafe, _ title: String, _ consequence: String) {
     self.init(nil, rule, [guarded], nodes, verdict, title, consequence)
   }
@@ -59,13 +58,13 @@ public struct Mutant: Hashable, Sendable {
     self.consequence = consequence
   }
 
-  /// The built-in scenario that shows what it breaks, if there is one: `break-m4`, `break-slot-overwritten`.
+  /// The name of the built-in scenario that demonstrates the failure, if one exists: `break-m4`, `break-slot-overwritten`.
   public var scenarioName: String {
     if let number { return "break-\(number.lowercased())" }
     return "break-" + fault.reduce(into: "") { $0 += $1.isUppercase ? "-\($1.lowercased())" : "\($1)" }
   }
 
-  /// The one with this name in the catalogue, or with this ``fault``, in any case of letters.
+  /// Looks up a mutant by ``name`` or ``fault``, ignoring case.
   public static func named(_ name: String) -> Mutant? {
     let name = name.lowercased()
     return all.first { $0.name.lowercased() == name || $0.fault.lowercased() == name }
@@ -73,9 +72,9 @@ public struct Mutant: Hashable, Sendable {
 }
 
 extension [Mutant] {
-  /// The switches of all of them.
+  /// The union of the mutants' hooks.
   package var broken: BrokenRules { reduce(into: []) { set, mutant in for rule in mutant.rules { set.insert(rule) } } }
 
-  /// Their names, as `break=` takes them.
+  /// The comma-separated names, as accepted by `break=`.
   package var names: String { map(\.name).joined(separator: ",") }
 }

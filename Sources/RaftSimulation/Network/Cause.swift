@@ -1,8 +1,8 @@
-/// The causal path that an event continues: how many message delays it is long, and which request it began with.
+/// The causal chain that an event belongs to: the request that started it and its length in message delays.
 struct Cause: Hashable, Sendable {
   var request: RequestID?
   var delay: Int
 
-  /// An input that no message caused.
+  /// The cause of an input that was not triggered by a message.
   static let input = Cause(request: nil, delay: 0)
 }

@@ -1,41 +1,37 @@
 import Raft
 
-/// The number of a message within a run, counted from 1 in the order of sending.
+/// Identifies a message within a run. Messages are numbered from 1 in the order they are sent.
 public typealias MessageNumber = Int
 
-/// A message on its way.
+/// A message that has been sent but not yet delivered.
 public struct InFlightMessage: Hashable, Sendable {
-  /// Its number in the run.
   public var number: MessageNumber
-  /// The message itself.
   public var message: Message
-  /// When it was sent, in microseconds.
+  /// The send time, in microseconds.
   public var sentAt: UInt64
-  /// When it arrives in play mode, in microseconds.
+  /// The delivery time in play mode, in microseconds.
   public var dueAt: UInt64
-  /// The event that sent it.
   public var sentByEvent: Int
-  /// Which message delay it is: 1 + that of the message whose delivery caused it, or 1 when an input caused it directly.
+  /// The message's depth in its causal chain: 1 if an input caused it directly, otherwise one more than that of the message that caused it.
   public var delay: Int
-  /// The request at the start of the causal path, when it is one.
+  /// The client request that started the causal chain, if any.
   public var request: RequestID?
-  /// Whether a person keeps it back.
+  /// Whether the message is held back until released.
   public var isHeld = false
-  /// Whether its link loses it: it never arrives.
+  /// Whether a lossy link dropped the message, so that it will never arrive.
   public var isSwallowed = false
-  /// The message that it is a second copy of.
+  /// The original message, if this one is a duplicate.
   public var copyOf: MessageNumber?
-  /// Who has sent it, where the message names another node. A request that is passed on names who asked first, and a transfer names the successor.
+  /// The actual sender, if it differs from `message.from`. In a forwarded request `from` is the original requester, and in a leadership
+  /// transfer it is the transferee.
   public var passedOnBy: NodeID?
 
-  /// The node that it has left.
+  /// The node that actually sent the message.
   public var sender: NodeID { passedOnBy ?? message.from }
 
-  /// The direction in which it travels.
   public var link: Link { Link(from: sender, to: message.to) }
 
-  /// Whether it is a heartbeat or the answer to one, which a screen folds.
-  /// One that a read waits for is no routine, and does not count.
+  /// Whether this is a routine heartbeat or heartbeat response, which the UI collapses. Heartbeats that confirm a read are not routine.
   public var isHeartbeat: Bool { (message.kind == .heartbeat || message.kind == .heartbeatResponse) && message.context.isEmpty }
 }
 

@@ -1,17 +1,16 @@
 import Raft
 
-/// How long messages travel: a base for all links, a share drawn once for each link, and a share drawn for each message.
+/// The latency model: a base latency, plus a fixed random offset per link, plus random jitter per message.
 public struct Latency: Hashable, Sendable {
-  /// The draws of the run.
   public var randomness: Randomness
-  /// The least that any message takes, in microseconds.
+  /// The minimum latency of any message.
   public var baseMicroseconds: UInt64
-  /// The most that link and message add to it, in microseconds, half each.
+  /// The maximum extra latency, split evenly between the per-link offset and the per-message jitter.
   public var jitterMicroseconds: UInt64
 
-  /// The least that a message takes from one node to another, where links differ; empty where they do not.
+  /// The minimum latency by sender and receiver, or empty if all links are the same.
   var matrix: [[UInt64]] = []
-  /// The least that a message takes on a link that was slowed down or sped up since.
+  /// Per-link overrides of the minimum latency, set during the run.
   var own = LinkTable<UInt64?>(repeating: nil)
 
   public init(randomness: Randomness, baseMicroseconds: UInt64, jitterMicroseconds: UInt64) {
@@ -20,7 +19,7 @@ public struct Latency: Hashable, Sendable {
     self.jitterMicroseconds = jitterMicroseconds
   }
 
-  /// How long the message with this ordinal on the link travels. Both directions of a link share its fixed part.
+  /// Returns the latency of the link's `ordinal`-th message. Both directions between two nodes have the same fixed offset.
   func microseconds(on link: Link, ordinal: UInt64) -> UInt64 {
     let base = baseMicroseconds(on: link)
     guard jitterMicroseconds > 1 else { return base + jitterMicroseconds }

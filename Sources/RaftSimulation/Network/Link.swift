@@ -1,10 +1,8 @@
 import Raft
 
-/// One direction between two nodes.
+/// A one-way connection between two nodes.
 public struct Link: Hashable, Comparable, Sendable, CustomStringConvertible {
-  /// The sending end.
   public var from: NodeID
-  /// The receiving end.
   public var to: NodeID
 
   public init(from: NodeID, to: NodeID) {
@@ -12,10 +10,9 @@ public struct Link: Hashable, Comparable, Sendable, CustomStringConvertible {
     self.to = to
   }
 
-  /// The other direction.
   public var reversed: Link { Link(from: to, to: from) }
 
-  /// `S1>S2`.
+  /// Formatted as `S1>S2`.
   public var description: String { "\(nodeName(from))>\(nodeName(to))" }
 
   /// Orders by sender, then receiver.
@@ -23,11 +20,11 @@ public struct Link: Hashable, Comparable, Sendable, CustomStringConvertible {
     (left.from, left.to) < (right.from, right.to)
   }
 
-  /// Both directions between two nodes.
+  /// Returns the links in both directions between two nodes.
   public static func both(_ one: NodeID, _ other: NodeID) -> [Link] {
     [Link(from: one, to: other), Link(from: other, to: one)]
   }
 
-  /// Whether it leads from one of two nodes to the other.
+  /// Returns whether the link connects the two nodes, in either direction.
   package func joins(_ one: NodeID, _ other: NodeID) -> Bool { self == Link(from: one, to: other) || self == Link(from: other, to: one) }
 }

@@ -1,8 +1,8 @@
 import Raft
 
-/// A value for each direction between two nodes. Nodes are few, so a square is cheaper than anything clever.
+/// A value per link. Clusters are small, so a dense matrix is the cheapest representation.
 package struct LinkTable<Value: Hashable & Sendable>: Hashable, Sendable {
-  /// One more than the highest identifier of a node.
+  /// The matrix dimension: the highest possible node ID plus one.
   static var side: Int { ClusterSettings.nodeCountMax + 1 }
 
   private var values: [Value]
@@ -18,7 +18,7 @@ package struct LinkTable<Value: Hashable & Sendable>: Hashable, Sendable {
 }
 
 extension LinkTable {
-  /// Hands over what differs from a value that most links have.
+  /// Encodes only the links whose value differs from `usual`.
   func encode(butFor usual: Value, into encoder: inout StateEncoder, number: (Value) -> UInt64) {
     for position in values.indices where values[position] != usual {
       encoder.encode(position)

@@ -1,13 +1,13 @@
 /// Whether a message can be delivered now.
 public enum MessageStatus: UInt8, Hashable, Sendable, CaseIterable {
-  /// It can.
+  /// The message is deliverable.
   case inFlight
-  /// A person keeps it back.
+  /// The message is held back until released.
   case held
-  /// Its link is cut. It is lost at the first tick after it would have arrived, unless the link is mended before.
+  /// The link is cut. The message is lost at the first tick after it is due, unless the link heals first.
   case cutOff
-  /// Its receiver is down. It is lost at the first tick after it would have arrived, unless the receiver is restarted before.
+  /// The receiver is down. The message is lost at the first tick after it is due, unless the receiver restarts first.
   case receiverDown
-  /// Its link loses some messages, and this is one of them. It is gone at the first tick after it would have arrived.
+  /// A lossy link dropped the message. It is removed at the first tick after it is due.
   case swallowed
 }

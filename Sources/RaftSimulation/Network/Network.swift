@@ -1,24 +1,24 @@
 import Raft
 
-/// Every message on its way, and the links it travels on.
+/// The in-flight messages and the state of every link.
 ///
-/// Nothing here moves by itself: the cluster takes messages out when an input says so. The array is kept in the order of delivery,
-/// by the time of arrival and, within it, by the order of sending.
+/// The network is passive: the cluster removes messages in response to inputs. Messages are kept in delivery order, sorted by due time and
+/// then by send order.
 public struct Network: Hashable, Sendable {
   /// The messages in flight, in the order in which play mode would deliver them.
   public private(set) var messages: [InFlightMessage] = []
-  /// How many messages were sent in the run, lost ones and copies included.
+  /// The number of messages sent in the run, including lost messages and duplicates.
   public private(set) var sentCount = 0
 
   private var latency: Latency
-  /// How many messages each link has carried: the ordinal of its draws.
+  /// The number of messages sent on each link, used as the ordinal for its random draws.
   private var carried = LinkTable<UInt64>(repeating: 0)
-  /// When the last message on each link arrives: a link keeps order unless a person or a schedule breaks it.
+  /// The due time of the last message on each link. Links are FIFO unless the user or a schedule reorders messages.
   private var lastDue = LinkTable<UInt64>(repeating: 0)
   private var cuts = LinkTable<Bool>(repeating: false)
-  /// How many of 100 messages each link loses.
+  /// The loss rate of each link, in percent.
   private var losses = LinkTable<Int>(repeating: 0)
-  /// What does not pass, kind by kind, in the order of blocking.
+  /// The blocked message kinds, in the order they were blocked.
   public private(set) var blocked: [BlockedKind] = []
   private var downNodes: [Bool] = Array(repeating: false, count: LinkTable<Bool>.side)
 
@@ -28,10 +28,9 @@ public struct Network: Hashable, Sendable {
 }
 
 extension Network {
-  /// Whether messages from `from` to `to` are cut off.
   public func isCut(_ link: Link) -> Bool { cuts[link] }
 
-  /// The directions that are cut, in order.
+  /// The cut links, sorted.
   public var cutLinks: [Link] {
     var links: [Link] = []
     for from in 1..<NodeID(LinkTable<Bool>.side) {
@@ -40,11 +39,11 @@ extension Network {
     return links
   }
 
-  /// Whether the message can be delivered now, and if not, why. That it is held goes first.
+  /// Returns whether the message is deliverable now and, if not, why. Being held takes precedence over other reasons.
   public func status(of message: InFlightMessage) -> MessageStatus { message.isHeld ? .held : passage(of: message) }
 
-  /// Whether the message would arrive if a person delivered it now, held or not; if not, why: ``MessageStatus/inFlight``,
-  /// ``MessageStatus/swallowed``, ``MessageStatus/cutOff`` or ``MessageStatus/receiverDown``.
+  /// Like `status(of:)`, but ignores whether the message is held. Returns ``MessageStatus/inFlight``, ``MessageStatus/swallowed``,
+  /// ``MessageStatus/cutOff`` or ``MessageStatus/receiverDown``.
   public func passage(of message: InFlightMessage) -> MessageStatus {
     if message.isSwallowed { return .swallowed }
     if cuts[message.link] { return .cutOff }
@@ -52,12 +51,12 @@ extension Network {
     return downNodes[Int(message.message.to)] ? .receiverDown : .inFlight
   }
 
-  /// The message with this number, if it is in flight. Complexity: linear.
+  /// Returns the message with this number, if it is in flight. Takes linear time.
   public func message(_ number: MessageNumber) -> InFlightMessage? {
     position(of: number).map { messages[$0] }
   }
 
-  /// The message that play mode would deliver next. Complexity: linear in the number of undeliverable ones.
+  /// The message that play mode would deliver next. Takes time linear in the number of undeliverable messages.
   public var nextDeliverable: InFlightMessage? {
     messages.first { status(of: $0) == .inFlight }
   }
@@ -68,7 +67,7 @@ extension Network {
 }
 
 extension Network {
-  /// Takes a message from a node. Whether a link loses that of a real node is not drawn here: the recordings say so.
+  /// Enqueues a message. Random loss is not applied to messages from real nodes (`isReal`), because the recordings determine what was lost.
   mutating func send(_ message: Message, from sender: NodeID, at time: UInt64, cause: Cause, event: Int, isReal: Bool = false) {
     sentCount += 1
     let link = Link(from: sender, to: message.to)
@@ -85,17 +84,17 @@ extension Network {
     insert(item)
   }
 
-  /// Takes a message out, to deliver or to lose it.
+  /// Removes and returns a message so that it can be delivered or dropped.
   package mutating func take(_ number: MessageNumber) -> InFlightMessage? {
     position(of: number).map { messages.remove(at: $0) }
   }
 
-  /// The same for whoever has the message already.
+  /// Removes a message without returning it.
   mutating func remove(_ number: MessageNumber) {
     if let position = position(of: number) { messages.remove(at: position) }
   }
 
-  /// Puts a second copy right behind a message.
+  /// Inserts a copy of a message immediately after the original.
   mutating func duplicate(_ number: MessageNumber) -> InFlightMessage? {
     guard let position = position(of: number) else { return nil }
     sentCount += 1
@@ -108,14 +107,14 @@ extension Network {
     return copy
   }
 
-  /// Keeps a message back, or lets it go.
+  /// Holds or releases a message.
   mutating func setHeld(_ number: MessageNumber, _ isHeld: Bool) -> InFlightMessage? {
     guard let position = position(of: number) else { return nil }
     messages[position].isHeld = isHeld
     return messages[position]
   }
 
-  /// Moves a message before or behind all others.
+  /// Moves a message to the front or back of the delivery order.
   mutating func reorder(_ number: MessageNumber, to place: ReorderPlace) -> InFlightMessage? {
     guard let position = position(of: number) else { return nil }
     var message = messages.remove(at: position)
@@ -130,7 +129,7 @@ extension Network {
     return message
   }
 
-  /// Lets a message arrive later, behind those that are due before it then.
+  /// Postpones a message and moves it to its new position in the delivery order.
   mutating func delay(_ number: MessageNumber, by microseconds: UInt64) -> InFlightMessage? {
     guard let position = position(of: number) else { return nil }
     var message = messages.remove(at: position)
@@ -139,14 +138,14 @@ extension Network {
     return message
   }
 
-  /// Cuts or mends links; returns those that were not so before.
+  /// Cuts or heals links. Returns the links that changed.
   mutating func setCut(_ links: [Link], _ isCut: Bool) -> [Link] {
     let changed = links.filter { cuts[$0] != isCut }
     for link in changed { cuts[link] = isCut }
     return changed
   }
 
-  /// Lets messages of a kind pass no more, or again; returns the links for which that is new.
+  /// Blocks or unblocks a message kind. Returns the links that changed.
   mutating func setBlocked(_ links: [Link], _ kind: MessageKind, _ isBlocked: Bool) -> [Link] {
     let changed = links.filter { blocked.contains(BlockedKind(link: $0, kind: kind)) != isBlocked }
     for link in changed {
@@ -156,48 +155,46 @@ extension Network {
     return changed
   }
 
-  /// Lets links lose so many of 100 messages from now on; returns those for which that is new.
+  /// Sets the loss rate of links. Returns the links that changed.
   mutating func setLoss(_ links: [Link], percent: Int) -> [Link] {
     let changed = links.filter { losses[$0] != percent }
     for link in changed { losses[link] = percent }
     return changed
   }
 
-  /// Whether nothing that leaves from now on will arrive: the link is cut, or loses 100 of 100 messages.
+  /// Returns whether the link is cut or has a loss rate of 100%.
   func losesEverything(on link: Link) -> Bool { cuts[link] || losses[link] == 100 }
 
-  /// How many of 100 messages a link loses.
   public func lossPercent(on link: Link) -> Int { losses[link] }
 
-  /// The least that a message takes on a link, in microseconds, if it was given a latency of its own.
+  /// Returns the link's minimum latency override, if it has one.
   public func ownLatencyMicroseconds(on link: Link) -> UInt64? { latency.own[link] }
 
-  /// Lets messages take at least so long on links from now on, or, with nil, as long as on all others.
+  /// Overrides the minimum latency of links, or removes the override if nil.
   mutating func setLatency(_ links: [Link], microseconds: UInt64?) {
     for link in links { latency.own[link] = microseconds }
   }
 
-  /// Whether a link loses messages, or has a latency of its own.
+  /// Whether any link is lossy or has a latency override.
   public var isImpaired: Bool { losses != LinkTable(repeating: 0) || latency.own != LinkTable(repeating: nil) }
 
-  /// Lets all links lose nothing, and take as long as they did at first.
+  /// Resets the loss rate and latency of every link.
   mutating func restoreLinks() {
     losses = LinkTable(repeating: 0)
     latency.own = LinkTable(repeating: nil)
   }
 
-  /// Lets every kind pass again; returns whether one did not.
+  /// Unblocks all message kinds. Returns whether any were blocked.
   mutating func unblockAll() -> Bool {
     defer { blocked = [] }
     return !blocked.isEmpty
   }
 
-  /// Notes that a node is down or up.
   mutating func setDown(_ node: NodeID, _ isDown: Bool) {
     downNodes[Int(node)] = isDown
   }
 
-  /// Removes the messages that could not be delivered when they should have arrived. Held ones stay.
+  /// Removes and returns the messages that are due but undeliverable. Held messages are kept.
   mutating func removeBlocked(dueBy time: UInt64) -> [InFlightMessage] {
     let positions = positionsOfBlocked(dueBy: time)
     let lost = positions.map { messages[$0] }
@@ -205,13 +202,13 @@ extension Network {
     return lost
   }
 
-  /// Not inlined: where it may change, the network is copied for each message that is looked at.
+  /// Not inlined: inside a mutating caller, the network would be copied for every message examined.
   @inline(never)
   private func positionsOfBlocked(dueBy time: UInt64) -> [Int] {
     messages.indices.filter { messages[$0].dueAt <= time && !messages[$0].isHeld && passage(of: messages[$0]) != .inFlight }
   }
 
-  /// Keeps the array ordered by arrival; a message that arrives with others comes last.
+  /// Inserts a message in due-time order, after any others that are due at the same time.
   private mutating func insert(_ message: consuming InFlightMessage) {
     var position = messages.count
     while position > 0 && messages[position - 1].dueAt > message.dueAt { position -= 1 }
@@ -219,11 +216,9 @@ extension Network {
   }
 }
 
-/// A kind of message that does not pass in a direction.
+/// A message kind that is blocked on one link.
 public struct BlockedKind: Hashable, Comparable, Sendable {
-  /// The direction.
   public var link: Link
-  /// The kind.
   public var kind: MessageKind
 
   /// Orders by link, then kind.

@@ -1,7 +1,5 @@
-/// Where a message goes in the order of delivery.
+/// Where to move a message in the delivery order.
 public enum ReorderPlace: String, Hashable, Sendable, CaseIterable {
-  /// Before all others.
   case first
-  /// After all others.
   case last
 }

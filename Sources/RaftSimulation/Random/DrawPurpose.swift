@@ -1,19 +1,19 @@
-/// What a random number is for; a part of its key, so that draws for one purpose never shift those for another.
+/// What a random number is used for. The purpose is part of the draw's key, so draws for one purpose never affect those for another.
 public enum DrawPurpose: UInt64, Hashable, Sendable, CaseIterable {
   /// The fixed latency of a link.
   case linkLatency = 1
-  /// What a single message adds to its link's latency.
+  /// The extra latency of an individual message.
   case messageJitter
-  /// The seed that a node is started with.
+  /// The seed that a node starts with.
   case nodeSeed
-  /// Which faults a random schedule uses at all, and how often.
+  /// Which faults a random schedule enables, and their rates.
   case swarm
-  /// What a random schedule does next.
+  /// The next action of a random schedule.
   case action
-  /// Which node, link or message it does it to.
+  /// The node, link or message that the action applies to.
   case target
-  /// Which messages a race loses.
+  /// Which messages are lost in race mode.
   case raceLoss = 32
-  /// Which messages a link loses that loses some.
+  /// Which messages a lossy link drops.
   case linkLoss = 33
 }

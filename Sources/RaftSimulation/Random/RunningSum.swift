@@ -1,16 +1,16 @@
-/// A sum that goes on from where it stood, the same in every process. Share tokens and snapshots hold such sums, so it must never change.
+/// A resumable checksum that is stable across processes. The algorithm must never change, because share tokens and snapshots store its
+/// results.
 package struct RunningSum {
-  /// The sum of everything that was combined so far.
+  /// The checksum of everything combined so far.
   package private(set) var value: UInt64
 
   package init(_ value: UInt64 = 0) { self.value = value }
 
-  /// Adds a number.
   package mutating func combine(_ number: UInt64) {
     value = Randomness.mix(value ^ number)
   }
 
-  /// Adds bytes and their count.
+  /// Combines the byte count, then the bytes.
   package mutating func combine(bytes: [UInt8]) {
     combine(UInt64(bytes.count))
     var word: UInt64 = 0
@@ -21,7 +21,7 @@ package struct RunningSum {
     if bytes.count % 8 != 0 { combine(word) }
   }
 
-  /// Adds a text, as UTF-8.
+  /// Combines the UTF-8 bytes of a string.
   package mutating func combine(text: String) {
     combine(bytes: Array(text.utf8))
   }

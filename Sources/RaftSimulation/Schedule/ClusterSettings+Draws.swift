@@ -1,6 +1,6 @@
 extension ClusterSettings {
-  /// Draws how a random schedule's cluster is set up. Each setting is the usual one in part of the seeds; among the others are extreme ones,
-  /// with which a node gets on one entry, one message or one byte at a time.
+  /// Creates random settings for a schedule. Each setting keeps its default for some seeds. Other seeds get extreme values that limit a
+  /// node to one entry, message or byte at a time.
   init(drawnFrom randomness: Randomness, nodeCount: Int, fastPath: Bool, bootstrap: Bool) {
     self.init(nodeCount: nodeCount, seed: randomness.seed, fastPath: fastPath)
     func happens(_ setting: SettingDraw, _ permille: UInt64) -> Bool {
@@ -15,23 +15,23 @@ extension ClusterSettings {
     leadsWhenRemoved = happens(.leadsWhenRemoved, 300)
     yieldsUnderContention = fastPath && happens(.yieldsUnderContention, 500)
     if !bootstrap && nodeCount < Self.nodeCountMax && happens(.learner, 150) { learnerCount = 1 }
-    // One entry a message: what a new leader has recovered then arrives in parts.
+    // With one entry per message, a new leader's recovered entries are replicated piecemeal.
     if happens(.entryPerMessage, 250) { messageBytesMax = 0 } else if happens(.smallMessages, 150) { messageBytesMax = 64 }
     limits = NodeLimits(drawnFrom: randomness, messageBytesMax: Int(messageBytesMax))
   }
 }
 
 extension NodeLimits {
-  /// What is drawn. A new key goes to the end, so that each seed draws the others as before.
+  /// Keys for the random draws. Add new keys at the end so that existing seeds keep their values.
   private enum DrawKey: UInt64 {
     case fastWindow = 1
     case fastProposalsMax, fastVoteRepeatsMax, fastDecisionTicks, fastRetransmitTicks, fastBackOffTicksMax, inflightMessagesMax,
       uncommittedBytesMax, inflightBytesMax
   }
 
-  /// Draws the sizes and times of a random schedule's nodes.
+  /// Creates random limits for a schedule.
   init(drawnFrom randomness: Randomness, messageBytesMax: Int) {
-    /// One of the values in so many in a thousand seeds, else the usual one.
+    /// Returns one of `others` for `permille` out of 1000 seeds, and `usual` for the rest.
     func draw(_ key: DrawKey, _ usual: Int, _ permille: UInt64, _ others: [Int]) -> Int {
       let ordinal = key.rawValue
       guard randomness.happens(.limits, ordinal: 2 * ordinal, permille: permille) else { return usual }
@@ -45,7 +45,7 @@ extension NodeLimits {
     fastBackOffTicksMax = draw(.fastBackOffTicksMax, fastBackOffTicksMax, 300, [1, 1, 2, 100])
     inflightMessagesMax = draw(.inflightMessagesMax, inflightMessagesMax, 300, [1, 1, 2, 5])
     uncommittedBytesMax = draw(.uncommittedBytesMax, uncommittedBytesMax, 300, [1, 12, 24, 100])
-    // No less than one message may have; with the usual size of messages there is no limit that these clusters would reach.
+    // The limit must fit at least one message. With the default message size, these clusters would never reach any valid limit.
     let room = max(messageBytesMax, 1)
     inflightBytesMax = draw(.inflightBytesMax, inflightBytesMax, 300, room <= 1 << 10 ? [room, room + 20, 4 * room + 40] : [0])
   }

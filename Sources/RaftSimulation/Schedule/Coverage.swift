@@ -1,30 +1,30 @@
 import Raft
 
-/// How often something worth having happened in random schedules, so that none passes by doing nothing.
+/// Counts the interesting situations that random schedules reach, so that they cannot pass vacuously.
 public struct Coverage: Hashable, Sendable {
   private var counts = Array(repeating: 0, count: Sometimes.allCases.count)
   private var outcomes = Array(repeating: 0, count: GuardOutcome.allCases.count)
-  /// How many outcomes of guards happened at all.
+  /// The number of distinct guard outcomes seen.
   public private(set) var outcomesMet = 0
 
   private var decidedByVotes: Set<LogIndex> = []
   private var transferTarget: NodeID = noNode
   private var membership: ConfState?
-  /// The event in which each node last came up again.
+  /// The event in which each node last restarted.
   private var restarts: [NodeID: Int] = [:]
 
   public init() {}
 
-  /// How often it happened.
+  /// The number of times the situation occurred.
   public subscript(property: Sometimes) -> Int {
     get { counts[property.rawValue] }
     set { counts[property.rawValue] = newValue }
   }
 
-  /// How often guards decided so.
+  /// The number of times the guard outcome occurred.
   public subscript(outcome: GuardOutcome) -> Int { outcomes[outcome.rawValue] }
 
-  /// What happened less often than so many times, in order.
+  /// Returns the situations that occurred fewer than `count` times, in declaration order.
   public func missing(below count: Int = 1) -> [Sometimes] { Sometimes.allCases.filter { self[$0] < count } }
 
   /// Adds another schedule's counts.
@@ -44,7 +44,7 @@ public struct Coverage: Hashable, Sendable {
 }
 
 extension Coverage {
-  /// Counts an event; `cluster` is the state after it.
+  /// Updates the counts for an event. `cluster` is the state after the event.
   mutating func count(_ record: EventRecord, in cluster: Cluster) {
     count(record.input, record)
     if cluster.settings.limits.boundsInflight { countInflight(in: cluster) }
@@ -80,7 +80,7 @@ extension Coverage {
     }
   }
 
-  /// Counts a message that arrives in another life than it was sent in.
+  /// Counts a message whose sender or receiver restarted while it was in flight.
   private mutating func countLives(_ item: InFlightMessage) {
     func isOlder(_ node: NodeID) -> Bool { restarts[node].map { item.sentByEvent < $0 } ?? false }
     let message = item.message
@@ -89,13 +89,13 @@ extension Coverage {
     count(.grantAcrossLives, if: message.kind == .voteResponse && !message.reject && isOlder(message.to))
   }
 
-  /// Counts that a leader may send some follower nothing more before it answers.
+  /// Counts an event after which replication to some follower is blocked by the in-flight limit.
   private mutating func countInflight(in cluster: Cluster) {
     guard let progress = cluster.leader.flatMap({ cluster.running($0)?.replica.tracker.progress }) else { return }
     count(.inflightFull, if: progress.indices.contains(where: progress.isThrottled))
   }
 
-  /// Counts a proposal that a leader dropped for its size.
+  /// Counts a proposal that a leader dropped because of the uncommitted size limit.
   private mutating func countDrop(_ input: Input, at node: NodeID, in cluster: Cluster) {
     switch input {
     case .propose, .put, .deliver: break
@@ -156,7 +156,7 @@ extension Coverage {
     transferTarget = noNode
   }
 
-  /// Counts a change where its leader applies it, once.
+  /// Counts a membership change once, when the leader applies it.
   private mutating func countMembership(_ state: ConfState, of node: NodeID, in cluster: Cluster) {
     guard cluster.leader == node else { return }
     let before = membership ?? cluster.initialConfState
@@ -169,7 +169,7 @@ extension Coverage {
     count(.leaderRemoved, if: !state.voters.contains(node) && !state.votersOutgoing.contains(node))
   }
 
-  /// Counts what can be told only at the end.
+  /// Counts the situations that can only be determined at the end of the run.
   mutating func finish(_ commits: CommitHistory) {
     for record in commits.records {
       count(record.track == .fast ? .fastCommit : .classicCommit)
@@ -178,11 +178,10 @@ extension Coverage {
     (decidedByVotes, transferTarget, membership, restarts) = ([], noNode, nil, [:])
   }
 
-  /// Counts a message that was delivered before one that should have come first.
+  /// Counts a message that was delivered out of order.
   mutating func countReordered() { count(.reorder) }
 }
 
 extension Coverage: CustomStringConvertible {
-  /// Each count with its name.
   public var description: String { Sometimes.allCases.map { "\($0.name) \(self[$0])" }.joined(separator: ", ") }
 }

@@ -1,8 +1,8 @@
-/// What a random schedule draws for one of its events: the subjects of ``DrawPurpose/target``.
+/// The random choices that a schedule makes for an event, used as the subject of ``DrawPurpose/target``.
 ///
-/// The numbers are part of each draw's key. One that changes changes what every seed does.
+/// The raw values are part of each draw's key, so changing one changes the schedule of every seed.
 enum EventDraw: UInt64 {
-  // Whom or what an event is about.
+  // The target of an event.
   case node = 0
   case message = 1
   case key = 2
@@ -19,17 +19,17 @@ enum EventDraw: UInt64 {
   case isSlowestDiskPassedOver = 41
   case isReleased = 42
   case heldMessage = 43
-  /// Whether a node is on one side of a partition; the node's number is added.
+  /// Which side of a partition a node is on. The node ID is added to the raw value.
   case partitionSide = 100
 
-  // The order of messages.
+  // Message order.
   case isReordered = 10
   case reorderedMessage = 11
   case isStalledMessageSpared = 12
-  /// Whether a message of an exchange arrives; the message's number is added.
+  /// Whether a message in an exchange is delivered. The message number is added to the raw value.
   case isExchanged = 1_048_576
 
-  // Changes of the membership.
+  // Membership changes.
   case changedMember = 20
   case memberChangeKind = 21
   case firstJointMember = 22
@@ -38,7 +38,7 @@ enum EventDraw: UInt64 {
   case secondJointKind = 25
   case jointTransition = 26
 
-  // An election right after a fast commit, and reads after it.
+  // An election right after a fast commit, and the reads that follow it.
   case isElectionAfterFastCommit = 14
   case isOldLeaderCrashed = 15
   case candidateAfterFastCommit = 16
@@ -48,7 +48,7 @@ enum EventDraw: UInt64 {
   case otherReader = 29
   case isElectionBesideMemberChange = 44
 
-  // Crashes after promises, and second lives.
+  // Crashes after a promise, and campaigns repeated after a restart.
   case isCrashAfterPromise = 30
   case isCommittedBeside = 31
   case isFirstCampaignDurable = 32
@@ -60,7 +60,7 @@ enum EventDraw: UInt64 {
   case promise = 38
   case isRestartedAfterPromise = 39
 
-  // A leader that rises and falls.
+  // A short-lived leader.
   case risingNode = 45
   case successor = 46
   case proposalsAlone = 47
@@ -69,7 +69,7 @@ enum EventDraw: UInt64 {
   case isNewsFollowed = 50
   case isMemberChangedFirst = 60
   case isFirstChangeJoint = 61
-  /// Whether the leader proposes, and who does if not.
+  /// Whether the leader proposes and, if not, which node does.
   case proposer = 62
   case isDuellingLeaderCrashed = 63
   case isDuellingLeaderRestarted = 64

@@ -1,95 +1,92 @@
 import Raft
 
-/// What a guard of the core decided: how often each did how is the coverage of random schedules that counts, since a missing guard shows only
-/// where it would have decided something.
+/// The outcome of a guard in the Raft core. This is the most important coverage measure for random schedules, because a missing guard can
+/// only be detected in a run where it would have made a difference.
 public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   // Elections.
-  /// A vote was granted.
   case voteGranted
-  /// A pre-vote was granted.
   case preVoteGranted
-  /// A vote was refused: the node has voted for somebody else in this term.
+  /// A vote was rejected because the node had already voted for another candidate in this term.
   case voteGivenAway
-  /// A vote was refused: the node follows a leader of this term.
+  /// A vote was rejected because the node already has a leader in this term.
   case voteLeaderKnown
-  /// A vote was refused: the candidate's log is older (rule R8).
+  /// A vote was rejected because the candidate's log is not up to date (rule R8).
   case voteLogOlder
-  /// A vote was refused: the candidate's log ends below what is compacted (rule R12).
+  /// A vote was rejected because the candidate's log ends before the voter's compaction point (rule R12).
   case voteBelowCompacted
-  /// A vote was refused: a leader's lease has not run out.
+  /// A vote was rejected because the leader's lease has not expired.
   case voteDuringLease
-  /// A pre-vote was refused: its term is older.
+  /// A pre-vote was rejected because its term is stale.
   case voteTermOlder
-  /// A leader did not hear from a quorum, and stepped down.
+  /// A leader stepped down because it had not heard from a quorum.
   case quorumLost
   // Recovery.
-  /// A reported value was taken over, which a majority reported (rule R10).
+  /// A value reported by a majority was recovered (rule R10).
   case recoveredByMajority
-  /// A reported value was taken over, without a majority (rule R10).
+  /// A value reported by less than a majority was recovered (rule R10).
   case recoveredWithoutMajority
   // Replication.
-  /// An append was taken.
+  /// An append was accepted.
   case appendTaken
-  /// An append was refused: the entry before it is another one.
+  /// An append was rejected because the preceding entry did not match.
   case appendRefused
-  /// Entries of the log gave way to a leader's.
+  /// Conflicting entries were truncated.
   case entriesCut
-  /// An entry that gave way was kept in a slot (rule R7).
+  /// A truncated entry was moved to a slot (rule R7).
   case entryDemoted
-  /// A quorum's acknowledgements committed something (rule R6).
+  /// A quorum of acknowledgements committed an entry (rule R6).
   case committedClassic
-  /// A quorum's votes committed something (rule R5).
+  /// A quorum of fast votes committed an entry (rule R5).
   case committedFast
-  /// A snapshot was taken over that matched the log.
+  /// A node accepted a snapshot that matched its log.
   case snapshotMatching
-  /// A snapshot was taken over that did not match the log (rule R15).
+  /// A node accepted a snapshot that did not match its log (rule R15).
   case snapshotRebased
   // The fast track.
-  /// A proposal found its slot empty (rule R2).
+  /// A proposal filled an empty slot (rule R2).
   case slotFilled
-  /// A proposal found its slot taken (rule R2).
+  /// A proposal's slot was already taken (rule R2).
   case slotTaken
-  /// A proposal found its index covered by the log.
+  /// A proposal's index was already in the log.
   case slotCovered
-  /// A proposal found a node that does not share the leader's log (rule R2).
+  /// A proposal was rejected because the receiver's log is not known to match the leader's (rule R2).
   case slotGateClosed
-  /// A proposal was beyond the window (rule L5).
+  /// A proposal's index was beyond the window (rule L5).
   case slotBeyondWindow
-  /// A proposal went the classic way: the node does not share the leader's log (rule R2).
+  /// A proposal used the classic track because the proposer's log is not known to match the leader's (rule R2).
   case classicGateClosed
-  /// A proposal went the classic way: the window is full (rule L5).
+  /// A proposal used the classic track because the window was full (rule L5).
   case classicWindowFull
-  /// A leader counted a vote for an index.
+  /// A leader counted a fast vote.
   case fastVoteCounted
-  /// A leader did not count a vote: its sender is no voter (rule R14.6).
+  /// A leader ignored a fast vote from a non-voter (rule R14.6).
   case fastVoteOfStranger
-  /// A leader did not count a vote: its sender had voted there.
+  /// A leader ignored a duplicate fast vote.
   case fastVoteRepeated
-  /// A leader did not count a vote: the index is settled, or beyond the window.
+  /// A leader ignored a fast vote for an index that is already settled or beyond the window.
   case fastVoteOutOfRange
-  /// A leader chose by a quorum of votes (rule R4).
+  /// A leader decided an index from a quorum of votes (rule R4).
   case decidedByQuorum
-  /// A leader chose alone, for an index had waited too long (rule L3).
+  /// A leader decided an index on its own after a timeout (rule L3).
   case decidedOverdue
-  /// A leader chose alone, for a classic entry was to follow (rule L3).
+  /// A leader decided an index on its own in order to append a classic entry after it (rule L3).
   case decidedForClassic
-  /// A leader chose alone, for its fast track was closed (rule R14.2).
+  /// A leader decided an index on its own because the fast track was closed (rule R14.2).
   case decidedWhileClosed
   /// A leader's fast track opened.
   case trackOpened
-  /// A leader's fast track closed: a membership change is not applied (rule R14.2).
+  /// A leader's fast track closed because of an unapplied membership change (rule R14.2).
   case trackClosed
-  // The membership, and reads.
-  /// A membership change was applied.
+  // Membership changes and reads.
   case confChangeApplied
-  /// A membership change was refused (rule R14.1).
+  /// A membership change was rejected (rule R14.1).
   case confChangeRefused
-  /// A read was fixed to an index.
+  /// A read was assigned a read index.
   case readIndexed
   /// A read had to wait for the leader's no-op (rule R16).
   case readPostponed
 
-  /// What it is, in few words.
+  /// A short description for reports.
   public var name: String {
     switch self {
     case .voteGranted: "votes granted"
@@ -137,7 +134,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
 }
 
 extension GuardOutcome {
-  /// The outcome that a record of the core tells of; nil where no guard decided anything.
+  /// Creates the outcome for a recorded decision. Returns nil if the decision involved no guard.
   init?(_ decision: Decision) {
     switch decision {
     case .voteGranted(_, _, let isPreVote, _, _, _): self = isPreVote ? .preVoteGranted : .voteGranted
@@ -177,7 +174,7 @@ extension GuardOutcome {
     case .decided(_, _, _, _, _, _, .classicFollows): self = .decidedForClassic
     case .decided(_, _, _, _, _, _, .fastTrackClosed): self = .decidedWhileClosed
     case .fastTrackOpened: self = .trackOpened
-    // The other reasons are those of a new leader, whose track has not been open yet, and of one that lost its leadership.
+    // The other reasons apply to a new leader whose fast track has not opened yet, or to a leader that stepped down.
     case .fastTrackClosed(.confChangePending): self = .trackClosed
     default: return nil
     }

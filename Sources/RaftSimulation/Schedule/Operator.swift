@@ -1,29 +1,30 @@
 import Raft
 
-/// Who looks after a cluster once all faults are over: what no protocol does by itself, and a person has to do, is done here and nowhere else.
+/// Simulates a human operator after all faults have ended. Every manual intervention that the protocol needs in order to make progress is
+/// here.
 ///
-/// Each order has its reason beside it, and none is given while the cluster may still get on without.
+/// Each intervention documents why it is needed, and none is made while the cluster could still recover on its own.
 package struct Operator: Sendable {
-  /// Whether a membership has changed since it was last looked who has to go.
+  /// Whether to check for removed nodes that should be shut down. Set by each membership change.
   private var mustLookWhoLeft = true
 
-  /// Whether a membership has ever changed: without a change nobody needs help.
+  /// Whether the membership has ever changed. If not, no intervention is needed.
   private var hasMembershipChanged = false
-  /// Whether a member is being overtaken by the others' terms.
+  /// Whether the operator is forcing elections to raise the cluster's term above that of a member.
   private var isOvertaking = false
-  /// The node that was stopped only to be started again.
+  /// The node that was stopped in order to restart it.
   private var restarting: NodeID = noNode
 
   package init() {}
 
-  /// Tells the operator of an event.
+  /// Updates the operator's state from an event.
   package mutating func see(_ record: EventRecord) {
     guard record.milestones.contains(.membership) else { return }
     mustLookWhoLeft = true
     hasMembershipChanged = true
   }
 
-  /// What has to be done at a moment at which nothing is on its way; nil for nothing.
+  /// Returns the next intervention, or nil if none is needed. Call this only when no message is deliverable.
   package mutating func order(_ cluster: Cluster, _ settling: Settling) -> Input? {
     if restarting != noNode {
       defer { restarting = noNode }
@@ -34,26 +35,26 @@ package struct Operator: Sendable {
     return electionOrder(cluster, settling) ?? overtakingOrder(cluster, settling)
   }
 
-  /// Whether the wait without progress is longer than luck explains.
+  /// Returns whether the cluster has been stalled for longer than bad luck can explain.
   private func isOutOfPatience(_ cluster: Cluster, _ settling: Settling) -> Bool {
     settling.ticksWithoutProgress > Self.timeoutsUntilHelp * cluster.settings.electionTicks
   }
 
-  /// After so many election timeouts without any progress an operator looks after a cluster whose membership has changed.
+  /// The number of election timeouts without progress before the operator intervenes in a cluster whose membership has changed.
   private static let timeoutsUntilHelp = 24
 }
 
 extension Operator {
-  /// Leaves a joint configuration that does not end by itself, or gives a leader that has become a learner a successor, since like
-  /// etcd/raft's it goes on leading.
+  /// Leaves a joint configuration that will not end automatically, or transfers leadership away from a leader that is no longer a voter,
+  /// which otherwise keeps leading as in etcd/raft.
   private func membershipOrder(_ cluster: Cluster) -> Input? {
     guard let leader = cluster.leader.flatMap(cluster.node), let replica = leader.raft?.replica else { return nil }
     let config = replica.tracker.config
     if config.voters.isJoint {
-      // Not before all else is done: until then the order would be refused, and its place be taken by an empty entry.
+      // Wait until the whole log is committed and applied. Before that, the change would be rejected and replaced by an empty entry.
       let isBusy = replica.log.committed < replica.log.lastIndex || replica.log.applied < replica.log.committed
-      // A leader leaves by itself when it applies an entry, but not while it hands its leadership over (etcd/raft's `appliedTo`). If the
-      // transfer comes to nothing, the end is missed until there is something else to apply.
+      // A leader leaves automatically when it applies an entry, but not during a leadership transfer (etcd/raft's `appliedTo`). If the
+      // transfer fails, the configuration stays joint until another entry is applied.
       let isLeaving = config.autoLeave && replica.transferee != noNode
       return isLeaving || isBusy ? nil : .leaveJoint
     }
@@ -61,12 +62,12 @@ extension Operator {
     return cluster.nodes.first { $0.isAlive && config.voters.contains($0.id) }.map { .transfer(to: $0.id) }
   }
 
-  /// Turns off nodes that are no members any more, as their owner would, once all members know: a removed leader would lead for ever, and a
-  /// removed follower, which hears of nothing, campaigns for ever.
+  /// Shuts down a removed node once all voters have applied its removal. Otherwise a removed leader would lead forever, and a removed
+  /// follower that never learns of its removal would campaign forever.
   private mutating func retirement(_ cluster: Cluster) -> Input? {
     guard mustLookWhoLeft else { return nil }
     let newest = cluster.nodes.max { $0.application.appliedIndex < $1.application.appliedIndex }?.confState
-    // Those whom a change makes members that is still on its way are needed to carry it out.
+    // Nodes added by a pending change may be needed to commit it, so wait for it to finish.
     let isChanging = cluster.nodes.contains { node in
       guard let log = node.raft?.replica.log else { return false }
       return log.allEntries.contains { $0.index > log.applied && $0.kind.isConfChange }
@@ -84,18 +85,19 @@ extension Operator {
 }
 
 extension Operator {
-  /// A voter that has missed a change may ask only nodes that have left, and push its term up as fast as the one that could be elected, whose
-  /// requests it ignores as long as their term is lower. Who is ahead is a random walk, which may take for ever. An operator ends it: the node
-  /// with the most in its log campaigns until it is heard. With pre-votes terms are not pushed up, and nobody has to.
+  /// Forces an election when terms keep racing. A voter that missed a membership change may request votes only from removed nodes. It then
+  /// raises its term as fast as the electable node does, and ignores that node's requests while their term is lower. Which of the two is
+  /// ahead is a random walk that may take arbitrarily long, so the operator makes the node with the most up-to-date log campaign until it
+  /// wins. PreVote keeps terms from rising and makes this unnecessary.
   private func electionOrder(_ cluster: Cluster, _ settling: Settling) -> Input? {
     guard cluster.leader == nil, !cluster.settings.preVote, isOvertaking || isOutOfPatience(cluster, settling) else { return nil }
     return Self.ablest(of: cluster, besides: noNode).map { .campaign($0) }
   }
 
-  /// A member whose term is higher than its leader's ignores it without a word, unless pre-votes or check-quorum are on (etcd/raft answers
-  /// only then). One that does not know yet that it is a member never campaigns; one that knows only the members of long ago campaigns in vain.
-  /// Either may be needed for a quorum. So nothing is committed any more, until somebody who can win holds elections and their term is the
-  /// higher one. (Or somebody turns on pre-votes, as etcd does since 3.4.)
+  /// Forces elections when a member's term is higher than the leader's. Such a member silently ignores the leader, because etcd/raft
+  /// responds to a stale leader only with PreVote or CheckQuorum. It never campaigns if it does not know that it is a member, and it
+  /// campaigns in vain if its configuration is outdated. If it is needed for a quorum, nothing commits until an electable node campaigns
+  /// past its term. Enabling PreVote, as etcd does since 3.4, also avoids this.
   private mutating func overtakingOrder(_ cluster: Cluster, _ settling: Settling) -> Input? {
     guard !cluster.settings.preVote, !cluster.settings.checkQuorum, let leader = cluster.leader,
       let leading = cluster.running(leader)?.replica
@@ -110,18 +112,19 @@ extension Operator {
     if let other = Self.ablest(of: cluster, besides: leader), isAsFar(other, as: leading.log.lastPosition, in: cluster) {
       return .campaign(other)
     }
-    // Nobody else can be elected. A leader does not campaign; started anew it does.
+    // No other node can be elected. A leader does not campaign, so restart it.
     restarting = leader
     return .crash(leader, .now)
   }
 
-  /// Whether a node's log is as up to date as a leader's, so that whoever grants the leader a vote grants the node one.
+  /// Returns whether the node's log is at least as up to date as the leader's, so that any voter that would vote for the leader would also
+  /// vote for it.
   private func isAsFar(_ id: NodeID, as leader: EntryPosition, in cluster: Cluster) -> Bool {
     guard let last = cluster.running(id)?.replica.log.lastPosition else { return false }
     return (last.term, last.index) >= (leader.term, leader.index)
   }
 
-  /// The voter with the most in its log.
+  /// Returns the live voter with the most up-to-date log, excluding `leader`.
   private static func ablest(of cluster: Cluster, besides leader: NodeID) -> NodeID? {
     let able = cluster.nodes.filter { node in
       node.id != leader && node.raft.map { $0.replica.tracker.config.voters.contains(node.id) } ?? false

@@ -1,9 +1,10 @@
 import Raft
 
-/// Duels: something is committed by as few nodes as it takes, and then somebody who lacks it is elected by as few as that takes, those first who
-/// lack it too. With all rules the two quorums meet in a node that knows; with one missing they may not, or what that node knows does not count.
+/// A duel tests quorum intersection. A value is committed by a minimal quorum, then a node that lacks it is elected by another minimal
+/// quorum, preferring voters that also lack it. In the correct protocol the two quorums share a node that has the value. With a rule
+/// disabled they may not overlap, or that node's copy may be ignored.
 extension RandomSchedule {
-  /// A leader and a rival, each with those who hear of it. Nothing for nil: there is no leader, or nobody who could be its rival.
+  /// Runs a duel between the leader and a rival. Returns nil if there is no leader or no possible rival, or if the schedule has failed.
   mutating func duel() -> Input? {
     guard let leader = cluster.leader, isAlive(leader) else { return nil }
     if swarm.member > 0 && happens(.isMemberChangedFirst, 300) {
@@ -20,7 +21,7 @@ extension RandomSchedule {
     guard leads(rival) else { return failure == nil ? .tick(nil) : nil }
     coverage[.duel] += 1
     commitBarely(.put(node: rival, key: "k", value: nextValue()), with: rival)
-    // Whom nobody has told goes on too, and answers readers.
+    // If the old leader has not learned of the new term, it keeps serving reads and proposals.
     if leads(leader) {
       add(.read(node: leader, key: "k"))
       commitBarely(proposal(.isOldLeadersProposalPut, at: leader), with: leader)
@@ -28,12 +29,12 @@ extension RandomSchedule {
     return failure == nil ? .tick(nil) : nil
   }
 
-  /// Something is ordered, and messages go to and fro between its leader and one node after the other until it is committed. The rest hears of
-  /// nothing.
+  /// Applies the input, then exchanges messages between the leader and one node at a time until something commits. The remaining nodes
+  /// receive nothing.
   private mutating func commitBarely(_ input: Input, with leader: NodeID) {
     let frontier = frontier(of: leader)
     add(input)
-    // Whether the leader's own disk keeps up.
+    // Whether the leader's own writes complete during the exchange.
     let writes = happens(.isLeaderDurable, 700)
     if writes { persistAll(of: leader) }
     let nodes = ignorant(.committingOrder).filter { $0 != leader }
@@ -49,12 +50,12 @@ extension RandomSchedule {
     }
   }
 
-  /// A node campaigns, and one after the other is asked until it is elected.
+  /// Starts a campaign and delivers its vote requests to one voter at a time until it wins.
   private mutating func elect(_ rival: NodeID) {
     add(.campaign(rival))
     persistAll(of: rival)
     let voters = ignorant(.votingOrder).filter { $0 != rival }
-    // A second time where a pre-vote goes before.
+    // A second round is needed after a pre-vote.
     for _ in 0..<Self.rounds {
       for voter in voters where !leads(rival) {
         pass(nil, from: rival, to: voter)
@@ -63,10 +64,10 @@ extension RandomSchedule {
     }
   }
 
-  /// How often a node is heard for one purpose: what it lacks, or whether it would vote, comes first.
+  /// The number of round trips per node. The first may be used up by log catch-up or a pre-vote.
   private static let rounds = 2
 
-  /// What is on its way from one node to another arrives, all or of one kind, and is written.
+  /// Delivers the in-flight messages on a link, optionally of one kind only. If `writes` is true, also completes the receiver's writes.
   private mutating func pass(_ kind: MessageKind?, from sender: NodeID, to receiver: NodeID, writes: Bool = true) {
     let items = cluster.network.messages.filter { item in
       item.message.from == sender && item.message.to == receiver && (kind == nil || item.message.kind == kind)
@@ -75,7 +76,7 @@ extension RandomSchedule {
     if writes && !items.isEmpty { persistAll(of: receiver) }
   }
 
-  /// The nodes that run, those first that hold nothing at the index that was committed last.
+  /// Returns the live nodes in random order, starting with those that have no entry at the last committed index.
   private func ignorant(_ draw: EventDraw) -> [NodeID] {
     let index = cluster.commits.lastIndex
     let ranks = cluster.nodes.filter(\.isAlive).map { node in
@@ -90,7 +91,7 @@ extension RandomSchedule {
     return replica.log.lastIndex >= index || replica.slots.entry(at: index) != nil
   }
 
-  /// Mostly somebody who lacks what was committed last.
+  /// Picks a rival, usually one that lacks the last committed entry.
   private func rival(of leader: NodeID) -> NodeID? {
     let others = ignorant(.rivalOrder).filter { $0 != leader }
     return others.isEmpty ? nil : happens(.isRivalMostIgnorant, 800) ? others[0] : any(others, .anyRival)

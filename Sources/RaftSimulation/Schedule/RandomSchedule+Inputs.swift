@@ -1,7 +1,7 @@
 import Raft
 
 extension RandomSchedule {
-  /// What the seed does next.
+  /// Picks the next random input.
   mutating func nextInput() -> Input {
     let ordinal = UInt64(inputs.count)
     var draw = ShareDraw(rest: randomness.draw(.action, ordinal: ordinal, below: 1000))
@@ -26,21 +26,21 @@ extension RandomSchedule {
     return delivery()
   }
 
-  /// How many events a phase lasts.
+  /// The number of events in a phase.
   private static let phaseLength: UInt64 = 50
 
   private var phase: UInt64 { ordinal / Self.phaseLength }
 
   private var isCalm: Bool { randomness.happens(.calm, ordinal: phase, permille: swarm.calm) }
 
-  /// Whether messages of this kind travel slowly now.
+  /// Returns whether messages of this kind are delayed in the current phase.
   private func isStalled(_ kind: MessageKind) -> Bool {
     !isCalm && randomness.happens(.stalledKind, of: UInt64(kind.rawValue), ordinal: phase, permille: swarm.stall)
   }
 
   private mutating func rareInput(_ draw: inout ShareDraw) -> Input? {
     if draw.falls(swarm.skew), let node = anyLive() {
-      // Half of the time it is the clock that runs too fast throughout the run.
+      // Half the time, tick the one node whose clock is fast throughout the run.
       let fastest = cluster.nodes[Int(randomness.draw(.fastestClock, ordinal: 0, below: UInt64(cluster.nodes.count)))]
       return .tick(fastest.isAlive && happens(.isClockFastest, 500) ? fastest.id : node)
     }
@@ -65,15 +65,15 @@ extension RandomSchedule {
 
   package var ordinal: UInt64 { UInt64(inputs.count) }
 
-  /// A number from 0 ..< `bound` that depends on the event and on what it is for, for one node or message where `element` names one.
+  /// Returns a random number in `0..<bound`, keyed by the current event, the purpose and optionally a node or message (`element`).
   func drawn(_ draw: EventDraw, below bound: UInt64, of element: UInt64 = 0) -> UInt64 {
     randomness.draw(.target, subject: draw.rawValue + element, ordinal: ordinal, below: bound)
   }
 
-  /// One of several, drawn like ``drawn(_:below:of:)``.
+  /// Returns a random element, keyed like ``drawn(_:below:of:)``.
   func any<Element>(_ elements: [Element], _ draw: EventDraw) -> Element { elements[Int(drawn(draw, below: UInt64(elements.count)))] }
 
-  /// Whether something of this share of a thousand happens now, drawn like ``drawn(_:below:of:)``.
+  /// Returns true with a probability of `permille` / 1000, keyed like ``drawn(_:below:of:)``.
   func happens(_ draw: EventDraw, _ permille: UInt64, of element: UInt64 = 0) -> Bool { drawn(draw, below: 1000, of: element) < permille }
 
   private func anyLive(_ draw: EventDraw = .node) -> NodeID? {
@@ -100,7 +100,7 @@ extension RandomSchedule {
     return .propose(node: node, value: nextValue())
   }
 
-  /// The first of two proposals in a row; the second is drawn as the next input, before any message moves.
+  /// Makes two competing proposals with no deliveries in between. Applies the first and returns the second.
   private mutating func contention() -> Input? {
     guard let node = anyLive(.contender), let other = anyLive(.secondContender) else { return nil }
     act(.propose(node: node, value: nextValue()))
@@ -109,13 +109,13 @@ extension RandomSchedule {
 
   private func crash() -> Input? {
     guard let node = anyLive() else { return nil }
-    // Leaders are worth more than others.
+    // Favor the leader, whose crashes are more likely to expose bugs.
     let victim = happens(.isLeaderCrashed, 400) ? cluster.leader ?? node : node
     return .crash(victim, any(CrashPoint.allCases, .crashPoint))
   }
 
-  /// An election right after a fast commit, before most have heard of it: the leader goes down and what it sent is mostly lost, or it is
-  /// cut off.
+  /// Forces an election right after a fast commit, before most nodes know of it. The leader either is partitioned or crashes, usually
+  /// losing its in-flight messages.
   private mutating func electionAfterFastCommit() -> Input? {
     guard happens(.isElectionAfterFastCommit, swarm.electionAfterFastCommit), let leader = cluster.leader
     else {
@@ -124,7 +124,7 @@ extension RandomSchedule {
     let others = cluster.nodes.filter { $0.isAlive && $0.id != leader }.map(\.id)
     if others.isEmpty { return nil }
     let candidate = any(others, .candidateAfterFastCommit)
-    // Sometimes with a change of the membership under way.
+    // Sometimes start a membership change first.
     if happens(.isElectionBesideMemberChange, 200), swarm.member > 0, let change = membershipInput() { act(change) }
     guard failure == nil, cluster.node(leader)?.isAlive == true else { return nil }
     if happens(.isOldLeaderCrashed, 500) {
@@ -139,7 +139,7 @@ extension RandomSchedule {
     return failure == nil ? .campaign(candidate) : nil
   }
 
-  /// A read, mostly at the leader that was elected just before.
+  /// Returns a read, usually at the newly elected leader.
   private func readAfterElection() -> Input? {
     guard happens(.isReadAfterElection, swarm.readAfterElection), let leader = cluster.leader else {
       return nil
@@ -148,7 +148,7 @@ extension RandomSchedule {
     return .read(node: isElsewhere ? anyLive(.otherReader) ?? leader : leader, key: key())
   }
 
-  /// A write of some node reaches its disk; seldom one of the node with the slowest.
+  /// Completes a write at a random node, often skipping the node with the slowest disk.
   private func persist() -> Input? {
     let laggard = cluster.nodes[Int(randomness.draw(.slowestDisk, ordinal: 0, below: UInt64(cluster.nodes.count)))].id
     let passesOver = !isCalm && happens(.isSlowestDiskPassedOver, swarm.laggard)
@@ -156,7 +156,7 @@ extension RandomSchedule {
     return writing.isEmpty ? nil : .persist(any(writing, .writingNode))
   }
 
-  /// A message is kept back, or one that was is let go.
+  /// Holds a random message or releases a held one.
   private func holdOrRelease() -> Input? {
     let isReleasing = happens(.isReleased, 500)
     let messages = cluster.network.messages.filter { $0.isHeld == isReleasing }
@@ -165,22 +165,22 @@ extension RandomSchedule {
     return isReleasing ? .release(number) : .hold(number)
   }
 
-  /// The voters as the leader has applied them.
+  /// The voters in the leader's applied configuration.
   private var voters: [NodeID] { cluster.leader.flatMap { cluster.node($0)?.confState.voters } ?? [] }
 
-  /// Some node becomes a voter or a learner, or leaves; nodes that were never there among them.
+  /// Returns a random membership change, which may add a node that does not exist yet.
   private func memberChange(of member: EventDraw, kind: EventDraw) -> MemberChange {
     let founders = UInt64(cluster.settings.nodeCount)
     let most = min(founders + 2, UInt64(ClusterSettings.nodeCountMax))
     let node = 1 + drawn(member, below: most)
-    // Mostly towards as many voters as there were, or clusters would melt away.
+    // Bias toward adding non-voters back, so that clusters do not keep shrinking.
     let kinds: [MemberChange.Kind] = voters.contains(NodeID(node)) ? [.remove, .learner] : [.add, .add, .learner]
     return MemberChange(kind: any(kinds, kind), node: NodeID(node))
   }
 
-  /// Whether the voters that stay are a quorum of those that there were. Otherwise, as etcd/raft's documentation says of clusters of two, a
-  /// leader that goes away before the others know of the change leaves nobody who could be elected: those who stay are too few for the
-  /// membership that they know of, and those who go may have the longer log. No operator should ask for that, and no schedule does.
+  /// Returns whether the remaining voters form a quorum of the old configuration. If they do not, and the leader fails before they learn of
+  /// the change, no node may be electable: the remaining voters are too few under the old configuration, and the removed ones may have
+  /// longer logs. etcd/raft documents this for two-node clusters. Operators should avoid such changes, so schedules do too.
   private func isSensible(_ changes: [MemberChange]) -> Bool {
     let staying = voters.filter { voter in !changes.contains { $0.node == voter && $0.kind != .add } }
     return staying.count >= QuorumSize.classic(voters: voters.count)
@@ -220,10 +220,10 @@ extension RandomSchedule {
     return links.isEmpty ? nil : .cut(links.sorted())
   }
 
-  /// With so many messages in flight stalled ones travel like all others, so that they do not pile up without end.
+  /// With this many messages in flight, stalled kinds are delivered normally so that they cannot pile up without bound.
   private static let patienceMax = 100
 
-  /// The next message in order, or a random one; seldom one of a stalled kind. Without any, clocks tick.
+  /// Delivers the next message or a random one, usually skipping stalled kinds. Ticks all clocks if nothing is deliverable.
   private mutating func delivery() -> Input {
     let isReordered = !isCalm && happens(.isReordered, swarm.reorder)
     let isPatient =
@@ -241,17 +241,17 @@ extension RandomSchedule {
     return .deliver(messages[chosen].number)
   }
 
-  /// The kinds of messages that travel slowly now, a bit for each.
+  /// A bit mask of the message kinds that are delayed in the current phase.
   private var stalledKinds: UInt64 {
     MessageKind.allCases.reduce(0) { isStalled($1) ? $0 | 1 << UInt64($1.rawValue) : $0 }
   }
 }
 
-/// A number below a thousand, held against one share after the other.
+/// Makes a weighted choice by testing a random number below 1000 against consecutive ranges.
 private struct ShareDraw {
   var rest: UInt64
 
-  /// Whether it falls into the next `share` of the thousand.
+  /// Returns whether the number falls in the next range of width `share`.
   mutating func falls(_ share: UInt64) -> Bool {
     if rest < share { return true }
     rest -= share

@@ -1,10 +1,11 @@
 import Raft
 
-/// Lives: a node that crashes forgets what was not on its disk, while what it said before is still on its way, and is answered.
+/// Crash and restart patterns. A crashed node forgets its unpersisted state, while the messages it sent earlier are still delivered and
+/// answered.
 extension RandomSchedule {
-  /// A node asks for votes, crashes, starts again and asks once more, with the answers to its first life on their way. Sometimes something is
-  /// committed before that the node holds in memory only, and sometimes it leads in its first life. What leaves before it is durable shows here
-  /// (rule R18).
+  /// Makes a node campaign, crash, restart and campaign again while responses to its first campaign are in flight. Sometimes an entry that
+  /// it holds only in memory is committed first, and sometimes it wins the first campaign. This exposes messages sent before their state is
+  /// durable (rule R18).
   mutating func secondLife() -> Input? {
     guard let node = forgetful() else { return nil }
     if happens(.isCommittedBeside, 500), let leader = cluster.leader, leader != node { commitBeside(node, leader) }
@@ -25,8 +26,8 @@ extension RandomSchedule {
     return failure == nil && isAlive(node) ? .tick(node) : nil
   }
 
-  /// A follower whose own proposal nobody has heard of is elected, takes more proposals alone, and is overtaken by another leader: its proposal
-  /// loses its index, and a long tail of its log is cut and kept in slots (rules R7, L1, L5).
+  /// Elects a follower whose own proposal reached no other node, isolates it while it accepts more proposals, then elects another leader.
+  /// The first proposal loses its index, and a long log suffix is truncated and moved to slots (rules R7, L1, L5).
   mutating func riseAndFall() -> Input? {
     let followers = cluster.nodes.filter { $0.isAlive && $0.id != cluster.leader }
     guard followers.count > 1 else { return nil }
@@ -45,7 +46,7 @@ extension RandomSchedule {
     return failure == nil ? .tick(nil) : nil
   }
 
-  /// A node campaigns, and most of those who can hear it answer.
+  /// Starts a campaign and delivers most of its requests and responses.
   private mutating func elect(_ node: NodeID) {
     add(.campaign(node))
     for kinds in [(MessageKind.preVote, MessageKind.preVoteResponse), (.vote, .voteResponse)] {
@@ -56,12 +57,12 @@ extension RandomSchedule {
     }
   }
 
-  /// What a node has sent, and what is on its way, is lost.
+  /// Drops all in-flight messages from a node.
   private mutating func loseAll(from node: NodeID) {
     for item in cluster.network.messages where item.message.from == node { add(.drop(item.number)) }
   }
 
-  /// Who would forget something in a crash, if somebody would.
+  /// Picks a live non-leader, preferring one with queued writes that a crash would lose.
   private func forgetful() -> NodeID? {
     let live = cluster.nodes.filter { $0.isAlive && $0.id != cluster.leader }
     let forgetful = live.filter { !$0.waitingWrites.isEmpty }
@@ -69,7 +70,7 @@ extension RandomSchedule {
     return choice.isEmpty ? nil : any(choice, .forgetfulNode).id
   }
 
-  /// The leader commits something that the node holds in memory only.
+  /// Has the leader commit an entry that `node` holds only in memory.
   private mutating func commitBeside(_ node: NodeID, _ leader: NodeID) {
     persistAll(of: leader)
     add(.propose(node: leader, value: nextValue()))
@@ -78,14 +79,14 @@ extension RandomSchedule {
     exchange(.appendResponse) { $0.to == leader && $0.from != node }
   }
 
-  /// If the node leads now, it proposes something, and some others take it.
+  /// If the node is the leader, proposes a value and replicates it to some followers.
   private mutating func leadBriefly(_ node: NodeID) {
     guard failure == nil, let replica = cluster.running(node)?.replica, replica.role == .leader else { return }
     add(.propose(node: node, value: nextValue()))
     exchange(.append) { $0.from == node }
   }
 
-  /// The node that made a promise in the last event crashes, and mostly starts again at once.
+  /// Crashes a node that sent a promise in the last event, and usually restarts it immediately.
   mutating func crashAfterPromise() -> Input? {
     let event = cluster.eventCount
     let promises = cluster.network.messages.filter { $0.sentByEvent == event && $0.message.kind.isPromise && isAlive($0.message.from) }
@@ -97,7 +98,7 @@ extension RandomSchedule {
     return failure == nil ? .restart(node) : nil
   }
 
-  /// Most of the messages of a kind that can arrive do, and their receivers' disks catch up, but for one.
+  /// Delivers most of the matching deliverable messages and completes the writes of each receiver except `spared`.
   private mutating func exchange(_ kind: MessageKind, sparing spared: NodeID = noNode, where matches: (Message) -> Bool) {
     for item in cluster.network.messages where item.message.kind == kind && matches(item.message) {
       guard failure == nil, cluster.network.status(of: item) == .inFlight, happens(.isExchanged, 800, of: UInt64(item.number)) else {
@@ -108,7 +109,7 @@ extension RandomSchedule {
     }
   }
 
-  /// Everything that waits for a node's disk reaches it.
+  /// Completes the node's queued writes.
   mutating func persistAll(of node: NodeID) {
     var most = 64
     while failure == nil, most > 0, cluster.node(node)?.waitingWrites.isEmpty == false {
@@ -125,7 +126,7 @@ extension RandomSchedule {
 }
 
 extension MessageKind {
-  /// Whether others rely on what a message of this kind says.
+  /// Whether other nodes rely on the sender remembering a message of this kind.
   fileprivate var isPromise: Bool {
     switch self {
     case .voteResponse, .appendResponse, .fastVote, .vote: true

@@ -1,39 +1,37 @@
 import Raft
 
-/// A cluster under a random schedule of messages, clocks, proposals and faults, all drawn from a seed. At the end all faults are over, and
-/// the cluster has to come to rest and to take new proposals.
+/// Runs a cluster under a seeded random schedule of deliveries, ticks, proposals and faults. At the end all faults are removed, and the
+/// cluster must settle and commit new proposals.
 public struct RandomSchedule: Sendable {
-  /// The cluster.
   public private(set) var cluster: Cluster
-  /// What was done, in order.
+  /// The inputs applied so far, in order.
   public private(set) var inputs: [Input] = []
-  /// How often something worth having happened.
   public internal(set) var coverage = Coverage()
-  /// What went wrong, if something did.
+  /// The failure that ended the schedule, if any.
   public private(set) var failure: ScheduleFailure?
-  /// What the seed drew.
+  /// The mix of faults chosen by the seed.
   public let swarm: Swarm
 
   package let randomness: Randomness
   var valueCount = 0
-  /// Who does what no protocol does by itself.
+  /// Performs the manual interventions that the protocol needs.
   private var supervisor = Operator()
   private var patience: SlotPatience
-  /// Whether the last event was a fast commit, or told somebody of one who does not lead.
+  /// Whether the last event was a fast commit, or a non-leader applying one.
   var isFastCommitNews = false
-  /// Whether in the last event a guard decided for the first time in this schedule as it did.
+  /// Whether the last event produced a guard outcome not seen before in this schedule.
   var hasNews = false
-  /// Checkers whose violations are passed over, to see what comes of a broken promise.
+  /// The checkers whose violations are ignored, so that their downstream effects can be observed.
   private let passedOver: [String]
-  /// Up to which event clients look with care at the leader that was elected last.
+  /// The event at which the burst of reads after the latest election ends.
   var readAfterElectionEnd = 0
 
-  /// Prepares the schedule of a seed. The number of nodes, the settings and the mixture of faults come from the seed, unless they are given.
+  /// Creates the schedule for a seed. The seed determines the settings, the mix of faults and, unless given, the number of nodes.
   ///
   /// - Parameters:
-  ///   - mutants: rules that are switched off.
-  ///   - passedOver: names of checkers whose violations do not end the schedule.
-  ///   - bootstrap: how the founding members come; see ``ClusterSettings/bootstrap``.
+  ///   - mutants: The rules to disable.
+  ///   - passedOver: The names of checkers whose violations do not end the schedule.
+  ///   - bootstrap: How the initial members are added. See ``ClusterSettings/bootstrap``.
   public init(
     seed: UInt64, nodeCount: Int? = nil, fastPath: Bool = true, mutants: [Mutant] = [], bootstrap: Bool = false,
     passingOver passedOver: [String] = []
@@ -48,10 +46,10 @@ public struct RandomSchedule: Sendable {
     patience = SlotPatience(ticksMax: settings.limits.fastDecisionTicks)
   }
 
-  /// For how many events after an election reads are frequent.
+  /// The number of events after an election during which reads are frequent.
   private static let readAfterElectionLength = 40
 
-  /// Runs so many events of disturbance, then ends all faults and lets the cluster come to rest. Stops at the first failure.
+  /// Runs `eventCount` random events, then removes all faults and lets the cluster settle. Stops at the first failure.
   public mutating func run(eventCount: Int) {
     while inputs.count < eventCount && failure == nil { act(nextInput()) }
     if failure == nil { endFaults() }
@@ -60,7 +58,7 @@ public struct RandomSchedule: Sendable {
     coverage.finish(cluster.commits)
   }
 
-  /// Carries out an input, and notes what it did.
+  /// Applies an input, updates coverage and checks for failures.
   @inline(never)
   mutating func act(_ input: Input) {
     inputs.append(input)
@@ -77,7 +75,7 @@ public struct RandomSchedule: Sendable {
 }
 
 extension RandomSchedule {
-  /// Whether an application away from the leader has applied what is committed on the fast track only, so that its client knows of it.
+  /// Returns whether a non-leader applied an entry that is committed only on the fast track, making it visible to that node's client.
   private func hasToldOfFastCommit(_ record: EventRecord) -> Bool {
     record.facts.contains { fact in
       guard case .applied(let node, let index, _) = fact, let raft = cluster.running(node) else { return false }
@@ -87,7 +85,7 @@ extension RandomSchedule {
 
   private mutating func endFaults() {
     act(.heal)
-    // Who is still to crash at its next write does so now.
+    // Trigger any crashes that are still waiting for a write.
     for node in cluster.nodes where node.crashPoint != nil { act(.crash(node.id, .now)) }
     for node in cluster.nodes where !node.isAlive { act(.restart(node.id)) }
     for node in cluster.nodes where node.isAlive && node.isApplicationHeld { act(.holdApplication(node.id, false)) }
@@ -97,7 +95,7 @@ extension RandomSchedule {
   private mutating func settle() {
     var settling = Settling()
     while failure == nil {
-      // One order may follow another at once; more than there are nodes would be one that does nothing.
+      // Interventions may come back to back, but more than one per node would mean that they are having no effect.
       for _ in cluster.nodes {
         guard failure == nil, cluster.network.nextDeliverable == nil, let order = supervisor.order(cluster, settling) else { break }
         act(order)
@@ -111,13 +109,13 @@ extension RandomSchedule {
     }
   }
 
-  /// Whether the leader counts a node among its members.
+  /// Returns whether the node is in the leader's configuration.
   private func isMember(_ id: NodeID) -> Bool {
     guard let config = cluster.leader.flatMap({ cluster.running($0)?.replica.tracker.config }) else { return true }
     return config.voters.contains(id) || config.learners.contains(id)
   }
 
-  /// Nothing stalls while a quorum is alive: each member proposes a value, and each is committed everywhere.
+  /// Checks liveness: each live member proposes a value, and each value must be committed everywhere.
   private mutating func proposeEverywhere() {
     for node in cluster.nodes where node.isAlive && isMember(node.id) {
       let value = "last\(node.id)"

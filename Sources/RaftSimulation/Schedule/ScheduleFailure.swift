@@ -2,17 +2,16 @@ import Raft
 
 /// Why a random schedule failed.
 public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
-  /// A safety property was broken.
+  /// A safety property was violated.
   case violation(Violation)
-  /// After all faults had ended the cluster did not come to rest.
+  /// The cluster did not settle after all faults were removed.
   case stuck(ticks: Int)
-  /// After all faults had ended a value that was proposed then was not committed everywhere.
+  /// A value proposed after all faults were removed was not committed everywhere.
   case unresolved(value: String)
 
-  /// An index has had a slot or a vote at a leader for so many ticks of its clock, and is not decided (rule L3).
+  /// A leader had a slot or a vote for an index for this many ticks without deciding it (rule L3).
   case overdue(node: NodeID, index: LogIndex, ticks: Int)
 
-  /// What happened, in one line.
   public var description: String {
     switch self {
     case .violation(let violation): "\(violation) (event \(violation.event))"

@@ -1,30 +1,30 @@
-/// What is drawn once for a seed, or once for a phase of its schedule: the subjects of ``DrawPurpose/swarm``.
+/// The random choices made once per seed or once per phase, used as the subject of ``DrawPurpose/swarm``.
 ///
-/// The numbers are part of each draw's key. One that changes changes what every seed does.
+/// The raw values are part of each draw's key, so changing one changes the schedule of every seed.
 enum SeedDraw: UInt64 {
-  /// How often each disturbance comes.
+  /// The rate of each fault and action.
   case disturbances = 0
-  /// How the cluster is set up.
+  /// The cluster settings.
   case settings = 1
-  /// Whether a phase is calm.
+  /// Whether a phase is free of faults.
   case calm = 3
-  /// Whose clock is too fast.
+  /// The node with the fast clock.
   case fastestClock = 4
-  /// Whose disk is the slowest.
+  /// The node with the slowest disk.
   case slowestDisk = 5
-  /// The sizes and times of the nodes.
+  /// The nodes' size limits and timeouts.
   case limits = 6
-  /// Whether messages of a kind travel slowly in a phase; the kind's number is added.
+  /// Whether a message kind is delayed in a phase. The kind's raw value is added to this one.
   case stalledKind = 1000
 }
 
 extension Randomness {
-  /// A draw from 0 ..< `bound` for a seed, or for its `ordinal`-th phase or choice.
+  /// Returns a random number in `0..<bound` for the seed's `ordinal`-th phase or choice.
   func draw(_ draw: SeedDraw, of element: UInt64 = 0, ordinal: UInt64, below bound: UInt64) -> UInt64 {
     self.draw(.swarm, subject: draw.rawValue + element, ordinal: ordinal, below: bound)
   }
 
-  /// Whether something of this share of a thousand holds for a seed, or for its `ordinal`-th phase or choice.
+  /// Returns true with a probability of `permille` / 1000 for the seed's `ordinal`-th phase or choice.
   func happens(_ draw: SeedDraw, of element: UInt64 = 0, ordinal: UInt64, permille: UInt64) -> Bool {
     self.draw(draw, of: element, ordinal: ordinal, below: 1000) < permille
   }

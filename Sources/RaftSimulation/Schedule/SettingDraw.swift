@@ -1,4 +1,4 @@
-/// Which setting of a random schedule's cluster is drawn: the ordinals of ``SeedDraw/settings``.
+/// The randomized cluster settings, used as the ordinals of ``SeedDraw/settings``.
 enum SettingDraw: UInt64 {
   case nodeCount = 0
   case preVote = 1

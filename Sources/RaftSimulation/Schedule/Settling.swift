@@ -1,39 +1,36 @@
-/// Brings a cluster to rest: delivers what can be delivered, and lets clocks tick when nothing can, until all is quiet.
+/// Drives a cluster until it is quiescent, delivering messages while any are deliverable and ticking the clocks otherwise.
 package struct Settling: Sendable {
-  /// How it ended.
   package enum End: Hashable, Sendable {
-    /// Everybody who can talk to the leader holds, knows and has applied all of its log.
+    /// Every member that can reach the leader has replicated, committed and applied its whole log.
     case settled
-    /// Nothing is on its way, and no quorum is up and connected.
+    /// No message is deliverable, and no quorum is up and connected.
     case withoutQuorum
-    /// So many ticks went by without any progress, or without an end of it.
+    /// The cluster made no progress, or failed to settle, within this many ticks.
     case stuck(ticks: Int)
   }
 
-  /// What to do next.
   package enum Step: Hashable, Sendable {
     case act(Input)
     case end(End)
   }
 
-  /// How many election timeouts may pass without any progress.
+  /// The maximum number of election timeouts without progress.
   ///
-  /// Raft makes long waits for a leader unlikely; it does not rule them out. Each request for votes of a higher term makes everybody start
-  /// over with a new random timeout (etcd/raft's `becomeFollower`), whether or not the candidate can be elected. The worst case is four nodes
-  /// with four different logs: two of them can get three votes, and with ties 54 rounds of 100 fail. A round lasts 10 to 19 ticks, 11.4 in the
-  /// middle. Of such waits one in 500 is longer than 12 timeouts, but at most one in 10¹¹ longer than 64, some 55 rounds. The tests measure it.
+  /// Raft makes long leaderless periods unlikely but does not rule them out. Every vote request with a higher term restarts the receiver's
+  /// randomized timeout (etcd/raft's `becomeFollower`), even if the candidate cannot win. The worst case is four nodes with four different
+  /// logs: only two of them can get three votes, and 54% of rounds fail, counting ties. A round lasts 10 to 19 ticks, 11.4 on average. One
+  /// such wait in 500 exceeds 12 timeouts, but at most one in 10¹¹ exceeds 64, or about 55 rounds. The tests measure this.
   package static let timeoutsWithoutProgressMax = 64
 
-  /// How many messages may arrive between two looks at the progress.
+  /// The number of deliveries between progress checks.
   private static let deliveriesBetweenLooks = 512
-  /// How many messages may arrive without any progress between two ticks, while nodes send each other the same ones over and over: so many, and
-  /// four for each that was on its way. Where proposals are sent again with each tick, some twenty thousand are when the faults end.
+  /// Detects message loops. Between two ticks, this many deliveries without progress are allowed, plus four per in-flight message. The
+  /// allowance scales because retransmitting proposals on every tick can leave about 20,000 messages in flight when the faults end.
   private static let idleDeliveriesMax = 2048
 
-  /// How many election timeouts may pass altogether: leaders that replace each other for ever get on, but to nowhere.
+  /// The maximum total number of election timeouts. Leaders that keep replacing each other make progress but never settle.
   private static let timeoutsMax = 10 * timeoutsWithoutProgressMax
 
-  /// How many ticks went by since something last got on.
   var ticksWithoutProgress: Int { ticks }
 
   private var ticks = 0
@@ -45,7 +42,7 @@ package struct Settling: Sendable {
 
   package init() {}
 
-  /// The next step from a state. Each call follows the step that the one before returned.
+  /// Returns the next step. The caller must apply each step before calling this again.
   package mutating func next(_ cluster: Cluster) -> Step {
     if let writing = cluster.firstWriting { return .act(.persist(writing)) }
     if let next = cluster.network.nextDeliverable {

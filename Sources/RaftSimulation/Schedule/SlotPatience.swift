@@ -1,9 +1,9 @@
 import Raft
 
-/// Watches that no index stays undecided at a leader for longer than rule L3 allows, each by itself: a cluster that decides late still gets
-/// on, so that nothing else would tell.
+/// Checks that no index stays undecided at a leader for longer than rule L3 allows. This needs its own check because a cluster that decides
+/// late still makes progress.
 package struct SlotPatience: Sendable {
-  /// For how many ticks of its leader each index has had a slot or a vote.
+  /// The number of ticks for which a leader has had a slot or a vote at each undecided index.
   private struct Watch: Sendable {
     var term: Term
     var ticks: [LogIndex: Int] = [:]
@@ -12,34 +12,34 @@ package struct SlotPatience: Sendable {
   private let ticksMax: Int
   private var watches: [NodeID: Watch] = [:]
 
-  /// Watches over leaders that decide alone after so many ticks.
+  /// Creates a checker for leaders that must decide an index within `ticksMax` ticks.
   package init(ticksMax: Int) {
     self.ticksMax = ticksMax
   }
 
-  /// Looks at the leaders whose clocks have ticked.
+  /// Checks the leaders whose clocks ticked in the event.
   ///
-  /// - Returns: what waits too long, if something does.
+  /// - Returns: A failure if an index is overdue.
   package mutating func see(_ record: EventRecord, in cluster: Cluster) -> ScheduleFailure? {
     guard case .tick(let ticked) = record.input else { return nil }
-    // The limit of the uncommitted tail forbids deciding, and only the core knows when.
+    // The uncommitted size limit can legitimately block decisions, and only the Raft core knows when it does.
     guard cluster.settings.fastPath, cluster.settings.limits.uncommittedBytesMax == 0 else { return nil }
     for position in cluster.nodes.indices {
       let id = cluster.nodes[position].id
       guard ticked == nil || id == ticked, let late = see(id, cluster.nodes[position].raft) else { continue }
-      // What the tick itself brought counts from the next one on.
+      // Allow one extra tick, because a slot filled during a tick starts aging only at the next one.
       if late.ticks > ticksMax + 1 { return .overdue(node: id, index: late.index, ticks: late.ticks) }
     }
     return nil
   }
 
-  /// Counts a tick of a node; returns the index that has waited longest, if it leads and something waits.
+  /// Counts one tick of a node. If it is the leader, returns its oldest undecided index, if any.
   private mutating func see(_ id: NodeID, _ raft: RunningNode?) -> (index: LogIndex, ticks: Int)? {
     guard raft?.role == .leader, let replica = raft?.replica, replica.haltReason == nil, let leadership = replica.leadership else {
       watches[id] = nil
       return nil
     }
-    // While its leadership is being handed over, a leader decides nothing.
+    // A leader decides nothing during a leadership transfer.
     if leadership.transferee != noNode { return nil }
     var watch = watches[id] ?? Watch(term: replica.term)
     if watch.term != replica.term { watch = Watch(term: replica.term) }

@@ -1,94 +1,94 @@
-/// Something worth having happened in a random schedule. Checkers say what must always hold; these say that the schedules got to where it could
-/// have failed.
+/// A situation that random schedules should sometimes reach. Checkers assert what must always hold, while these show that the schedules
+/// reached states in which it could have failed.
 public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
-  // Committing.
+  // Commits.
   /// An index was committed by a fast quorum of votes (rule R5).
   case fastCommit
   /// An index was committed by a classic quorum of acknowledgements (rule R6).
   case classicCommit
-  /// An index that was proposed fast was committed on the classic track first.
+  /// An index decided by fast votes was first committed on the classic track.
   case fallback
-  /// The leader decided an index alone, because it had stayed undecided for too long (rule L3).
+  /// The leader decided an index on its own after a timeout (rule L3).
   case overdueDecision
-  /// A slot was filled while one below it was empty.
+  /// A slot was filled while the preceding one was empty.
   case gap
-  /// A proposal found its slot taken by another one (rule R2).
+  /// A proposal's slot was already taken by another proposal (rule R2).
   case contention
-  /// A proposal that had lost its index was proposed again at another one (rule L1).
+  /// A proposal that lost its index was retried at another index (rule L1).
   case reproposal
-  /// A proposal was refused or went the classic way, because the window was full (rule L5).
+  /// A proposal was rejected or used the classic track because the window was full (rule L5).
   case windowFull
-  /// A proposal was dropped at the leader, because too much was uncommitted.
+  /// The leader dropped a proposal because of the uncommitted size limit.
   case uncommittedFull
-  /// A follower was sent no entries, because as much as may be was in flight to it.
+  /// Replication to a follower was blocked by the in-flight limit.
   case inflightFull
   // Elections.
   /// A node became leader.
   case election
-  /// A node became leader because the one before handed the leadership over.
+  /// A node became leader through a leadership transfer.
   case transfer
-  /// A node became leader after it had asked first whether it could (Raft thesis, section 9.6).
+  /// A node became leader after a pre-vote (Raft thesis, section 9.6).
   case preVoteElection
-  /// A leader stepped down because it had not heard from a quorum (check-quorum).
+  /// A leader stepped down because it had not heard from a quorum (CheckQuorum).
   case quorumLost
-  /// A node refused its vote because the candidate's log was older than its own (rule R8).
+  /// A node rejected a candidate whose log was not up to date (rule R8).
   case outdatedCandidate
-  /// A node refused its vote because it had heard from a leader a moment ago.
+  /// A node rejected a candidate because it had recently heard from a leader.
   case leaseRefusal
-  /// A new leader took over a value from its voters' reports (rule R10).
+  /// A new leader recovered a value from its voters' reports (rule R10).
   case recovery
-  /// A new leader took over a value that the fast track had committed first.
+  /// A new leader recovered a value that was first committed on the fast track.
   case recoveryOfFastCommit
-  /// A new leader took over a value without a strict majority of the reports.
+  /// A new leader recovered a value without a strict majority of the reports.
   case recoveryByPlurality
-  /// A leader-approved entry that a conflict cut was kept in a slot (rule R7).
+  /// A leader-approved entry truncated by a conflict was moved to a slot (rule R7).
   case demotion
-  /// A rival was elected by as few as it takes, right after something had been committed by as few.
+  /// A rival was elected by a minimal quorum right after a commit by a minimal quorum.
   case duel
   // Crashes and disks.
   /// A node crashed between two events.
   case crash
-  /// A node crashed with a write that had not begun.
+  /// A node crashed just before a write.
   case crashBeforeWrite
-  /// A node crashed after a write, before it could tell anybody.
+  /// A node crashed after a write but before sending the messages that depend on it.
   case crashAfterWrite
-  /// A node with a slow disk crashed while writes were waiting for it.
+  /// A node with a slow disk crashed with writes still queued.
   case crashWithWritesWaiting
-  /// A node crashed right after it had sent a vote, a grant, a request for votes or an acknowledgement.
+  /// A node crashed right after sending a fast vote, a vote request or response, or an acknowledgement.
   case crashAfterPromise
-  /// A node came back from its disk.
+  /// A node restarted from its disk.
   case restart
-  /// A message arrived that was sent in an earlier life of its sender or of its receiver.
+  /// A message was delivered after its sender or receiver had restarted.
   case messageAcrossLives
-  /// A node was granted a vote for which it had asked in an earlier life.
+  /// A node was granted a vote that it had requested before restarting.
   case grantAcrossLives
-  /// An application stopped taking committed entries for a while.
+  /// An application was paused.
   case heldApplication
-  /// A node took a snapshot from its leader.
+  /// A node restored a snapshot from its leader.
   case snapshotRestored
-  /// A node took over a snapshot that did not match its log (rule R15).
+  /// A node restored a snapshot that did not match its log (rule R15).
   case snapshotRebased
-  /// A node cut the beginning off its log.
+  /// A node compacted its log.
   case compaction
   // The network.
   /// A message was lost.
   case loss
-  /// A message arrived twice.
+  /// A message was duplicated.
   case duplicate
   /// A message overtook an earlier one on its link.
   case reorder
   /// A link was cut in one direction only.
   case oneWayCut
-  /// The nodes were split into groups that could not reach each other.
+  /// The network was partitioned.
   case partition
-  /// One node's clock ticked and the others' did not.
+  /// One node's clock ticked without the others.
   case clockSkew
-  // The membership.
-  /// A membership change took effect.
+  // Membership.
+  /// A membership change was applied.
   case confChange
-  /// A membership change took effect while some node held slots.
+  /// A membership change was applied while some node had filled slots.
   case confChangeBesideFastTrack
-  /// A joint configuration took effect (Raft thesis, section 4.3).
+  /// A joint configuration was entered (Raft thesis, section 4.3).
   case jointConfiguration
   /// A learner was added.
   case learner
@@ -99,14 +99,14 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   // Clients.
   /// A linearizable read was answered.
   case read
-  /// A linearizable read was answered by the leader's lease alone.
+  /// A read was served under the leader's lease.
   case leaseRead
-  /// A read waited for the commit of the leader's no-op (rule R16).
+  /// A read waited for the leader's no-op to commit (rule R16).
   case readPostponed
-  /// A client's request stood in the log more than once and was applied once.
+  /// A client request appeared in the log more than once and was applied only once.
   case duplicateRequest
 
-  /// What it is, in few words.
+  /// A short description for reports.
   public var name: String {
     switch self {
     case .fastCommit: "fast commits"

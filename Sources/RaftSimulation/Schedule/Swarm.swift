@@ -1,80 +1,79 @@
-/// Which disturbances a random schedule uses, and how often, in a thousand events. Each seed draws its own: a schedule that uses everything
-/// at once seldom gets deep into anything (Groce and others: Swarm Testing, 2012).
+/// The mix of faults and actions in a random schedule, as rates per 1000 events unless noted. Each seed picks its own subset, because a
+/// schedule that uses everything at once rarely explores anything deeply (Groce et al., Swarm Testing, 2012).
 public struct Swarm: Hashable, Sendable {
-  /// Messages are lost.
+  /// The rate of message loss.
   public var drop: UInt64
-  /// Messages arrive twice.
+  /// The rate of message duplication.
   public var duplicate: UInt64
-  /// Of a thousand deliveries, so many take a random message instead of the next one.
+  /// How many deliveries per 1000 pick a random message instead of the next one.
   public var reorder: UInt64
-  /// Links are cut one way.
+  /// The rate of one-way link cuts.
   public var cut: UInt64
-  /// The nodes are parted in two groups.
+  /// The rate of partitions into two groups.
   public var partition: UInt64
-  /// All links are mended.
+  /// The rate at which all links are healed.
   public var heal: UInt64
-  /// A node crashes, between inputs or at a write.
+  /// The rate of crashes, either between inputs or at a write.
   public var crash: UInt64
-  /// A node that is down starts again.
+  /// The rate at which crashed nodes restart.
   public var restart: UInt64
-  /// A client proposes.
+  /// The rate of proposals.
   public var propose: UInt64
-  /// Several clients propose at once.
+  /// The rate of concurrent, competing proposals.
   public var contend: UInt64
-  /// A client reads.
+  /// The rate of reads.
   public var read: UInt64
-  /// A node starts an election without having waited.
+  /// The rate of elections forced before a timeout.
   public var campaign: UInt64
-  /// The leader hands over its leadership.
+  /// The rate of leadership transfers.
   public var transfer: UInt64
-  /// A node takes a snapshot, or cuts its log.
+  /// The rate of snapshots and log compactions.
   public var compact: UInt64
-  /// All clocks tick.
+  /// The rate at which all clocks tick together.
   public var tick: UInt64
-  /// One clock ticks.
+  /// The rate at which a single clock ticks.
   public var skew: UInt64
-  /// New fast proposals are stopped or allowed.
+  /// The rate at which new fast proposals are suspended or re-enabled.
   public var fast: UInt64
 
-  /// How many in a thousand kinds of messages travel slowly in a rough phase: votes that arrive long before the append of the same index
-  /// lead to where the tracks differ.
+  /// The chance per 1000 that a message kind is delayed in a phase with faults. Votes that arrive long before the append for the same index
+  /// exercise the differences between the two tracks.
   public var stall: UInt64
-  /// How many in a thousand phases are calm: messages arrive in order and nothing breaks, so that there is something to break afterwards.
+  /// How many phases per 1000 have in-order delivery and no faults, so that the cluster builds up state for later faults to disturb.
   public var calm: UInt64
 
-  /// How many in a thousand fast commits are followed at once by a crash of the leader or by an election elsewhere, before anybody else has
-  /// heard of them.
+  /// How many fast commits per 1000 are followed immediately by a leader crash or partition and an election, before other nodes learn of
+  /// the commit.
   public var electionAfterFastCommit: UInt64
 
-  /// Right after an election, so many in a thousand events are a read: whether a new leader knows yet what the old one had committed shows in
-  /// nothing else.
+  /// The rate of reads right after an election. Only a read reveals whether a new leader already knows what its predecessor committed.
   public var readAfterElection: UInt64
 
-  /// A write reaches a slow disk.
+  /// The rate at which writes to slow disks complete.
   public var persist: UInt64
-  /// How many in a thousand writes that could reach some disk pass over one certain node, whose disk is the slowest.
+  /// How many write completions per 1000 skip the node with the slowest disk.
   public var laggard: UInt64
-  /// An application takes no committed entries for a while, or goes on (with slow disks).
+  /// The rate at which an application is paused or resumed. Applies only with slow disks.
   public var lag: UInt64
-  /// A message is kept back until much later: across elections, crashes and restarts. As often one is let go.
+  /// The rate at which messages are held, possibly across elections, crashes and restarts. Held messages are released at the same rate.
   public var hold: UInt64
-  /// A node asks for votes, crashes, starts again and asks once more, while the answers to its earlier life are on their way.
+  /// The rate at which a node campaigns, crashes, restarts and campaigns again while responses to its first campaign are in flight.
   public var secondLife: UInt64
-  /// A node is elected, takes proposals that nobody else hears of, and is overtaken.
+  /// The rate at which a node is elected, accepts proposals while isolated and is then replaced.
   public var riseAndFall: UInt64
-  /// How many in a thousand events in which a node promises something are followed at once by a crash of that node.
+  /// How many events per 1000 in which a node sends a promise are followed immediately by a crash of that node.
   public var crashAfterPromise: UInt64
-  /// Something is committed barely, and a rival who lacks it is elected barely.
+  /// The rate of duels, in which a minimal quorum commits a value and another minimal quorum elects a node that lacks it.
   public var duel: UInt64
-  /// How many in a thousand events in which a guard decides for the first time as it does are followed at once by a duel: the schedule goes after
-  /// what it has seldom seen.
+  /// How many events per 1000 with a previously unseen guard outcome are followed immediately by a duel. This steers the schedule toward
+  /// rare states.
   public var curiosity: UInt64
-  /// A node is added, promoted, demoted to a learner or removed.
+  /// The rate at which a single node is added, promoted, demoted or removed.
   public var member: UInt64
-  /// Several members change at once.
+  /// The rate of changes to several members at once.
   public var reconfigure: UInt64
 
-  /// What is drawn. A new key goes to the end, so that each seed draws the others as before.
+  /// Keys for the random draws. Add new keys at the end so that existing seeds keep their values.
   private enum DrawKey: UInt64 {
     case drop = 1
     case duplicate, reorder, cut, partition, crash, propose, contend, read, campaign, transfer, compact, tick, skew, fast, stall, calm,
@@ -82,9 +81,9 @@ public struct Swarm: Hashable, Sendable {
       riseAndFall, duel, curiosity
   }
 
-  /// Draws a mixture.
+  /// Picks a random mix.
   public init(randomness: Randomness) {
-    /// With even chances nothing, or up to so many in a thousand.
+    /// Returns 0 for half of all seeds, and a rate from 1 to `most` for the rest.
     func sometimes(_ key: DrawKey, _ most: UInt64) -> UInt64 {
       let ordinal = key.rawValue
       guard randomness.happens(.disturbances, ordinal: 2 * ordinal, permille: 500) else { return 0 }

@@ -1,61 +1,59 @@
-/// How a cluster is set up. It is fixed for a run.
+/// The configuration of a simulated cluster, fixed for the whole run.
 public struct ClusterSettings: Hashable, Sendable {
-  /// The most nodes that a cluster can have.
   public static let nodeCountMax = 9
 
-  /// How many nodes the cluster starts with, 1 to ``nodeCountMax``; all are voters.
+  /// The initial number of voters, from 1 to ``nodeCountMax``.
   public var nodeCount: Int
-  /// The seed of every draw.
+  /// The seed for all randomness in the run.
   public var seed: UInt64
-  /// Whether the fast track is on, for the whole cluster and its life (rule R17).
+  /// Whether the fast track is enabled. This applies to every node for the lifetime of the cluster (rule R17).
   public var fastPath: Bool
-  /// Whether candidates ask first whether they would be elected.
+  /// Whether nodes hold a pre-vote before starting an election.
   public var preVote = false
-  /// Whether a leader steps down when it hears from no quorum.
+  /// Whether a leader steps down when it has not heard from a quorum.
   public var checkQuorum = false
   /// The election timeout in ticks; see `Config.electionTicks`.
   public var electionTicks = 10
   /// The heartbeat interval in ticks.
   public var heartbeatTicks = 1
-  /// How long a tick is, in microseconds.
   public var tickMicroseconds: UInt64 = 100_000
-  /// The least time that a message travels, in microseconds.
+  /// The minimum message latency.
   public var latencyMicroseconds: UInt64 = 10_000
-  /// The most that links and single messages add to it, in microseconds.
+  /// The maximum random latency added to the minimum, per link and per message combined.
   public var jitterMicroseconds: UInt64 = 4_000
-  /// For each sender and receiver, from S1 on, the least time that a message travels, in microseconds, instead of the same for all links.
-  /// Empty where all are the same. Scenario files do not carry it.
+  /// The minimum latency in microseconds by sender and receiver, starting at S1. Overrides `latencyMicroseconds` unless empty. Not saved in
+  /// scenario files.
   package var latencyMatrix: [[UInt64]] = []
-  /// Rules that are switched off, to see what they are for.
+  /// Protocol rules that are disabled to show why they are needed.
   public var mutants: [Mutant] = []
-  /// How many learners the cluster starts with, behind its voters. They hold and propose, but never count.
+  /// The initial number of learners, numbered after the voters. Learners store entries and can propose, but never count toward a quorum.
   public var learnerCount = 0
-  /// The most bytes of entries in one message, or 0 for one entry at a time.
+  /// The maximum size of the entries in one message, or 0 for one entry per message.
   public var messageBytesMax: UInt64 = 1 << 20
-  /// The other sizes and times that the nodes work with.
+  /// The remaining size limits and timeouts.
   public var limits = NodeLimits()
-  /// Whether the application's state survives a crash together with its index, or starts from the latest snapshot.
+  /// Whether the application's state and applied index survive a crash. If not, it restarts from the latest snapshot.
   public var isApplicationDurable = true
-  /// Whether the founding members come by `RawNode.bootstrap`, as committed configuration changes at the head of every log, as in a new
-  /// etcd cluster; otherwise storage knows them from the start, and the log is empty. Learners cannot be founding members then.
+  /// Whether the initial members are added with `RawNode.bootstrap`, as committed configuration changes at the start of every log, as in a
+  /// new etcd cluster. This rules out initial learners. If false, the initial configuration is preloaded in storage and the log starts
+  /// empty.
   public var bootstrap = false
-  /// Whether disks are slow: writes wait, one behind the other, until an input lets them reach the disk, and the protocol goes on meanwhile
-  /// (etcd/raft's asynchronous storage writes).
+  /// Whether writes are queued until an input completes them, while the protocol keeps running (etcd/raft's asynchronous storage writes).
   public var hasSlowDisks = false
-  /// Whether leaders answer reads by their lease instead of asking a quorum. Needs ``checkQuorum``.
+  /// Whether leaders serve reads under their lease instead of confirming with a quorum. Requires ``checkQuorum``.
   public var readsByLease = false
-  /// Whether a leader that is removed, or becomes a learner, goes on leading without counting itself, as etcd/raft's does unless it is told
-  /// otherwise (`StepDownOnRemoval`), until somebody transfers its leadership or turns it off. Usually it steps down.
+  /// Whether a removed or demoted leader keeps leading, without counting itself, until leadership is transferred or it is shut down. This
+  /// is etcd/raft's behavior without `StepDownOnRemoval`. By default the leader steps down.
   public var leadsWhenRemoved = false
-  /// Whether nodes yield to others that propose at the same time (`Config.yieldsUnderContention`), as the library's do unless told otherwise.
-  /// Usually they do not, so that each proposal shows the fast track.
+  /// Whether nodes yield to concurrent proposers (`Config.yieldsUnderContention`). The library enables this by default, but the simulation
+  /// does not, so that every proposal demonstrates the fast track.
   public var yieldsUnderContention = false
-  /// Whether the cluster comes from recordings: its nodes are unknown until these say what they were.
+  /// Whether the cluster replays recordings. If so, each node's state is unknown until its recording begins.
   public var isRecorded = false
-  /// Whether the cores record their decisions, which explanations are made from. Soak runs go without.
+  /// Whether nodes record their decisions, from which explanations are generated. Soak runs turn this off.
   public var recordsDecisions = true
 
-  /// The usual cluster, but for what is named.
+  /// Creates settings with defaults for everything else.
   ///
   /// - Precondition: `nodeCount` is from 1 to ``nodeCountMax``.
   public init(nodeCount: Int = 5, seed: UInt64 = 1, fastPath: Bool = true) {

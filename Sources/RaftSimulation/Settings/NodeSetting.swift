@@ -1,24 +1,21 @@
 import Raft
 
-/// A setting that one node has of its own. A node reads its settings when it starts.
+/// A setting overridden for one node. It takes effect when the node next starts.
 public struct NodeSetting: Hashable, Sendable {
-  /// What is set.
   public enum Name: UInt8, Hashable, Sendable, CaseIterable {
-    /// Whether it asks for pre-votes before it takes a new term (`Config.preVote`): 1 or 0.
+    /// Whether PreVote is enabled (`Config.preVote`): 1 or 0.
     case preVote
-    /// Whether it steps down as a leader that hears from no quorum (`Config.checkQuorum`): 1 or 0.
+    /// Whether CheckQuorum is enabled (`Config.checkQuorum`): 1 or 0.
     case checkQuorum
-    /// How many append messages it has in flight to one follower (`Config.inflightMessagesMax`).
+    /// The maximum number of in-flight append messages per follower (`Config.inflightMessagesMax`).
     case inflightMessages
-    /// How many bytes of entries it has in flight to one follower (`Config.inflightBytesMax`), or 0 for any number.
+    /// The maximum size of in-flight entries per follower (`Config.inflightBytesMax`), or 0 for no limit.
     case inflightBytes
-    /// How many bytes of its log may be uncommitted before it drops proposals (`Config.uncommittedEntriesSizeMax`), or 0 for any number.
+    /// The uncommitted log size above which proposals are dropped (`Config.uncommittedEntriesSizeMax`), or 0 for no limit.
     case uncommittedBytes
   }
 
-  /// What is set.
   public var name: Name
-  /// To what.
   public var value: Int
 
   public init(_ name: Name, _ value: Int) {
@@ -28,19 +25,19 @@ public struct NodeSetting: Hashable, Sendable {
 }
 
 extension NodeSetting {
-  /// The word of the command language.
+  /// The keyword in the command language.
   package var word: String { Self.words[Int(name.rawValue)] }
 
-  /// The words of the command language, in the order of the names.
+  /// The command language keywords, in the order of the `Name` cases.
   package static let words = ["prevote", "checkquorum", "inflight", "inflight-bytes", "uncommitted"]
 
-  /// `prevote=on`, `inflight=2`.
+  /// The setting as written in a command, such as `prevote=on` or `inflight=2`.
   package var text: String { "\(word)=\(isSwitch ? value == 0 ? "off" : "on" : "\(value)")" }
 
-  /// Whether it is on or off.
+  /// Whether the setting is a Boolean.
   package var isSwitch: Bool { name == .preVote || name == .checkQuorum }
 
-  /// The numbers that are allowed.
+  /// Returns the valid values for a setting.
   package static func range(of name: Name) -> ClosedRange<Int> {
     switch name {
     case .preVote, .checkQuorum: 0...1
@@ -49,7 +46,6 @@ extension NodeSetting {
     }
   }
 
-  /// Writes it into a node's configuration.
   func apply(to config: inout Config) {
     switch name {
     case .preVote: config.preVote = value == 1

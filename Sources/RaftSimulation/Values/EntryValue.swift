@@ -1,21 +1,21 @@
 import Raft
 
-/// What the payload of an entry means to a person.
+/// An entry's payload, decoded for display.
 public enum EntryValue: Hashable, Sendable {
   /// A leader's empty entry.
   case noop
   /// An opaque value.
   case text(String)
-  /// A write to the store.
+  /// A write to the key-value store.
   case put(KeyValue)
-  /// A change of the membership, in words such as `+S6`.
+  /// A membership change, in a short form such as `+S6`.
   case membership(String)
-  /// Bytes that are not the application's.
+  /// A payload that is not a command of the simulated application.
   case bytes([UInt8])
 }
 
 extension EntryValue {
-  /// Reads the payload of an entry.
+  /// Decodes the entry's payload.
   public init(_ entry: Entry) {
     if entry.kind.isConfChange {
       self = .membership(Self.words(for: (try? entry.confChange()) ?? nil))
@@ -31,7 +31,7 @@ extension EntryValue {
     }
   }
 
-  /// The value in the few letters that a log matrix has room for; never empty, never cut: the screen cuts.
+  /// A short label for the log matrix. It is never empty, and truncation is left to the UI.
   public var tag: String {
     switch self {
     case .noop: "·"
@@ -42,12 +42,12 @@ extension EntryValue {
     }
   }
 
-  /// The same in a cell of a log. Membership changes are shorter there, `+6-2` for `+S6,-S2`, so that they fit.
+  /// The label for a log cell. Membership changes are abbreviated to fit: `+6-2` for `+S6,-S2`.
   public var cellTag: String {
     if case .membership(let words) = self { words.filter { $0 != "S" && $0 != "," } } else { tag }
   }
 
-  /// The value as a sentence names it: in quotation marks, since values often look like English words.
+  /// The value for use in a sentence. It is quoted because values often look like English words.
   public var quoted: String {
     switch self {
     case .noop: "no-op"
@@ -57,10 +57,10 @@ extension EntryValue {
     }
   }
 
-  /// The same where only its ``tag`` is known.
+  /// Like ``quoted``, for when only the ``tag`` is known.
   public static func quoted(tag: String) -> String { tag == noop.tag ? noop.quoted : "‘\(tag)’" }
 
-  /// A change of one member as a sentence names it: `+S4`, `‘S3 as a learner’`.
+  /// Formats a single membership change for use in a sentence: `+S4`, `‘S3 as a learner’`.
   private static func long(_ change: Substring) -> String {
     switch change.first {
     case "l" where change != "leave": "‘\(change.dropFirst()) as a learner’"
@@ -69,7 +69,7 @@ extension EntryValue {
     }
   }
 
-  /// Text as it is, other bytes in hexadecimal digits.
+  /// Returns the bytes as text if they are printable, otherwise in hexadecimal.
   private static func tag(of bytes: [UInt8]) -> String {
     if let text = text(in: bytes[...]) ?? text(behindLabelIn: bytes) { return text }
     return "0x"
@@ -79,7 +79,7 @@ extension EntryValue {
       }.joined()
   }
 
-  /// What stands in bytes that are text, all of it on one line.
+  /// Decodes printable UTF-8 as a single line of text. Returns nil for anything else.
   private static func text(in bytes: ArraySlice<UInt8>) -> String? {
     guard let text = String(validating: bytes, as: UTF8.self) else { return nil }
     let isText = text.unicodeScalars.allSatisfy { scalar in
@@ -92,8 +92,8 @@ extension EntryValue {
     return isText ? String(text.map { $0 == "\n" || $0 == "\t" ? " " : $0 }) : nil
   }
 
-  /// What an application has proposed through `ReplicatedNode` of RaftServer, which puts 16 bytes in front: a random number, and a count whose
-  /// upper half is always zero.
+  /// Decodes text proposed through RaftServer's `ReplicatedNode`, which adds a 16-byte prefix: a random number and a counter whose upper
+  /// half is always zero.
   private static func text(behindLabelIn bytes: [UInt8]) -> String? {
     guard bytes.count > 16, bytes[12..<16].allSatisfy({ $0 == 0 }) else { return nil }
     return text(in: bytes[16...])

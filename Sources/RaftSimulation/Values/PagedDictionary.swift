@@ -1,13 +1,13 @@
 import Raft
 
-/// A key of which neighbours are used at about the same time.
+/// A key with locality: nearby keys tend to be used at about the same time.
 protocol PageKey: Hashable {
-  /// The same number for keys that lie close together.
+  /// The page number, which nearby keys share.
   var page: UInt64 { get }
 }
 
-/// A dictionary in pages of neighbouring keys. A copy shares all of them with the original, and a change copies one page: so that the
-/// checkpoints of a long run share what all of them know.
+/// A dictionary split into copy-on-write pages of nearby keys. A mutation copies only one page, so the checkpoints of a long run share most
+/// of their storage.
 struct PagedDictionary<Key: PageKey, Value> {
   private var pages: [UInt64: [Key: Value]] = [:]
 

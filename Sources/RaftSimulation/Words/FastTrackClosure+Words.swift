@@ -1,7 +1,7 @@
 import Raft
 
 extension FastTrackClosure {
-  /// Why the track is closed, said of the node that would lead it.
+  /// Describes why the fast track is closed. "It" in the text is the node being described.
   package var words: String {
     switch self {
     case .notLeader: "it does not lead"

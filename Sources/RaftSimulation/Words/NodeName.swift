@@ -1,9 +1,9 @@
 import Raft
 
-/// The name that people see: `S3`.
+/// Returns a node's display name, such as `S3`.
 public func nodeName(_ id: NodeID) -> String { "S\(id)" }
 
-/// Several names, in order: `S1, S2 and S5`.
+/// Formats a list of nodes in the given order: `S1, S2 and S5`.
 package func nodeNames(_ ids: [NodeID]) -> String {
   let names = ids.map(nodeName)
   guard let last = names.last, names.count > 1 else { return names.first ?? "nobody" }

@@ -1,15 +1,15 @@
 import Raft
 
-/// `3 votes`, `1 vote`.
+/// Formats a count with a regular plural: `3 votes`, `1 vote`.
 package func counted(_ count: Int, _ noun: String) -> String { counted(count, noun, noun + "s") }
 
-/// `3 indexes`, `1 index`.
+/// Formats a count with an explicit plural: `3 indexes`, `1 index`.
 package func counted(_ count: Int, _ one: String, _ many: String) -> String { count == 1 ? "1 \(one)" : "\(count) \(many)" }
 
-/// A reason of the core with the names that nodes have here: `node 3` is S3.
+/// Rewrites node IDs in a message from the Raft core as display names: `node 3` becomes `S3`.
 package func withNodeNames(_ reason: String) -> String { reason.replacing(/node (\d)/) { "S\($0.1)" } }
 
-/// `1st`, `2nd`, `3rd`, `4th`, `11th`.
+/// Formats an ordinal: `1st`, `2nd`, `3rd`, `4th`, `11th`.
 package func ordinal(_ number: Int) -> String {
   let ending: String =
     switch (number % 10, number % 100) {
@@ -21,30 +21,30 @@ package func ordinal(_ number: Int) -> String {
   return "\(number)\(ending)"
 }
 
-/// `6` or `6–8`.
+/// Formats an index range: `6` or `6–8`.
 package func indexes(_ first: LogIndex, _ last: LogIndex) -> String { first >= last ? "\(first)" : "\(first)–\(last)" }
 
-/// `5 of term 2`, or, before the first entry, `nothing`.
+/// Formats a log position: `5 of term 2`, or `the start of the log` for index 0.
 package func place(_ position: EntryPosition) -> String {
   position.index == 0 ? "the start of the log" : "\(position.index) of term \(position.term)"
 }
 
-/// Where a log ends: `ends at 5 of term 2`, or `is empty`.
+/// Describes the end of a log: `ends at 5 of term 2`, or `is empty`.
 package func ending(_ position: EntryPosition) -> String {
   position.index == 0 ? "is empty" : "ends at \(position.index) of term \(position.term)"
 }
 
-/// `fast quorum is ⌈3·5/4⌉ = 4`; without the formula where another number came from a joint configuration.
+/// Returns text such as `fast quorum is ⌈3·5/4⌉ = 4`. Omits the formula if a joint configuration produced a different number.
 package func fastQuorumWords(_ quorum: Int, voters: Int) -> String {
   QuorumSize.fast(voters: voters) == quorum ? "fast quorum is ⌈3·\(voters)/4⌉ = \(quorum)" : "fast quorum is \(quorum)"
 }
 
-/// `classic quorum is ⌊5/2⌋+1 = 3`; without the formula where another number came from a joint configuration.
+/// Returns text such as `classic quorum is ⌊5/2⌋+1 = 3`. Omits the formula if a joint configuration produced a different number.
 package func classicQuorumWords(_ quorum: Int, voters: Int) -> String {
   QuorumSize.classic(voters: voters) == quorum ? "classic quorum is ⌊\(voters)/2⌋+1 = \(quorum)" : "classic quorum is \(quorum)"
 }
 
-/// `25 ms`, `2.5 ms`.
+/// Formats a duration: `25 ms`, `2.5 ms`.
 package func milliseconds(_ microseconds: UInt64) -> String {
   let rest = microseconds % 1000
   if rest == 0 { return "\(microseconds / 1000) ms" }

@@ -1,7 +1,7 @@
 import Raft
 
 extension ClientHistory: StateEncodable {
-  /// Two histories are the same where clients did the same, and the same ended before the same began. In which events is of no matter.
+  /// Two histories encode equally if they have the same operations in the same real-time order, regardless of the exact event numbers.
   package func encode(into encoder: inout StateEncoder) {
     let moments = Set(operations.map(\.invoked) + operations.compactMap(\.answered)).sorted()
     let places = Dictionary(uniqueKeysWithValues: moments.enumerated().map { ($1, $0) })

@@ -1,41 +1,41 @@
 import Raft
 
-/// What clients did with the store, as they saw it: when they asked, and when their own node told them that it was done. A client whose node
-/// went down, or that was refused, never hears what became of its writes.
+/// The history of reads and writes as observed by clients: when each was invoked and when the client's own node responded. If a write is
+/// rejected or the client's node crashes, the client never learns its outcome.
 public struct ClientHistory: Sendable {
-  /// The operations, in the order in which they began. Reads are in it once they are answered.
+  /// The operations, in invocation order. Reads are added only once they are answered.
   package private(set) var operations = PagedArray<ClientOperation>()
 
-  /// Writes whose clients still wait, by request, with their place among the operations.
+  /// The pending writes, with their positions in `operations`.
   var waiting: [(request: RequestID, position: Int)] = []
 
-  /// Keys of which no later read needs to be judged: they were found out already.
+  /// Keys that already have a violation, for which later reads are not checked.
   private var brokenKeys: [String] = []
 
   public init() {}
 
-  /// A client asks for a value to be stored.
+  /// Records the invocation of a write.
   mutating func begin(_ request: RequestID, key: String, value: String, event: Int) {
     waiting.append((request, operations.count))
     operations.append(ClientOperation(key: key, action: .write(value), invoked: event, answered: nil))
   }
 
-  /// The client's own node has applied the request.
+  /// Completes a write once the client's own node has applied it.
   package mutating func end(_ request: RequestID, event: Int) {
     guard let place = waiting.firstIndex(where: { $0.request == request }) else { return }
     operations[waiting.remove(at: place).position].answered = event
   }
 
-  /// The clients at a node will never hear of what they wait for.
+  /// Abandons the pending writes of a crashed node's client, leaving their outcome unknown.
   mutating func lose(clientsAt node: NodeID) {
     waiting.removeAll { $0.request.client == node }
   }
 
-  /// A read was answered. Returns what is wrong with it, if something is.
+  /// Records a completed read. Returns a description of the violation if the history is no longer linearizable.
   mutating func note(_ answer: ReadAnswer) -> String? {
     let read = ClientOperation(
       key: answer.request.key, action: .read(answer.value), invoked: answer.request.event, answered: answer.event)
-    // In the order of beginning, so that an order of effect is found where it mostly is.
+    // Keep invocation order, which is usually close to a valid linearization and so speeds up the search.
     let place = operations.lastIndex { $0.invoked <= read.invoked }.map { $0 + 1 } ?? 0
     let later = Array(operations[place...])
     operations.truncate(to: place)

@@ -1,21 +1,17 @@
-/// What a client did with one key of the store, and when it began and ended.
+/// A read or write of one key, with its invocation and response times.
 public struct ClientOperation: Hashable, Sendable {
-  /// What was done.
   public enum Action: Hashable, Sendable {
-    /// The value was stored.
     case write(String)
-    /// The value was read, or that there is none.
+    /// The value returned, or nil if the key did not exist.
     case read(String?)
   }
 
-  /// The key.
   public var key: String
-  /// What was done.
   public var action: Action
-  /// The event in which the client asked.
+  /// The event in which the client invoked the operation.
   public var invoked: Int
-  /// The event in which the client heard that it was done; nil when it never did: then it may have taken effect at any time after it was
-  /// asked for, or not at all.
+  /// The event in which the client received the response. If nil, the operation may have taken effect at any time after its invocation, or
+  /// never.
   public var answered: Int?
 
   public init(key: String, action: Action, invoked: Int, answered: Int?) {
@@ -27,7 +23,6 @@ public struct ClientOperation: Hashable, Sendable {
 }
 
 extension ClientOperation.Action {
-  /// Whether it stores a value.
   public var isWrite: Bool {
     if case .write = self { return true }
     return false

@@ -1,16 +1,16 @@
-/// Linearizable reads and writes: the store behaves as if each operation had taken effect at one moment between its beginning and its end.
+/// Checks that each read and write appears to take effect atomically at some point between its invocation and its response.
 ///
-/// Keys are independent, so each is judged by itself (Herlihy, Wing, 1990: linearizability is local). Writes answer nothing, so a history that
-/// was linearizable stays so until a read is answered; that is when it is judged.
+/// Each key is checked separately, because linearizability is a local property (Herlihy and Wing, 1990). Writes return no value, so only a
+/// completed read can make a history non-linearizable, and the check runs only then.
 public enum Linearizability {
   static let name = "linearizable"
   static let rule = "R15, R16"
   static let claim = "Every read is explained by one order of the reads and writes in which nobody sees the past."
 
-  /// How many steps a search may take. Histories of hundreds of operations that are linearizable take hundreds; what takes more is given up.
+  /// The step limit after which a search gives up. A linearizable history with hundreds of operations takes hundreds of steps.
   public static let stepsMax = 200_000
 
-  /// Judges a history, key by key.
+  /// Checks a history, one key at a time.
   public static func verdict(of operations: [ClientOperation], stepsMax: Int = stepsMax) -> LinearizabilityVerdict {
     var isUndecided = false
     for key in Set(operations.map(\.key)).sorted() {
@@ -24,9 +24,9 @@ public enum Linearizability {
     return isUndecided ? .undecided : .linearizable
   }
 
-  /// The operations that the verdict depends on, with the ends that follow from what was read. A write without an answer would run beside
-  /// everything after it, and many of them would make the search take for ever. But one that nobody has read may as well never have taken
-  /// effect, and one that was read took effect before the first of those reads ended. A read without an answer says nothing.
+  /// Drops the operations that cannot affect the verdict and bounds unanswered writes. An unanswered write is concurrent with everything
+  /// after it, so many of them would make the search intractable. If its value was never read, it can be dropped. If it was read, the write
+  /// took effect before the first such read completed. Unanswered reads are dropped too.
   private static func relevant(_ operations: [ClientOperation]) -> [ClientOperation] {
     var firstReads: [String: Int] = [:]
     var writeCounts: [String: Int] = [:]

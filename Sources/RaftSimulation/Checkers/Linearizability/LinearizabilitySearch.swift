@@ -1,6 +1,6 @@
-/// Looks for an order of the operations of one key that explains every read: each operation takes effect at one moment between its beginning
-/// and its end (Herlihy, Wing: Linearizability, 1990). It goes through the orders that the times allow, and never twice through the same set
-/// of operations with the same value (Wing, Gong: Testing and verifying concurrent objects, 1993; Lowe, 2017).
+/// Searches for a linearization of the operations on one key (Herlihy and Wing, Linearizability, 1990). It backtracks over the orders that
+/// real time allows and never revisits the same set of operations with the same value (Wing and Gong, Testing and verifying concurrent
+/// objects, 1993; Lowe, 2017).
 struct LinearizabilitySearch {
   private struct Reached: Hashable {
     let done: [UInt64]
@@ -14,9 +14,8 @@ struct LinearizabilitySearch {
   private var path: [(operation: Int, valueBefore: Int)] = []
   private var value = 0
 
-  /// Prepares the search.
   init(_ operations: [ClientOperation]) {
-    // Values become numbers; 0 is that there is none.
+    // Intern the values as integers, with 0 for a missing key.
     var numbers: [String: Int] = [:]
     func number(_ value: String?) -> Int {
       guard let value else { return 0 }
@@ -34,7 +33,7 @@ struct LinearizabilitySearch {
     done = Array(repeating: 0, count: (operations.count + 63) / 64)
   }
 
-  /// Searches. Complexity: exponential in the number of operations that run at the same time in the worst case, linear mostly.
+  /// Runs the search. Usually linear, but exponential in the number of concurrent operations in the worst case.
   mutating func run(stepsMax: Int) -> LinearizabilityVerdict {
     var steps = 0
     var place = list.first
@@ -44,7 +43,7 @@ struct LinearizabilitySearch {
       if list.isBeginning[place] {
         place = take(list.operation[place]) ? list.first : list.next(after: place)
       } else {
-        // This operation has ended, so it has to be among those done; another choice has to be made before.
+        // Reached the response of an operation that is not yet linearized, so backtrack.
         guard let last = path.popLast() else { return .violated }
         value = last.valueBefore
         done[last.operation / 64] &= ~(1 << UInt64(last.operation % 64))
@@ -55,7 +54,7 @@ struct LinearizabilitySearch {
     return .linearizable
   }
 
-  /// Lets an operation take effect next, unless it does not fit or leads where the search has been.
+  /// Linearizes the operation next. Returns false if it reads the wrong value or leads to an already visited state.
   private mutating func take(_ operation: Int) -> Bool {
     let action = actions[operation]
     guard action.isWrite || action.value == value else { return false }

@@ -1,9 +1,9 @@
-/// Whether a history is linearizable.
+/// The result of a linearizability check.
 public enum LinearizabilityVerdict: Hashable, Sendable {
-  /// There is an order of the operations that explains every read.
+  /// Some order of the operations explains every read.
   case linearizable
-  /// There is none.
+  /// No order of the operations explains every read.
   case violated
-  /// The search was given up after as many steps as it may take.
+  /// The search reached its step limit.
   case undecided
 }

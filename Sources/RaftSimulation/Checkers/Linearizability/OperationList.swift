@@ -1,19 +1,19 @@
-/// The beginnings and ends of operations in the order of time, as a doubly linked list from which operations are taken out and put back in
-/// constant time (Lowe: Testing for linearizability, 2017).
+/// Invocations and responses in time order, as a doubly linked list that supports removing and restoring an operation in constant time
+/// (Lowe, Testing for linearizability, 2017).
 struct OperationList {
-  /// The place in front of the first.
+  /// The sentinel before the first element.
   static let head = 0
 
-  /// For each place, the number of the operation that begins or ends there.
+  /// The operation that each element belongs to.
   private(set) var operation: [Int] = [-1]
-  /// For each place, whether an operation begins there.
+  /// Whether each element is an invocation rather than a response.
   private(set) var isBeginning: [Bool] = [false]
   private var next: [Int] = []
   private var previous: [Int] = []
   private var beginning: [Int]
   private var end: [Int]
 
-  /// Orders operations. One that ends in the event in which another begins runs beside it.
+  /// Sorts the operations by time. If one ends in the same event in which another begins, they count as concurrent.
   init(_ operations: [ClientOperation]) {
     beginning = Array(repeating: 0, count: operations.count)
     end = beginning
@@ -33,25 +33,22 @@ struct OperationList {
     previous = (0..<count).map { $0 > 0 ? $0 - 1 : count - 1 }
   }
 
-  /// Whether all operations are taken out.
   var isEmpty: Bool { next[Self.head] == Self.head }
 
-  /// The first place.
   var first: Int { next[Self.head] }
 
-  /// The place behind a place.
   func next(after place: Int) -> Int { next[place] }
 
-  /// The place where an operation begins.
+  /// Returns the element for an operation's invocation.
   func beginning(of operation: Int) -> Int { beginning[operation] }
 
-  /// Takes an operation out.
+  /// Removes an operation's invocation and response.
   mutating func lift(_ operation: Int) {
     unlink(beginning[operation])
     unlink(end[operation])
   }
 
-  /// Puts the operation that was taken out last back.
+  /// Restores an operation, which must be the most recently removed one.
   mutating func unlift(_ operation: Int) {
     link(end[operation])
     link(beginning[operation])
