@@ -1,7 +1,7 @@
-/// Carries out the directives of one kind of transcript, one after the other.
+/// Executes the directives of one kind of transcript, in order.
 protocol TranscriptInterpreter {
-  /// The output of a directive.
+  /// Runs a directive and returns its output.
   ///
-  /// - Throws: ``TranscriptError`` when the directive cannot be understood.
+  /// - Throws: ``TranscriptError`` if the directive is malformed.
   mutating func run(_ directive: Directive) throws(TranscriptError) -> String
 }

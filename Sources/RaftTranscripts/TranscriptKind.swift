@@ -1,13 +1,13 @@
-/// What a transcript tests. etcd/raft has three kinds, each with commands of its own.
+/// What a transcript tests. etcd/raft has three kinds, each with its own commands.
 public enum TranscriptKind: Hashable, Sendable, CaseIterable {
   /// Committed indexes and vote results of majority and joint quorums.
   case quorum
-  /// The changer of memberships alone.
+  /// Configuration changes in isolation.
   case confChange
-  /// Commands to a small cluster.
+  /// Interactions in a small cluster.
   case interaction
 
-  /// The commands of the kind.
+  /// The commands that this kind supports.
   public var commands: [String] {
     switch self {
     case .quorum: ["committed", "vote"]
@@ -16,7 +16,7 @@ public enum TranscriptKind: Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// The kind that knows a command.
+  /// Finds the kind that supports a command.
   public init?(command: String) {
     guard let kind = Self.allCases.first(where: { $0.commands.contains(command) }) else { return nil }
     self = kind
@@ -32,8 +32,8 @@ public enum TranscriptKind: Hashable, Sendable, CaseIterable {
 }
 
 extension TranscriptFile {
-  /// The kind of the transcript, told by the first command that any kind knows. Where none knows any of the commands, it is an interaction,
-  /// whose every output says so.
+  /// The transcript's kind, determined by its first recognized command. Defaults to `interaction`, which prints `unknown command` for each
+  /// unrecognized directive.
   public var kind: TranscriptKind {
     for directive in directives {
       if let kind = TranscriptKind(command: directive.command) { return kind }

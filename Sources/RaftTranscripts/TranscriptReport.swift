@@ -1,16 +1,15 @@
-/// What came of running a transcript.
+/// The result of running a transcript.
 public struct TranscriptReport: Sendable {
-  /// What came of one directive.
+  /// The result of one directive.
   public struct Outcome: Hashable, Sendable {
-    /// The directive.
     public var directive: Directive
-    /// Its output; each line ends with a line feed.
+    /// The actual output. Every line ends with a newline.
     public var actual: String
 
-    /// Whether the output is what was expected, byte for byte.
+    /// Whether the output matches the expected output byte for byte.
     public var passed: Bool { directive.expects(actual) }
 
-    /// The difference in the format of `diff -u`, with the file's line numbers; empty when there is none.
+    /// A unified diff using the file's line numbers, or an empty string if the directive passed.
     public var difference: String {
       if passed { return "" }
       let hunks = UnifiedDiff(from: directive.expected, to: actual).hunks(firstLine: directive.expectedLine)
@@ -18,17 +17,15 @@ public struct TranscriptReport: Sendable {
     }
   }
 
-  /// The transcript.
   public var file: TranscriptFile
-  /// What came of each directive, in order.
+  /// The result of each directive, in order.
   public var outcomes: [Outcome]
 
-  /// Whether all outputs are as expected.
   public var passed: Bool { outcomes.allSatisfy(\.passed) }
 
-  /// The differences of all directives.
+  /// The concatenated diffs of all directives.
   public var difference: String { outcomes.map(\.difference).joined() }
 
-  /// The transcript's text with the actual outputs.
+  /// The transcript's text with the expected outputs replaced by the actual ones.
   public var rewritten: String { file.rewritten(with: outcomes.map(\.actual)) }
 }

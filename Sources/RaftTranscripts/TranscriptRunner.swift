@@ -1,16 +1,15 @@
-/// Runs transcripts.
 public enum TranscriptRunner {
-  /// Runs a transcript from its text.
+  /// Parses and runs a transcript.
   ///
-  /// - Parameter name: the name of the file, for errors.
-  /// - Throws: ``TranscriptError`` when the file cannot be understood.
+  /// - Parameter name: The file name, for error messages.
+  /// - Throws: ``TranscriptError`` if the file is malformed.
   public static func run(_ text: String, name: String) throws(TranscriptError) -> TranscriptReport {
     try run(try TranscriptFile(parsing: text, name: name))
   }
 
-  /// Runs a transcript.
+  /// Runs a parsed transcript.
   ///
-  /// - Throws: ``TranscriptError`` when a directive cannot be understood.
+  /// - Throws: ``TranscriptError`` if a directive is malformed.
   public static func run(_ file: TranscriptFile) throws(TranscriptError) -> TranscriptReport {
     var interpreter = file.kind.makeInterpreter()
     var outcomes: [TranscriptReport.Outcome] = []
@@ -20,6 +19,6 @@ public enum TranscriptRunner {
     return TranscriptReport(file: file, outcomes: outcomes)
   }
 
-  /// An output as a file records it: ended by a line feed.
+  /// Terminates non-empty output with a newline, as it would be stored in a transcript file.
   package static func recorded(_ output: String) -> String { output.isEmpty || output.hasSuffix("\n") ? output : output + "\n" }
 }

@@ -5,7 +5,7 @@ import Testing
 @Suite("Scenarios that break a rule") struct BreakItTests {
   private static let names = BuiltInScenario.all.filter { $0.group == .breakIt }.map(\.name)
 
-  /// Whether the scenario is the mutant's, or one of several: `break-m26`, `break-m26-fast`.
+  /// Returns whether the scenario belongs to the mutant, which may have several: `break-m26`, `break-m26-fast`.
   private static func isNamed(_ name: String, after mutant: Mutant) -> Bool {
     let first = mutant.scenarioName
     return name == first || (name.hasPrefix(first + "-") && !Mutant.all.contains { $0.scenarioName == name })
@@ -39,10 +39,12 @@ import Testing
     var settings = scenario.settings
     settings.mutants = []
     var run = Run(settings: settings)
-    // What mutants do differently makes lines impossible, such as a message of a leader that is none with the rule; those are passed over.
+    // With the rule restored, some commands no longer apply, such as delivering a message from a node that is no longer elected. Skip
+    // those.
     let orders = scenario.steps.filter { $0.command.claim == nil }
     let impossible = orders.filter { (try? run.perform($0.command)) == nil }
-    // Where the rule holds back the first request, all that follows speaks of messages that never were: see `VoteRequestTests`.
+    // In the M26 scenarios the rule delays the first vote request, so later commands refer to messages that were never sent. See
+    // `VoteRequestTests`.
     #expect(name.hasPrefix("break-m26") || impossible.count * 3 <= orders.count, "\(impossible.map(\.text))")
     #expect(run.cluster.violations.isEmpty)
     let committed = run.cluster.commits.records.map { ($0.index, $0.tag) }
@@ -53,7 +55,7 @@ import Testing
     #expect(run.cluster.violations.isEmpty)
   }
 
-  /// Everything runs again, and a client gets what it stores.
+  /// Removes all faults, then checks that a client can write a value and read it back.
   private func goOn(_ run: inout Run) throws {
     for line in ["restart all", "heal", "release all", "apply 2 on"] { _ = try? run.perform(line: line) }
     try run.perform(line: "settle")
@@ -67,7 +69,7 @@ import Testing
     try run.perform(line: "expect read \(client) end reached")
   }
 
-  /// Every member knows that it is committed.
+  /// Expects every member to know that the entry is committed.
   private func expectEverywhere(_ claim: String, _ run: Run) throws {
     let leader = try #require(run.cluster.leader.flatMap(run.cluster.node))
     var run = run

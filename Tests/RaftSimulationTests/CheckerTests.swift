@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// A checker that cannot fail proves nothing: each is shown a history that breaks its property, and one that does not.
+/// A checker that cannot fail proves nothing, so each is tested with one history that violates its property and one that does not.
 @Suite("Safety checkers") struct CheckerTests {
   private func content(_ sequence: UInt64) -> ContentID { ContentID(node: 2, incarnation: 1, sequence: sequence) }
 
@@ -14,7 +14,7 @@ import Testing
       term: term, index: index, insertedBy: .leader, content: sequence == 0 ? .none : content(sequence), data: command.encoded)
   }
 
-  /// The names of the properties that a history breaks.
+  /// Returns the names of the properties that the history violates.
   private func broken(by observations: [Observation]) -> [String] {
     var invariants = Invariants()
     var names: [String] = []
@@ -124,7 +124,7 @@ import Testing
     #expect(broken(by: [vote(held, 3), vote(entry(1, 1, "n", 9), 3)]) == [])
     #expect(broken(by: [vote(entry(2, 1, "b", 2), 3)]) == ["durable-promises"])
     #expect(broken(by: [vote(entry(3, 1, "b", 2), 3)]) == ["durable-promises"])
-    // The leader of term 1 has covered the slot in the same write; that of term 3 has not.
+    // The entry from the leader of term 1 may supersede a vote of that term in the same write, but not a vote of term 3.
     #expect(broken(by: [vote(entry(1, 1, "b", 2), 1)]) == [])
     #expect(broken(by: [vote(entry(1, 1, "b", 2), 3)]) == ["durable-promises"])
     #expect(broken(by: [.promised(Message(kind: .voteResponse, to: 4, from: 2, term: 2), disk: disk)]) == [])

@@ -2,7 +2,8 @@ import Raft
 import RaftSimulation
 import Testing
 
-/// Why it makes no difference whether a receiver clamps the frontiers of an append by the last new index or by the end of its own log.
+/// Shows why it makes no difference whether a follower clamps an append's commit index and fast frontier to the last new index or to the
+/// end of its own log.
 @Suite("Where an append that is taken ends") struct ClampTests {
   @Test("It ends where the receiver's log ends, or behind it stands what the leader of the term has appended", arguments: 1...UInt64(8))
   func endsWithLog(seed: UInt64) {

@@ -4,7 +4,7 @@ import RaftSimulation
 import Testing
 
 @Suite("A cluster") struct ClusterTests {
-  /// Carries out a scenario, and fails where it fails.
+  /// Runs a scenario and records an issue if it fails.
   private func play(_ text: String, location: SourceLocation = #_sourceLocation) throws -> Run {
     var runner = ScenarioRunner(explaining: try Scenario.parse(text, file: "scenario"), file: "scenario")
     if case .failed(let failure) = runner.runToEnd() {
@@ -57,7 +57,7 @@ import Testing
     var restarted = run
     restarted.act(.restart(3))
     let applied = restarted.cluster.node(3)?.application.appliedIndex
-    // The volatile one starts from the snapshot at 2 and applies again what its disk knows to be committed.
+    // A volatile application restarts from the snapshot at index 2 and reapplies entries up to the durable commit index.
     #expect(applied == 3)
     #expect(restarted.cluster.node(3)?.application.value(of: "k") == "v")
     let facts = restarted.record(of: restarted.cursor)?.facts ?? []

@@ -4,16 +4,16 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// How long a cluster waits for a leader when all faults are over, and why the bound of liveness is what it is.
+/// Measures how long an election takes once all faults have ended, to justify the liveness bound.
 ///
-/// Seed 105105 of a soak once took a wait of 120 ticks for a fault: four nodes with three different logs asked each other for votes eleven
-/// times. Nothing is wrong with that but luck.
+/// Too low a bound causes false alarms. With soak seed 105105, four nodes with three different logs needed eleven rounds and 120 ticks to
+/// elect a leader, purely by bad luck.
 @Suite("How long an election takes") struct ElectionTimeTests {
-  /// `FASTRAFT_ELECTIONS=20000` measures so many elections of each kind instead of 100.
+  /// The number of elections to measure for each case. Override it with, for example, `FASTRAFT_ELECTIONS=20000`.
   private static let trialCount = ProcessInfo.processInfo.environment["FASTRAFT_ELECTIONS"].flatMap(Int.init) ?? 60
 
-  /// Classic Raft with etcd's usual settings, all nodes followers, nobody leads. With `differs` the logs are of four different lengths, so that
-  /// only S1 and S2 can be elected; otherwise they are the same.
+  /// Returns a leaderless cluster of four followers with etcd's default settings. If `differs` is true, the logs have four different
+  /// lengths and only S1 and S2 can be elected. Otherwise they are identical.
   private func leaderless(seed: UInt64, fast: Bool, differs: Bool) throws -> Cluster {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: seed, fastPath: fast))
     var lines = ["campaign 1", "settle", "fast off"]
@@ -26,7 +26,7 @@ import Testing
     return run.cluster
   }
 
-  /// The ticks until somebody leads, everything being delivered at once.
+  /// Returns the number of ticks until a leader is elected, with instant message delivery.
   private func ticksUntilLeader(_ start: Cluster) -> Int {
     var cluster = start
     var ticks = 0
@@ -55,7 +55,7 @@ import Testing
       print(
         "four different logs, \(fast ? "fast" : "classic"): median \(waits[waits.count / 2]), p99 \(waits[waits.count * 99 / 100]), "
           + "most \(waits.last ?? 0), mean \(mean) ticks; longer than 120: \(share)")
-      // A round takes 11.4 ticks; that more than half of them fail shows in the mean. Were it 0.7, the mean would be 38.
+      // A round takes 11.4 ticks, so the mean reflects the failure rate of just over 50%. A rate of 70% would give a mean of 38.
       #expect(mean > 17 && mean < 33)
       #expect(waits.last ?? 0 < bound)
     }
@@ -69,13 +69,13 @@ import Testing
   }
 
   @Test("The bound leaves at most one false alarm in 10¹¹ such waits") func bound() {
-    // The chance that a round fails, from the rule itself: who of four has the lowest of ten timeouts; two of the four can be elected. Two who
-    // ask at the same time share the other two voters; here every such tie counts as failed, which is more than fail.
+    // Derive the probability that a round fails. Each of four nodes picks one of ten timeouts, and only two nodes are electable. Two
+    // simultaneous candidates compete for the other two votes. Counting every such tie as a failure overestimates the rate.
     var alone = 0.0
     for timeout in 0..<10 { alone += 4 * 0.1 * Double((9 - timeout) * (9 - timeout) * (9 - timeout)) / 1000 }
     let failure = 1 - alone / 2
     #expect(failure > 0.53 && failure < 0.61)
-    // In so many ticks fit at least so many rounds of 12 ticks on average; a fifth less allows for slow ones.
+    // The number of rounds that fit within the bound at 11.5 ticks each, less 10% to allow for slow rounds.
     let rounds = Double(Settling.timeoutsWithoutProgressMax * 10) / 11.5 * 0.9
     #expect(pow(failure, rounds) < 1e-11)
   }

@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Histories are written as lines: who does what, from which event to which. `?` is an answer that never came.
+/// Each operation is written as its kind, its value and the events of its invocation and response. `?` means no response.
 ///
 ///     write a 1-4     read a 5-6     write b 2-?     read none 1-2
 @Suite("Linearizability") struct LinearizabilityTests {
@@ -32,7 +32,7 @@ import Testing
     #expect(verdict("write a 1-9", "write b 1-9", "read a 10-11", "read b 12-13") == .violated)
     #expect(verdict("write a 1-9", "read none 2-8", "read a 3-4") == .linearizable)
     #expect(verdict("write a 1-9", "read a 2-3", "read none 4-5") == .violated)
-    // Two readers see two writes in different orders.
+    // The reads observe two writes in conflicting orders.
     #expect(verdict("write a 1-20", "write b 1-20", "read a 2-3", "read b 4-5", "read a 6-7") == .violated)
   }
 
@@ -46,7 +46,7 @@ import Testing
     #expect(verdict("write a 1-2", "write b 3-?", "read a 4-5", "read b 6-7") == .linearizable)
     #expect(verdict("write a 1-2", "write b 3-?", "read b 4-5", "read a 6-7") == .violated)
     #expect(verdict("write a 1-2", "write b 9-?", "read b 4-5") == .violated)
-    // What a read without an answer saw does not matter.
+    // The value of an unanswered read is irrelevant.
     #expect(verdict("write a 1-2", "read none 4-?") == .linearizable)
   }
 
@@ -56,7 +56,7 @@ import Testing
   }
 
   @Test("A search that takes too long is given up, and says so") func budget() {
-    // Eight writes side by side, and reads that no order explains.
+    // Eight concurrent writes, and reads that no order can explain.
     let writes = (1...8).map { "write v\($0) 1-99" }
     let reads = ["read v1 2-3", "read v2 4-5", "read v1 6-7"]
     let history = (writes + reads).map(operation)
@@ -64,7 +64,8 @@ import Testing
     #expect(Linearizability.verdict(of: history, stepsMax: 20) == .undecided)
   }
 
-  /// A store in memory: every operation takes effect at a moment drawn between its beginning and its end, so the history is good by its making.
+  /// Generates a history that is linearizable by construction: each operation takes effect on an in-memory store at a random point between
+  /// its invocation and its response.
   private func drawnHistory(seed: UInt64, count: Int) -> [ClientOperation] {
     let randomness = Randomness(seed: seed)
     var operations: [(moment: Int, operation: ClientOperation)] = []
@@ -110,8 +111,8 @@ import Testing
     #expect(run.cluster.violations.isEmpty)
   }
 
-  /// Mutant M23 (rule R16): S2 recovers k = a and k = b, of which the client of S5 has heard already. The batch reaches S3 and S4 in parts, so an
-  /// entry of S2's term is committed before all of it is.
+  /// Mutant M23 (rule R16): S2 recovers k = a and k = b, which have already been acknowledged to S5's client. The batch reaches S3 and S4
+  /// in parts, so an entry of S2's term commits before the whole batch does.
   private func readAfterRecovery(_ settings: String) -> String {
     """
     cluster nodes=5 seed=3 fast message=0 \(settings)
@@ -159,8 +160,8 @@ import Testing
     #expect(sound.cluster.violations.isEmpty)
   }
 
-  /// S1 was heard by a quorum and is cut off then; so many ticks after a check of its quorum. Ten ticks later nobody's lease binds S3, and S2 is
-  /// elected and writes, before S1 finds out at its next check. No clock is faster than another.
+  /// Partitions the leader S1 `offset` ticks after a quorum check. Ten ticks later S3's lease has expired, so S2 is elected and commits a
+  /// write before S1 steps down at its next check. No clock skew is involved.
   private func readByOldLease(ticksAfterCheck offset: Int) throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 5))
     var settings = run.settings
@@ -188,8 +189,8 @@ import Testing
       #expect(Linearizability.verdict(of: run.cluster.clientHistory.operations + [read]) == .violated)
       staleCount += 1
     }
-    // A leader checks its quorum once an election timeout, so it leads for one to two of them after it was last heard; a follower's lease
-    // ends after one.
+    // A leader checks its quorum once per election timeout, so it keeps leading for one to two timeouts after losing contact, while a
+    // follower's lease expires after one.
     #expect(staleCount > 0)
   }
 }

@@ -24,7 +24,7 @@ import Testing
     #expect(scenario.settings.mutants.map(\.name) == ["M9", "M2", "severalVotesInTerm"])
   }
 
-  /// The mutant that lifts a refusal. A new kind of refusal does not compile here before it has one.
+  /// Returns the mutant that disables a rejection. The exhaustive switch forces every new rejection reason to have one.
   private func lifting(_ refusal: VoteRefusal) -> BrokenRule {
     switch refusal {
     case .votedFor, .leaderKnown: .severalVotesInTerm
@@ -51,7 +51,7 @@ import Testing
     }
   }
 
-  /// Nil for what is no rule: who does not lead has no tallies.
+  /// Returns nil for `notLeader`, which is not a rule: only a leader has vote tallies.
   private func lifting(_ closure: FastTrackClosure) -> BrokenRule? {
     switch closure {
     case .notLeader: nil

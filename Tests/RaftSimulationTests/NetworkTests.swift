@@ -4,7 +4,7 @@ import RaftSimulation
 import Testing
 
 @Suite("The network") struct NetworkTests {
-  /// Three nodes with a leader and nothing in flight.
+  /// Starts a settled cluster with S1 as leader, then runs the commands.
   private func run(_ lines: String..., nodes: Int = 3) throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: nodes, seed: 3))
     try run.perform(line: "campaign 1")
@@ -57,11 +57,11 @@ import Testing
     let cutOff = try #require(run.cluster.network.messages.first { $0.link == Link(from: 2, to: 1) })
     #expect(run.cluster.network.status(of: cutOff) == .cutOff)
     #expect(throws: CommandFailure.self) { try run.perform(line: "deliver \(cutOff.number)") }
-    // Mended in time it arrives.
+    // If the link heals in time, the message is delivered.
     var mended = run
     try mended.perform(line: "mend 2>1")
     try mended.perform(line: "deliver \(cutOff.number)")
-    // Not mended, it is lost, and the event says so.
+    // Otherwise it is lost at the next tick, and the event records the loss.
     let record = run.act(.tick(nil))
     #expect(record.facts.contains { if case .lost(let item, .cutOff) = $0 { item.number == cutOff.number } else { false } })
     #expect(run.cluster.network.message(cutOff.number) == nil)

@@ -3,10 +3,10 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// What an operator has to do that no protocol does: see ``Operator``.
+/// Tests the manual interventions that the protocol needs in order to make progress. See ``Operator``.
 @Suite("The operator of random schedules") struct OperatorTests {
-  /// Seed 78600 of a soak showed the like: S2 asks S5, which does not know yet that it is a member, for its vote in ever higher terms; then S2 is
-  /// removed and turned off. S5 keeps the highest term, and ignores the leader, whose term is lower, without a word.
+  /// Reproduces a case from soak seed 78600. S2 requests votes in ever higher terms from S5, which does not yet know that it is a member.
+  /// S2 is then removed and shut down. S5 is left with the highest term and silently ignores the leader.
   private func ahead(_ change: (inout ClusterSettings) -> Void = { _ in }) throws -> Run {
     var settings = ClusterSettings(nodeCount: 4, seed: 3)
     settings.electionTicks = 4
@@ -20,7 +20,7 @@ import Testing
     return run
   }
 
-  /// Brings a cluster to rest as at the end of a random schedule. Returns whether it came to rest, and what the operator did.
+  /// Settles the cluster as at the end of a random schedule. Returns whether it settled, and the operator's interventions.
   private func bringToRest(_ run: inout Run, withHelp: Bool) -> (isSettled: Bool, orders: [Input]) {
     var settling = Settling()
     var supervisor = Operator()
@@ -78,7 +78,7 @@ import Testing
 
   @Test("A leader that was handing over when it should have left a joint configuration is told to leave it") func missedEnd() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: 3, fastPath: false))
-    // S3 is down, so that the transfer is still under way when S1 applies the change, and is given up later.
+    // S3 is down, so the transfer is still in progress when S1 applies the change, and times out later.
     for line in [
       "campaign 1", "settle", "crash 3", "joint learner 4 implicit", "transfer 3", "deliver all", "deliver all", "tick 10", "restart 3",
     ] {
@@ -92,8 +92,8 @@ import Testing
     #expect(end.isSettled && end.orders == [.leaveJoint], "\(end.orders)")
   }
 
-  /// Found by soaks. In the first S1 knows only the members of long ago and asks those for votes, in vain; its terms rise above that of the
-  /// leader, which needs S1 for its quorum. In the second a joint configuration is not left.
+  /// Regression seeds from soak runs. In the first, S1 has an outdated configuration and campaigns in vain until its term exceeds that of
+  /// the leader, which needs S1 for its quorum. In the second, a joint configuration is never left.
   @Test("Clusters that soaks found waiting come to rest", arguments: [(74837, 4), (12470, 5), (52555, 7)])
   func foundBySoaks(seed: UInt64, nodeCount: Int) {
     var schedule = RandomSchedule(seed: seed, nodeCount: nodeCount, fastPath: false)

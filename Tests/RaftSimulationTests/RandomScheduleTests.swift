@@ -3,7 +3,8 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// `FASTRAFT_SEEDS=1000` runs so many seeds instead of 100, `FASTRAFT_FIRST_SEED=5000` begins elsewhere.
+/// Reads an override from the environment. `FASTRAFT_SEEDS=1000` runs 1000 seeds instead of 100, and `FASTRAFT_FIRST_SEED=5000` sets the
+/// first seed.
 private func number(_ name: String, default usual: UInt64) -> UInt64 {
   ProcessInfo.processInfo.environment[name].flatMap(UInt64.init) ?? usual
 }
@@ -23,10 +24,11 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
       }
     }
     print(coverage)
-    // Nothing passes by doing nothing. What is too rare for so few seeds is up to `fastraft soak`.
+    // Guard against a vacuous pass. Situations that are too rare for this few seeds are left to `fastraft soak`.
     let rare: Set<Sometimes> = [.leaderRemoved, .snapshotRebased, .recoveryOfFastCommit, .learnerPromoted, .leaseRefusal]
     #expect(coverage.missing().filter { !rare.contains($0) } == [])
-    // A net below others: no candidate among correct nodes ends below what a voter has compacted (rule R12).
+    // `voteBelowCompacted` is defense in depth: among correct nodes, a candidate's log never ends before a voter's compaction point (rule
+    // R12).
     let unmet = GuardOutcome.allCases.filter { coverage[$0] == 0 && $0 != .voteBelowCompacted }
     #expect(unmet == [], "a guard that never decides so would not be missed")
   }
@@ -80,7 +82,7 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
     #expect(values(\.limits.uncommittedBytesMax).isSuperset(of: [0, 1]))
     #expect(values { Int($0.messageBytesMax) }.isSuperset(of: [0, 1 << 20]))
     #expect(values(\.learnerCount) == [0, 1])
-    // Whatever is drawn, a scenario can say it.
+    // Any randomly chosen settings must round-trip through a scenario file.
     for drawn in settings {
       let text = RandomSchedule(seed: drawn.seed).scenarioText(title: "Seed \(drawn.seed)")
       #expect((try? Scenario.parse(text, file: "f"))?.settings == drawn)

@@ -66,19 +66,19 @@ import Testing
       settle
       propose 2 x
       """)
-    // As long as somebody wants it, the cluster is not at rest, whatever is lost.
+    // The cluster is not settled while the proposal is pending, even if all its messages are lost.
     try run.perform(line: "drop all")
     #expect(!run.cluster.isSettled)
     var wanted = run
     try wanted.perform(line: "settle")
     #expect(wanted.cluster.commits.records.last?.tag == "x" && wanted.cluster.isSettled)
-    // S2 comes back with the slot and without the proposal; it votes as soon as it knows its leader, and that vote is lost.
+    // S2 restarts with the slot but no pending proposal. It votes as soon as it learns of the leader, and that vote is lost.
     for line in ["crash 2", "restart 2", "tick", "deliver all MsgHeartbeat", "drop all MsgFastVote", "settle"] {
       try run.perform(line: line)
     }
     #expect(run.cluster.isSettled)
     #expect(run.cluster.node(2)?.raft?.fastStatus.slots.map(\.index) == [2])
-    // The next proposal is not kept waiting by it, and covers it.
+    // The orphaned slot does not block the next proposal, whose entry covers it.
     for line in ["propose 3 y", "settle"] { try run.perform(line: line) }
     #expect(run.cluster.commits.records.contains { $0.tag == "y" } && run.cluster.isSettled)
     #expect(run.cluster.node(2)?.raft?.fastStatus.slots.isEmpty == true)
@@ -89,13 +89,13 @@ import Testing
     var settings = ClusterSettings(nodeCount: 3, seed: 2)
     settings.learnerCount = 1
     let start = try run(settings, "campaign 1\nsettle")
-    // The learner's own proposal reaches nobody before it is a voter: the proposer sends it again.
+    // The learner's own proposal is lost before its promotion, so the learner retransmits it.
     var own = start
     for line in ["propose 4 x", "drop all", "add 4", "settle"] { try own.perform(line: line) }
     #expect(own.cluster.commits.records.count { $0.tag == "x" } == 1 && own.cluster.isSettled)
     #expect(own.cluster.node(1)?.confState.voters == [1, 2, 3, 4])
-    // Another's reaches only the learner, whose vote does not count, and the proposer is gone: the slot is an orphan. Neither a proposal at its
-    // index nor one above it is kept waiting.
+    // Another node's proposal reaches only the learner, whose vote does not count, and the proposer crashes. The orphaned slot must not
+    // block proposals at or above its index.
     var orphan = start
     for line in ["propose 2 x", "deliver S2>S4 MsgFastProp", "deliver all MsgFastVote", "drop all", "crash 2", "add 4", "settle"] {
       try orphan.perform(line: line)

@@ -3,9 +3,9 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Rule R18: what a candidate that crashes between asking for votes and writing may still do.
+/// Tests rule R18 with a candidate that crashes after starting a campaign but before persisting it.
 @Suite("Requests for votes and slow disks") struct VoteRequestTests {
-  /// S1 has committed x at 2 with S3; S2 has it in memory only.
+  /// Returns a run in which S1 and S3 have committed x at index 2, while S2 has it only in memory.
   private func committed(_ mode: String) throws -> Run {
     let text = """
       # A cluster with slow disks
@@ -36,7 +36,7 @@ import Testing
   func waits(mode: String) throws {
     var run = try committed(mode)
     try perform("campaign 2", "expect messages 0 MsgVote from 2", "persist 2", "expect messages 0 MsgVote from 2", on: &run)
-    // The first write was x, the second is the campaign.
+    // The first write was x. The second persists the campaign.
     try perform("persist 2", "expect messages 2 MsgVote from 2", on: &run)
     #expect(run.cluster.violations.isEmpty)
   }

@@ -4,8 +4,8 @@ import TestSupport
 import Testing
 
 @Suite("In transcripts every node finds its state sound after each step") struct CheckedTranscriptTests {
-  /// Transcripts that do to a node what no application may, and what the node says of it: a snapshot is sent by hand without a term, or
-  /// entries are compacted that are not committed.
+  /// Transcripts that deliberately misuse a node, with the expected halt reason. They either inject a snapshot without a term or compact
+  /// uncommitted entries.
   private static let misuses = [
     "interaction/snapshots_without_a_term.txt": "its term fell from 1 to 0",
     "random/minimal/d5-term0.txt": "its term fell from 1 to 0",
@@ -13,7 +13,7 @@ import Testing
     "random/interaction/interaction-7700236.txt": "its term fell from 2 to 0",
   ]
 
-  /// Why the first node stops that goes on where it checks nothing.
+  /// Returns the halt reason of the first node that behaves differently with invariant checks enabled.
   private func objection(_ path: String, in directory: URL) throws -> String? {
     let file = try TranscriptFile(parsing: String(contentsOf: directory.appendingPathComponent(path), encoding: .utf8), name: path)
     guard file.kind == .interaction else { return nil }

@@ -12,7 +12,8 @@ struct EtcdTranscriptTests {
     return (own + own.map { "random/" + $0 } + ["random/minimal/"]).contains { path.hasPrefix($0) } && path != slow
   }
 
-  /// A quorum of 400 voters, which was there for the time that it took. In place of etcd/raft's output it says `ok`, which no quorum's output is.
+  /// A performance case with 400 voters. Its expected output is the placeholder `ok` rather than etcd/raft's real output, so it can never
+  /// match.
   private static let slow = "random/minimal/t2-slow-quorum.txt"
 
   private func text(_ path: String) throws -> String {
@@ -23,7 +24,7 @@ struct EtcdTranscriptTests {
   func same(path: String) throws {
     let text = try text(path)
     let report = try TranscriptRunner.run(text, name: path)
-    // A value of its own, so that a failure shows the difference and not the whole report.
+    // Use a local variable so that a failure prints the diff instead of the whole report.
     let hasPassed = report.passed
     #expect(hasPassed, "\(report.difference)")
     #expect(report.rewritten.utf8.elementsEqual(text.utf8))

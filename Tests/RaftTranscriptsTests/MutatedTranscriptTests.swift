@@ -3,8 +3,9 @@ import RaftTranscripts
 import TestSupport
 import Testing
 
-/// Whatever a transcript says, it runs to its end or is refused with its line. A trap ends the test run: with `FASTRAFT_TRANSCRIPTS=100000`,
-/// which makes it that many scripts, the last one lies beside the temporary files as `fastraft-transcript.txt`.
+/// Fuzzes the transcript runner: any input must either run to completion or be rejected with a line number, and never trap.
+/// `FASTRAFT_TRANSCRIPTS=100000` sets the number of scripts and saves the latest one as `fastraft-transcript.txt` in the temporary
+/// directory, so that a trap can be reproduced.
 @Suite("Transcripts that nobody would write") struct MutatedTranscriptTests {
   private static let wanted = ProcessInfo.processInfo.environment["FASTRAFT_TRANSCRIPTS"].flatMap(Int.init)
   private static let seedFirst = ProcessInfo.processInfo.environment["FASTRAFT_TRANSCRIPTS_FIRST"].flatMap(UInt64.init) ?? 0
@@ -37,11 +38,11 @@ import Testing
         #expect(error.line >= 1 && !error.expectation.isEmpty, "seed \(seed)")
       }
     }
-    // Most scripts say something that is refused; some must not, or nothing was shown.
+    // Most scripts are rejected, but some must run to completion or the test proves nothing.
     #expect(ran > 20 && refused > 20)
   }
 
-  /// Commands with a place for a number, behind two nodes that have elected a leader.
+  /// Commands with a numeric placeholder `N`, to be run after two nodes have elected a leader.
   private static let places = [
     "add-nodes N", "add-nodes 1 voters=(1,N) index=5", "add-nodes 1 voters=N index=5", "add-nodes 1 voters=1 learners=N index=5",
     "add-nodes 1 voters=1 index=N", "add-nodes 1 inflight=N", "add-nodes 1 max-committed-size-per-ready=N",

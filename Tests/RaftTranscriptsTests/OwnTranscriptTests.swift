@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Our own transcripts")
 struct OwnTranscriptTests {
-  /// Set `FASTRAFT_REWRITE` to record all of them anew; then read the differences.
+  /// Set `FASTRAFT_REWRITE` to regenerate all expected outputs, then review the diff.
   private static let rewrites = ProcessInfo.processInfo.environment["FASTRAFT_REWRITE"] != nil
 
   @Test("Each gives the output that was recorded", arguments: TranscriptData.files(in: TranscriptData.own))
@@ -14,7 +14,7 @@ struct OwnTranscriptTests {
     let text = try String(contentsOf: file, encoding: .utf8)
     let report = try TranscriptRunner.run(text, name: path)
     if Self.rewrites { try report.rewritten.write(to: file, atomically: true, encoding: .utf8) }
-    // A value of its own, so that a failure shows the difference and not the whole report.
+    // Use a local variable so that a failure prints the diff instead of the whole report.
     let hasPassed = report.passed
     #expect(hasPassed, "\(report.difference)")
   }

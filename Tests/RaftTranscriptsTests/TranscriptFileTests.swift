@@ -47,7 +47,7 @@ struct TranscriptFileTests {
     #expect(try arguments("propose 1 \u{a0}x") == ["1", "x"])
     #expect(try arguments("propose 1 a\u{a0}b \t c\td") == ["1", "a\u{a0}b", "c\td"])
     #expect(try parse("add\tone\n----\n").directives[0].command == "add\tone")
-    // A mark combines with the space or the sign before it into one letter; bytes know nothing of that.
+    // A combining mark forms one `Character` with the preceding space or symbol, but the parser works on bytes.
     #expect(try arguments("propose 1 \u{301}a")[1].utf8.elementsEqual("\u{301}a".utf8))
     #expect(try parse("a x=\u{301}\n----\n").directives[0].arguments[0].values?[0].utf8.elementsEqual("\u{301}".utf8) == true)
     #expect(try parse("#\u{301} a comment\n\na\n----\n").directives.count == 1)

@@ -2,9 +2,9 @@ import Foundation
 import RaftSimulation
 import RaftTranscripts
 
-/// Scripts that nobody would write: parts of recorded ones with words, numbers and lines exchanged. The same seed gives the same script.
+/// Generates fuzz scripts by mutating the words, numbers and lines of existing transcripts. The result is deterministic for a given seed.
 struct TranscriptMutator {
-  /// Numbers at which something could overflow, and words that are none.
+  /// Boundary values that could overflow, and strings that are not numbers.
   static let extremes = [
     "0", "1", "2", "-1", "-0", "+3", "7", "1000", "65536", "2147483647", "2147483648", "4294967296", "2305843009213693952",
     "4611686014132420607", "4611686018427387904", "9223372036854775807", "9223372036854775808", "-9223372036854775808",
@@ -24,20 +24,18 @@ struct TranscriptMutator {
     "MsgAppResp", "MsgVoteResp", "zero", "(y,n,_)", "(5,_,7)",
   ]
 
-  /// The directives of one recorded script, without what it expects.
+  /// The directives of each source transcript, without their expected output.
   private let sources: [[String]]
   private var state: UInt64 = 0
 
-  /// Takes the scripts to make new ones from.
   init(_ files: [TranscriptFile]) {
     sources = files.map { file in file.directives.map { $0.input.isEmpty ? $0.text : "\($0.text)\n\($0.input)" } }.filter { !$0.isEmpty }
   }
 
-  /// The script of a seed.
   mutating func script(seed: UInt64) -> String {
     state = seed
     let source = pick(sources)
-    // The start says what nodes there are; from there on a stretch of it is enough.
+    // Keep the first directives, which create the nodes, plus a random slice of the transcript.
     let stretch = below(source.count)
     var directives = Array(source.prefix(3 + below(4)) + source[stretch...].prefix(4 + below(14)))
     for _ in 0...below(8) { mutate(&directives) }

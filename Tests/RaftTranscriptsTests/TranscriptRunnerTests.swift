@@ -117,7 +117,7 @@ struct TranscriptRunnerTests {
 
   @Test("Nodes that never come to rest make a transcript unusable, and do not go on for ever")
   func restless() {
-    // By hand each takes the other for its leader.
+    // The injected snapshots make each node treat the other as its leader.
     let setup = "log-level none\n----\n\nadd-nodes 2 voters=(1,2) index=2\n----\n\n"
     let commands = ["send-snapshot 1 2", "send-snapshot 2 1", "stabilize", "propose 1 x", "stabilize"]
     let text = setup + commands.map { "\($0)\n----\n" }.joined(separator: "\n")

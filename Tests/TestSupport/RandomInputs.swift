@@ -1,7 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// Draws inputs that make elections, contention and losses frequent, so that short runs show much. The same seed gives the same inputs.
+/// Generates inputs with frequent elections, contention and message loss, so that short runs cover many cases. The result is deterministic
+/// for a given seed.
 package struct RandomInputs {
   private let randomness: Randomness
   private var ordinal: UInt64 = 0
@@ -11,7 +12,7 @@ package struct RandomInputs {
     randomness = Randomness(seed: seed)
   }
 
-  /// The settings that belong to the seed: three to five nodes, in one of four runs without the fast track.
+  /// Returns the settings for a seed: three to five nodes, with the fast track disabled for one seed in four.
   package static func settings(seed: UInt64, fastPath: Bool? = nil) -> ClusterSettings {
     ClusterSettings(nodeCount: 3 + Int(seed % 3), seed: seed, fastPath: fastPath ?? (seed % 4 != 3))
   }
@@ -23,7 +24,6 @@ package struct RandomInputs {
 
   private mutating func any<Element>(_ elements: [Element]) -> Element { elements[draw(below: elements.count)] }
 
-  /// What happens next.
   package mutating func next(_ cluster: Cluster) -> Input {
     let live = cluster.nodes.filter(\.isAlive).map(\.id)
     let down = cluster.nodes.filter { !$0.isAlive }.map(\.id)

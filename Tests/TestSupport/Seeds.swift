@@ -1,12 +1,11 @@
 import Foundation
 
-/// How much random testing is done: `FASTRAFT_SEEDS=1000` takes so many seeds instead of the usual number, `FASTRAFT_FIRST_SEED=5000` begins elsewhere.
+/// The seeds for randomized tests. `FASTRAFT_SEEDS=1000` overrides the number of seeds, and `FASTRAFT_FIRST_SEED=5000` sets the first one.
 package enum Seeds {
   package static func count(usual: Int) -> UInt64 {
     number("FASTRAFT_SEEDS") ?? UInt64(usual)
   }
 
-  /// The seeds themselves.
   package static func range(usual: Int) -> Range<UInt64> {
     let first = number("FASTRAFT_FIRST_SEED") ?? 1
     return first..<first + count(usual: usual)

@@ -1,14 +1,14 @@
 import Foundation
 
-/// The package's own files, for tests that read them.
+/// Gives tests access to the package's own files.
 package enum SourceTree {
-  /// The package's directory.
+  /// The package's root directory.
   package static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-  /// The text of a file, by its path within the package.
+  /// Reads a file, given its path relative to the package root.
   package static func text(_ path: String) throws -> String { try String(contentsOf: root.appending(path: path), encoding: .utf8) }
 
-  /// The paths of the files below a directory that end in `suffix`, sorted.
+  /// Returns the sorted paths of all files under `directory` whose names end in `suffix`.
   package static func files(below directory: String, suffix: String) throws -> [String] {
     let all = try FileManager.default.subpathsOfDirectory(atPath: root.appending(path: directory).path)
     return all.filter { $0.hasSuffix(suffix) }.sorted().map { "\(directory)/\($0)" }

@@ -1,19 +1,17 @@
-/// A line that was expected beside the one that came; nil where there is none.
+/// One row of a side-by-side comparison of expected and actual output. A side is nil if it has no corresponding line.
 public struct AlignedRow: Hashable, Sendable {
-  /// The line that was expected.
   public var expected: String?
-  /// The line that came.
   public var actual: String?
 
-  /// Whether both are the same.
+  /// Whether the two lines are identical, byte for byte.
   public var isSame: Bool {
     guard let expected, let actual else { return expected == nil && actual == nil }
     return expected.hasSameBytes(as: actual)
   }
 
-  /// Two outputs side by side: lines that are the same share a row, and so do those that were changed in the same place.
+  /// Aligns two outputs side by side. Identical lines share a row, as do lines changed at the same position.
   ///
-  /// Complexity: the product of the numbers of lines between the first and the last difference. Where that is more than a few million, lines
-  /// in between are not paired by what they say.
+  /// - Complexity: O(n × m) in the number of lines between the first and last difference. Above a few million pairs, those lines are paired
+  ///   by position only.
   public static func rows(expected: String, actual: String) -> [AlignedRow] { UnifiedDiff(from: expected, to: actual).rows }
 }

@@ -1,17 +1,17 @@
 import Raft
 
 extension Directive {
-  /// Reads a value as a truth value, in any of the spellings that etcd/raft's tests accept.
+  /// Parses a Boolean in any spelling that etcd/raft's tests accept.
   func boolean(_ value: String, of key: String) throws(TranscriptError) -> Bool {
     do throws(GoNumber.Problem) { return try GoNumber.boolean(value) } catch {
       throw self.error("expected \(key)=true or \(key)=false" + but(value))
     }
   }
 
-  /// Reads a value as the number of a node.
+  /// Parses a node ID.
   func node(_ value: String, of key: String) throws(TranscriptError) -> NodeID { NodeID(try number(value, of: key) as UInt64) }
 
-  /// Reads a value as a number; one of a type that has a sign may have one.
+  /// Parses an integer. A leading sign is allowed only for signed types.
   func number<Number: FixedWidthInteger>(_ value: String, of key: String) throws(TranscriptError) -> Number {
     let isSign: (UInt8) -> Bool = { $0 == UInt8(ascii: "+") || $0 == UInt8(ascii: "-") }
     let digits = Number.isSigned && value.utf8.first.map(isSign) == true ? value.utf8.dropFirst() : value.utf8[...]
@@ -21,6 +21,6 @@ extension Directive {
     return number
   }
 
-  /// What stands there instead, if anything does.
+  /// Returns the error message suffix that names the actual value, or an empty string if there is none.
   private func but(_ value: String) -> String { value.isEmpty ? "" : ", not \(value)" }
 }

@@ -1,27 +1,26 @@
-/// One step of a transcript: a command, its input, and the output that is expected of it.
+/// One step of a transcript: a command, its input and its expected output.
 public struct Directive: Hashable, Sendable {
-  /// The name of the file, for errors.
+  /// The file name, for error messages.
   public var file: String
-  /// The line of the command, counted from 1.
+  /// The 1-based line number of the command.
   public var line: Int
-  /// The command.
   public var command: String
-  /// Its arguments, in order.
   public var arguments: [DirectiveArgument]
-  /// The lines between the command and `----`, without white space around them.
+  /// The text between the command and `----`, with surrounding whitespace trimmed.
   public var input: String
-  /// The expected output; each line ends with a line feed.
+  /// The expected output. Every line ends with a newline.
   public var expected: String
-  /// Where the expected output stands: the positions in the file's lines, from 0, of its lines and of the marks around it.
+  /// The 0-based line range of the expected output, including any extra `----` separators that enclose it.
   var block: Range<Int>
 
-  /// The first line of the expected output, counted from 1.
+  /// The 1-based line number at which the expected output starts.
   public var expectedLine: Int { block.lowerBound + 1 }
 
-  /// Whether an output is the expected one, byte for byte. Two texts that only look alike, such as an é in one piece and one of two, differ.
+  /// Returns whether `output` matches the expected output byte for byte. Canonically equivalent strings, such as a precomposed and a
+  /// decomposed é, do not match.
   public func expects(_ output: String) -> Bool { output.hasSameBytes(as: expected) }
 
-  /// The command with its arguments, as it would be written.
+  /// The command and its arguments in transcript syntax.
   public var text: String {
     arguments.reduce(into: command) { text, argument in
       text += " " + argument.key
@@ -30,7 +29,7 @@ public struct Directive: Hashable, Sendable {
     }
   }
 
-  /// An error about this directive.
+  /// Creates an error located at this directive.
   func error(_ expectation: String) -> TranscriptError {
     TranscriptError(file: file, line: line, expectation: "\(command): \(expectation)")
   }

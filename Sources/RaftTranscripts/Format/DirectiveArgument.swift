@@ -1,8 +1,7 @@
 /// An argument of a directive: `key`, `key=value` or `key=(value, value)`.
 public struct DirectiveArgument: Hashable, Sendable {
-  /// What stands before the `=`.
   public var key: String
-  /// What stands behind it; nil when there is no `=`.
+  /// The values after the `=`, or nil if there is no `=`.
   public var values: [String]?
 
   public init(key: String, values: [String]? = nil) {

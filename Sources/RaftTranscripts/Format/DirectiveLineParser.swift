@@ -1,5 +1,5 @@
-/// Takes the line of a directive apart, byte by byte as CockroachDB's `datadriven` does: only the space separates words, and white space of
-/// other kinds falls away where a word could begin.
+/// Parses a directive line byte by byte, as CockroachDB's `datadriven` does. Only a space separates words, but any whitespace before a word
+/// is skipped.
 struct DirectiveLineParser {
   private static let space = UInt8(ascii: " ")
   private static let equals = UInt8(ascii: "=")
@@ -10,7 +10,7 @@ struct DirectiveLineParser {
   private let byteCount: Int
   private var rest: String
 
-  /// Why a line could not be taken apart, and at which column, counted in bytes from 1.
+  /// A parse error. `column` is a 1-based byte offset.
   struct Failure: Error {
     var column: Int
     var expectation: String
@@ -21,7 +21,7 @@ struct DirectiveLineParser {
     byteCount = rest.utf8.count
   }
 
-  /// The command and its arguments; no command for a line of white space.
+  /// Returns the command and its arguments. The command is empty for a blank line.
   mutating func parse() throws(Failure) -> (command: String, arguments: [DirectiveArgument]) {
     let command = word { $0 == Self.space }
     rest = rest.trimmed
@@ -43,7 +43,8 @@ struct DirectiveLineParser {
     return DirectiveArgument(key: key, values: [word { $0 == Self.space }])
   }
 
-  /// Values between parentheses, which may have parentheses themselves. White space falls away before a value, not behind it.
+  /// Parses a parenthesized list, whose values may contain nested parentheses. Leading whitespace is trimmed from a value, but trailing
+  /// whitespace is kept.
   private mutating func list() throws(Failure) -> [String] {
     drop(1)
     var values: [String] = []
@@ -58,7 +59,7 @@ struct DirectiveLineParser {
     }
   }
 
-  /// Up to the comma or the parenthesis that ends the value.
+  /// Returns the number of bytes before the comma or closing parenthesis that ends the value.
   private func lengthOfValue() throws(Failure) -> Int {
     var depth = 0
     for (offset, byte) in rest.utf8.enumerated() {
@@ -76,7 +77,7 @@ struct DirectiveLineParser {
     return word
   }
 
-  /// Drops bytes that are whole characters of ASCII, or what stands before one.
+  /// Drops `count` bytes. The cut must be next to an ASCII character so that it falls on a scalar boundary.
   private mutating func drop(_ count: Int) { rest = String(rest[rest.utf8.index(rest.startIndex, offsetBy: count)...]) }
 
   private func failure(_ expectation: String) -> Failure {

@@ -1,7 +1,7 @@
 extension String {
-  /// The lines, without what ends them; the text behind the last line feed counts as a line only if there is any.
+  /// The lines without their terminators. A trailing newline does not produce an empty last line.
   ///
-  /// Split by bytes, since a carriage return and a line feed are a single character.
+  /// Splits on bytes because Swift treats CRLF as a single `Character`.
   var lines: [String] {
     var lines = utf8.split(separator: 0x0a, omittingEmptySubsequences: false).map { line in
       String(Substring(line.last == 0x0d ? line.dropLast() : line))

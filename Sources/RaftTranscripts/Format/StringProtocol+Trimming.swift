@@ -1,7 +1,7 @@
 extension StringProtocol {
-  /// The text without white space at its ends.
+  /// The string without leading and trailing whitespace.
   ///
-  /// By scalars, as Go's `strings.TrimSpace` does it: a space that a combining mark follows is a space all the same.
+  /// Works on Unicode scalars, like Go's `strings.TrimSpace`, so a space followed by a combining mark is still trimmed.
   var trimmed: String {
     let scalars = unicodeScalars
     guard let first = scalars.firstIndex(where: { !$0.properties.isWhitespace }),

@@ -1,10 +1,9 @@
-/// A transcript that cannot be used: where, and what was expected there.
+/// An error that makes a transcript invalid, with its location.
 public struct TranscriptError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The name of the file.
   public var file: String
-  /// The line, counted from 1.
+  /// The 1-based line number.
   public var line: Int
-  /// What was expected, or could not be understood.
+  /// A description of what was expected or could not be parsed.
   public var expectation: String
 
   public init(file: String, line: Int, expectation: String) {
@@ -13,6 +12,6 @@ public struct TranscriptError: Error, Hashable, Sendable, CustomStringConvertibl
     self.expectation = expectation
   }
 
-  /// `file:line: expectation`.
+  /// Formatted as `file:line: expectation`.
   public var description: String { "\(file):\(line): \(expectation)" }
 }

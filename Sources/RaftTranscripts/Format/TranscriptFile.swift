@@ -1,4 +1,4 @@
-/// A file in the format of CockroachDB's `datadriven` tests, which etcd/raft's transcripts are written in.
+/// A test file in the format of CockroachDB's `datadriven` package, which etcd/raft uses for its transcripts.
 ///
 /// ```
 /// # A comment.
@@ -8,19 +8,18 @@
 /// expected output, up to a blank line
 /// ```
 ///
-/// Output that has blank lines itself stands between doubled marks. A backslash at the end of a command's line continues it.
+/// Output that contains blank lines is enclosed in double `----` separators. A trailing backslash continues a command on the next line.
 public struct TranscriptFile: Hashable, Sendable {
-  /// The name, for errors.
+  /// The file name, for error messages.
   public let name: String
-  /// The directives, in order.
   public let directives: [Directive]
   let lines: [String]
 
-  /// Reads a file's text.
+  /// Parses a transcript.
   ///
-  /// A file without any directive is one that nothing can be said against, as in etcd/raft's tests.
+  /// A file with no directives is valid and passes, as in etcd/raft's tests.
   ///
-  /// - Throws: ``TranscriptError`` for a line that cannot be understood, or a missing mark.
+  /// - Throws: ``TranscriptError`` if a line is malformed or a `----` separator is missing.
   public init(parsing text: String, name: String) throws(TranscriptError) {
     var parser = TranscriptParser(text: text, name: name)
     directives = try parser.parse()
@@ -28,9 +27,9 @@ public struct TranscriptFile: Hashable, Sendable {
     self.name = name
   }
 
-  /// The file's text with other outputs, one for each directive; comments and layout stay.
+  /// Returns the file's text with each directive's expected output replaced. Comments and layout are preserved.
   ///
-  /// - Precondition: there are as many outputs as directives.
+  /// - Precondition: There is one output per directive.
   public func rewritten(with outputs: [String]) -> String {
     precondition(outputs.count == directives.count)
     var result: [String] = []
@@ -39,7 +38,7 @@ public struct TranscriptFile: Hashable, Sendable {
       result += lines[next..<directive.block.lowerBound]
       result += block(of: output)
       next = directive.block.upperBound
-      // An output is ended by a blank line; one that stood between marks may not have had any behind it.
+      // Plain output must end with a blank line, which may be missing if the old output was enclosed in separators.
       if next < lines.count && !lines[next].trimmed.isEmpty { result.append("") }
     }
     result += lines[next...]

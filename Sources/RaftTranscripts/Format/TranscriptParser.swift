@@ -1,4 +1,4 @@
-/// Reads the lines of a transcript.
+/// Parses the lines of a transcript into directives.
 struct TranscriptParser {
   let lines: [String]
   private let name: String
@@ -15,14 +15,14 @@ struct TranscriptParser {
       let start = position
       guard let line = commandLine() else { continue }
       let (command, arguments) = try words(of: line, at: start)
-      // A subtest only names a part of the file.
+      // `subtest` only labels a section of the file.
       if command.isEmpty || command == "subtest" { continue }
       directives.append(try directive(command, arguments, at: start))
     }
     return directives
   }
 
-  /// Takes the line at the position and those that it is continued by; nil for a comment.
+  /// Consumes the current line and its continuation lines. Returns nil for a comment.
   private mutating func commandLine() -> String? {
     var line = lines[position].trimmed
     position += 1
@@ -82,7 +82,7 @@ struct TranscriptParser {
     throw failure(at: start, "expected two lines of ---- at the end of the output")
   }
 
-  /// Whether a line separates a directive from its output.
+  /// Returns whether the line is the `----` separator.
   static func isMark(_ line: String) -> Bool { line.hasSameBytes(as: "----") }
 
   private func failure(at start: Int, _ expectation: String) -> TranscriptError {

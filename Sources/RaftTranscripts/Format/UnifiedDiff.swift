@@ -1,4 +1,4 @@
-/// The difference between two texts, line by line, in the format of `diff -u`.
+/// A line-based diff of two texts in the format of `diff -u`.
 struct UnifiedDiff {
   fileprivate enum Step {
     case same(String)
@@ -7,7 +7,7 @@ struct UnifiedDiff {
   }
 
   private static let contextLines = 3
-  /// The most pairs of lines that are compared: some megabytes and hundredths of a second.
+  /// The maximum number of line pairs to compare, which limits the cost to a few megabytes and tens of milliseconds.
   private static let pairsMax = 4_000_000
   private let steps: [Step]
 
@@ -19,7 +19,7 @@ struct UnifiedDiff {
     steps = old[..<prefix].map(Step.same) + changed + old[(old.count - suffix)...].map(Step.same)
   }
 
-  /// Of outputs that are very long all lines are taken for changed.
+  /// Computes the edit script. If the inputs exceed `pairsMax`, all lines are treated as changed.
   private static func steps(_ old: [String], _ new: [String]) -> [Step] {
     if old.count > pairsMax / max(1, new.count) { return old.map(Step.removed) + new.map(Step.added) }
     let difference = new.difference(from: old) { $0.hasSameBytes(as: $1) }
@@ -44,7 +44,7 @@ struct UnifiedDiff {
     return steps
   }
 
-  /// The hunks, with numbers counted from `firstLine`; empty when there is no difference.
+  /// Formats the hunks, numbering lines from `firstLine`. Returns an empty string if the texts are equal.
   func hunks(firstLine: Int) -> String {
     var text = ""
     var (old, new) = (firstLine, firstLine)
@@ -63,7 +63,7 @@ struct UnifiedDiff {
     return text
   }
 
-  /// The lines side by side.
+  /// The diff as side-by-side rows.
   var rows: [AlignedRow] {
     var rows: [AlignedRow] = []
     var (removed, added): ([String], [String]) = ([], [])
@@ -86,10 +86,10 @@ struct UnifiedDiff {
     }
   }
 
-  /// Lines as a hunk's heading names them: an empty range by the line before it.
+  /// Formats a line range for a hunk header. An empty range is identified by the preceding line.
   private func range(_ first: Int, _ count: Int) -> String { "\(count == 0 ? first - 1 : first),\(count)" }
 
-  /// A hunk goes on as long as the next change is so near that their contexts touch.
+  /// Returns the end of the hunk, which extends over all changes whose context lines touch.
   private func endOfHunk(from change: Int) -> Int {
     var last = change
     for position in steps.indices[change...] where steps[position].isChange && position - last <= 2 * Self.contextLines + 1 {
@@ -100,7 +100,7 @@ struct UnifiedDiff {
 }
 
 extension CollectionDifference.Change {
-  /// Where it is, in the old lines or in the new ones.
+  /// The offset in the old lines for a removal, or in the new lines for an insertion.
   fileprivate var offset: Int {
     switch self {
     case .remove(let offset, _, _), .insert(let offset, _, _): offset

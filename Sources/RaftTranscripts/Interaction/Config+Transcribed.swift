@@ -1,7 +1,7 @@
 import Raft
 
 extension Config {
-  /// The configuration with another setting of the fast path. Without it a node does whatever etcd/raft's does, also where the library's is
+  /// Returns the configuration with the fast path on or off. With it off, the node matches etcd/raft exactly, even where this library is
   /// stricter by default.
   func transcribed(fast: Bool) -> Config {
     var config = self
@@ -10,7 +10,7 @@ extension Config {
     config.takesTermlessMessages = !fast
     config.sendsOutgrownSnapshots = !fast
     config.answersReadsOfLoneVoterAtOnce = !fast
-    // A transcript shows the fast track from its first proposal on.
+    // Never yield, so that transcripts exercise the fast track from the first proposal.
     config.yieldsUnderContention = false
     return config
   }

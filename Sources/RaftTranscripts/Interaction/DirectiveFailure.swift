@@ -1,14 +1,14 @@
 import Raft
 
-/// Why a command did not succeed.
+/// Why a command failed.
 enum DirectiveFailure: Error {
-  /// The cluster refused it; the text is part of the output.
+  /// The cluster rejected the command. The message becomes part of the output.
   case refused(String)
-  /// It cannot be understood; the transcript is unusable.
+  /// The directive is malformed, which makes the whole transcript invalid.
   case malformed(TranscriptError)
 }
 
-/// Runs what the core or a storage may refuse, and passes the refusal on in its words.
+/// Runs `body`, converting an error from the Raft core or storage into `DirectiveFailure.refused`.
 func refusing<Result>(_ body: () throws -> Result) throws(DirectiveFailure) -> Result {
   do {
     return try body()
@@ -19,7 +19,7 @@ func refusing<Result>(_ body: () throws -> Result) throws(DirectiveFailure) -> R
   }
 }
 
-/// Passes on that a directive cannot be understood.
+/// Runs `body`, converting a parse error into `DirectiveFailure.malformed`.
 func understanding<Result>(_ body: () throws(TranscriptError) -> Result) throws(DirectiveFailure) -> Result {
   do throws(TranscriptError) {
     return try body()

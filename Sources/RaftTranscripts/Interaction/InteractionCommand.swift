@@ -1,4 +1,4 @@
-/// The commands of interaction transcripts: etcd/raft's, then those of the fast track.
+/// The commands of interaction transcripts: those of etcd/raft plus additions for the fast track.
 enum InteractionCommand: String, CaseIterable {
   case addNodes = "add-nodes"
   case breakpoint = "_breakpoint"

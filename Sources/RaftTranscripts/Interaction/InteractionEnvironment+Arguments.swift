@@ -1,7 +1,7 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// The position of a node that a directive names. A node that is down refuses most commands.
+  /// Parses a node ID and returns its position in `nodes`. Throws if the node is down, unless `mayBeDown` is true.
   func position(of text: String, _ directive: Directive, mayBeDown: Bool = false) throws(DirectiveFailure) -> Int {
     let id: Int = try understanding { () throws(TranscriptError) in try directive.number(text, of: "a node") }
     guard (1...max(1, nodes.count)).contains(id), !nodes.isEmpty else {
@@ -12,7 +12,7 @@ extension InteractionEnvironment {
     return id - 1
   }
 
-  /// The position of the node that is the first argument. What the argument is said to equal does not matter.
+  /// Returns the position of the node named by the first argument. Any `=value` suffix is ignored.
   func firstPosition(_ directive: Directive, mayBeDown: Bool = false) throws(DirectiveFailure) -> Int {
     guard let argument = directive.arguments.first else {
       throw .malformed(directive.error("expected a node as the first argument"))
@@ -20,7 +20,7 @@ extension InteractionEnvironment {
     return try position(of: argument.key, directive, mayBeDown: mayBeDown)
   }
 
-  /// The positions of all nodes that are named, in their order.
+  /// Returns the positions of all nodes named in the arguments, in order.
   func positions(_ directive: Directive) throws(DirectiveFailure) -> [Int] {
     var positions: [Int] = []
     for argument in directive.arguments where argument.values == nil { positions.append(try position(of: argument.key, directive)) }

@@ -1,31 +1,32 @@
 import Raft
 
-/// A small cluster whose every step is a command (etcd/raft's `rafttest.InteractionEnv`).
+/// A small cluster driven step by step by commands, like etcd/raft's `rafttest.InteractionEnv`.
 ///
-/// It is a value: keep a copy to come back to a step.
+/// This is a value type, so a copy serves as a checkpoint.
 public struct InteractionEnvironment: TranscriptInterpreter, Sendable {
-  /// The nodes; that with id 1 stands first.
+  /// The nodes in ID order, starting at 1.
   public package(set) var nodes: [InteractionNode] = []
-  /// The messages on their way between nodes, the oldest first.
+  /// The in-flight messages, oldest first.
   public package(set) var messages: [Message] = []
-  /// The lowest level of log lines that is shown; nil shows nothing at all.
+  /// The minimum log level to print, or nil to suppress all output.
   public package(set) var logLevel: LogLevel? = .debug
-  /// The output of the command that is being carried out. Each command gets its own, so that copies of the environment share nothing.
+  /// The output of the current command. Each command gets a new instance so that copies of the environment share no state.
   private(set) var output = TranscriptOutput()
-  /// Whether nodes check their state after each step, and stop where it is broken. etcd/raft's do not: a transcript may misuse them.
+  /// Whether nodes check their invariants after each step and halt on a violation. Off by default, because etcd/raft has no such check and
+  /// transcripts may misuse nodes.
   package var checksNodes = false
 
   public init() {}
 
-  /// Starts a node whose log lines go to the output.
+  /// Starts a node that logs to `output`.
   func start(_ config: Config, on storage: InteractionStorage) throws -> RawNode<InteractionStorage> {
     try RawNode(config: config, storage: storage, logger: output, broken: [], checksItself: checksNodes)
   }
 
-  /// Carries out a command.
+  /// Runs a command.
   ///
-  /// - Returns: its output, `ok` when there is none.
-  /// - Throws: ``TranscriptError`` when it cannot be understood.
+  /// - Returns: The command's output, or `ok` if there is none.
+  /// - Throws: ``TranscriptError`` if the directive is malformed.
   public mutating func run(_ directive: Directive) throws(TranscriptError) -> String {
     output = TranscriptOutput()
     output.level = logLevel
@@ -35,7 +36,7 @@ public struct InteractionEnvironment: TranscriptInterpreter, Sendable {
     } catch {
       switch error {
       case .malformed(let error): throw error
-      // What went wrong is shown even where everything else is silenced.
+      // Errors are printed even when all other output is suppressed.
       case .refused(let text): return output.take() + text
       }
     }

@@ -1,26 +1,25 @@
 import Raft
 
-/// A node of an interaction.
+/// A node in an ``InteractionEnvironment``.
 public struct InteractionNode: Sendable {
-  /// The node, with its storage.
+  /// The Raft state machine and its storage.
   public package(set) var raft: RawNode<InteractionStorage>
-  /// What it was made from.
+  /// The configuration that the node was created with.
   public let config: Config
-  /// Work for the append thread, the oldest first (asynchronous storage writes).
+  /// The messages queued for the append thread, oldest first. Used with asynchronous storage writes.
   public package(set) var appendWork: [Message] = []
-  /// Work for the apply thread, the oldest first (asynchronous storage writes).
+  /// The messages queued for the apply thread, oldest first. Used with asynchronous storage writes.
   public package(set) var applyWork: [Message] = []
-  /// Whether the node has crashed and was not started again. What is in its memory counts for nothing then.
+  /// Whether the node has crashed and not yet restarted. Its in-memory state is meaningless while it is down.
   public package(set) var isDown = false
-  /// Whether a ready was taken and could not be carried out. No other one can be taken then.
+  /// Whether handling the last Ready failed, in which case no further Ready can be taken.
   var isReadyUnfinished = false
-  /// How often the node was started again.
+  /// The number of restarts.
   var startCount = 0
 
-  /// The node's identifier.
   public var id: NodeID { config.id }
 
-  /// Carries out the storage part of a ready. What is refused leaves the hard state written, as in etcd/raft's tests.
+  /// Persists a Ready's write. The hard state is written even if the rest is rejected, as in etcd/raft's tests.
   mutating func append(_ write: StorageWrite) throws(DirectiveFailure) {
     if write.isEmpty { return }
     if let state = write.hardState { raft.storage.memory.setHardState(state) }
@@ -28,7 +27,7 @@ public struct InteractionNode: Sendable {
     try refusing { try raft.storage.write(write) }
   }
 
-  /// Applies committed entries, changes of the membership included.
+  /// Applies committed entries, including configuration changes.
   mutating func apply(_ entries: [Entry]) throws(DirectiveFailure) {
     for entry in entries {
       let change = try refusing { try entry.confChange() }

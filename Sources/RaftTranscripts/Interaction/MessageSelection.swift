@@ -1,21 +1,21 @@
 import Raft
 
-/// Who receives messages, and whether they are lost on the way.
+/// A message recipient, and whether its messages are dropped instead of delivered.
 struct Recipient {
   var id: NodeID
   var drops = false
 }
 
-/// Which of the messages on their way are meant.
+/// A filter for in-flight messages.
 struct MessageSelection {
-  /// Their kind; nil for all.
+  /// The kind to match, or nil for any kind.
   var kind: MessageKind?
-  /// Their senders; empty for all.
+  /// The senders to match, or empty for any sender.
   var senders: [NodeID] = []
-  /// How many of them for each recipient, the oldest first.
+  /// The maximum number of messages per recipient, oldest first.
   var countMax = Int.max
 
-  /// Whether a message is meant. Messages of a node to itself or from its storage threads cannot get lost.
+  /// Returns whether the message matches. Self-addressed and storage thread messages are never dropped.
   func contains(_ message: Message, for recipient: Recipient) -> Bool {
     let isLocal = message.from == message.to || message.from.isLocalThread || message.to.isLocalThread
     if message.to != recipient.id || (recipient.drops && isLocal) { return false }

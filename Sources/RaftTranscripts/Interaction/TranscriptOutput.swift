@@ -1,12 +1,12 @@
 import Raft
 import Synchronization
 
-/// Where an interaction's output goes: the commands' own, and the log lines of the nodes in between.
+/// Collects the output of a command, interleaved with the nodes' log lines.
 ///
-/// The nodes keep a reference to it, which is why it is not a value, as all else about an environment is.
+/// Unlike the rest of the environment this is a class, because the nodes hold a reference to it.
 final class TranscriptOutput: RaftLogger {
   private struct State {
-    /// The output, and behind it that of each part that is to be indented, the innermost last.
+    /// A stack of buffers: the top-level output, then one for each open indented section.
     var texts = [""]
     var level: LogLevel? = .debug
 
@@ -15,7 +15,7 @@ final class TranscriptOutput: RaftLogger {
 
   private let state = Mutex(State())
 
-  /// The lowest level of log lines that is shown. Nil shows nothing at all, not even the commands' own output.
+  /// The minimum log level to print. Nil suppresses all output, including that of the commands.
   var level: LogLevel? {
     get { state.withLock { $0.level } }
     set { state.withLock { $0.level = newValue } }
@@ -27,12 +27,12 @@ final class TranscriptOutput: RaftLogger {
     state.withLock { $0.append(line.ends(with: UInt8(ascii: "\n")) ? line : line + "\n") }
   }
 
-  /// Adds text, unless nothing is to be shown.
+  /// Appends text unless output is suppressed.
   func write(_ text: String) {
     state.withLock { if $0.level != nil { $0.append(text) } }
   }
 
-  /// Gives the text out and starts anew.
+  /// Returns the collected output and clears the buffer.
   func take() -> String {
     state.withLock { state in
       defer { state.texts = [""] }
@@ -40,7 +40,7 @@ final class TranscriptOutput: RaftLogger {
     }
   }
 
-  /// Adds what `body` writes, each line indented. Complexity: linear in what it writes, whatever stands before it.
+  /// Runs `body` and indents its output. The cost is linear in the new output and independent of earlier output.
   func indented<Failure: Error>(_ body: () throws(Failure) -> Void) throws(Failure) {
     state.withLock { $0.texts.append("") }
     defer {

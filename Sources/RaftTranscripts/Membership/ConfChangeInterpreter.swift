@@ -1,8 +1,8 @@
 import Raft
 
-/// Runs transcripts of the membership changer: each directive is a change, its output the membership that it leads to.
+/// Runs configuration change transcripts. Each directive is a change, and its output is the resulting configuration.
 struct ConfChangeInterpreter: TranscriptInterpreter {
-  /// Every directive, refused or not, counts as one more entry of the log, so that a member's `next` tells when it was added.
+  /// Every directive increments the last index, even if it is rejected, so a member's `next` shows when it was added.
   private var changer = Changer(tracker: ProgressTracker(inflightMessagesMax: 10), lastIndex: 0)
 
   mutating func run(_ directive: Directive) throws(TranscriptError) -> String {

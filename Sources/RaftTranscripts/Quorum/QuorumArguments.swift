@@ -1,14 +1,14 @@
 import Raft
 
-/// The arguments of a quorum directive: the voters, and what each of them acknowledged or voted.
+/// The arguments of a quorum directive: the voters, and the acknowledged index or vote of each.
 struct QuorumArguments {
-  /// Whether a second half is given, be it an empty one (`cfgj=zero`).
+  /// Whether an outgoing configuration was given, even an empty one (`cfgj=zero`).
   private(set) var isJoint = false
   private(set) var incoming = MajorityConfig()
   private(set) var outgoing = MajorityConfig()
-  /// A text for as many inputs as there are not voters.
+  /// The error message if the number of inputs differs from the number of voters.
   private(set) var mismatch: String?
-  /// What each voter acknowledged, or, of votes, 1 for no and 2 for yes. It is looked up in only.
+  /// Each voter's acknowledged index or vote (1 for no, 2 for yes). Used only for lookups, so iteration order does not matter.
   private var inputs: [NodeID: LogIndex] = [:]
 
   init(_ directive: Directive) throws(TranscriptError) {
@@ -17,7 +17,7 @@ struct QuorumArguments {
     isJoint = words.isJoint
     incoming = MajorityConfig(words.incoming)
     outgoing = MajorityConfig(words.outgoing)
-    // Inputs stand for the voters in the order in which `cfg` and `cfgj` first name them.
+    // Inputs are matched to voters in order of first appearance in `cfg` and `cfgj`.
     var named: Set<NodeID> = []
     let order = (words.incoming + words.outgoing).filter { named.insert($0).inserted }
     let given = directive.command == "vote" ? words.votes : words.indexes
@@ -31,28 +31,27 @@ struct QuorumArguments {
 
   var joint: JointConfig { JointConfig(incoming: incoming, outgoing: outgoing) }
 
-  /// The same halves the other way round.
+  /// The joint configuration with its halves swapped.
   var mirrored: JointConfig { JointConfig(incoming: outgoing, outgoing: incoming) }
 
-  /// What the voter acknowledged.
+  /// Returns the voter's acknowledged index.
   func index(of id: NodeID) -> LogIndex? { inputs[id] }
 
-  /// How the voter voted.
   func vote(of id: NodeID) -> Bool? { inputs[id].map { $0 != 1 } }
 }
 
 extension QuorumArguments {
-  /// What a directive says, value after value.
+  /// The raw argument values, in order.
   private struct Words {
     var isJoint = false
     var incoming: [NodeID] = []
     var outgoing: [NodeID] = []
-    /// 0 for `_`.
+    /// The acknowledged indexes, with 0 for `_`.
     var indexes: [LogIndex] = []
-    /// 0 for `_`, 1 for no and 2 for yes.
+    /// The votes: 0 for `_`, 1 for no and 2 for yes.
     var votes: [LogIndex] = []
 
-    /// Takes an argument. A word without a value says nothing, as in etcd/raft's tests.
+    /// Parses one argument. Arguments without a value are ignored, as in etcd/raft's tests.
     mutating func take(_ argument: DirectiveArgument, _ directive: Directive) throws(TranscriptError) {
       let values = argument.values ?? []
       if values.count > 1 && argument.key == "cfgj" && values.contains("zero") { throw directive.error("expected cfgj=zero alone") }

@@ -1,8 +1,8 @@
 import Raft
 
-/// Runs transcripts of quorums: `committed` and `vote` of a majority (`cfg`) or a joint configuration (`cfg` and `cfgj`).
+/// Runs quorum transcripts: `committed` and `vote` on a majority configuration (`cfg`) or a joint one (`cfg` and `cfgj`).
 ///
-/// Each computation is repeated in another way that has to give the same result; a line of the output tells if one does not.
+/// Results are cross-checked against equivalent computations, and any disagreement adds a line to the output.
 struct QuorumInterpreter: TranscriptInterpreter {
   mutating func run(_ directive: Directive) throws(TranscriptError) -> String {
     let arguments = try QuorumArguments(directive)
@@ -25,7 +25,7 @@ struct QuorumInterpreter: TranscriptInterpreter {
     check(JointConfig(incoming: config).committedIndex(of: arguments.index), "zero-joint quorum")
     check(JointConfig(incoming: config, outgoing: config).committedIndex(of: arguments.index), "self-joint quorum")
     for id in config.voters {
-      // A voter that is behind what is committed may fall back further without taking anything back.
+      // Lowering the index of a voter that is already behind the committed index must not change the result.
       guard let own = arguments.index(of: id), own < index else { continue }
       for lower in [own - 1, 0] {
         let other = config.committedIndex { $0 == id ? lower : arguments.index(of: $0) }
@@ -49,7 +49,7 @@ struct QuorumInterpreter: TranscriptInterpreter {
     return (other == result ? "" : "\(other) <-- via symmetry\n") + "\(result)\n"
   }
 
-  /// The highest index for which a majority is counted, instead of sorted.
+  /// Computes the committed index by counting instead of sorting, as a cross-check.
   private func countedIndex(_ config: MajorityConfig, _ acknowledged: (NodeID) -> LogIndex?) -> LogIndex {
     if config.isEmpty { return .max }
     let indexes = config.voters.map { acknowledged($0) ?? 0 }

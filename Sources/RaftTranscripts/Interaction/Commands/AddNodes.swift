@@ -1,7 +1,8 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `add-nodes 3 voters=(1,2,3) learners=(4) index=2 …`: adds nodes that start from a snapshot, or from nothing when none is described.
+  /// `add-nodes 3 voters=(1,2,3) learners=(4) index=2 …`: adds nodes that start from the described snapshot, or with empty storage if none
+  /// is given.
   mutating func addNodes(_ directive: Directive) throws(DirectiveFailure) {
     guard let count = directive.arguments.first else {
       throw .malformed(directive.error("expected the number of nodes as the first argument"))
@@ -13,7 +14,7 @@ extension InteractionEnvironment {
     for _ in 0..<max(0, number) { try addNode(options, directive) }
   }
 
-  /// Far more nodes than a person can follow, and few enough that none of them has to wait for memory.
+  /// Far more nodes than any readable transcript needs, but few enough to bound memory use.
   private static let nodesMax = 1_000
 
   private mutating func addNode(_ options: NewNodeOptions, _ directive: Directive) throws(DirectiveFailure) {
@@ -23,13 +24,13 @@ extension InteractionEnvironment {
     config.seed = config.id.value
     var storage = InteractionStorage(history: [snapshot])
     if snapshot != Snapshot() {
-      // The first entry stands at index 1, and no snapshot stands before it.
+      // As in etcd/raft's tests, the initial snapshot must be past index 1, where the first entry goes.
       if snapshot.index <= 1 { throw .refused("index must be specified as > 1 due to bootstrap") }
       storage.history[0].term = 1
       try refusing { try storage.memory.applySnapshot(storage.history[0]) }
     }
     let raft: RawNode<InteractionStorage>
-    // etcd/raft panics on a configuration or a membership that no node can have: the transcript is unusable.
+    // etcd/raft panics on an invalid `Config` or membership, so treat the transcript as malformed.
     do { raft = try start(config, on: storage) } catch {
       throw .malformed(directive.error("\(error)"))
     }

@@ -1,7 +1,7 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `compact 1 11`: the node drops its log up to and including the index, and shows what is left.
+  /// `compact 1 11`: compacts the node's log up to and including the index, then prints the remaining entries.
   mutating func compact(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     guard directive.arguments.count >= 2 else { throw .malformed(directive.error("expected a node and an index")) }

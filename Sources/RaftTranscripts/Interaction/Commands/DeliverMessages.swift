@@ -1,8 +1,8 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `deliver-msgs 1 2 drop=(3) type=MsgApp from=(4) count=1`: delivers messages to the nodes, or drops them: all of them, or those of a
-  /// kind, those of some senders, the oldest few for each receiver.
+  /// `deliver-msgs 1 2 drop=(3) type=MsgApp from=(4) count=1`: delivers or drops the messages addressed to the given nodes. `type` and
+  /// `from` filter the messages, and `count` selects only the oldest ones for each recipient.
   mutating func deliverMessages(_ directive: Directive) throws(DirectiveFailure) {
     var recipients: [Recipient] = []
     var selection = MessageSelection()
@@ -16,14 +16,14 @@ extension InteractionEnvironment {
       case ("count", .some(let values)):
         let count: UInt32 = try understanding { () throws(TranscriptError) in try directive.number(values[0], of: "count") }
         selection.countMax = Int(count)
-      // What nobody knows says nothing, as in etcd/raft's tests.
+      // Unknown arguments are ignored, as in etcd/raft's tests.
       default: break
       }
     }
     if try deliver(selection, to: recipients) == 0 { output.write("no messages\n") }
   }
 
-  /// A node that is to receive messages. It need not be there as long as there are no messages for it.
+  /// Parses a recipient. The node need not exist if there are no messages for it.
   private func recipient(_ text: String, _ directive: Directive) throws(DirectiveFailure) -> Recipient {
     let id = try understanding { () throws(TranscriptError) in try directive.node(text, of: "a node") }
     if !messages.contains(where: { $0.to == id }) && !nodes.indices.contains(where: { nodes[$0].id == id }) { return Recipient(id: id) }
@@ -33,7 +33,7 @@ extension InteractionEnvironment {
   private func dropped(_ ids: [String], _ recipients: [Recipient], _ directive: Directive) throws(DirectiveFailure) -> [Recipient] {
     var result: [Recipient] = []
     for text in ids {
-      // A node need not be there for messages to it to get lost.
+      // Messages can be dropped even if their recipient does not exist.
       let id = try understanding { () throws(TranscriptError) in try directive.node(text, of: "drop") }
       if recipients.contains(where: { $0.id == id }) { throw .malformed(directive.error("can't both deliver and drop msgs to \(id)")) }
       result.append(Recipient(id: id, drops: true))
@@ -48,9 +48,9 @@ extension InteractionEnvironment {
     return kind
   }
 
-  /// Delivers or drops what is selected.
+  /// Delivers or drops the selected messages.
   ///
-  /// - Returns: the number of messages that were delivered or dropped.
+  /// - Returns: The number of messages delivered or dropped.
   @discardableResult
   mutating func deliver(_ selection: MessageSelection = MessageSelection(), to recipients: [Recipient]) throws(DirectiveFailure) -> Int {
     var count = 0

@@ -1,13 +1,13 @@
 import Raft
 
-/// The options of `add-nodes`: how the nodes are configured, and what they start from.
+/// The options of `add-nodes`: the new nodes' configuration and initial state.
 struct NewNodeOptions {
-  /// The configuration, save for the identifier. Sizes are not limited, and an election timeout is three ticks.
+  /// The configuration, without a node ID. By default there are no size limits and the election timeout is three ticks.
   private(set) var config: Config
-  /// The application's state to start from; empty when nothing of it was given.
+  /// The initial application state, which is empty unless specified.
   private(set) var snapshot = Snapshot()
 
-  /// No log comes near this; the core refuses messages with numbers that are not much larger.
+  /// Far beyond any real log, and safely below the indexes that the Raft core rejects in messages.
   private static let indexMax: LogIndex = 1 << 62 - 1 << 32
 
   init() {
@@ -15,7 +15,7 @@ struct NewNodeOptions {
       .transcribed(fast: false)
   }
 
-  /// Takes an argument. One that nobody knows, or that has no value, says nothing, as in etcd/raft's tests.
+  /// Parses one argument. Unknown arguments and arguments without a value are ignored, as in etcd/raft's tests.
   mutating func take(_ argument: DirectiveArgument, _ directive: Directive) throws(DirectiveFailure) {
     for value in argument.values ?? [] {
       if argument.key == "read-only" {

@@ -1,7 +1,7 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `process-ready 1 2`: the nodes' next readies are carried out.
+  /// `process-ready 1 2`: handles the next Ready of each node.
   mutating func processReady(_ directive: Directive) throws(DirectiveFailure) {
     let positions = try positions(directive)
     for position in positions {
@@ -11,7 +11,6 @@ extension InteractionEnvironment {
     }
   }
 
-  /// Carries out the next ready of a node.
   mutating func processReady(at position: Int) throws(DirectiveFailure) {
     let isAsync = nodes[position].config.asyncStorageWrites
     if nodes[position].isReadyUnfinished { throw .refused("node \(position + 1) could not carry out its last Ready") }
@@ -33,7 +32,7 @@ extension InteractionEnvironment {
     nodes[position].isReadyUnfinished = false
   }
 
-  /// Runs `body`, and where there are several of its kind, writes a heading above what it writes and indents that.
+  /// Runs `body`. If `indents` is true, prints the heading first and indents the output of `body`.
   mutating func indented(
     _ indents: Bool, heading: String, _ body: (inout InteractionEnvironment) throws(DirectiveFailure) -> Void
   ) throws(DirectiveFailure) {

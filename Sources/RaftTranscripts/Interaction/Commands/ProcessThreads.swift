@@ -1,7 +1,7 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `process-append-thread 1 2`: the append threads of the nodes carry out their oldest work.
+  /// `process-append-thread 1 2`: processes the oldest message queued for each node's append thread.
   mutating func processAppendThread(_ directive: Directive) throws(DirectiveFailure) {
     let positions = try positions(directive)
     for position in positions {
@@ -11,7 +11,7 @@ extension InteractionEnvironment {
     }
   }
 
-  /// `process-apply-thread 1 2`: the apply threads of the nodes carry out their oldest work.
+  /// `process-apply-thread 1 2`: processes the oldest message queued for each node's apply thread.
   mutating func processApplyThread(_ directive: Directive) throws(DirectiveFailure) {
     let positions = try positions(directive)
     for position in positions {
@@ -21,7 +21,7 @@ extension InteractionEnvironment {
     }
   }
 
-  /// Makes the oldest write of a node durable.
+  /// Persists the node's oldest queued write.
   mutating func processAppendThread(at position: Int) throws(DirectiveFailure) {
     guard let message = nodes[position].appendWork.first else { return output.write("no append work to perform") }
     nodes[position].appendWork.removeFirst()
@@ -30,7 +30,7 @@ extension InteractionEnvironment {
     send(responses)
   }
 
-  /// Applies the oldest batch of entries of a node.
+  /// Applies the node's oldest queued batch of entries.
   mutating func processApplyThread(at position: Int) throws(DirectiveFailure) {
     guard let message = nodes[position].applyWork.first else { return output.write("no apply work to perform") }
     nodes[position].applyWork.removeFirst()

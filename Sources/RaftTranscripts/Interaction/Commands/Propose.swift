@@ -1,5 +1,5 @@
 extension InteractionEnvironment {
-  /// `propose 1 foo`: the node proposes the word.
+  /// `propose 1 foo`: proposes the word at the node.
   mutating func propose(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     guard directive.arguments.count == 2, directive.arguments[1].values == nil else {

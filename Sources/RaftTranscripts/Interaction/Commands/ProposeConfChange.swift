@@ -1,8 +1,8 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `propose-conf-change 1 v1=false transition=explicit` with steps such as `v4 r1` as its input: the node proposes to change the
-  /// membership.
+  /// `propose-conf-change 1 v1=false transition=explicit`: proposes a configuration change at the node. The directive's input lists the
+  /// changes, such as `v4 r1`.
   mutating func proposeConfChange(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     var usesVersion1 = false

@@ -1,12 +1,11 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `raft-log 1`: shows the entries on the node's disk.
+  /// `raft-log 1`: prints the entries on the node's disk.
   func raftLog(_ directive: Directive) throws(DirectiveFailure) {
     try showLog(try firstPosition(directive, mayBeDown: true))
   }
 
-  /// Writes the entries on the disk of a node.
   func showLog(_ position: Int) throws(DirectiveFailure) {
     let disk = nodes[position].raft.storage.memory
     let (first, last) = (disk.firstIndex(), disk.lastIndex())

@@ -1,5 +1,5 @@
 extension InteractionEnvironment {
-  /// `raft-state`: shows the role, term and leader of each node as the node sees it.
+  /// `raft-state`: prints each node's own view of its role, term and leader.
   func raftState() {
     for node in nodes {
       if node.isDown {

@@ -1,5 +1,5 @@
 extension InteractionEnvironment {
-  /// `report-unreachable 1 2`: tells node 1 that messages to node 2 do not arrive.
+  /// `report-unreachable 1 2`: reports to node 1 that node 2 is unreachable.
   mutating func reportUnreachable(_ directive: Directive) throws(DirectiveFailure) {
     let positions = try positions(directive)
     if positions.count != 2 {

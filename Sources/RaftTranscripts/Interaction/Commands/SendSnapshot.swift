@@ -1,7 +1,7 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `send-snapshot 1 3`: puts a snapshot of node 1 for node 3 on the network, without any node's asking. The receiver need not be there.
+  /// `send-snapshot 1 3`: sends an unsolicited snapshot from node 1 to node 3. The recipient need not exist.
   mutating func sendSnapshot(_ directive: Directive) throws(DirectiveFailure) {
     let words = directive.arguments.filter { $0.values == nil }.map(\.key)
     guard words.count == 2 else { throw .malformed(directive.error("expected the sender and the receiver")) }

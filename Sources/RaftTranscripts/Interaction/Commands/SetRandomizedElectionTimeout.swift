@@ -1,5 +1,5 @@
 extension InteractionEnvironment {
-  /// `set-randomized-election-timeout 1 timeout=5`: the node's next election timeout, in ticks, until it changes its role.
+  /// `set-randomized-election-timeout 1 timeout=5`: overrides the node's randomized election timeout, in ticks, until its next role change.
   mutating func setRandomizedElectionTimeout(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     guard let values = directive.arguments.first(where: { $0.key == "timeout" })?.values, values.count == 1 else {

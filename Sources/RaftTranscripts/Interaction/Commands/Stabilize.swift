@@ -1,7 +1,8 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `stabilize 1 2 log-level=none`: carries out readies, deliveries and thread work of the nodes, or of all, until there is none.
+  /// `stabilize 1 2 log-level=none`: processes Readys, messages and storage thread work until none is left, for the given nodes or for all
+  /// of them.
   mutating func stabilize(_ directive: Directive) throws(DirectiveFailure) {
     let named = try positions(directive)
     defer { output.level = logLevel }
@@ -26,7 +27,8 @@ extension InteractionEnvironment {
     }
   }
 
-  /// Far more rounds than any test takes. Two nodes that follow each other, as snapshots by hand can make them, pass a proposal on for ever.
+  /// Far more rounds than any test needs. The limit exists because `send-snapshot` can make two nodes follow each other and forward a
+  /// proposal back and forth forever.
   private static let roundsMax = 5_000
 
   private mutating func handleReadies(_ positions: [Int]) throws(DirectiveFailure) -> Bool {

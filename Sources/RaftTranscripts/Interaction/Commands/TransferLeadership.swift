@@ -1,7 +1,7 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `transfer-leadership from=1 to=4`: the leader hands its leadership over.
+  /// `transfer-leadership from=1 to=4`: asks node 1 to transfer leadership to node 4.
   mutating func transferLeadership(_ directive: Directive) throws(DirectiveFailure) {
     guard let from = value("from", directive), let to = value("to", directive) else {
       throw .malformed(directive.error("expected from=LEADER to=NODE"))

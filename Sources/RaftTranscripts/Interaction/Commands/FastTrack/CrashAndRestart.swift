@@ -1,19 +1,20 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `crash 2`: the node loses everything that is not on its disk, the work of its threads included. What it sent stays on its way.
+  /// `crash 2`: discards everything that is not on the node's disk, including work queued for its storage threads. Messages already sent to
+  /// other nodes stay in flight.
   mutating func crash(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     nodes[position].appendWork = []
     nodes[position].applyWork = []
     nodes[position].isDown = true
-    // Nothing on the network comes from a node's own threads or is for itself; that goes down with it.
+    // Self-addressed messages and storage thread responses are local, so they are lost in the crash.
     let id = nodes[position].id
     messages.removeAll { $0.to == id && ($0.from == id || $0.from.isLocalThread) }
   }
 
-  /// `restart 2 fast=false`: starts the node again from its disk, crashing it first if it runs. The application's state is as durable as the
-  /// disk; the option tries another setting of the fast path.
+  /// `restart 2 fast=false`: restarts the node from its disk, crashing it first if it is running. The application's state survives. `fast`
+  /// overrides the fast path setting.
   mutating func restart(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive, mayBeDown: true)
     if !nodes[position].isDown { try crash(directive) }

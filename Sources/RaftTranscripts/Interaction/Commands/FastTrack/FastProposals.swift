@@ -1,5 +1,5 @@
 extension InteractionEnvironment {
-  /// `fast-proposals 2 off`: the node makes no new fast proposals; all else about the fast track goes on.
+  /// `fast-proposals 2 off`: suspends new fast proposals at the node. The rest of the fast track keeps running.
   mutating func fastProposals(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     switch directive.arguments.dropFirst().map(\.key) {

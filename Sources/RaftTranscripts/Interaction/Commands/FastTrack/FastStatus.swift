@@ -1,8 +1,8 @@
 import Raft
 
 extension InteractionEnvironment {
-  /// `fast-status 1`: shows both frontiers, why the fast track is closed, the votes at each index that is not committed, and the node's own
-  /// proposals in flight.
+  /// `fast-status 1`: prints the commit index and fast frontier, why the fast track is closed, the votes at each uncommitted index and the
+  /// node's pending proposals.
   func fastStatus(_ directive: Directive) throws(DirectiveFailure) {
     let node = nodes[try firstPosition(directive)].raft
     let status = node.fastStatus
@@ -29,7 +29,7 @@ extension InteractionEnvironment {
     return text
   }
 
-  /// `slots 2`: shows the self-approved entries of the node, or, while it is down, of its disk.
+  /// `slots 2`: prints the node's self-approved entries, reading them from disk if it is down.
   func slots(_ directive: Directive) throws(DirectiveFailure) {
     let node = nodes[try firstPosition(directive, mayBeDown: true)]
     let entries = node.isDown ? node.raft.storage.memory.slots : node.raft.fastStatus.slots
@@ -38,7 +38,7 @@ extension InteractionEnvironment {
 }
 
 extension FastTrackClosure {
-  /// The reason, with the numbers that were compared.
+  /// A description that includes the relevant indexes.
   fileprivate var reason: String {
     switch self {
     case .notLeader: "not the leader"

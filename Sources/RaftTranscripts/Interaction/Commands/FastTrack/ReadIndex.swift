@@ -1,5 +1,5 @@
 extension InteractionEnvironment {
-  /// `read-index 1 word`: the node asks for a linearizable read index; the answer comes with the word in a ready.
+  /// `read-index 1 word`: requests a read index with the word as its context. The result appears in a later Ready.
   mutating func readIndex(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
     guard directive.arguments.count == 2, directive.arguments[1].values == nil else {
