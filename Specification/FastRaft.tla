@@ -2,58 +2,62 @@
 (***************************************************************************)
 (* Fast Raft is Raft with a second way to commit.                          *)
 (*                                                                         *)
-(* The classic track is Raft's: the leader appends an entry, followers     *)
-(* copy it, and a majority commits it. On the fast track a proposer sends  *)
-(* its value for an index to everybody. A server that holds nothing there  *)
-(* keeps the value in a slot and votes for it at the leader. The leader    *)
-(* appends a value of its choice. If three quarters of the voters hold     *)
-(* that value, it is committed: two message delays after it was proposed.  *)
+(* The classic track is Raft: the leader appends an entry, followers       *)
+(* replicate it, and a majority commits it. On the fast track, a proposer  *)
+(* broadcasts its value for an index. A server that has nothing at that    *)
+(* index stores the value in a slot and sends the leader a vote for it.    *)
+(* The leader appends a value of its choice. If three quarters of the      *)
+(* voters hold that value, it is committed, two message delays after it    *)
+(* was proposed.                                                           *)
 (*                                                                         *)
-(* The next leader may lack such an entry, since slots do not count when   *)
-(* logs are compared. So voters report with their votes what they hold     *)
-(* above the candidate's log, and the winner takes over what a majority of *)
-(* them reports. Most rules below make sure that these reports stay true.  *)
+(* The next leader may lack such an entry, because slots do not count when *)
+(* logs are compared. Voters therefore attach hints to their election      *)
+(* votes, reporting what they hold above the candidate's log. The winner   *)
+(* adopts any value that a majority of them report. Most of the rules      *)
+(* below keep these hints accurate.                                        *)
 (*                                                                         *)
-(* A step is what one server does with one message or by itself. It ends   *)
-(* with a write to disk, and only then its messages leave (R11, R18). So a *)
-(* crash between two steps loses nothing that others were told.            *)
+(* In each step, one server handles a message or acts on its own. The step *)
+(* ends with a disk write, and its messages are sent only after that (R11, *)
+(* R18). A crash between steps therefore loses nothing that another server *)
+(* has seen.                                                               *)
 (*                                                                         *)
-(* Left out is what safety does not need: clocks, retransmission (L1-L7),  *)
-(* pre-votes, flow control. Voters join and leave one at a time.           *)
+(* Features that do not affect safety are omitted: clocks, retransmission  *)
+(* (L1-L7), pre-vote and flow control. Voters join and leave one at a      *)
+(* time.                                                                   *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets
 
 CONSTANTS
-  Server,        \* All servers, voters or not.
-  Founder,       \* The first voters.
-  FastPath,      \* R17. Who takes part in the fast track: all servers, or none of them. Without it this is classic Raft.
-  Proposal(_),   \* What may be proposed for an index. Each value belongs to one index (L1).
-  IsChange(_),   \* Whether a value changes the voters. In the steps below it is a server, which joins or leaves them.
+  Server,        \* All servers, including non-voters.
+  Founder,       \* The initial voters.
+  FastPath,      \* R17. The servers that use the fast track: all or none. With none, this is classic Raft.
+  Proposal(_),   \* The values that may be proposed at an index. Each value belongs to one index (L1).
+  IsChange(_),   \* Whether a value is a membership change. Below, such a value is the server that joins or leaves.
   None,          \* No entry, or no vote.
-  TermMax,       \* The highest term that a search looks at.
+  TermMax,       \* The highest term to explore.
   IndexMax,      \* The highest index that a log can reach.
-  Event,         \* What may happen beside the protocol: "compact", "restart".
-  Late,          \* Followers that hear of commits with new entries only. All others hear at once.
-  Busy,          \* Servers whose state machine applies nothing more.
-  Broken         \* The mutants: names of rules that are switched off, to see what breaks.
+  Event,         \* The optional events to enable: "compact", "restart".
+  Late,          \* Followers that only learn of commits from appends. All others learn immediately.
+  Busy,          \* Servers whose state machine has stopped applying entries.
+  Broken         \* The names of the mutants to enable. Each disables a rule.
 
 VARIABLES
-  (* On disk. *)
+  (* Persistent state. *)
   term, vote,    \* As in Raft.
   log,           \* The leader-approved log, exactly Raft's: a sequence of [term, value].
-  slots,         \* Self-approved values above the log, at most one an index.
-  commit,        \* The classic frontier: the entries up to it are committed, with their terms.
-  compacted,     \* The log up to here is only left as a snapshot.
-  voters,        \* The configuration as far as it was applied.
-  applied,       \* The state machine has everything up to here.
-  (* In memory. *)
-  role,          \* A follower; or a candidate with the grants that it has; or a leader with what others have acknowledged.
-  fast,          \* The fast frontier: the values up to it are committed. Their terms may still change (R15).
-  votes,         \* votes[l][n][k]: the value that n holds at index k, as leader l was told.
+  slots,         \* Self-approved values above the log, at most one per index.
+  commit,        \* The classic frontier: entries up to it are committed, and their terms are final.
+  compacted,     \* The log up to this index has been replaced by a snapshot.
+  voters,        \* The voters in the applied configuration.
+  applied,       \* The last index applied to the state machine.
+  (* Volatile state. *)
+  role,          \* Follower, candidate (with its grants) or leader (with its match indexes).
+  fast,          \* The fast frontier: values up to it are committed, but their terms may still change (R15).
+  votes,         \* votes[l][n][k]: the value that leader l has received as n's vote at index k.
   barrier,       \* A leader's fast track is closed until this index is committed (R14).
   (* Messages and history. *)
-  sent,          \* For each term, its leader's log and frontiers. Any part of it may arrive at any time, again, or never.
-  chosen         \* What was ever applied anywhere. Only the properties at the end read it.
+  sent,          \* The log and frontiers of each term's leader. Any part may be delivered at any time, repeatedly, or never.
+  chosen         \* Every value applied by any server. A history variable, used only by the properties.
 
 vars == <<term, vote, log, slots, commit, compacted, voters, applied, role, fast, votes, barrier, sent, chosen>>
 
@@ -67,7 +71,7 @@ Highest(S) == CHOOSE a \in S : \A b \in S : b <= a
 
 Last(n) == Len(log[n])
 LastTerm(n) == IF log[n] = <<>> THEN 0 ELSE log[n][Last(n)].term
-Noop(t) == t                            \* The empty entry with which term t's leader begins.
+Noop(t) == t                            \* The empty entry that the leader of term t appends when elected.
 NoSlots == [k \in Index |-> None]
 NoVotes == [n \in Server |-> NoSlots]
 Unsent == [log |-> <<>>, commit |-> 0, fast |-> 0]
@@ -81,18 +85,18 @@ Stands(c) == role[c].is = "candidate"
 -----------------------------------------------------------------------------
 (* Rules *)
 
-\* R1. More than half.
+\* R1. A classic quorum is a majority.
 ClassicQuorum(S, V) ==
   LET count == Cardinality(S \cap V)
   IN 2 * count > Cardinality(V) \/ (Without("M1") /\ 2 * count = Cardinality(V))
 
-\* R1. Three quarters: more than half of every classic quorum belongs to any fast quorum.
+\* R1. A fast quorum is three quarters, so that it contains a majority of every classic quorum.
 FastQuorum(S, V) == IF Without("M2") THEN ClassicQuorum(S, V) ELSE 4 * Cardinality(S \cap V) >= 3 * Cardinality(V)
 
-\* Values are compared by name. A name stands for one payload for ever, also after its proposer has restarted.
+\* Values are compared by content ID. An ID always denotes the same payload, even after its proposer restarts.
 Same(k, x, y) == x = y \/ (Without("M24") /\ {x, y} \subseteq Proposal(k))
 
-\* R2. Only a server whose last entry has the current term shares the leader's log, and may fill slots and vote.
+\* R2. A server may fill slots and vote only if its last entry is from the current term, so that it shares the leader's log.
 VoterGate(n) == LastTerm(n) = term[n] \/ Without("M3") \/ Without("M3b")
 
 \* R8. Slots do not count when logs are compared.
@@ -100,10 +104,10 @@ End(n) == IF Without("M6") THEN Highest({Last(n)} \cup {k \in Index : slots[n][k
 Reaches(lastTerm, last, v) == lastTerm > LastTerm(v) \/ (lastTerm = LastTerm(v) /\ last >= End(v))
 UpToDate(c, v) == Reaches(LastTerm(c), End(c), v)
 
-\* R13. Changes of the voters never enter slots, nor are they reported.
+\* R13. Membership changes are never stored in slots or reported in hints.
 MayBeKept(value) == ~IsChange(value) \/ Without("M21")
 
-\* R9. A voter reports everything that it holds above the candidate's log: slots, and also entries that a former leader approved.
+\* R9. A voter reports everything that it holds above the candidate's log: both slots and entries from earlier leaders.
 Hints(v, above) ==
   [k \in Index |->
     IF k <= above \/ v \notin FastPath \/ Without("M8") THEN None
@@ -111,7 +115,7 @@ Hints(v, above) ==
     ELSE IF k > compacted[v] /\ MayBeKept(log[v][k].value) /\ ~Without("M5") THEN log[v][k].value
     ELSE None]
 
-\* R7. The slots of n once its log ends at another leader's entry `last`: what is cut from the log is demoted, not dropped.
+\* R7. The slots of n once its log ends at a new entry with index `last`. Truncated entries are demoted to slots, not dropped.
 SlotsAbove(n, last) ==
   [k \in Index |->
     IF k <= last \/ n \notin FastPath THEN None
@@ -120,14 +124,14 @@ SlotsAbove(n, last) ==
     ELSE IF MayBeKept(log[n][k].value) /\ ~Without("M4") THEN log[n][k].value
     ELSE None]
 
-\* R10. Candidate c has won with the votes of Q. A value with more than half of their reports for index k must be taken.
+\* R10. Candidate c has won with the votes of Q. It must adopt a value that a majority of Q reported at index k.
 Reported(c, Q, k) == {role[c].grants[v][k] : v \in Q} \ {None}
 Binding(c, Q, k) ==
   LET heard == IF Without("M14") THEN voters[c] ELSE Q
   IN {x \in Reported(c, Q, k) : 2 * Cardinality({v \in Q : role[c].grants[v][k] = x}) > Cardinality(heard)}
 
-\* R10. What c may take over from index k on: each result is a sequence of values. Where none is binding, any reported value may be taken, or
-\* none from there on.
+\* R10. The sequences of values that c may recover from index k on. If no value is binding at an index, c may adopt any reported value or
+\* stop there.
 RECURSIVE Recoveries(_, _, _)
 Recoveries(c, Q, k) ==
   LET reported == Reported(c, Q, k)
@@ -139,49 +143,50 @@ Recoveries(c, Q, k) ==
 
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* What follows from a step. Votes and acknowledgements reach the leader,  *)
-(* it commits what it can, and its followers hear of it: all at once, so   *)
-(* that there are fewer states. Nothing is lost by it while the voters     *)
-(* stay the same, since a server that hears later can only do less. Where  *)
-(* they change, an old configuration is a danger: see `Late` and `Busy`.   *)
+(* The consequences of a step. Votes and acknowledgements reach the        *)
+(* leader, it commits what it can, and its followers learn of the commit.  *)
+(* This all happens atomically to reduce the state space. That is sound    *)
+(* while the voters stay the same, because a server that learns later can  *)
+(* only do less. During a membership change, a stale configuration is      *)
+(* dangerous, which `Late` and `Busy` model.                               *)
 (*                                                                         *)
-(* A primed name is the state after the step.                              *)
+(* Primed variables refer to the state after the step.                     *)
 (***************************************************************************)
 
-\* R2, R4. What leader l knows of n's slot k. A first vote stands, and only votes of the leader's own term count.
+\* R2, R4. The vote that leader l has from n at index k. The first vote is final, and only votes from the leader's term count.
 Vote(l, n, k) ==
   IF votes[l][n][k] # None THEN votes[l][n][k]
   ELSE IF role'[l].is = "leader" /\ term'[n] = term'[l] /\ VoterGate(n)' THEN slots'[n][k]
   ELSE None
 
-\* R6. Raft's rule: an entry of the leader's own term that a classic quorum has.
+\* R6. Raft's commit rule: an entry from the leader's term that is stored on a classic quorum.
 ClassicCommit(l) ==
   Highest({commit[l]} \cup {k \in commit[l] + 1..Len(log'[l]) :
     log'[l][k].term = term'[l] /\ ClassicQuorum({l} \cup {n \in Server : role'[l].match[n] >= k}, voters[l])})
 
-\* R3, R14. The fast track is open once the leader's own no-op is committed classically, and with it the barrier after the last change.
+\* R3, R14. The fast track opens once the leader's no-op, and the barrier after the last membership change, are classically committed.
 LeaderGate(l, committed) ==
   /\ (\E k \in 1..committed : log'[l][k].value = Noop(term'[l])) \/ Without("M3") \/ Without("M3a")
   /\ committed >= barrier[l] \/ Without("M18")
   /\ \A k \in applied[l] + 1..Len(log'[l]) : ~IsChange(log'[l][k].value)
 
-\* R5. The leader's value at k, of its own term, is what a fast quorum voted for. The leader's own log counts as its vote.
+\* R5. The leader's entry at k is from its own term, and a fast quorum voted for its value. The leader's log counts as its vote.
 HasFastQuorum(l, k) ==
   log'[l][k].term = term'[l] /\ FastQuorum({l} \cup {n \in Server : Same(k, Vote(l, n, k), log'[l][k].value)}, voters[l])
 
-\* R5. Index after index, never out of order.
+\* R5. Fast commits happen strictly in index order.
 FastCommit(l, committed) ==
   LET from == Max(fast[l], committed) IN
   IF from = Len(log'[l]) \/ l \notin FastPath \/ ~LeaderGate(l, committed) THEN from
   ELSE Highest({from} \cup {k \in from + 1..Len(log'[l]) : \A i \in (IF Without("M11") THEN k ELSE from + 1)..k : HasFastQuorum(l, i)})
 
-\* How far n's log is known to be its leader's, who tells it of commits up to there.
+\* The index up to which n's log is known to match its leader's. The leader only announces commits up to there.
 Matching(n) ==
   IF Leads(n) THEN Last(n)
   ELSE IF n \in Late THEN 0
   ELSE Highest({0} \cup {role[l].match[n] : l \in {m \in Server : Leads(m) /\ term[m] = term[n]}})
 
-\* `commits` and `fasts` are the frontiers that servers have learned in the step itself.
+\* `commits` and `fasts` are the frontiers that the servers learned in the step itself.
 Follow(commits, fasts) ==
   /\ sent' = [t \in Term |->
        IF \E l \in Server : Leads(l)' /\ term'[l] = t
@@ -189,7 +194,7 @@ Follow(commits, fasts) ==
                 committed == ClassicCommit(l)
             IN [log |-> log'[l], commit |-> committed, fast |-> FastCommit(l, committed)]
        ELSE IF \A n \in Server : term'[n] > t THEN Unsent ELSE sent[t]]
-  \* R15. Both frontiers are clamped by what is known to match.
+  \* R15. Both frontiers are clamped to the match index.
   /\ commit' = [n \in Server |-> Max(commits[n], Min(sent'[term'[n]].commit, Matching(n)'))]
   /\ fast' = [n \in Server |->
        Highest({commit'[n], fasts[n], Min(sent'[term'[n]].fast, IF Without("M22c") THEN Len(log'[n]) ELSE Matching(n)')})]
@@ -211,7 +216,7 @@ FollowUp == Follow(commit, fast)
 -----------------------------------------------------------------------------
 (* Steps: the fast track *)
 
-\* R2. A fast proposal for index k reaches n. What a slot holds is never overwritten.
+\* R2. Server n receives a fast proposal for index k. An occupied slot is never overwritten.
 Insert(n, k, value) ==
   /\ n \in FastPath /\ k > Last(n) /\ VoterGate(n)
   /\ slots[n][k] = None \/ (Without("M9") /\ slots[n][k] # value)
@@ -219,9 +224,10 @@ Insert(n, k, value) ==
   /\ UNCHANGED <<term, vote, log, compacted, role>>
   /\ FollowUp
 
-\* R4. The leader decides the next index, once in its term. It should wait for a classic quorum of votes and take the value with most of them,
-\* since only that can commit fast; but it may take any value at any time, a proposal that it got alone for one. So do classic proposals.
-\* R14. It appends a change of the voters only after its no-op is committed, and only while its log has no other one that is not applied.
+\* R4. The leader decides the next index, once per term. It should wait for a classic quorum of votes and choose the most popular value,
+\* since only that one can be fast-committed. But it may choose any value at any time, such as a proposal that only it received. Classic
+\* proposals are modeled that way.
+\* R14. It appends a membership change only after its no-op is committed, and only if its log has no unapplied change.
 Decide(l, value) ==
   /\ Leads(l)
   /\ IsChange(value) => /\ \E k \in 1..commit[l] : log[l][k].value = Noop(term[l])
@@ -231,7 +237,7 @@ Decide(l, value) ==
   /\ UNCHANGED <<term, vote, compacted, role>>
   /\ FollowUp
 
-\* No step of the protocol: a leader that changes its mind.
+\* Not part of the protocol. In mutant M15, the leader replaces a value that it has already decided.
 DecideAgain(l, k, value) ==
   /\ Without("M15") /\ Leads(l) /\ k \in fast[l] + 1..Last(l) /\ log[l][k].term = term[l] /\ log[l][k].value # value
   /\ log' = [log EXCEPT ![l] = Append(SubSeq(@, 1, k - 1), [term |-> term[l], value |-> value])]
@@ -242,9 +248,9 @@ DecideAgain(l, k, value) ==
 -----------------------------------------------------------------------------
 (* Steps: elections *)
 
-\* A server campaigns in the next term. Of several candidates in a term one can win at most, so the others are left out: they do no more than
-\* servers that have heard of the term and vote for nobody.
-\* R14. Nobody campaigns who knows that a change of the voters is committed and has not applied it.
+\* A server campaigns in the next unused term. At most one candidate can win a term, so the others are not modeled: they behave like
+\* servers that have seen the term and not voted.
+\* R14. A server does not campaign while it has a committed but unapplied membership change.
 Campaign(n) ==
   LET next == 1 + Highest({term[m] : m \in Server}) IN
   /\ ~Leads(n) /\ next <= TermMax /\ n \in voters[n]
@@ -255,8 +261,8 @@ Campaign(n) ==
   /\ UNCHANGED <<log, slots, compacted>>
   /\ FollowUp
 
-\* Voter v answers candidate c, and with its vote it reports what it holds (R9).
-\* R12. It refuses a candidate whose log ends below what it has compacted itself, since that it could not report.
+\* Voter v answers candidate c. A granted vote includes v's hints (R9).
+\* R12. It rejects a candidate whose log ends below v's compacted index, because it could not report the compacted entries.
 Answer(v, c) ==
   LET grants == UpToDate(c, v) /\ (Last(c) >= compacted[v] \/ Without("M16")) IN
   /\ Stands(c) /\ v \in voters[c] \ {c}
@@ -267,8 +273,8 @@ Answer(v, c) ==
   /\ UNCHANGED <<log, slots, compacted>>
   /\ FollowUp
 
-\* R10. A candidate wins with the votes of Q, its own among them. It appends what they reported and then its no-op, all with its own term.
-\* Votes that come later change nothing.
+\* R10. A candidate wins with the votes of Q, which includes itself. It appends the recovered values and then its no-op, all in its own
+\* term. Later votes are ignored.
 Win(c, Q) ==
   /\ Stands(c) /\ c \in Q /\ ClassicQuorum(Q, voters[c])
   /\ \A v \in Q : role[c].grants[v] # None
@@ -284,11 +290,12 @@ Win(c, Q) ==
 -----------------------------------------------------------------------------
 (* Steps: replication *)
 
-\* Where an append that ends at `last` may start: after any index. FastRaftModel looks at fewer.
+\* The possible previous indexes of an append that ends at `last`. FastRaftModel overrides this with a smaller set.
 Starts(n, last) == 0..last
 
-\* An append from term t's leader reaches n, with the entries after `previous` up to `last`.
-\* R15. What is below the classic frontier is acknowledged unseen. That is true of `commit` only: above it a term may still change.
+\* Server n receives an append from the leader of term t, with the entries after `previous` up to `last`.
+\* R15. An append that starts below the classic frontier is acknowledged without a check. That is only safe for `commit`, because terms
+\* above it may still change.
 Accept(n, t, previous, last) ==
   LET entries == sent[t].log
       known == IF Without("M22") \/ Without("M22b-append") THEN fast[n] ELSE commit[n]
@@ -306,21 +313,21 @@ Accept(n, t, previous, last) ==
        ELSE IF Leads(m) /\ term[m] = t THEN [role[m] EXCEPT !.match[n] = Max(@, acknowledged)]
        ELSE role[m]]
   /\ UNCHANGED compacted
-  \* R14. The commit index is stored with the entries that it came with, before they are acknowledged.
+  \* R14. The commit index is persisted with the entries that carried it, before they are acknowledged.
   /\ LET Learned(frontier) == IF matches /\ ~Without("M20") THEN Min(frontier, last) ELSE 0
      IN Follow([commit EXCEPT ![n] = Max(@, Learned(sent[t].commit))], [fast EXCEPT ![n] = Max(@, Learned(sent[t].fast))])
 
 -----------------------------------------------------------------------------
 (* Steps: snapshots and crashes *)
 
-\* R12. A log is compacted up to the classic frontier only. A fast-committed entry above it may have to be reported.
+\* R12. Compaction stops at the classic frontier, because a fast-committed entry above it may still be needed as a hint.
 Compact(n) ==
   /\ "compact" \in Event
   /\ compacted' = [compacted EXCEPT ![n] = IF Without("M16") THEN applied[n] ELSE commit[n]]
   /\ UNCHANGED <<term, vote, log, slots, role>>
   /\ FollowUp
 
-\* The snapshot of leader l reaches n. If n's log does not match it, the log begins anew there; what n held above stays in slots (R12).
+\* Server n receives leader l's snapshot. If n's log does not match, the snapshot replaces it, and anything above is kept in slots (R12).
 Install(n, l) ==
   LET last == compacted[l]
       known == IF Without("M22") \/ Without("M22b-snapshot") THEN applied[n] ELSE commit[n]
@@ -337,7 +344,7 @@ Install(n, l) ==
   /\ role' = [role EXCEPT ![n] = Follower, ![l].match[n] = Highest({@, known, last})]
   /\ Follow([commit EXCEPT ![n] = Max(@, last)], [fast EXCEPT ![n] = Max(@, last)])
 
-\* A crash: what is in memory only is lost, the fast frontier too (R15).
+\* A crash loses all volatile state, including the fast frontier (R15).
 Restart(n) ==
   LET stored == IF Without("M22") \/ Without("M22b-stored") THEN fast[n] ELSE commit[n] IN
   /\ "restart" \in Event
@@ -348,7 +355,7 @@ Restart(n) ==
 
 -----------------------------------------------------------------------------
 
-\* A search begins with the leader of term 1. Everybody has its no-op.
+\* Initially, term 1 has a leader and every voter has its no-op.
 Init ==
   \E l \in Founder :
     LET first == <<[term |-> 1, value |-> Noop(1)]>> IN
@@ -388,34 +395,34 @@ Spec == Init /\ [][Next]_vars
 \* No index ever has two committed values.
 OneValue == \A r, s \in chosen : r.index = s.index => r.value = s.value
 
-\* Raft's: logs that have an entry of the same index and term are the same up to there.
+\* As in Raft: if two logs have an entry with the same index and term, they are identical up to that entry.
 LogMatching ==
   \A m, n \in Server : \A k \in 1..Min(Last(m), Last(n)) :
     log[m][k].term = log[n][k].term => \A i \in 1..k : log[m][i] = log[n][i]
 
 SlotsAreAboveTheLog == \A n \in Server : \A k \in 1..Last(n) : slots[n][k] = None
 
-\* Every leader has what was committed in older terms, fast or not.
+\* Every leader has all values committed in earlier terms, on either track.
 LeaderCompleteness ==
   \A l \in Server : Leads(l) =>
     \A r \in chosen : r.term < term[l] => r.index <= Last(l) /\ log[l][r.index].value = r.value
 
-\* What a leader takes for acknowledged is in its follower's log.
+\* A follower's log matches its leader's up to the match index.
 TrueAcknowledgement ==
   \A l, n \in Server : Leads(l) /\ term[n] = term[l] =>
     role[l].match[n] <= Last(n) /\ \A k \in 1..role[l].match[n] : log[n][k] = log[l][k]
 
-\* Why it holds: more than half of any voters that can elect a candidate report each committed value that it lacks.
+\* The key invariant: in any quorum that elects a candidate, a majority reports each committed value that the candidate lacks.
 ReportsBind ==
   \A c \in Server : Stands(c) =>
     LET granted == {v \in Server : role[c].grants[v] # None} IN
     \A r \in chosen : r.index > Last(c) /\ r.term < term[c] /\ ClassicQuorum(granted, voters[c]) =>
       2 * Cardinality({v \in granted : role[c].grants[v][r.index] = r.value}) > Cardinality(granted)
 
-\* R17. With the fast path off nothing is left of it.
+\* R17. With the fast path off, no fast-track state is ever used.
 ClassicRaft == FastPath = {} => slots = NoVotes /\ votes = [l \in Server |-> NoVotes] /\ fast = commit
 
-\* R16. A leader may serve a read once its own no-op is committed and a classic quorum has confirmed it. Then it knows of all commits.
+\* R16. Once its no-op is committed and a classic quorum has confirmed it, a leader knows of every commit and may serve reads.
 ReadsSeeAll ==
   \A l \in Server :
     /\ Leads(l)

@@ -1,19 +1,19 @@
 ---------------------------- MODULE FastRaftModel ----------------------------
 (***************************************************************************)
-(* FastRaft within bounds, for the model checker TLC. The script `check`   *)
-(* chooses the bounds.                                                     *)
+(* A bounded instance of FastRaft for the TLC model checker. The `check`   *)
+(* script sets the bounds.                                                 *)
 (***************************************************************************)
 EXTENDS FastRaft, TLC
 
 CONSTANTS
   a, b, c, d, e,               \* Servers.
   x2, y2, x3, y3,              \* Values.
-  Prefix                       \* The schedule that a search begins behind, as in `Schedule`.
+  Prefix                       \* The name of the schedule to run before the search starts. See `Schedule`.
 
-VARIABLE at                    \* How many steps of the schedule are done.
+VARIABLE at                    \* The number of schedule steps taken so far.
 
 -----------------------------------------------------------------------------
-(* What may be proposed for which index. *)
+(* The values that may be proposed at each index. *)
 
 IsServer(value) == value \in Server
 
@@ -24,18 +24,18 @@ JoinThenTwo(k) == CASE k = 2 -> {d} [] k = 3 -> {x3} [] k = 4 -> {x2, y2} [] OTH
 TwoChanges(k) == CASE k = 2 -> {x2} [] k = 3 -> {x3, a} [] k = 4 -> {d} [] k = 6 -> {y2} [] OTHER -> {}
 
 -----------------------------------------------------------------------------
-(* Fewer states. *)
+(* State space reduction. *)
 
-\* Servers are alike, and so are the values that compete for an index.
+\* Servers are symmetric, and so are the values that compete for an index.
 Symmetry == Permutations(Server) \cup Permutations({x2, y2}) \cup Permutations({x3, y3})
 
-\* Appends that match all lead to the same log, and one that starts at the commit index matches.
+\* All matching appends produce the same log, so it is enough to try the one that starts at the commit index.
 OneStart(n, last) == {Min(commit[n], last)}
-\* One that starts below it is acknowledged unseen (R15), which a mutant does too early.
+\* Also try one that starts below the fast frontier, which some mutants wrongly acknowledge without a check (R15).
 TwoStarts(n, last) == {Min(commit[n], last), Min(Max(fast[n] - 1, 0), last)}
 
 -----------------------------------------------------------------------------
-(* Where a mutant breaks late, the search begins behind some steps of a schedule. Server a leads term 1. *)
+(* Prefixes for mutants whose counterexamples are too deep to reach from Init. Server a leads term 1. *)
 
 Schedule ==
   CASE Prefix = "none" -> <<>>

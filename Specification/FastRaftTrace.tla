@@ -1,31 +1,32 @@
 --------------------------- MODULE FastRaftTrace ---------------------------
 (***************************************************************************)
-(* Holds what a program did against the rules of FastRaft.                 *)
+(* Validates traces of the implementation against the rules of FastRaft.   *)
 (*                                                                         *)
-(* FastRaft takes large steps, so that a search ends. A program takes      *)
-(* small ones: a message waits for a disk, a report comes in parts, a      *)
-(* configuration is joint for a while. So this module has steps of its     *)
-(* own, one for each line of a trace. Their conditions are FastRaft's      *)
-(* rules, and FastRaft's properties must hold of the states they lead to.  *)
+(* FastRaft takes large steps to keep model checking tractable. The        *)
+(* implementation takes small ones: messages wait for disk writes, hints   *)
+(* arrive in parts, and configurations can be joint. This module therefore *)
+(* defines its own steps, one per trace line. Their preconditions are      *)
+(* FastRaft's rules, and the resulting states must satisfy FastRaft's      *)
+(* properties.                                                             *)
 (*                                                                         *)
-(* Nothing is taken on trust. Logs, slots, votes, disks and configurations *)
-(* are computed here, and each line must show the state that comes out.    *)
-(* A message can arrive only if it has left, and it leaves only after the  *)
-(* write that it depends on.                                               *)
+(* The trace is not trusted. Logs, slots, votes, disks and configurations  *)
+(* are all recomputed here, and each line must match the computed state. A *)
+(* message can only be received after it was sent, and it is only sent     *)
+(* after the write that it depends on.                                     *)
 (*                                                                         *)
-(* TraceData defines Traces, Server and IndexMax. `fastraft traces` writes *)
-(* it and starts TLC, which prints a verdict for each trace.               *)
+(* TraceData defines Traces, Server and IndexMax. `fastraft traces`        *)
+(* generates it and runs TLC, which prints a verdict for each trace.       *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, TLC, TraceData
 
 CONSTANT None
 
 VARIABLES
-  trace, at,     \* Which trace is read, and its next line. The first line says how the cluster began.
-  node,          \* What each server has: see Blank.
-  network,       \* The messages that have left. Each may arrive at any time, again, or never.
-  led,           \* For each term that has had a leader, the log of that leader.
-  chosen         \* For each index that was applied anywhere: the value, and the term in which that first happened.
+  trace, at,     \* The current trace and its next line. The first line describes the initial cluster.
+  node,          \* The state of each server. See Blank.
+  network,       \* The messages sent so far. Each may be delivered at any time, repeatedly, or never.
+  led,           \* The log of each term's leader.
+  chosen         \* For each index that any server has applied: the value, and the term in which it was first applied.
 
 e == Traces[trace][at]
 n == e.nid
@@ -44,11 +45,11 @@ F == INSTANCE FastRaft WITH
   compacted <- Each("compacted"), voters <- [s \in Server |-> node[s].conf[1]], applied <- Each("applied"), role <- Each("role"),
   fast <- Each("fast"), votes <- Each("votes"), barrier <- Each("barrier"), sent <- led, chosen <- Range(chosen)
 
-\* A condition of a step. Where it fails the trace ends, and TLC says why.
+\* A precondition of a step. If it fails, validation of the trace stops and TLC prints the rule.
 Demand(condition, rule) == IF condition THEN TRUE ELSE Print("refused " \o ToString(trace) \o " " \o ToString(at) \o " " \o rule, FALSE)
 
 -----------------------------------------------------------------------------
-(* What a server has *)
+(* Server state *)
 
 Nobody == "0"
 NoSlots == TLCEval([k \in 1..IndexMax |-> None])
@@ -56,15 +57,15 @@ NoMessage == [type |-> "none", term |-> 0]
 EmptyDisk == [term |-> 0, vote |-> Nobody, commit |-> 0, incarnation |-> 0, log |-> <<>>, slots |-> NoSlots]
 Durable(s) == TLCEval([field \in DOMAIN EmptyDisk |-> s[field]])
 
-\* A server that starts from a disk. The fields without a comment are variables of FastRaft.
+\* The state of a server that starts from `disk`. Uncommented fields correspond to variables of FastRaft.
 Blank(disk) == disk @@ [
   role |-> F!Follower, fast |-> disk.commit, applied |-> 0, compacted |-> 0, barrier |-> 0,
-  votes |-> {},                    \* At a leader: <<voter, index, value>> for each fast vote of its term.
-  conf |-> <<{}, {}>>,             \* The voters; and the outgoing voters, while the configuration is joint.
-  configured |-> 0,                \* The changes up to this index have taken effect.
-  got |-> NoMessage,               \* The message that came last.
-  held |-> {},                     \* Messages that wait for the next write.
-  writes |-> <<>>,                 \* Writes that wait for the disk, each with the messages that wait for it.
+  votes |-> {},                    \* On a leader, <<voter, index, value>> for each fast vote in its term.
+  conf |-> <<{}, {}>>,             \* The voters, and the outgoing voters if the configuration is joint.
+  configured |-> 0,                \* The index up to which membership changes have taken effect.
+  got |-> NoMessage,               \* The last message received.
+  held |-> {},                     \* Messages waiting for the next write.
+  writes |-> <<>>,                 \* Pending writes, each with the messages that depend on it.
   disk |-> disk]
 
 Last == Len(me.log)
@@ -79,7 +80,7 @@ SlotsAbove(last) == IF HasFastPath THEN TLCEval(F!SlotsAbove(n, last)) ELSE NoSl
 Leads == me.role.is = "leader"
 Got(type) == me.got.type = type /\ me.got.term = me.term
 
-\* A line shows the part of a state that a disk keeps. As in etcd/raft, a vote is told before it is noted.
+\* Checks a line's persistent state against s. As in etcd/raft, a vote response is traced before the vote is recorded.
 Shows(state, s, whose) ==
   /\ Demand(state.term = s.term, whose \o " has another term")
   /\ Demand(state.vote = s.vote \/ (e.name = "SendRequestVoteResponse" /\ state.vote = Nobody), whose \o " has another vote")
@@ -88,7 +89,7 @@ Shows(state, s, whose) ==
   /\ Demand(state.last = Len(s.log) /\ state.lastTerm = TermAt(s.log, Len(s.log)), whose \o " has another log")
   /\ Demand(AsSlots(Pairs(state.slots)) = s.slots, whose \o " has other slots")
 
-\* The server of this line has the state s now, and the line shows it.
+\* Moves this line's server to the given state, and checks that the line matches it.
 Becomes(state) == \E s \in {state} :
   /\ Shows(e.state, s, "by the rules the server")
   /\ Demand(e.state.frontier = s.fast, "R15: by the rules the server has another fast frontier")
@@ -110,7 +111,7 @@ Quorum(S) == F!ClassicQuorum(S, me.conf[1]) /\ (me.conf[2] = {} \/ F!ClassicQuor
 
 Changed(conf, change) == <<(conf[1] \ Range(change.remove)) \cup Range(change.add), IF change.kind = "enter" THEN conf[1] ELSE {}>>
 
-\* A change that does not fit is passed over by all servers alike.
+\* Whether a change is valid in a configuration. All servers skip invalid changes.
 Fits(conf, value) ==
   /\ IsChange(value)
   /\ (value.change.kind = "leave") = (conf[2] # {})
@@ -125,11 +126,11 @@ ConfAt(entries, k) ==
   ELSE LET i == F!Highest(changes)
        IN CHOOSE new \in {IF Fits(old, entries[i].value) THEN Changed(old, entries[i].value.change) ELSE old : old \in {ConfAt(entries, i - 1)}} : TRUE
 
-\* The changes that the application was given, and that have not taken effect yet.
+\* The indexes of changes that were passed to the application but have not taken effect yet.
 Due == {k \in me.configured + 1..me.applied : Fits(me.conf, chosen[k].value)}
 HasPendingChange(last) == Due # {} \/ \E k \in me.applied + 1..F!Min(last, Last) : IsChange(me.log[k].value)
 
-\* R14. Behind a change the leader's fast track stays closed until a new entry is committed.
+\* R14. After a membership change, the leader's fast track stays closed until a new entry is committed.
 ApplyConfChange ==
   /\ Demand(Due # {}, "only a committed change takes effect, and each one once")
   /\ LET k == CHOOSE k \in Due : \A other \in Due : k <= other
@@ -144,7 +145,7 @@ Bootstrap ==
 -----------------------------------------------------------------------------
 (* Disks and applications *)
 
-\* All that was not on the disk is lost. Without the fast path, what is applied is known to be committed with its term (R15).
+\* A restart loses everything that is not on disk. Without the fast path, applied entries are known to be classically committed (R15).
 Start ==
   LET applied == e.prop.applied
       commit == IF HasFastPath THEN me.disk.commit ELSE F!Max(me.disk.commit, applied)
@@ -153,7 +154,7 @@ Start ==
           !.incarnation = IF HasFastPath THEN @ + 1 ELSE 0, !.commit = commit, !.fast = commit, !.applied = applied,
           !.configured = applied, !.conf = ConfAt(chosen, applied)])
 
-\* The server hands its state to the disk, and committed entries to the application.
+\* The server queues a write of its state and passes committed entries to the application.
 Ready ==
   LET entries == e.prop.entries
       last == me.applied + Len(entries)
@@ -165,7 +166,7 @@ Ready ==
      /\ Becomes(IF e.prop.written THEN [me EXCEPT !.applied = last, !.writes = Append(@, write), !.held = {}] ELSE [me EXCEPT !.applied = last])
      /\ UNCHANGED <<network, led>>
 
-\* R11, R14, R18. A write is atomic, writes keep their order, and only then do the messages leave that waited for one.
+\* R11, R14, R18. Writes are atomic and ordered. Messages that depend on a write are sent only after it completes.
 Persist ==
   /\ Demand(me.writes # <<>>, "only a write that waits reaches the disk")
   /\ Shows(e.prop.disk, Head(me.writes).disk, "R11: by the rules the disk")
@@ -173,7 +174,7 @@ Persist ==
   /\ network' = network \cup Head(me.writes).messages
   /\ UNCHANGED <<led, chosen>>
 
-\* Only answers of the own term count.
+\* Only responses from the current term count.
 Receive ==
   LET counts == m.term = me.term /\ ~m.reject
       s == [me EXCEPT !.got = m]
@@ -187,7 +188,7 @@ Receive ==
 -----------------------------------------------------------------------------
 (* Elections *)
 
-\* To step down, or to go on to a later term, is always safe. So pre-votes and check-quorum need no steps.
+\* Stepping down or moving to a later term is always safe, so pre-vote and check-quorum need no steps of their own.
 BecomeFollower ==
   /\ Demand(e.state.term >= me.term, "a term never goes back")
   /\ Only([me EXCEPT !.term = e.state.term, !.vote = IF e.state.term = me.term THEN @ ELSE Nobody, !.role = F!Follower])
@@ -230,12 +231,12 @@ BecomeLeader ==
      /\ UNCHANGED <<network, chosen>>
 
 -----------------------------------------------------------------------------
-(* What a leader does *)
+(* Leader steps *)
 
 IsNoopCommitted == me.role.noop \in 1..me.commit
 Binding == F!Binding(n, DOMAIN me.role.grants, Last + 1)
 
-\* R4, R10. A leader only appends, and with its own term.
+\* R4, R10. A leader only appends to its log, and only entries of its own term.
 Appends(s) ==
   LET entries == e.prop.entries
       log == me.log \o AsLog(entries)
@@ -293,7 +294,7 @@ Read ==
   /\ Demand(e.prop.index = me.fast, "R16: a read sees all that is committed on either track")
   /\ Only(IF AsksNobody THEN me ELSE [me EXCEPT !.role.reads = Append(@, me.fast)])
 
-\* Raft thesis, section 6.4. Reads are answered in the order in which they came.
+\* Raft thesis, section 6.4. Reads are answered in the order in which they arrived.
 AnswerRead ==
   LET round == me.role.answered + 1 IN
   IF AsksNobody /\ Traces[trace][at - 1].name = "Read" THEN Demand(e.prop.index = me.fast, "a read keeps its index") /\ Only(me) ELSE
@@ -302,13 +303,13 @@ AnswerRead ==
   /\ Only([me EXCEPT !.role.answered = round])
 
 -----------------------------------------------------------------------------
-(* What a follower does *)
+(* Follower steps *)
 
-\* Where the append or the snapshot that came last ends, and whether the log has it.
+\* The last index of the most recently received append or snapshot, and whether the log already contains it.
 GotEnd == me.got.index + Len(me.got.entries)
 HasGot == Has(me.got.index, me.got.logTerm) /\ \A x \in Range(me.got.entries) : Has(x.index, x.term)
 
-\* R7. What a conflict cuts beyond the new entries is kept in slots.
+\* R7. Entries truncated beyond the new ones are demoted to slots.
 Accept ==
   /\ Demand(Got("MsgApp") /\ Has(me.got.index, me.got.logTerm), "R7: entries are taken only behind one that matches")
   /\ Demand(me.got.index >= me.commit /\ ~HasGot, "R7: a log is cut at a conflict only, and above the commit index")
@@ -323,7 +324,7 @@ Install ==
 
 Demote == Demand(Pairs(e.prop.entries) \subseteq Filled(me.slots), "R7: what is demoted stands in a slot") /\ Only(me)
 
-\* R15. Both frontiers are clamped by what is known to match. For a heartbeat the leader has done that.
+\* R15. Both frontiers are clamped to the matching part of the log. For a heartbeat, the leader has already clamped them.
 Learn ==
   LET Learned(frontier) == CASE Got("MsgApp") -> F!Min(frontier, GotEnd) [] Got("MsgSnap") -> GotEnd [] OTHER -> frontier IN
   /\ Demand((Got("MsgApp") \/ Got("MsgSnap") \/ Got("MsgHeartbeat")) /\ HasGot, "R15: a follower learns of commits from its leader")
@@ -336,11 +337,11 @@ Acknowledge ==
   /\ SendAfterWrite(me)
 
 -----------------------------------------------------------------------------
-(* Proposals and votes of the fast track *)
+(* Fast-track proposals and votes *)
 
 IsOwn(value) == value.node = n /\ value.incarnation = me.incarnation
 
-\* R11. A name leaves only when the incarnation in it is durable.
+\* R11. A content ID is only sent once its incarnation is durable.
 FastPropose ==
   /\ Demand(HasFastPath /\ \A x \in Range(m.entries) : IsOwn(x.value), "a proposer names a value by itself and its incarnation")
   /\ IF me.disk.incarnation = me.incarnation THEN SendAtOnce ELSE SendAfterWrite(me)
@@ -362,7 +363,7 @@ Vote ==
 
 AtLeader(step) == Demand(Leads, "only a leader does this") /\ step
 
-\* Proposals, and the answers that refuse them, carry no term.
+\* Fast proposals and their rejections carry no term.
 Sends(types, step) ==
   /\ Demand(m.type \in types /\ m.from = n, "a server sends in its own name")
   /\ Demand(m.term = me.term \/ m.type = "MsgFastProp" \/ (m.type = "MsgFastVote" /\ m.reject), "a message has the term of its sender")
@@ -400,15 +401,15 @@ Step ==
     [] e.name = "Bootstrap" -> Bootstrap
     [] OTHER -> Demand(FALSE, "there is no such event")
 
-\* A name stands for one payload for ever.
+\* A content ID always denotes the same payload.
 OnePayload ==
   LET named == {value \in UNION {{x.value : x \in Range(message.entries)} : message \in network} : value.node # Nobody}
   IN Cardinality({<<value.node, value.incarnation, value.sequence>> : value \in named}) = Cardinality(named)
 
-\* Also what nobody has applied yet.
+\* Committed entries agree, including those that no server has applied yet.
 CommittedAgree == \A a, b \in Server : \A k \in 1..F!Min(node[a].commit, node[b].commit) : node[a].log[k] = node[b].log[k]
 
-\* What takes long to judge is judged at the end.
+\* Expensive properties are only checked at the end of the trace.
 End ==
   /\ Demand(F!LogMatching, "LogMatching is violated")
   /\ Demand(F!SlotsAreAboveTheLog, "SlotsAreAboveTheLog is violated")
@@ -427,7 +428,7 @@ Next ==
   /\ IF at \in DOMAIN Traces[trace] THEN Step ELSE End
   /\ at' = at + 1 /\ UNCHANGED trace
 
-\* A trace leaves no choice, so the place in it says all.
+\* Validation is deterministic, so the position in the trace identifies the state.
 Place == <<trace, at>>
 
 =============================================================================

@@ -1,7 +1,8 @@
 import Raft
 import Testing
 
-/// What each type says of a state that cannot be: one sentence with the values. The states are made by hand, or by a node without a guard.
+/// Checks the message with which each type reports a broken invariant, including the offending values. The invalid states are built by hand
+/// or by a mutant.
 @Suite("States check themselves", .enabled(if: BrokenRules.underTest.isEmpty)) struct InvariantTests {
   private func objection(_ check: () throws(BrokenInvariant) -> Void) -> String? {
     do throws(BrokenInvariant) { try check() } catch { return error.description }

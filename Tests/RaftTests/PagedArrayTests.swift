@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 @Suite("Arrays in pages") struct PagedArrayTests {
-  /// A small generator of its own: the same numbers in every run.
+  /// A minimal deterministic random number generator.
   private struct Draws {
     var state: UInt64
 
@@ -45,7 +45,7 @@ import Testing
     }
     for copy in kept {
       #expect(Array(copy.paged) == copy.model)
-      // Equal elements make equal arrays, however the pages came about.
+      // Equality and hashing depend only on the elements, not on the page layout.
       let fresh = PagedArray(copy.model)
       #expect(fresh == copy.paged && fresh.hashValue == copy.paged.hashValue)
     }

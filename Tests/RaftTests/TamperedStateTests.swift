@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// What no mutant brings about is brought about by hand, so that each check is seen to object.
+/// Corrupts states by hand to trigger the invariant checks that no mutant triggers.
 @Suite("States that were tampered with say so", .enabled(if: BrokenRules.underTest.isEmpty)) struct TamperedStateTests {
   private func objection(_ check: () throws(BrokenInvariant) -> Void) -> String? {
     do throws(BrokenInvariant) { try check() } catch { return error.description }
@@ -13,7 +13,7 @@ import Testing
     return objection { () throws(BrokenInvariant) in try replica.checkInvariants() }
   }
 
-  /// Three nodes of which the first leads term 1, and has one vote for a value at index 2.
+  /// Three nodes, where the first leads term 1 and has received one vote for a value at index 2.
   private func voting() throws -> Stage {
     var stage = try Stage(3)
     try stage.propose("2x", to: .b)

@@ -1,8 +1,8 @@
 @_spi(Reflection) import Swift
 
-/// Changes a stored field, be it private: states that cannot be are made so.
+/// Mutates a stored property, even a private one, in order to build an invalid state.
 ///
-/// - Parameter path: names of fields with dots between them, each in the struct before it.
+/// - Parameter path: The dot-separated names of nested struct fields.
 func tamper<Whole, Field>(_ whole: inout Whole, _ path: String, _ change: (inout Field) throws -> Void) throws {
   var (offset, type): (Int, Any.Type) = (0, Whole.self)
   for name in path.split(separator: ".") {
@@ -19,7 +19,7 @@ func tamper<Whole, Field>(_ whole: inout Whole, _ path: String, _ change: (inout
   }
 }
 
-/// A copy of a state in which one field holds something else.
+/// Returns a copy of `whole` with one field replaced.
 func tampered<Whole, Field>(_ whole: Whole, _ path: String, _ value: Field) throws -> Whole {
   var copy = whole
   try tamper(&copy, path) { (field: inout Field) in field = value }

@@ -4,16 +4,16 @@ import RaftSimulation
 import RaftVerification
 import Testing
 
-/// Random schedules get far and look at one future; a search looks at all of them, and does not get far. Together: from where random schedules
-/// have led, with all faults, members and settings, every schedule of a few steps. `FASTRAFT_SEEDS=1000` takes so many seeds,
-/// `FASTRAFT_FIRST_SEED=5000` begins elsewhere.
+/// Combines random and exhaustive testing. A random schedule reaches deep states but tries only one continuation, while a search tries them
+/// all but stays shallow. These tests run a short exhaustive search from the end of each random schedule, with its faults, members and
+/// settings. `FASTRAFT_SEEDS` sets the number of seeds, and `FASTRAFT_FIRST_SEED` the first one.
 @Suite("Every schedule around states of random schedules")
 struct AroundTests {
   private func number(_ name: String, usual: UInt64) -> UInt64 {
     ProcessInfo.processInfo.environment[name].flatMap(UInt64.init) ?? usual
   }
 
-  /// Where the schedule of a seed leads within so many events.
+  /// Returns the run after `eventCount` events of a seed's schedule, or nil if it already has a violation.
   private func run(seed: UInt64, eventCount: Int, mutants: [Mutant] = []) -> Run? {
     var schedule = RandomSchedule(seed: seed, mutants: mutants)
     schedule.run(eventCount: eventCount)
@@ -31,7 +31,7 @@ struct AroundTests {
     return search.report
   }
 
-  /// What a scenario of it would say.
+  /// Formats a counterexample as a scenario for the failure message.
   private func text(_ found: OnwardReport.Counterexample, behind run: Run, seed: UInt64) -> String {
     var run = run
     for input in found.inputs { run.act(input) }

@@ -76,7 +76,7 @@ struct ExploreTests {
     let bounds = ExplorationBounds(
       nodeCount: 4, userIndexMax: 3, indexMax: 4, termMax: 2, valuesPerIndex: 2, crashesMax: 0, compactionsMax: 0, change: .promote)
     let mutant = try #require(Mutant.named("M18"))
-    // From the start it takes hundreds of thousands of states: see the table of what was searched.
+    // Start from a prefix, because the full search takes hundreds of thousands of states.
     let prefix = [MacroStep.change(leader: 1), .propose(2, index: 3, value: 0), .replicate(term: 1, behind: 1, through: 2, to: 2)].map {
       ScheduleStep($0)
     }
@@ -95,7 +95,7 @@ struct ExploreTests {
   func oldVote() throws {
     let bounds = ExplorationBounds(nodeCount: 4, userIndexMax: 3, indexMax: 4, termMax: 4, crashesMax: 0, compactionsMax: 0)
     let mutant = try #require(Mutant.named("M7"))
-    // S2 and S3 have voted for y at 3 when S1 led. S2 led then, and took x; S1 leads again, and the votes arrive.
+    // S2 and S3 voted for y at index 3 while S1 led. S2 then led and chose x. Now S1 leads again, and the old votes arrive.
     let prefix = [
       MacroStep.propose(2, index: 2, value: 0), .propose(2, index: 3, value: 1), .propose(3, index: 3, value: 1),
       .propose(4, index: 3, value: 0), .campaign(2), .answer(1, candidate: 2), .answer(4, candidate: 2), .win(2, grants: [1, 4]),

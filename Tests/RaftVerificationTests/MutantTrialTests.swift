@@ -5,7 +5,7 @@ import RaftVerification
 import Testing
 
 @Suite("What notices a mutant") struct MutantTrialTests {
-  /// The rows of the table in the documentation: the name, then what noticed.
+  /// The rows of the mutant table in the documentation: the mutant's name, then what detected it.
   private static let rows: [[String]] = {
     let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
       .appendingPathComponent("Documentation/Mutants.md")
@@ -22,7 +22,7 @@ import Testing
     #expect(Self.rows.allSatisfy { $0.count == 7 })
   }
 
-  /// A share of the table, of mutants that do not make a node trap.
+  /// A sample of the rows, excluding mutants that make a node trap.
   private static let share = rows.indices.filter { $0 % 9 == 4 }.map { rows[$0] }.filter { !$0.contains("trap") }
 
   @Test("What the table says of scenarios is so, for a share of it", arguments: share)

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Searching on from any state of a cluster")
 struct OnwardTests {
-  /// A built-in scenario, so many events before a property is broken in it, with or without its rule switched off.
+  /// Runs a built-in scenario up to `count` events before its violation. The mutant is enabled only if `isBroken` is set.
   private func run(_ name: String, eventsBefore count: Int, isBroken: Bool = true) throws -> Run {
     let builtIn = try #require(BuiltInScenario.named(name))
     let scenario = try Scenario.parse(builtIn.text, file: name)
@@ -60,7 +60,7 @@ struct OnwardTests {
     var settings = scenario.settings
     settings.mutants = []
     var run = Run(settings: settings)
-    // Up to where the scenario has the candidate crash.
+    // Run the scenario up to the candidate's crash.
     for step in scenario.steps.prefix(while: { !"\($0.command)".hasPrefix("crash") }) { _ = try? run.perform(step.command) }
     #expect(run.cluster.nodes.contains { !$0.waitingWrites.isEmpty })
     var bounds = bounds(steps: 4)
@@ -81,7 +81,7 @@ struct OnwardTests {
     #expect(whole.report == sliced.report)
   }
 
-  /// A leader whose heartbeats to S2 and S3 are on their way.
+  /// A cluster in which the leader's heartbeats to S2 and S3 are in flight.
   private func beating() throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: 3))
     for line in ["campaign 1", "settle", "tick at 1"] { _ = try run.perform(line: line) }
@@ -99,7 +99,7 @@ struct OnwardTests {
   func ordersMeet() throws {
     var search = OnwardSearch(from: try beating(), bounds: waiting())
     while search.search(transitions: 1_000) {}
-    // Each arrives, with its answer, or not.
+    // Each of the two heartbeats is either delivered, along with its response, or not.
     #expect(search.report.isExhausted)
     #expect(search.report.states == 4 && search.report.transitions == 4)
     #expect(search.report.coverage == "deliver 3")
@@ -149,7 +149,7 @@ struct OnwardTests {
     (bounds.termsMax, bounds.changesMax) = (0, 2)
     var search = OnwardSearch(from: run, bounds: bounds)
     while search.search(transitions: 1_000) {}
-    // S4 votes, one of three goes, or S4 takes the place of one of them.
+    // The start, plus adding S4, removing one of the three voters, or swapping S4 for one of them.
     #expect(search.report.states == 1 + 1 + 3 + 3 && search.report.isExhausted)
     for line in ["joint add 4 remove 2 explicit", "settle"] { _ = try run.perform(line: line) }
     search = OnwardSearch(from: run, bounds: bounds)
@@ -180,7 +180,8 @@ struct OnwardTests {
     bounds.termsMax = 0
     var search = OnwardSearch(from: run, bounds: bounds)
     while search.search(transitions: 1_000) {}
-    // a, b, or a write of S2's; then ab, ba, or a write of S2's or S3's behind each, or both writes of S2's.
+    // The first step delivers a or b, or persists a write on S2. After a delivery, the second step delivers the other or persists a write
+    // on S2 or S3. After a write, it can also persist S2's second write.
     #expect(search.report.isExhausted)
     #expect(search.report.states == 1 + 3 + 7)
   }

@@ -27,7 +27,7 @@ struct ScenarioTests {
     #expect(violations(of: reread, mutants: []) == 0)
   }
 
-  /// Lines that have become impossible are passed over.
+  /// Counts a scenario's violations with the given mutants, skipping commands that cannot run.
   private func violations(of scenario: Scenario, mutants: [Mutant]) -> Int {
     var settings = scenario.settings
     settings.mutants = mutants

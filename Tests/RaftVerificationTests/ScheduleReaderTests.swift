@@ -6,8 +6,8 @@ import Testing
 @Suite("Scenarios that break a rule, read as schedules")
 struct ScheduleReaderTests {
   private static let names = BuiltInScenario.all.filter { $0.group == .breakIt }.map(\.name)
-  /// No macro steps show what these break: memberships, reads, names, settings; or the simulation, which looks at more properties and at every
-  /// message, sees something broken before a search would.
+  /// The scenarios whose violation macro steps cannot express. Some involve membership, reads, content IDs or settings. In the others the
+  /// simulation reports a violation before a search would, because it checks more properties and every message.
   private static let beyond = [
     "break-m3", "break-m10", "break-m15", "break-m18", "break-m19", "break-m20", "break-m21", "break-m22c", "break-m23", "break-m24",
     "break-m25", "break-m26", "break-m26-fast", "break-m26-two-lives",
@@ -30,7 +30,7 @@ struct ScheduleReaderTests {
       #expect(report.counterexample?.schedule == steps)
     case .breaks(let line, let violation):
       #expect(Self.beyond.contains(name))
-      // The line is the first at which the scenario breaks the property.
+      // The reported line is the first one that causes the violation.
       var run = Run(settings: scenario.settings)
       for step in scenario.steps where step.line < line { try run.perform(step.command) }
       #expect(run.cluster.violations.isEmpty)

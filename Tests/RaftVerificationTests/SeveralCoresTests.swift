@@ -31,7 +31,7 @@ struct SeveralCoresTests {
     let alone = explore(bounds, [], coreCount: 1)
     #expect(alone.isExhausted && alone.depth == 5 && alone.statesCut > 0)
     #expect(explore(bounds, [], coreCount: 3) == alone)
-    // A newest-first search may have reached a state by more steps than it takes, and not look behind it.
+    // A depth-first search may first reach a state by a longer path, hit the depth limit, and miss its successors.
     var newestFirst = Explorer(bounds: bounds, order: .depthFirst, coreCount: 3)
     newestFirst.explore(states: .max)
     #expect(!newestFirst.report.isExhausted && newestFirst.report.depth == 5 && newestFirst.report.counterexample == nil)
@@ -46,7 +46,7 @@ struct SeveralCoresTests {
     #expect(explorer.report.depth > explore(bounds, [], coreCount: 1, statesMax: explorer.report.states).depth)
     explorer.explore(states: .max)
     #expect(explorer.report.isExhausted && explorer.report.counterexample == nil)
-    // Whichever way a state is reached first, the same can follow: what the fingerprint leaves out has no effect.
+    // The counts do not depend on the path to a state, so the fields that the fingerprint omits have no effect.
     #expect(explorer.report.states == nearest.states && explorer.report.transitions == nearest.transitions)
   }
 }

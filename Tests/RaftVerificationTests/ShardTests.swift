@@ -5,7 +5,7 @@ import Synchronization
 import Testing
 
 @Suite("Shards search one space together") struct ShardTests {
-  /// Files in memory, whose writer can be killed.
+  /// In-memory files that can simulate killing the writer.
   private final class Files: SearchFiles {
     struct Killed: Error {}
 
@@ -27,7 +27,7 @@ import Testing
     ShardPlace(try #require(Shard(number: number, count: count)), files: files, title: title, statesPerPiece: 100)
   }
 
-  /// Lets each shard go as far as it can, by turns. One that is killed is started again.
+  /// Runs the shards round-robin, each until it blocks, and restarts any that is killed.
   private func search<Found>(
     count: Int, writesPerLife: Int = .max, _ make: (ShardPlace) -> any SearchShard<Found>
   ) throws -> (progress: SearchProgress, counterexample: Found?) {

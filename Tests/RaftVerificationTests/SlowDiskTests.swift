@@ -3,11 +3,11 @@ import RaftSimulation
 import RaftVerification
 import Testing
 
-/// Rule R18: a request for votes leaves only after what it claims is durable. Without it a candidate that crashes before its disk has written
-/// campaigns in the same term again.
+/// R18: a vote request is only sent once the state that it describes is durable. Otherwise a candidate that crashes before its write
+/// completes can campaign in the same term again.
 @Suite("Writes that wait, and lives that lose them")
 struct SlowDiskTests {
-  /// The rule switched off.
+  /// The mutant that disables R18.
   private static let withoutRule = ["M26"].compactMap(Mutant.named)
 
   private func bounds(classic: Bool, values: Int = 1, terms: Int = 2, crashes: Int = 1) -> ExplorationBounds {
@@ -58,7 +58,7 @@ struct SlowDiskTests {
     #expect(report.isExhausted && report.counterexample == nil)
   }
 
-  /// The simulation breaks the same, with the commands that are written down.
+  /// Checks that the counterexample, saved as a scenario, causes the same violation in the simulation.
   private func replay(_ found: ExplorationReport.Counterexample, _ bounds: ExplorationBounds, _ checker: String) throws {
     let scenario = try #require(found.scenario(bounds: bounds, mutants: Self.withoutRule, title: "Two lives"))
     let text = scenario.text
@@ -77,7 +77,7 @@ struct SlowDiskTests {
     var bounds = bounds(classic: classic)
     bounds.userIndexMax = 2
     bounds.indexMax = 3
-    // On the fast track only some of it: the documentation has the whole.
+    // Only part of the fast-track state space is searched here. The documentation reports the full search.
     let report = explore(bounds, [], statesMax: classic ? .max : 8_000)
     #expect(report.counterexample == nil)
     #expect(report.isExhausted == classic)

@@ -7,7 +7,7 @@ import Testing
     .deletingLastPathComponent()
   private static let folder = package.appendingPathComponent("Specification")
 
-  /// Whether the model checker and Java are here.
+  /// Whether TLC and Java are installed.
   private static let isCheckable: Bool = {
     let environment = ProcessInfo.processInfo.environment
     let jar = environment["FASTRAFT_TLC"] ?? package.appendingPathComponent(".build/tla2tools.jar").path
@@ -15,14 +15,14 @@ import Testing
     return FileManager.default.fileExists(atPath: jar) && folders.contains { FileManager.default.isExecutableFile(atPath: "\($0)/java") }
   }()
 
-  /// The names of the searches and how they must end.
+  /// The name and expected result of each search.
   private static func searches() throws -> [(name: String, result: String)] {
     let text = try String(contentsOf: folder.appendingPathComponent("searches"), encoding: .utf8)
     let rows = text.split(separator: "\n").filter { !$0.hasPrefix("#") }.map { $0.split(separator: " ").map(String.init) }
     return rows.compactMap { row in row.last.map { (row[0], $0) } }
   }
 
-  /// M26 is in the middle of what is one step in the specification. Traces show it.
+  /// M26 affects something that is a single atomic step in the specification. Trace validation catches it instead.
   private static let missing: Set = ["M26"]
 
   @Test("Each unsafe mutant of the fast track has a search that breaks, but for one")

@@ -12,7 +12,7 @@ struct ValueExchangeTests {
     var explorer = Explorer(bounds: bounds, mutants: names.compactMap(Mutant.named), tradesValues: tradesValues, prefix: prefix)
     explorer.explore(states: .max, statesMax: 20_000)
     var report = explorer.report
-    // How the nodes are called counts there.
+    // This count depends on node IDs, so exclude it from comparisons.
     report.nodeStates = 0
     return report
   }
@@ -23,7 +23,7 @@ struct ValueExchangeTests {
     let (traded, whole) = (explore(bounds), explore(bounds, tradesValues: false))
     #expect(traded.isExhausted && whole.isExhausted)
     #expect(traded.counterexample == nil && whole.counterexample == nil)
-    // No state has more than two names: clients propose for one index.
+    // Clients propose at only one index, so the reduction merges at most two states into one.
     #expect(traded.states < whole.states && whole.states <= 2 * traded.states, "\(traded.states) of \(whole.states)")
   }
 
@@ -40,7 +40,7 @@ struct ValueExchangeTests {
 
   @Test("whoever holds x and whoever y: behind both, searches meet the same number of everything")
   func namesDoNotMatter() {
-    // Two of four votes decide nothing, so that names have not counted yet.
+    // Two votes out of four decide nothing, so no tie-break has distinguished the values yet.
     let bounds = ExplorationBounds(nodeCount: 4, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0, stepsMax: 4)
     let holders: [ScheduleStep] = [
       ScheduleStep(.propose(2, index: 2, value: 0)), ScheduleStep(.propose(3, index: 2, value: 1)),

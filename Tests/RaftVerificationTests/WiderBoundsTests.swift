@@ -18,7 +18,7 @@ import Testing
     return explorer.report
   }
 
-  /// What the scenario of a search's counterexample breaks in the simulation.
+  /// Finds a counterexample for a mutant, replays it in the simulation, and returns the checker that fails.
   private func broken(by name: String, within bounds: ExplorationBounds, behind steps: String = "") throws -> String? {
     let mutants = [try #require(Mutant.named(name))]
     let found = try #require(explore(bounds, mutants, behind: steps).counterexample)

@@ -1,7 +1,7 @@
 import Raft
 
 extension ClusterModel {
-  /// Lists the steps that may change a state, in a fixed order. Steps that cannot change anything are left out where that is cheap to tell.
+  /// Lists the steps enabled in `state`, in a fixed order. Steps that would have no effect are omitted when that is cheap to detect.
   func listActions(in state: SystemState, into actions: inout [ScheduleStep]) {
     actions.removeAll(keepingCapacity: true)
     for column in 0..<bounds.nodeCount {
@@ -38,9 +38,9 @@ extension ClusterModel {
     }
   }
 
-  /// Values that nobody has used are alike, so only the first of them is tried.
+  /// The number of values to try at `index`. Unused values are symmetric, so only the first of them is tried.
   private func valueCount(at index: Int, _ state: SystemState) -> Int {
-    // Where ties always end in the same way, competitors are not alike.
+    // Fixed tie-breaking destroys the symmetry between values.
     if !triesBothTies { return bounds.valuesPerIndex }
     return min(bounds.valuesPerIndex, state.introducedCount(at: index) + 1)
   }
@@ -53,6 +53,6 @@ extension ClusterModel {
 }
 
 extension [ScheduleStep] {
-  /// Adds a step in which ties end as the core ends them.
+  /// Appends a step that uses the core's default tie-breaking.
   mutating func add(_ step: MacroStep) { append(ScheduleStep(step)) }
 }

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension ClusterModel {
-  /// Takes note of what a node has become.
+  /// Checks the safety properties after the node at `column` has changed state.
   mutating func observe(_ column: Int, _ before: NodeStateID, _ state: inout SystemState) {
     let old = table[before]
     let new = table[state.nodes[column]]
@@ -19,7 +19,7 @@ extension ClusterModel {
     entry.kind.isConfChange ? Content.changeCode : Content.code(of: entry, nodeCount: bounds.nodeCount)
   }
 
-  /// One value at an index, for ever.
+  /// Checks that at most one value is ever committed at each index.
   private mutating func judgeCommitted(_ column: Int, _ old: NodeSummary, _ new: NodeSummary, _ state: inout SystemState) {
     let log = table.log(new.log)
     var index = new.firstIndex
@@ -43,7 +43,7 @@ extension ClusterModel {
     }
   }
 
-  /// What is committed must be in the logs of all later leaders.
+  /// Checks that a newly committed value is in the log of every leader of a later term.
   private mutating func judgeLaterLeaders(_ index: Int, _ code: UInt32, _ term: Int, _ state: SystemState) {
     guard properties.contains(.leaderCompleteness), term < Int(state.termLast) else { return }
     for later in (term + 1)...Int(state.termLast) where state.logs[later] > 0 {
@@ -72,7 +72,7 @@ extension ClusterModel {
     }
   }
 
-  /// One leader a term.
+  /// Records an election and checks that the term has only one leader.
   private mutating func noteElection(_ column: Int, _ term: Int, _ state: inout SystemState) {
     if state.ledTerms >> UInt8(term) & 1 == 1 && Int(state.owners[term]) != column {
       object(
@@ -84,7 +84,7 @@ extension ClusterModel {
     state.owners[term] = UInt8(column)
   }
 
-  /// A leader's log with the entries that were sent before they were compacted.
+  /// Returns the leader's log, including entries that it sent and has since compacted.
   private mutating func wholeLog(_ summary: NodeSummary, _ state: SystemState) -> LogID {
     guard state.logs[summary.term] > 0 else { return summary.log }
     let sent = table.log(state.logs[summary.term] - 1)
@@ -93,7 +93,7 @@ extension ClusterModel {
     return table.intern(KnownLog(previous: sent.previous, entries: sent.entries.filter { $0.index < log.first } + log.entries))
   }
 
-  /// Entries of the same index and term hold the same value.
+  /// Checks that entries with the same index and term hold the same value.
   private mutating func judgeLogs(_ column: Int, _ state: SystemState) {
     guard properties.contains(.logMatching) else { return }
     let own = table.log(summary(state, column).log)
@@ -115,7 +115,7 @@ extension ClusterModel {
     }
   }
 
-  /// Whoever acknowledges a term's log up to an index holds it.
+  /// Checks that a node that acknowledges an index has durably stored the leader's log up to that index.
   mutating func judgeAcknowledgement(_ message: Envelope, _ state: SystemState) {
     guard properties.contains(.trueAcknowledgement), message.to != message.from, state.logs[Int(message.term.value)] > 0 else { return }
     let logs = (sent: state.logs[Int(message.term.value)] - 1, held: summary(state, Int(message.from) - 1).durableLog)
@@ -134,7 +134,7 @@ extension ClusterModel {
     }
   }
 
-  /// Whoever leads a term in two lives has the same log in both.
+  /// Checks that a node that leads the same term again after a restart still has the log it had before.
   mutating func judgeLives(_ column: Int, _ summary: NodeSummary, _ state: SystemState) {
     guard bounds.hasSlowDisks, properties.contains(.oneLeader), state.logs[summary.term] > 0 else { return }
     let (sent, held) = (table.log(state.logs[summary.term] - 1), table.log(summary.log))

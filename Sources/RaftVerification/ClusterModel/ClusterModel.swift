@@ -1,28 +1,28 @@
 import Raft
 import RaftSimulation
 
-/// A small cluster from its start, as a search has it: the real core in every node, and steps of a grain.
+/// A search model of a small cluster in which every node runs the real Raft core. The type parameter sets the granularity of a step.
 struct ClusterModel<Grain: StepGrain>: Sendable {
   let bounds: ExplorationBounds
   let broken: BrokenRules
-  /// The properties that are checked.
+  /// The safety properties to check.
   let properties: [ExplorationViolation.Property]
   var table: NodeTable
-  /// What the last step broke.
+  /// The violation caused by the last step, if any.
   private(set) var violation: ExplorationViolation?
-  /// Whether ties end in every way, as the rules allow, or only as the core ends them.
+  /// Whether to explore every tie-break that the rules allow, rather than only the one that the core implements.
   let triesBothTies: Bool
-  /// The steps that come before the search.
+  /// The steps to run before the search starts.
   private(set) var prefix: [ScheduleStep]
 
   private var chosenTies: TieWinners = []
-  /// The indexes at which a tie could have ended differently in the last action, in any of the ways that were taken.
+  /// The indexes at which the last action had a tie, across all the variants tried so far.
   private var openTies: TieWinners = []
-  /// The ways that were taken beside the core's own.
+  /// The tie-breaks already tried for the last action, other than the default.
   private var takenTies: [TieWinners] = []
-  /// The numbers of the other cores' tables in this one.
+  /// For each CPU core, the mapping from the IDs in its table to the IDs in this one.
   private var known: [KnownNumbers] = []
-  /// The node states that were counted.
+  /// Whether each node state has been counted in the coverage, indexed by ID.
   private var isCounted: [Bool] = []
 
   init(
@@ -34,7 +34,7 @@ struct ClusterModel<Grain: StepGrain>: Sendable {
     self.prefix = prefix
     broken = mutants.broken
     self.properties = ExplorationViolation.Property.allCases.filter(properties.contains)
-    // Only two values trade their names.
+    // Value symmetry is only implemented for two values.
     let areAlike = bounds.valuesPerIndex == 2 && !prefix.contains { $0.step.value ?? 0 >= 2 }
     let isTrading = tradesValues && triesBothTies && areAlike && Grain.grain == .macroSteps
     table = NodeTable(
@@ -52,7 +52,6 @@ struct ClusterModel<Grain: StepGrain>: Sendable {
 }
 
 extension ClusterModel {
-  /// Carries out a step.
   private mutating func carryOut(_ step: MacroStep, _ state: inout SystemState) {
     switch step {
     case .propose(let node, let index, let value):
@@ -76,7 +75,7 @@ extension ClusterModel {
     }
   }
 
-  /// Lets a stimulus work on a node, and takes what the node sends because of it.
+  /// Applies a stimulus to a node and routes the messages that it sends in response.
   mutating func apply(_ stimulus: Stimulus, to node: NodeID, _ state: inout SystemState) {
     let column = Int(node) - 1
     let before = state.nodes[column]
@@ -89,15 +88,16 @@ extension ClusterModel {
     for position in outcome.messages { Grain.send(table.sent[Int(position)], &state, &self) }
   }
 
-  /// A node loses its memory, and every write that waits for its disk. Each write might have become durable before, so this leaves any prefix.
+  /// Crashes and restarts a node, losing its volatile state and all pending writes. Each write could have been persisted by an earlier
+  /// step, so the search covers every prefix of them.
   private mutating func crash(_ node: NodeID, _ state: inout SystemState) {
     state.crashes += 1
     apply(.restart, to: node, &state)
     if bounds.hasSlowDisks && !bounds.delaysEveryWrite && Int(state.crashes) >= bounds.crashesMax { quickenDisks(&state) }
   }
 
-  /// Nobody crashes any more, so every disk is as good as quick (``SystemState/starts(_:)``). Writes become durable one by one, so that what
-  /// they promise is judged by what the disk holds then.
+  /// Makes every disk fast, which is sound once no more crashes are allowed (see ``SystemState/starts(_:)``). Pending writes are persisted
+  /// one at a time, so that each response is checked against what is on disk when it is sent.
   private mutating func quickenDisks(_ state: inout SystemState) {
     for column in 0..<bounds.nodeCount where summary(state, column).isDiskSlow {
       while summary(state, column).isWriting { apply(.persist, to: NodeID(column + 1), &state) }
@@ -116,7 +116,7 @@ extension ClusterModel: SearchModel {
     return states
   }
 
-  /// The state behind the prefix, or behind the step of it that breaks something; what follows that is left out.
+  /// Runs the prefix and returns the resulting state. If a step violates a property, stops there and drops the rest of the prefix.
   private mutating func behindPrefix(_ start: SystemState) -> SystemState {
     var state = start
     for (number, step) in prefix.enumerated() {
@@ -145,10 +145,10 @@ extension ClusterModel: SearchModel {
     return next
   }
 
-  /// R4 and R10 leave open how ties end, so every way is taken; that also makes competing values and nodes alike.
+  /// Returns the next untried tie-break. R4 and R10 allow any, so all are explored, which also makes values and nodes symmetric.
   mutating func otherWay(of action: ScheduleStep) -> ScheduleStep? {
     if !triesBothTies || openTies.isEmpty { return nil }
-    // What wins one tie may decide whether there is another.
+    // The outcome of one tie can determine whether another occurs.
     guard let ties = openTies.subsets.first(where: { !takenTies.contains($0) }) else { return nil }
     takenTies.append(ties)
     return ScheduleStep(action.step, ties: ties)
@@ -201,7 +201,7 @@ extension ClusterModel {
     .init(schedule: prefix + resolved(steps.map(ScheduleStep.init(packed:)), from: start), violation: violation)
   }
 
-  /// A schedule with the messages that its packed form only names.
+  /// Replays a schedule to fill in the delivered messages, which packed steps identify only by fingerprint.
   private mutating func resolved(_ schedule: [ScheduleStep], from start: SystemState) -> [ScheduleStep] {
     var state = start
     return schedule.map { step in

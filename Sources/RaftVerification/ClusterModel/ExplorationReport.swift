@@ -1,23 +1,23 @@
-/// How far an ``Explorer`` has come.
+/// The progress and result of an ``Explorer``.
 @dynamicMemberLookup
 public struct ExplorationReport: Hashable, Sendable {
-  /// A schedule that breaks a safety property.
+  /// A schedule that violates a safety property.
   public struct Counterexample: Hashable, Sendable {
-    /// The steps, from the start state.
+    /// The steps, starting from the initial state.
     public var schedule: [ScheduleStep]
-    /// What the last step breaks.
+    /// The violation caused by the last step.
     public var violation: ExplorationViolation
   }
 
-  /// What every search tells.
+  /// The statistics common to all searches.
   public var progress = SearchProgress()
-  /// How many different states single nodes were in.
+  /// The number of distinct states of individual nodes.
   public var nodeStates = 0
-  /// How often each kind of step changed something, in the order of ``StepKind``.
+  /// The number of state-changing steps of each kind, indexed by ``StepKind``.
   public var stepsByKind: [Int] = Array(repeating: 0, count: StepKind.allCases.count)
-  /// States in which something is committed fast that is not committed classically.
+  /// The number of states in which an entry is committed on the fast track but not yet on the classic track.
   public var statesFastAhead = 0
-  /// What was found.
+  /// The counterexample, if one was found.
   public var counterexample: Counterexample?
 
   public init() {}
@@ -30,6 +30,6 @@ public struct ExplorationReport: Hashable, Sendable {
     counterexample = search.counterexample
   }
 
-  /// What every search tells.
+  /// Forwards to the properties of ``progress``.
   public subscript<Value>(dynamicMember path: KeyPath<SearchProgress, Value>) -> Value { progress[keyPath: path] }
 }

@@ -1,28 +1,28 @@
-/// A safety property that a schedule breaks.
+/// A violation of a safety property.
 public struct ExplorationViolation: Hashable, Sendable, CustomStringConvertible {
   /// The properties that a search checks.
   public enum Property: String, Hashable, Sendable, CaseIterable {
-    /// One value at an index, for ever.
+    /// At most one value is ever committed at each index.
     case oneValue = "one-value"
-    /// Leader-approved entries of the same index and term hold the same value.
+    /// Leader-approved entries with the same index and term hold the same value.
     case logMatching = "log-matching"
-    /// One leader a term. Macro steps have one candidate a term, so only searches by single messages can break it.
+    /// Each term has at most one leader. Macro steps allow only one candidate per term, so only a single-message search can find two.
     case oneLeader = "one-leader"
     /// A new leader has every committed value.
     case leaderCompleteness = "leader-completeness"
-    /// Whoever acknowledges a term's log holds it.
+    /// A node that acknowledges the leader's entries has stored them.
     case trueAcknowledgement = "true-acknowledgement"
-    /// A read sees everything that any node knows to be committed.
+    /// A read observes every value that any node knows to be committed.
     case linearizable
-    /// No node stops itself.
+    /// No node halts.
     case noHalt = "no-halt"
   }
 
-  /// Which property.
+  /// The violated property.
   public var property: Property
-  /// What was seen.
+  /// A human-readable account of the violation.
   public var explanation: String
 
-  /// Name and explanation.
+  /// The property's name followed by the explanation.
   public var description: String { "\(property.rawValue): \(explanation)" }
 }

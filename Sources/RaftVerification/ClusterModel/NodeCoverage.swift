@@ -1,11 +1,11 @@
 import Raft
 
-/// What a search of a ``ClusterModel`` has met beside the number of states.
+/// Coverage statistics for a search of a ``ClusterModel``.
 struct NodeCoverage: Sendable {
-  /// The states that single nodes were in.
+  /// The distinct states of individual nodes.
   var nodeStates: Set<Fingerprint> = []
-  /// The states of the cluster, by their numbers, where the bounds ask for them.
+  /// The fingerprints of the cluster states, indexed by state number. Only filled if the bounds set `keepsFingerprints`.
   var states: [Fingerprint] = []
-  /// How many states have something committed fast that is not committed classically.
+  /// The number of states in which an entry is committed on the fast track but not yet on the classic track.
   var statesFastAhead = 0
 }

@@ -1,7 +1,7 @@
 import Raft
 
 extension SystemState {
-  /// The states that searches start from. There are several where disks are slow, or an application: one for each choice of those that are.
+  /// Returns the initial states: one for each choice of which nodes have a slow disk and which node has a slow application.
   static func starts(_ model: inout ClusterModel<some StepGrain>) -> [SystemState] {
     let bounds = model.bounds
     let slowApplications: [Int?] = bounds.hasSlowApplication ? Array(0..<bounds.nodeCount) : [nil]
@@ -10,12 +10,13 @@ extension SystemState {
     }
   }
 
-  /// The sets of disks that may be slow, as bits of columns: those of nodes that crash, in any of the schedules.
+  /// Returns the possible sets of slow disks, as bitmasks of columns. Only nodes that may crash need a slow disk.
   ///
-  /// **Why the other disks may be quick.** Take a node that does not crash any more. What a write of its lets leave, leaves later if the write
-  /// waits, and what has left may be late anyway; its own answers (its vote for itself, what its leader counts of its own log) are messages
-  /// like the others. So whatever a search can reach with its writes waiting, it reaches with messages waiting instead. One thing is left
-  /// out: without rule R18 a candidate may be elected by others alone before its own vote is durable, which is tried where it may crash only.
+  /// **Why the other disks can be fast.** On a node that will not crash again, delaying a write only delays the messages that depend on it,
+  /// and the network can delay those anyway. The node's responses to itself (its own vote, or a leader's acknowledgement of its own log)
+  /// are messages like any other. So every state reachable by delaying its writes is also reachable by delaying messages. There is one
+  /// exception: without R18, a candidate can be elected by the other nodes before its own vote is durable. That case is only explored on
+  /// nodes that may crash.
   private static func slowDisks(_ bounds: ExplorationBounds) -> [UInt8] {
     if !bounds.hasSlowDisks { return [0] }
     if bounds.delaysEveryWrite { return [UInt8(1 << bounds.nodeCount) - 1] }
@@ -23,11 +24,11 @@ extension SystemState {
     return (0..<UInt8(1 << bounds.nodeCount)).filter { $0.nonzeroBitCount == count }
   }
 
-  /// The state in which the first node leads term 1, and its no-op is committed everywhere.
+  /// Creates the state in which the first node leads term 1 and its no-op is committed on every node.
   ///
   /// - Parameters:
-  ///   - slowDisks: the columns of nodes whose disks are slow.
-  ///   - slowApplication: the column of the node whose application lags.
+  ///   - slowDisks: A bitmask of the columns whose disks are slow.
+  ///   - slowApplication: The column of the node whose application lags.
   init<Grain>(startingWith model: inout ClusterModel<Grain>, slowDisks: UInt8 = 0, slowApplication: Int? = nil) {
     let ids = (1...model.bounds.nodeCount).map(NodeID.init)
     let members = ConfState(
@@ -36,7 +37,7 @@ extension SystemState {
       var config = Config(id: id, electionTicks: 1_000_000)
       config.enableFastPath = !model.bounds.isClassic
       config.asyncStorageWrites = model.bounds.hasSlowDisks || model.bounds.hasSlowApplication
-      // One at a time, so that any part of a log may be what arrives.
+      // Send one entry per message, so that a follower can receive any prefix of the log.
       if model.table.grain == .singleMessages { config.sizePerMessageMax = 0 }
       config.seed = id.value
       var storage = MemoryStorage(snapshot: Snapshot(confState: members), hardState: HardState())
@@ -60,7 +61,7 @@ extension SystemState {
     Grain.normalize(&self, model)
   }
 
-  /// Lets the first node campaign and everything arrive.
+  /// Makes the first node campaign and delivers all the resulting messages.
   private static func elect(_ nodes: inout [RawNode<MemoryStorage>]) {
     for position in nodes.indices { _ = settle(&nodes[position]) }
     nodes[0].replica.proposer.sequence = Content.sequence(term: 1, lastIndex: 0)

@@ -1,72 +1,73 @@
 import Raft
 
-/// A state of the whole cluster between two macro steps.
+/// The state of the whole cluster between two steps.
 package struct SystemState: Sendable {
-  /// What voters granted, as long as a candidate can still use it.
+  /// A granted vote, kept for as long as the candidate can still use it.
   struct Grant: Hashable, Sendable {
     var term: UInt8
     var voter: UInt8
     var message: MessageID
   }
 
-  /// The nodes' states, by column.
+  /// The state ID of each node, indexed by column (the node ID minus 1).
   var nodes = SIMD8<UInt32>()
-  /// Each term's request for votes, plus 1; 0 while nobody has campaigned in it.
+  /// The message ID of each term's vote request, plus 1. Zero if no node has campaigned in the term.
   var requests = SIMD8<UInt32>()
-  /// Each term's log as its leader had it last, plus 1; 0 while nobody has won it.
+  /// The ID of the latest log of each term's leader, plus 1. Zero if the term has had no leader.
   var logs = SIMD8<UInt32>()
-  /// Each term's classic frontier, as its leader had it last.
+  /// The latest commit index of each term's leader.
   var commits = SIMD8<UInt8>()
-  /// Each term's fast frontier, as its leader had it last.
+  /// The latest fast frontier of each term's leader.
   var fasts = SIMD8<UInt8>()
   /// The column of each term's candidate.
   var owners = SIMD8<UInt8>()
-  /// Where each term's log stood before its leader was elected.
+  /// The last log index of each term's candidate when it campaigned.
   var origins = SIMD8<UInt8>()
-  /// The values that were committed, by index; 0 for none.
+  /// The content code committed at each index, or 0 if none.
   var committed = SIMD8<UInt32>()
-  /// The lowest terms in which a node knew them to be committed.
+  /// For each index, the lowest term in which a node knew it to be committed.
   var committedTerms = SIMD8<UInt8>()
-  /// Which competing values were used, three bits for each index.
+  /// The number of competing values used so far, in three bits per index.
   var introduced: UInt32 = 0
   var crashes: UInt8 = 0
   var compactions: UInt8 = 0
-  /// The highest term that anybody has campaigned in.
+  /// The highest term in which any node has campaigned.
   var termLast: UInt8 = 1
-  /// The terms whose candidate may still win, as bits.
+  /// A bitmask of the terms whose candidate can still win.
   var electing: UInt8 = 0
   var grants: [Grant] = []
-  /// The terms that somebody has led, as bits.
+  /// A bitmask of the terms that have had a leader.
   var ledTerms: UInt8 = 0
-  /// The messages that may arrive, where they do one by one, in an order of their own. Where disks are slow, the requests for votes that may
-  /// still be answered, in the order of sending: a candidate's earlier life may have asked with another log.
+  /// In a single-message search, the deliverable messages in canonical order. With slow disks, the vote requests that can still be
+  /// answered, in the order they were sent: before a restart, a candidate may have sent a request with a different log.
   var inFlight: [MessageID] = []
-  /// Votes of the fast track that were sent, where a rule that is switched off makes old ones count.
+  /// The fast votes sent so far. Only tracked for the mutant that counts votes from older terms.
   var votes: [MessageID] = []
-  /// The positions of the messages in flight that need not arrive next, as bits. It tells of the way here, and is no part of the state.
+  /// The sleep set: a bitmask of the positions in `inFlight` that need not be delivered next. It depends on the path taken and is not part
+  /// of the state's identity.
   var asleep: UInt64 = 0
 }
 
 extension SystemState {
-  /// The crashes and compactions that there were. With fewer, more may follow.
+  /// The crashes and compactions used so far. The fewer were used, the more may still follow.
   var spent: Spent { Spent(crashes: crashes, compactions: compactions) }
 
-  /// What a voter granted in a term, the last grant first.
+  /// Returns a voter's grants in a term, newest first.
   func grants(of voter: NodeID, inTerm term: Int) -> [Grant] {
     grants.reversed().filter { Int($0.term) == term && NodeID($0.voter) == voter }
   }
 
-  /// The voters that granted their votes in a term, as bits.
+  /// Returns a bitmask of the voters that granted their vote in a term.
   func granters(inTerm term: Int) -> UInt8 {
     var voters: UInt8 = 0
     for grant in grants where Int(grant.term) == term { voters |= 1 << grant.voter }
     return voters
   }
 
-  /// How many values of an index were used.
+  /// The number of values used so far at `index`.
   func introducedCount(at index: Int) -> Int { Int(introduced >> (UInt32(index) * 3) & 7) }
 
-  /// Notes the use of a value. Competitors are alike, so they are used in order.
+  /// Records that a value was used. Values are symmetric, so they are introduced in order.
   mutating func introduce(_ value: Int, at index: Int) {
     guard value >= introducedCount(at: index) else { return }
     let shift = UInt32(index) * 3
@@ -80,7 +81,7 @@ extension SystemState {
     if message.to != message.from && !grants.contains(where: { $0.term == grant.term && $0.voter == grant.voter }) { grants.append(grant) }
   }
 
-  /// The same where a voter may have answered several lives of a candidate.
+  /// Like `addGrant`, but keeps several grants per voter, which may have answered the candidate both before and after a restart.
   mutating func addAnotherGrant(_ message: Envelope, _ id: MessageID) {
     let grant = Grant(term: UInt8(message.term.value), voter: UInt8(message.from.value), message: id)
     if message.to != message.from && !grants.contains(grant) { grants.append(grant) }
@@ -92,7 +93,7 @@ extension SystemState {
 }
 
 extension SystemState {
-  /// The same state in the numbers of another table.
+  /// Translates the state's IDs from `other` to `table`.
   func renumbered(from other: NodeTable, into table: inout NodeTable, _ known: inout KnownNumbers) -> SystemState {
     var state = self
     for column in 0..<table.nodeCount { state.nodes[column] = known.nodeState(nodes[column], of: other, in: &table) }

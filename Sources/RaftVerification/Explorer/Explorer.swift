@@ -1,29 +1,29 @@
 import Raft
 import RaftSimulation
 
-/// Searches every schedule within bounds for one that breaks a safety property, on the real core.
+/// A bounded model checker that runs the real Raft core and searches every schedule for a safety violation.
 public struct Explorer: Sendable {
-  /// In which order states are looked into.
+  /// The order in which states are expanded.
   public typealias Order = SearchOrder
 
-  /// The bounds.
+  /// The limits of the search.
   public let bounds: ExplorationBounds
 
-  // One of the two; each is a search of its own, so that the compiler makes a loop for each.
+  // Exactly one of these is set. They have separate types so that the compiler specializes the search loop for each.
   private var macroSteps: Search<ClusterModel<MacroSteps>>?
   private var singleMessages: Search<ClusterModel<SingleMessages>>?
 
-  /// Prepares a search.
+  /// Creates a search.
   ///
   /// - Parameters:
-  ///   - mutants: the rules that are switched off.
-  ///   - properties: what is checked.
-  ///   - triesBothTies: whether ties end in every way, as the rules allow. Otherwise they end as the core ends them, and symmetry between
-  ///     nodes is only nearly sound; such a search is for finding what a scenario can show.
-  ///   - tradesValues: whether states that differ in the names of competing values only are one, where that is sound.
-  ///   - grain: how much happens in a step.
-  ///   - prefix: steps to take first; the search goes on from there.
-  ///   - coreCount: on how many cores. Nothing but the time that it takes depends on it.
+  ///   - mutants: The rules to disable.
+  ///   - properties: The safety properties to check.
+  ///   - triesBothTies: Whether to explore every tie-break that the rules allow. If false, only the core's own tie-break is used and node
+  ///     symmetry is not strictly sound. Use that to find counterexamples that a scenario can reproduce.
+  ///   - tradesValues: Whether to merge states that differ only in the names of competing values, when that is sound.
+  ///   - grain: The granularity of a step.
+  ///   - prefix: The steps to run before the search starts.
+  ///   - coreCount: The number of CPU cores to use. It does not affect the result.
   public init(
     bounds: ExplorationBounds, order: Order = .breadthFirst, mutants: [Mutant] = [],
     properties: Set<ExplorationViolation.Property> = Set(ExplorationViolation.Property.allCases), triesBothTies: Bool = true,
@@ -31,7 +31,7 @@ public struct Explorer: Sendable {
   ) {
     self.bounds = bounds
     var bounds = bounds
-    // That one order is enough rests on nearer states coming first.
+    // The partial-order reduction relies on breadth-first order.
     if order == .depthFirst { bounds.triesEveryOrder = true }
     func search<Steps: StepGrain>(_ steps: Steps.Type) -> Search<ClusterModel<Steps>> {
       let model = ClusterModel<Steps>(
@@ -44,36 +44,37 @@ public struct Explorer: Sendable {
     }
   }
 
-  /// How far it has come.
+  /// The progress and result so far.
   public var report: ExplorationReport {
     macroSteps.map { ExplorationReport($0) } ?? singleMessages.map { ExplorationReport($0) } ?? ExplorationReport()
   }
 
-  /// Goes on and looks into so many states.
+  /// Continues the search, expanding up to `count` states.
   ///
-  /// - Parameter statesMax: how many distinct states are met at most, give or take those that the last one leads to; nil for any number.
-  /// - Returns: whether there is more to do.
+  /// - Parameter statesMax: The maximum number of distinct states to visit, or nil for no limit. The successors of the last expanded state
+  ///   may exceed it.
+  /// - Returns: Whether the search is unfinished.
   @discardableResult
   public mutating func explore(states count: Int, statesMax: Int? = nil) -> Bool {
     macroSteps?.search(states: count, statesMax: statesMax ?? .max)
       ?? singleMessages?.search(states: count, statesMax: statesMax ?? .max) ?? false
   }
 
-  /// A share of the same search, from its beginning.
+  /// Returns one shard of this search, starting from the initial states.
   public func shard(_ place: ShardPlace) -> any SearchShard<ExplorationReport.Counterexample> {
     if let macroSteps { return macroSteps.shard(place) }
     guard let singleMessages else { preconditionFailure("an explorer has one of the two searches") }
     return singleMessages.shard(place)
   }
 
-  /// The values in the log of a node where the search starts, such as `N1` and `2x`.
+  /// The values in a node's log in the initial state, such as `N1` and `2x`.
   package func startLog(of node: NodeID) -> [String] {
     macroSteps?.beginning.model.log(of: node, macroSteps!.beginning.start) ?? []
   }
 
   private var table: NodeTable? { macroSteps?.beginning.model.table ?? singleMessages?.beginning.model.table }
 
-  /// The macro steps to each state that this search has met and another has not. The bounds of both must keep fingerprints.
+  /// Returns a schedule to each state that this search visited and `other` did not. Both must set `keepsFingerprints`.
   package func schedules(missedBy other: Explorer) -> [[ScheduleStep]] {
     guard let search = macroSteps else { return [] }
     var known = Set(other.macroSteps?.coverage.states ?? [])
@@ -82,15 +83,15 @@ public struct Explorer: Sendable {
     }
   }
 
-  /// The states of single nodes that were met, on one core.
+  /// The node states seen by the first CPU core.
   package var nodeStates: [NodeState] { table?.states ?? [] }
 
-  /// The states along so many ways from the start, and what tells any such state from others.
+  /// Returns the states along `wayCount` random walks, and the model's fingerprint function.
   package func samples(wayCount: Int) -> (states: [SystemState], fingerprint: (SystemState) -> Fingerprint)? {
     macroSteps?.beginning.model.samples(wayCount: wayCount) ?? singleMessages?.beginning.model.samples(wayCount: wayCount)
   }
 
-  /// What tells the state of a node from others, with all names of nodes in it.
+  /// Returns the fingerprint of a node's state without symmetry reduction.
   package func fingerprint(of node: NodeState) -> Fingerprint? {
     table?.fingerprinter(of: node).exact
   }
@@ -115,7 +116,7 @@ extension ClusterModel {
     return (states, model.fingerprint)
   }
 
-  /// The values in the log of a node.
+  /// The names of the values in a node's log.
   fileprivate func log(of node: NodeID, _ state: SystemState) -> [String] {
     let entries = table.log(summary(state, Int(node) - 1).log).entries
     return entries.map { Content.name(ofCode: Content.code(of: $0, nodeCount: bounds.nodeCount)) }

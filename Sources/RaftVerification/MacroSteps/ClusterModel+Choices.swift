@@ -1,15 +1,15 @@
 import Raft
 
-/// What happens in the steps that only macro steps have.
+/// Executes the steps that are specific to the macro-step search.
 extension ClusterModel where Grain == MacroSteps {
-  /// Delivers a message at once where that is all that can happen to it, and keeps what a later step may deliver.
+  /// Delivers a message immediately if there is no choice to make about it, or stores it for a later step to deliver.
   mutating func route(_ id: MessageID, _ state: inout SystemState) {
     let message = table.envelope(id)
     switch message.kind {
     case .voteResponse: if bounds.keepsRequests { state.addAnotherGrant(message, id) } else { state.addGrant(message, id) }
     case .vote:
       if bounds.keepsRequests { return keepRequest(table.message(id), &state) }
-      // A node on its way to a term that nobody has used passes terms of others.
+      // A node campaigns repeatedly to reach an unused term. Ignore its requests for the terms it passes through.
       if message.term == Term(state.termLast) { state.requests[Int(message.term.value)] = id + 1 }
     case .appendResponse:
       judgeAcknowledgement(message, state)
@@ -52,7 +52,7 @@ extension ClusterModel where Grain == MacroSteps {
 
   mutating func replicate(_ term: Int, _ behind: Int, _ through: Int, _ node: NodeID, _ state: inout SystemState) {
     guard state.logs[term] > 0 else { return }
-    // The message says how far its sender knows. That counts up to the last new entry only, which is for its receiver to see.
+    // Send the leader's commit indexes unclamped: it is the receiver's job to clamp them to the last new entry.
     apply(
       .entries(
         state.logs[term] - 1, term: term, from: NodeID(Int(state.owners[term]) + 1), behind: behind, through: through,

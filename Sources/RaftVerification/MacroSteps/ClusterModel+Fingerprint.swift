@@ -1,11 +1,12 @@
 import Raft
 
 extension ClusterModel where Grain == MacroSteps {
-  /// The state, whatever the nodes and the two values that compete for an index are called. How many crashes and compactions there were is
-  /// not in it; ``SystemState/spent`` tells.
+  /// Returns a fingerprint that is invariant under renaming nodes and swapping the two values that compete for an index. It excludes the
+  /// crash and compaction counts, which ``SystemState/spent`` tracks.
   ///
-  /// All that refers to a node refers to it by what it is in a term, and columns are added up in any order. Of the fingerprints with values traded
-  /// (``ValueExchange``), the lowest one stands for the state; where a value is the only one at its index it is called the first at once.
+  /// Nodes are referred to only by their role in a term, and the per-node fingerprints are summed so that their order does not matter. The
+  /// result is the lowest fingerprint over all value swaps (``ValueExchange``). If an index has only one value, that value is renamed to
+  /// the first one without trying the alternative.
   func symmetricFingerprint(of state: SystemState) -> Fingerprint {
     if table.exchangeCount == 1 { return fingerprint(of: state, exchange: 0) }
     let (forced, open) = values(of: state).exchanges(count: table.exchangeCount)
@@ -19,7 +20,7 @@ extension ClusterModel where Grain == MacroSteps {
     return lowest
   }
 
-  /// The competing values that are left anywhere.
+  /// The competing values that still occur anywhere in the state.
   private func values(of state: SystemState) -> ValuesHeld {
     var values = ValuesHeld()
     for column in 0..<bounds.nodeCount { values.formUnion(table.summaries[Int(state.nodes[column])].values) }
@@ -50,7 +51,7 @@ extension ClusterModel where Grain == MacroSteps {
     }
   }
 
-  /// What there is of each node: its own state, what leaders know of it, and what it granted and voted for.
+  /// Computes each node's fingerprint from its own state, what leaders know about it, and the grants and votes it has sent.
   private func fill(_ columns: UnsafeMutableBufferPointer<Fingerprint>, _ state: SystemState, _ exchange: Int) {
     let count = bounds.nodeCount
     for column in 0..<count {

@@ -1,6 +1,6 @@
 import Raft
 
-/// Elections where more than one request and grant count: where disks are slow these outlive the life that asked for them.
+/// Elections with several requests and grants per term. With slow disks, these can outlive the incarnation that campaigned.
 extension ClusterModel where Grain == MacroSteps {
   func addLives(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
     if summary.role != .leader && summary.isVoter(node) {
@@ -17,7 +17,7 @@ extension ClusterModel where Grain == MacroSteps {
       for column in 0..<bounds.nodeCount where NodeID(column + 1) != node && summary.isVoter(NodeID(column + 1)) {
         let voter = table[state.nodes[column]]
         let term = Int(request.term.value)
-        // Who has voted for a life of the candidate answers the others as well.
+        // A voter that has voted for one incarnation of the candidate also answers the others.
         if voter.term < term || (voter.term == term && (voter.vote == noNode || voter.vote == node)) {
           steps.add(.answer(NodeID(column + 1), candidate: node, ago: ago))
         }
@@ -25,8 +25,8 @@ extension ClusterModel where Grain == MacroSteps {
     }
   }
 
-  /// Every set of granters that is just large enough, with each of their grants. Without its own vote a candidate may hear from more on the
-  /// fast track, where it has to wait for that (rule R10).
+  /// Adds a win for every minimal set of granters and every choice of their grants. On the fast track a candidate must wait for its own
+  /// vote (R10), so larger sets are possible until that vote is durable.
   private func addWins(
     byAnyOf node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]
   ) {
@@ -45,26 +45,26 @@ extension ClusterModel where Grain == MacroSteps {
   }
 }
 
-/// Nodes that lose some of what they wrote, and with it the memory of having campaigned.
+/// Handles nodes that lose unpersisted writes in a crash and so forget that they campaigned.
 extension ClusterModel where Grain == MacroSteps {
-  /// A node campaigns in the term in which an earlier life of its did, which it has forgotten.
+  /// Makes a node campaign again in a term in which it campaigned before it crashed.
   mutating func campaignAgain(_ node: NodeID, _ term: Int, _ state: inout SystemState) {
     guard term <= Int(state.termLast), Int(state.owners[term]) == Int(node) - 1 else { return }
     state.origins[term] = UInt8(summary(state, Int(node) - 1).lastIndex)
     apply(.campaign(term: term), to: node, &state)
   }
 
-  /// Keeps a request for votes, if it is that of its term's candidate: who is on its way to a higher term passes terms of others.
+  /// Stores a vote request if it comes from the term's candidate. Other nodes only pass through the term on the way to a higher one.
   mutating func keepRequest(_ message: Message, _ state: inout SystemState) {
     guard state.owners[Int(message.term.value)] == UInt8(message.from.value) - 1, message.term > 1 else { return }
     var request = message
-    // It goes to all voters alike.
+    // Every voter gets the same request, so store it once.
     request.to = noNode
     let id = table.intern(request)
     if !state.inFlight.contains(id) { state.inFlight.append(id) }
   }
 
-  /// The requests of a node, the last one first.
+  /// Returns a candidate's vote requests, newest first.
   func requests(of candidate: NodeID, _ state: SystemState) -> [Message] {
     state.inFlight.reversed().map { table.message($0) }.filter { $0.from == candidate }
   }
@@ -74,7 +74,7 @@ extension ClusterModel where Grain == MacroSteps {
     if requests.indices.contains(ago) { apply(.message(table.intern(requests[ago])), to: voter, &state) }
   }
 
-  /// The grants that a step names.
+  /// Returns the grants that a `win` step refers to.
   func grants(_ voters: [NodeID], ago: Int, inTerm term: Int, _ state: SystemState) -> [MessageID] {
     voters.indices.compactMap { position in
       let grants = state.grants(of: voters[position], inTerm: term)
@@ -83,7 +83,7 @@ extension ClusterModel where Grain == MacroSteps {
     }
   }
 
-  /// The terms whose candidate has forgotten that it campaigned, or may forget it, and may do so again, as bits.
+  /// Returns a bitmask of the terms that their candidate has not persisted, and could therefore campaign in again after a crash.
   func forgettableTerms(_ state: SystemState) -> UInt8 {
     guard bounds.hasSlowDisks, state.termLast > 1 else { return 0 }
     return (2...Int(state.termLast)).reduce(0) { terms, term in
@@ -91,7 +91,7 @@ extension ClusterModel where Grain == MacroSteps {
     }
   }
 
-  /// Adds to each node's fingerprint what its earlier lives asked for, and which terms it may campaign in again. Terms tell the requests apart.
+  /// Adds to each node's fingerprint its outstanding vote requests, identified by term, and the terms in which it could campaign again.
   func addLives(_ columns: UnsafeMutableBufferPointer<Fingerprint>, _ state: SystemState) {
     for id in state.inFlight {
       let message = table.message(id)

@@ -1,8 +1,8 @@
 import Raft
 
-/// The steps that only macro steps have.
+/// Lists the steps that are specific to the macro-step search.
 extension ClusterModel where Grain == MacroSteps {
-  /// What leaders do, and what makes one.
+  /// Adds the node's leader and election steps.
   func addLeadership(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
     if summary.role == .leader {
       if !bounds.isClassic { steps.add(.decide(node)) }
@@ -20,7 +20,7 @@ extension ClusterModel where Grain == MacroSteps {
     }
   }
 
-  /// Whether a candidate wins with its own grant, if that is durable, and with these, as bits.
+  /// Whether the candidate wins with the `granters` bitmask plus its own vote, if that is durable.
   func wins(_ node: NodeID, _ candidate: NodeSummary, with granters: UInt8) -> Bool {
     let granters = granters | (candidate.hasOwnVote ? 1 << node.value : 0)
     func agrees(_ half: UInt8) -> Bool {
@@ -31,9 +31,10 @@ extension ClusterModel where Grain == MacroSteps {
     return agrees(candidate.incomingBits) && (candidate.outgoingBits == 0 || agrees(candidate.outgoingBits))
   }
 
-  /// Every set of granters whose last grant can be the one that decides: with others, the candidate had won before.
+  /// Returns every set of granters in which the last grant could be the deciding one. With any other set, the candidate would have won
+  /// earlier.
   ///
-  /// - Parameter hearsMore: whether the candidate goes on listening when it has enough.
+  /// - Parameter hearsMore: Whether the candidate keeps collecting grants after it has a quorum.
   func winningSets(_ node: NodeID, _ candidate: NodeSummary, _ state: SystemState, hearsMore: Bool = false) -> [[NodeID]] {
     let granters = state.granters(inTerm: candidate.term)
     guard wins(node, candidate, with: granters), !wins(node, candidate, with: 0) else { return [] }
@@ -79,14 +80,14 @@ extension ClusterModel where Grain == MacroSteps {
       let log = table.logs[Int(state.logs[term]) - 1]
       let behind = max(summary.commit, log.first - 1)
       guard behind <= log.last else { continue }
-      // A message without entries tells who leads and how far the node's log is known to match. Whether the node knows its leader already is
-      // not asked: behind a closed gate that is not told apart.
+      // Include the empty append, which identifies the leader and confirms how far the log matches. Do so even if the node already knows
+      // the leader: while its gate is closed, the fingerprint does not record that.
       var through = behind
       while through <= log.last {
         steps.add(.replicate(term: term, behind: behind, through: through, to: node))
         through += 1
       }
-      // A new leader probes where its own log ended, perhaps below what the node knows to be committed.
+      // A new leader probes from the end of its old log, which may be below the follower's commit index.
       let origin = Int(state.origins[term])
       guard origin < behind, origin >= log.first - 1 else { continue }
       for through in (broken.isEmpty ? log.last : origin + 1)...log.last {

@@ -1,7 +1,7 @@
 import Raft
 
 extension ClusterModel where Grain == MacroSteps {
-  /// Drops what can have no effect any more, so that states that differ in nothing else are one.
+  /// Discards data that can no longer have any effect, so that equivalent states compare equal.
   func normalize(_ state: inout SystemState) {
     state.electing = electingTerms(state)
     for term in 1...Int(state.termLast) {
@@ -24,7 +24,8 @@ extension ClusterModel where Grain == MacroSteps {
     }
   }
 
-  /// The terms whose candidate may still win, as bits. It may not once everybody has answered or moved on and too few have granted.
+  /// Returns a bitmask of the terms whose candidate can still win. It cannot once it lacks a quorum and every voter has either answered or
+  /// moved to a later term.
   private func electingTerms(_ state: SystemState) -> UInt8 {
     var terms = forgettableTerms(state)
     for column in 0..<bounds.nodeCount {
@@ -46,7 +47,7 @@ extension ClusterModel where Grain == MacroSteps {
     return false
   }
 
-  /// Whether anybody may still receive a term's log.
+  /// Whether any node can still accept entries from the leader of `term`.
   private func hasReceiver(_ term: Int, _ state: SystemState) -> Bool {
     for column in 0..<bounds.nodeCount where column != Int(state.owners[term]) {
       if table[state.nodes[column]].termAfterCrash <= term { return true }
@@ -54,7 +55,7 @@ extension ClusterModel where Grain == MacroSteps {
     return false
   }
 
-  /// When a value was committed is asked only when somebody wins an earlier election late.
+  /// Rounds a commit term down to the nearest open election. The term only matters if an earlier election is won late.
   private static func relevant(_ committedTerm: UInt8, _ electing: UInt8) -> UInt8 {
     var term = committedTerm
     while term > 0 && electing >> term & 1 == 0 { term -= 1 }

@@ -2,9 +2,10 @@ import Raft
 import RaftSimulation
 
 extension ClusterModel where Grain == MacroSteps {
-  /// Asks a leader for a read index, and judges it. A read changes nothing that a later step depends on, so it leads to no new state.
+  /// Requests a read index from a leader and checks that it is not stale. Reads do not affect later steps, so this produces no new state.
   ///
-  /// Whoever could confirm the leader later can do so now, since terms only grow. So a read that is answered at once is the hardest case.
+  /// Terms only increase, so any node that could confirm the leader later can also confirm it now. A read that is answered immediately is
+  /// therefore the worst case.
   mutating func read(at leader: NodeID, _ state: SystemState) {
     let term = table[state.nodes[Int(leader) - 1]].term
     let confirming = (0..<bounds.nodeCount).reduce(UInt8(0)) { table[state.nodes[$1]].termAfterCrash <= term ? $0 | 2 << $1 : $0 }

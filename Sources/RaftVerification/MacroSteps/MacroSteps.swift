@@ -1,6 +1,7 @@
 import Raft
 
-/// One choice, and everything that follows from it (``MacroStep``): votes, grants and acknowledgements arrive at once where they count.
+/// The granularity at which a step is one choice plus all its consequences (``MacroStep``). Votes and acknowledgements reach the leader
+/// immediately.
 enum MacroSteps: StepGrain {
   static let grain = Grain.macroSteps
 
@@ -31,7 +32,7 @@ enum MacroSteps: StepGrain {
 
   static func normalize(_ state: inout SystemState, _ model: ClusterModel<MacroSteps>) { model.normalize(&state) }
 
-  /// None: nearly every macro step reaches the leader, so that few commute.
+  /// Always empty: nearly every macro step affects the leader, so few of them commute.
   static func asleep(in next: SystemState, after step: MacroStep, from state: SystemState, _ model: ClusterModel<MacroSteps>) -> UInt64 {
     0
   }

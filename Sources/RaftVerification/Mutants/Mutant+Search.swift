@@ -2,9 +2,9 @@ import Raft
 import RaftSimulation
 
 extension Mutant {
-  /// What it takes to show that the rule is off, where searches have none of that; nil where a search can show it.
+  /// Describes what a search lacks to expose this mutant, or returns nil if a search within `bounds` can expose it.
   ///
-  /// - Parameter bounds: what the search has: a change of the members, reads, slow disks, the fast track.
+  /// - Parameter bounds: The features that the search covers: membership changes, reads, slow disks and the fast track.
   public func beyondSearch(bounds: ExplorationBounds = ExplorationBounds()) -> String? {
     switch rules {
     case [.barrierMissing]: bounds.change != nil ? nil : "configuration changes"

@@ -1,19 +1,19 @@
 import Raft
 import RaftSimulation
 
-/// A search for what goes wrong with a mutant: bounds that suffice, and where it starts.
+/// The bounds and starting point of a search that tests one mutant.
 public struct MutantSearch: Hashable, Sendable {
-  /// The mutant.
+  /// The mutant under test.
   public let mutant: Mutant
-  /// The bounds.
+  /// The limits of the search.
   public let bounds: ExplorationBounds
-  /// The steps of the shortest schedule of the catalogue, which was found on an abstract model; nil where nothing breaks.
+  /// The length of the shortest counterexample found on an abstract model, or nil if it has none.
   public let stepsKnown: Int?
 
-  /// The steps that it starts behind; none where the whole schedule is within reach.
+  /// The steps to run before the search starts. Empty if the search can reach the counterexample from the initial state.
   public let prefix: [ScheduleStep]
 
-  /// - Precondition: there is a mutant with these switches.
+  /// - Precondition: A mutant with exactly these rules exists.
   init(
     _ rules: BrokenRule..., nodes: Int, indexes: Int, log: Int, terms: Int, crashes: Int = 0, compactions: Int = 0, joining: Bool = false,
     stepsKnown: Int? = nil, slowDisks: Bool = false, classic: Bool = false, reads: Bool = false, behind prefix: [ScheduleStep] = []
@@ -31,12 +31,12 @@ public struct MutantSearch: Hashable, Sendable {
     self.bounds = bounds
   }
 
-  /// The name of the scenario that shows what the mutant breaks.
+  /// The name of the scenario that demonstrates the mutant's violation.
   public var scenarioName: String { mutant.scenarioName }
 }
 
 extension MutantSearch {
-  /// Every search of the catalogue. Of two for the same mutant, the first is the one that its scenario is made from.
+  /// All predefined searches. If a mutant has several, its scenario is generated from the first.
   public static let all: [MutantSearch] = unsafe + safe
 
   private static let unsafe = [
@@ -78,17 +78,18 @@ extension MutantSearch {
     MutantSearch(.voteRequestBeforeDurable, nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true, classic: true),
   ]
 
-  /// Four nodes: all but the leader hold x at 2, and two of them at 3; both are committed fast.
+  /// Four nodes. All three followers hold x at index 2, and two of them hold x at index 3. Both entries are fast-committed.
   private static let twoFastCommits: [ScheduleStep] = [2, 3].flatMap { index in
     [2, 3, 4].map { ScheduleStep(.propose($0, index: index, value: $0 == 4 && index == 3 ? 1 : 0)) }
   }
 
-  /// Then S2 campaigns and hears of both from two voters, and the old leader compacts what it knows to be committed fast.
+  /// After `twoFastCommits`, S2 campaigns and gets hints for both indexes from two voters. The old leader then compacts the fast-committed
+  /// entries.
   private static let compactedByOldLeader =
     twoFastCommits + [.campaign(2), .answer(4, candidate: 2), .answer(3, candidate: 2), .compact(1)].map { ScheduleStep($0) }
 
-  /// Votes are letters to one leader, so for an old one to count, that node must lead again. S2 and S3 have voted for x at 3 and told S1, who
-  /// led then; S4 has voted for y. Now S2 leads, has heard of x and y from one node each, and has taken y.
+  /// A vote is addressed to one leader, so a stale vote can only count if that node leads again. S2 and S3 have voted for x at index 3
+  /// while S1 led, and S4 has voted for y. Now S2 leads: one node reported x and one reported y, and it chose y.
   private static let votedAndOverruled: [ScheduleStep] = [
     .propose(2, index: 2, value: 0), .propose(2, index: 3, value: 0), .propose(3, index: 3, value: 0), .propose(4, index: 3, value: 1),
     .campaign(2), .answer(1, candidate: 2), .answer(4, candidate: 2),

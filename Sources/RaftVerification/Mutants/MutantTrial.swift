@@ -2,13 +2,13 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// What notices that a guard is switched off.
+/// Runs each verification method against a mutant to see whether it detects the disabled rule.
 ///
-/// Each instrument answers with what it saw first, in a few words, or with nil when it saw nothing. The same mutant and limits give the same
-/// answer on every machine. A mutant may make a node trap, and the program with it: whoever tries many lets each try be a process of its own.
+/// Each method returns a short description of the first failure, or nil if there was none. Results are deterministic for a given mutant and
+/// limits. A mutant can make a node trap, so run each trial in its own process when testing many.
 public enum MutantTrial {
-  /// The built-in scenarios, one after the other: those that show how things work, whose claims and safety properties must hold, and those that
-  /// break a rule, played with this mutant in place of theirs.
+  /// Runs the built-in scenarios with the mutant. Ordinary scenarios catch it if an expectation or safety property fails. Scenarios written
+  /// for another mutant are run with this one instead, and catch it if a safety property fails.
   public static func scenarios(_ mutant: Mutant) -> String? {
     for builtIn in BuiltInScenario.all {
       guard var scenario = try? builtIn.scenario() else { continue }
@@ -25,7 +25,7 @@ public enum MutantTrial {
     return true
   }
 
-  /// Whether the scenario's commands break a safety property. Lines that are impossible with this mutant are passed over.
+  /// Whether the scenario's commands violate a safety property. Commands that are impossible with this mutant are skipped.
   private static func isViolated(_ scenario: Scenario) -> Bool {
     var run = Run(settings: scenario.settings)
     for step in scenario.steps {
@@ -36,7 +36,7 @@ public enum MutantTrial {
     return false
   }
 
-  /// Random schedules: for each seed one with the fast track and one without it.
+  /// Runs two random schedules per seed, one with the fast track and one without.
   public static func soak(_ mutant: Mutant, seedCount: Int, eventCount: Int) -> String? {
     for seed in 1...UInt64(max(seedCount, 1)) {
       for fastPath in [true, false] {
@@ -48,10 +48,10 @@ public enum MutantTrial {
     return nil
   }
 
-  /// Searches of every schedule within bounds: those of the catalogue, or else one with the fewest nodes that it takes, a crash and a
-  /// compaction.
+  /// Runs the mutant's predefined bounded searches. If it has none, runs general ones, starting with the smallest sufficient cluster, one
+  /// crash and one compaction.
   ///
-  /// - Parameter statesMax: how many distinct states each search meets at most.
+  /// - Parameter statesMax: The maximum number of distinct states per search.
   public static func search(_ mutant: Mutant, statesMax: Int) -> String? {
     let known = MutantSearch.all.filter { $0.mutant == mutant }.map { ($0.bounds, $0.prefix) }
     for (bounds, prefix) in known.isEmpty ? generalBounds(for: mutant).map({ ($0, []) }) : known {
@@ -63,7 +63,7 @@ public enum MutantTrial {
     return nil
   }
 
-  /// Where a mutant is looked for that has no search of its own: with faults, with slow disks, and with changes of the members; always with reads.
+  /// The bounds for a mutant that has no predefined search. They cover faults, slow disks and membership changes, all with reads.
   private static func generalBounds(for mutant: Mutant) -> [ExplorationBounds] {
     let faults = ExplorationBounds(nodeCount: mutant.nodeCountMin, userIndexMax: 2, indexMax: 4)
     var slow = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, compactionsMax: 0)
@@ -80,7 +80,7 @@ public enum MutantTrial {
 }
 
 extension ScheduleFailure {
-  /// What failed, in a word.
+  /// A short label for the failure.
   fileprivate var word: String {
     switch self {
     case .violation(let violation): violation.checker

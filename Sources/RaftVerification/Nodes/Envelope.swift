@@ -1,6 +1,6 @@
 import Raft
 
-/// What a search asks again and again of a message. Unlike the message it is copied without counting references.
+/// The message fields that the search reads most often. Unlike a `Message`, it can be copied without reference counting.
 struct Envelope: Sendable {
   let kind: MessageKind
   let reject: Bool

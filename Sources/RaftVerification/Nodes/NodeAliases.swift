@@ -1,6 +1,7 @@
 import Raft
 
-/// Names as one node sees them: itself, and anybody else. A term has one candidate, so the term names its leader and whom a node voted for.
+/// Maps node IDs to "self" or "other" for symmetry reduction. Each term has one candidate, so the term already identifies the leader and
+/// the node's vote.
 final class NodeAliases: StateAliases {
   let peer: NodeID
   private let own: NodeID
@@ -18,12 +19,12 @@ final class NodeAliases: StateAliases {
 
   func alias(of node: NodeID) -> UInt64 { node == noNode ? 0 : node == own ? 1 : 2 }
 
-  /// Lives are counted back from the present one. Zero names none.
+  /// Numbers incarnations backwards from the current one. Zero means none.
   func alias(ofIncarnation other: UInt64) -> UInt64 { other == 0 ? 0 : 1 &+ incarnation &- other }
 
   func alias(of content: ContentID) -> UInt64 { UInt64(Content.code(content, nodeCount: nodeCount, exchange: exchange)) }
 
-  /// What stands before a log holds no value.
+  /// The dummy entry at index 0 has no value.
   func alias(ofValueIn entry: Entry) -> UInt64 {
     entry.index == 0 ? 0 : UInt64(Content.code(of: entry, nodeCount: nodeCount, exchange: exchange))
   }

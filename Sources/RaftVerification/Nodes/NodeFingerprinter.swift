@@ -1,8 +1,9 @@
 import Raft
 
-/// Tells the states of a node apart, by its whole encoding but for what is erased in it. `RawNode+Erasing.swift` says what that is, and why.
+/// Fingerprints a node's encoded state after erasing the parts that cannot affect a search. See `RawNode+Erasing.swift` for what is erased
+/// and why.
 ///
-/// A test searches without erasing, and demands that this leads to no state which the search with these fingerprints misses.
+/// A test searches without erasing and checks that it reaches no state that the normal search misses.
 struct NodeFingerprinter {
   private var node: NodeState
   private let nodeCount: Int
@@ -18,36 +19,36 @@ struct NodeFingerprinter {
     if grain == .macroSteps { self.node.raft.eraseFlowControl() }
   }
 
-  /// Whether the term in which a slot was filled matters: only to mutants, the rules never look at it.
+  /// Whether the term in which a slot was filled affects behavior. Only some mutants read it.
   static func slotTermsMatter(_ broken: BrokenRules) -> Bool { !broken.isDisjoint(with: [.slotsCountAsLog, .recoveredKeepOldTerm]) }
 
-  /// The same once nobody may win the election of the node's term any more.
+  /// The fingerprinter to use once the election in the node's term can no longer be won.
   var afterElection: Self {
     var later = self
     later.node.raft.eraseElection(isDurable: !node.isDiskSlow)
     return later
   }
 
-  /// The state with all names of nodes in it.
+  /// The fingerprint including node IDs.
   var exact: Fingerprint {
     var fingerprint = node.fingerprint(omitting: omissions)
     fingerprint.combine(node.raft.replica.id.value)
     return fingerprint
   }
 
-  /// The state whatever the nodes are called, without what the node knows of others.
+  /// The fingerprint without node IDs and without what the node knows about its peers.
   func own(_ exchange: ValueExchange) -> Fingerprint {
     let id = node.raft.replica.id
     var fingerprint = node.fingerprint(omitting: omissions, aliases: aliases(peer: id, exchange))
     if let change {
-      // Who comes or goes is no node like the others, and it matters who knows of it.
+      // A node that is being added or removed is not symmetric to the others, and it matters which nodes have applied the change.
       fingerprint.combine(change.parts(nodeCount: nodeCount).first { $0.node == id }.map { $0.kind == .add ? 1 : 2 } ?? 0)
       fingerprint.combine(UInt64(change.stage(of: node.raft.replica, nodeCount: nodeCount).rawValue))
     }
     return fingerprint
   }
 
-  /// What a leader or a candidate knows of one node. The term names who knows it.
+  /// The fingerprint of what a leader or candidate knows about one peer. The term identifies the leader or candidate.
   func knowledge(of peer: NodeID, _ exchange: ValueExchange) -> Fingerprint {
     var encoder = StateEncoder(omitting: omissions, aliases: aliases(peer: peer, exchange))
     encoder.encode(node.raft.replica.term)

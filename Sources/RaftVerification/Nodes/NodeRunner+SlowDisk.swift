@@ -1,28 +1,28 @@
 import Raft
 
-/// Asynchronous storage writes: what a node wants written waits for its disk while the node goes on, and so does what it promises by it.
+/// Asynchronous storage writes. The node keeps running while a write, and the responses that depend on it, wait for the disk.
 extension NodeRunner {
-  /// Carries out what a ready asks for, but for the write, which waits where the disk is slow.
+  /// Processes a `Ready`. If the disk is slow, its write is queued instead of performed.
   mutating func carryOutBesideDisk(_ ready: Ready) {
     keep(ready.messages.filter { !$0.to.isLocalThread })
     for message in ready.messages {
       switch message.kind {
       case .storageAppend: write(message)
-      // What is applied is on disk already, so the application need not wait for the disk.
+      // The entries to apply are already durable, so the application need not wait for the disk.
       case .storageApply: if node.isApplicationSlow { node.waitingApplies.append(message) } else { apply(message) }
       default: break
       }
     }
   }
 
-  /// The application applies everything that waits for it.
+  /// Applies all queued committed entries.
   mutating func applyWaiting() {
     while !node.waitingApplies.isEmpty { apply(node.waitingApplies.removeFirst()) }
     settle()
   }
 
   private mutating func apply(_ message: Message) {
-    // A snapshot may have brought some of them while they waited.
+    // A snapshot may have covered some of these entries while they were queued.
     let applied = raft.replica.log.applied
     for entry in message.entries where entry.kind.isConfChange && entry.index > applied { applyConfChange(entry) }
     nameNext()
@@ -39,7 +39,7 @@ extension NodeRunner {
     node.waitingWrites[last].responses = known + message.responses.filter { !known.contains($0) }
   }
 
-  /// The oldest write that waits becomes durable, and what it promises leaves.
+  /// Persists the oldest pending write and sends its responses.
   mutating func persist() {
     if node.waitingWrites.isEmpty { return }
     carryOut(node.waitingWrites.removeFirst())
@@ -51,7 +51,7 @@ extension NodeRunner {
     answer(message.responses)
   }
 
-  /// Hands a storage thread's answers to the node itself, and lets those to others leave.
+  /// Steps the storage thread's responses that are addressed to this node, and sends the rest.
   private mutating func answer(_ responses: [Message]) {
     for response in responses where response.to == raft.replica.id {
       nameNext()

@@ -1,9 +1,9 @@
 import Raft
 
-/// Lets a stimulus work on one node until the node has nothing left to do. Its disk keeps every write, or, where it is slow, lets it wait.
+/// Applies a stimulus to one node and runs the node until it is idle. Writes are durable immediately unless its disk is slow.
 struct NodeRunner {
   var node: NodeState
-  /// What it sent that matters to a search: votes, grants, acknowledgements; all of it in a search by single messages.
+  /// The sent messages that the search needs: votes, grants and acknowledgements, or all of them in a single-message search.
   var sent: [Message] = []
 
   let nodeCount: Int
@@ -20,14 +20,14 @@ struct NodeRunner {
     self.grain = grain
   }
 
-  /// Carries out a stimulus and everything that it sets off in the node.
+  /// Applies a stimulus and processes all the work that results from it.
   mutating func carryOut(_ stimulus: Stimulus, table: NodeTable) {
     switch stimulus {
     case .proposal(let index, let value): step(proposal(index, value))
     case .proposalBeforeCrash(let index, let value):
       nameNext()
       try? raft.step(proposal(index, value))
-      // What leaves without waiting for the write has left.
+      // Messages that do not wait for the write are sent before the crash.
       keep(raft.messagesBeforeDurable)
       restart(from: table)
     case .append(let index, let value): append(index, value)
@@ -51,7 +51,7 @@ struct NodeRunner {
     }
   }
 
-  /// Lets a copy of the node serve a read of a client that stands outside, and keeps the answer.
+  /// Serves an external client's read on a copy of the node, and stores the response in `sent`.
   private mutating func read(_ confirming: UInt8) {
     var copy = raft
     let id = copy.replica.id
@@ -68,13 +68,13 @@ struct NodeRunner {
     sent = (sent + Self.takeMessages(&copy)).filter { $0.kind == .readIndexResponse }
   }
 
-  /// What a node sends that has nothing to write.
+  /// Returns the outgoing messages of a node that has nothing to persist.
   private static func takeMessages(_ raft: inout RawNode<MemoryStorage>) -> [Message] {
     defer { if !raft.replica.config.asyncStorageWrites { raft.advance() } }
     return raft.ready().messages
   }
 
-  /// Campaigns from term to term. Who leads, or may not campaign, stays where it is.
+  /// Campaigns repeatedly until the node reaches `term`. Does nothing if the node is the leader or is not allowed to campaign.
   private mutating func campaign(in term: Term) {
     while raft.replica.term < term {
       let before = raft.replica.term
@@ -84,7 +84,7 @@ struct NodeRunner {
     }
   }
 
-  /// The leader appends a client's value: on the fast track one that it was proposed, once its patience ends.
+  /// Makes the leader append a client value. On the fast track, it receives the proposal and then reaches its decision timeout.
   private mutating func append(_ index: Int, _ value: Int) {
     if !raft.replica.config.enableFastPath {
       return step(Message(kind: .propose, to: raft.replica.id, entries: [Entry(data: Content.data(value, index))]))
@@ -99,12 +99,12 @@ struct NodeRunner {
     settle()
   }
 
-  /// Fixes the name that the node's next own entry gets.
+  /// Sets the content ID of the node's next own entry to its canonical value.
   mutating func nameNext() {
     raft.replica.proposer.sequence = Content.sequence(term: raft.replica.term, lastIndex: raft.replica.log.lastIndex)
   }
 
-  /// Writes, sends and applies until nothing is left.
+  /// Persists, sends and applies until the node has no `Ready` left.
   mutating func settle() {
     while raft.hasReady() {
       let ready = raft.ready()
@@ -128,7 +128,7 @@ struct NodeRunner {
     for message in messages where matters(message) { sent.append(message) }
   }
 
-  /// Whether a message matters to a search.
+  /// Whether the search needs to track a message.
   func matters(_ message: Message) -> Bool {
     if message.to > NodeID(nodeCount) { return false }
     if grain == .singleMessages { return message.to != raft.replica.id }
@@ -164,7 +164,7 @@ struct NodeRunner {
       entries: entries, commit: LogIndex(commit), fastCommit: isFast ? LogIndex(fast) : 0, fastPath: isFast)
   }
 
-  /// The node starts again from its disk; the application has kept what it applied.
+  /// Restarts the node from its disk. The application keeps its applied state.
   private mutating func restart(from table: NodeTable) {
     var config = raft.replica.config
     config.applied = raft.replica.log.applied

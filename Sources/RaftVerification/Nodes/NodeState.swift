@@ -1,27 +1,27 @@
 import Raft
 
-/// A node in a search: the core with its disk inside, and what waits for the disk.
+/// A node in a search: the Raft core, its disk, and its pending writes.
 package struct NodeState: Sendable {
-  /// The core; its storage is the disk.
+  /// The Raft core. Its storage models the disk.
   var raft: RawNode<MemoryStorage>
-  /// Writes that wait for the disk, oldest first: messages to the append thread. What each lets the node promise leaves once it is durable.
+  /// The pending messages to the append thread, oldest first. The responses of each are sent once it is durable.
   ///
-  /// None of them is empty: one that has nothing to write is done at once where nothing waits, and with the one before it elsewhere. Its
-  /// answers may leave then, and to leave later is to be late on the way.
+  /// None of them is empty. An empty write completes immediately if the queue is empty, and is otherwise merged into the previous write.
+  /// That is the earliest its responses can be sent, and sending them later is equivalent to a network delay.
   var waitingWrites: [Message] = []
-  /// Whether writes wait for a step of the search. Otherwise they are durable at once.
+  /// Whether each write waits for a `persist` step instead of being durable immediately.
   var isDiskSlow = false
-  /// Committed entries that wait for the application, oldest first: messages to the apply thread.
+  /// The pending messages to the apply thread, oldest first.
   var waitingApplies: [Message] = []
-  /// Whether they wait for a step of the search. Otherwise they are applied at once.
+  /// Whether committed entries wait for an `apply` step instead of being applied immediately.
   var isApplicationSlow = false
 
-  /// Up to where its log may be dropped; what a slow disk does not know to be committed stays.
+  /// The highest index that may be compacted. With a slow disk, it is capped at the persisted commit index.
   var compactionIndexMax: LogIndex {
     isDiskSlow ? min(raft.compactionIndexMax, raft.storage.hardState.commit) : raft.compactionIndexMax
   }
 
-  /// The log on the disk.
+  /// The persisted log.
   var diskLog: KnownLog {
     let storage = raft.storage
     let first = storage.firstIndex()
@@ -29,7 +29,7 @@ package struct NodeState: Sendable {
     return KnownLog(previous: previous, entries: KnownLog.alike(diskEntries))
   }
 
-  /// The entries of the log on the disk.
+  /// The persisted log entries.
   var diskEntries: [Entry] {
     let storage = raft.storage
     let (first, last) = (storage.firstIndex(), storage.lastIndex())

@@ -1,6 +1,6 @@
 import Raft
 
-/// Reads from a node what a search asks of it again and again.
+/// Computes the ``NodeSummary`` of a node.
 struct NodeSummarizer {
   let node: NodeState
   let nodeCount: Int
@@ -15,13 +15,13 @@ struct NodeSummarizer {
     return KnownLog(previous: previous, entries: KnownLog.alike(replica.log.allEntries))
   }
 
-  /// Whether it is a candidate without its own vote that has heard from others.
+  /// Whether the node is a candidate that has received responses from others before its own vote is durable.
   var isElectedByOthers: Bool {
     guard node.isDiskSlow, replica.role == .candidate, replica.campaignVote(of: replica.id) != true else { return false }
     return (1...NodeID(nodeCount)).contains { replica.campaignVote(of: $0) != nil }
   }
 
-  /// Adds the values on the disk and in the writes to those that the node holds.
+  /// Adds the values on disk, in pending writes and in received hints to `values`.
   private func noteWaiting(_ values: inout ValuesHeld) {
     var entries = node.diskEntries + node.raft.storage.slots
     for write in node.waitingWrites {
@@ -52,7 +52,6 @@ struct NodeSummarizer {
 
   private func bits(of half: MajorityConfig) -> UInt8 { half.voters.ids.reduce(0) { $0 | 1 << $1.value } }
 
-  /// The state with what a search asks of it.
   func summary(log: LogID, durableLog: LogID) -> NodeSummary {
     let replica = replica
     let disk = node.raft.storage.hardState

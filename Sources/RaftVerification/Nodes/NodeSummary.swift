@@ -1,61 +1,60 @@
 import Raft
 
-/// What a search asks again and again of a node's state, while nothing is left for the node to do.
+/// The properties of an idle node that the search reads most often.
 ///
-/// Small fields stand together: a state is copied often, and up to 128 bytes without a call.
+/// Small fields are grouped to avoid padding: summaries are copied often, and copies of up to 128 bytes are inlined.
 struct NodeSummary: Sendable {
-  /// Where what it knows of the other nodes stands in the table's collection of such fingerprints; -1 unless it leads.
+  /// The offset of this node's entries in ``NodeTable/peerFingerprints``, or -1 if it tracks no peers.
   var peerFingerprintsStart = -1
   let log: LogID
-  /// The log on its disk.
+  /// The persisted log.
   let durableLog: LogID
   let term: Int
   let role: Role
   let isGateOpen: Bool
   let isHalted: Bool
-  /// Whether its disk is slow.
   let isDiskSlow: Bool
-  /// Whether writes wait for its disk.
+  /// Whether the node has pending writes.
   let isWriting: Bool
-  /// Whether committed entries wait for its application.
+  /// Whether the node has committed entries waiting to be applied.
   let isApplying: Bool
-  /// Whether its own vote counts for it, which it does once it is durable.
+  /// Whether the node has counted its own vote, which it does once the vote is durable.
   let hasOwnVote: Bool
-  /// Whether its disk holds a vote.
+  /// Whether the persisted hard state contains a vote.
   let hasDurableVote: Bool
   let vote: NodeID
   let firstIndex: Int
   let lastIndex: Int
   let commit: Int
   let fast: Int
-  /// The indexes of its slots, as bits.
+  /// A bitmask of the indexes of its occupied slots.
   let slotBits: UInt32
   /// The competing values that it holds, or knows others to hold.
   let values: ValuesHeld
   let snapshotIndex: Int
-  /// Up to where it may drop its log.
+  /// The highest index that may be compacted.
   let compactionIndexMax: Int
-  /// The voters of the configuration that it has applied, as bits.
+  /// A bitmask of the voters in its applied configuration.
   let incomingBits: UInt8
-  /// The same for the old half of a joint configuration.
+  /// A bitmask of the outgoing voters of a joint configuration.
   let outgoingBits: UInt8
-  /// How far it has applied the planned change.
+  /// How much of the planned membership change it has applied.
   let stage: PlannedChange.Stage
-  /// The term on its disk. It starts there after a crash.
+  /// The persisted term, which the node restarts with after a crash.
   let durableTerm: Int32
 
-  /// Whether it takes a node for a voter.
+  /// Whether `id` is a voter in this node's configuration.
   func isVoter(_ id: NodeID) -> Bool { (incomingBits | outgoingBits) >> id.value & 1 == 1 }
 
-  /// The lowest term that it may be in, now or after a crash.
+  /// The lowest term that the node can be in, now or after a crash.
   var termAfterCrash: Int { isDiskSlow ? min(term, Int(durableTerm)) : term }
 
-  /// Whether it may answer a request of a term, now or after a crash.
+  /// Whether the node could grant a vote in the given term, now or after a crash.
   func mayAnswer(inTerm asked: Int) -> Bool {
     if term < asked || (term == asked && vote == noNode) { return true }
     return isDiskSlow && (durableTerm < asked || (durableTerm == asked && !hasDurableVote))
   }
 
-  /// Up to where it takes values for fixed, and holds them.
+  /// The highest index in its log that the node knows to be committed on either track.
   var frontier: Int { min(max(commit, fast), lastIndex) }
 }

@@ -1,21 +1,21 @@
-/// What the numbers of one table are in another.
+/// A cache that maps the IDs of one ``NodeTable`` to those of another.
 struct KnownNumbers: Sendable {
-  // Plus 1; 0 is not known yet.
+  // Each element is the mapped ID plus 1, or 0 if it is not mapped yet.
   private var states: [UInt32] = []
   private var logs: [UInt32] = []
   private var messages: [UInt32] = []
 
-  /// The number of the other table's node state in the table that it is taken into.
+  /// Returns the ID in `table` of a node state from `other`, interning it if needed.
   mutating func nodeState(_ id: NodeStateID, of other: NodeTable, in table: inout NodeTable) -> NodeStateID {
     Self.number(id, &states) { table.intern(other.states[Int(id)]) }
   }
 
-  /// The same for a log.
+  /// Returns the ID in `table` of a log from `other`.
   mutating func log(_ id: LogID, of other: NodeTable, in table: inout NodeTable) -> LogID {
     Self.number(id, &logs) { table.intern(other.log(id)) }
   }
 
-  /// The same for a message.
+  /// Returns the ID in `table` of a message from `other`.
   mutating func message(_ id: MessageID, of other: NodeTable, in table: inout NodeTable) -> MessageID {
     Self.number(id, &messages) { table.intern(other.message(id)) }
   }

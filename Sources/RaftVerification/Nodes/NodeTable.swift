@@ -1,39 +1,38 @@
 import Raft
 
-/// Every node state, log and message that a search has met, each once, and what each stimulus makes of each state.
+/// Interns the node states, logs and messages of a search, and memoizes the outcome of each stimulus on each node state.
 ///
-/// The states of single nodes are few where those of the cluster are many, so the core itself computes each step of a node once only. Each
-/// outcome is the real core's.
+/// There are far fewer node states than cluster states, so memoizing saves most of the work. Every outcome is still computed by the real
+/// Raft core, but only once.
 struct NodeTable: Sendable {
   let nodeCount: Int
   let change: PlannedChange?
   let broken: BrokenRules
-  /// How much happens in a step.
   let grain: Grain
-  /// In how many ways competing values trade names; each fingerprint below stands there so many times, once for each way.
+  /// The number of value swaps (``ValueExchange``). The symmetric fingerprint arrays below have one element per item and swap.
   let exchangeCount: Int
   /// See ``ExplorationBounds/tellsEncodingsApart``.
   var tellsEncodingsApart = false
   private(set) var summaries: [NodeSummary] = []
-  /// The nodes themselves; their disks are inside.
+  /// The full node states, including their disks.
   private(set) var states: [NodeState] = []
-  /// The states with all names of nodes in them.
+  /// The node fingerprints including node IDs.
   private(set) var exactFingerprints: [Fingerprint] = []
-  /// The states whatever the nodes are called.
+  /// The node fingerprints without node IDs.
   private(set) var ownFingerprints: [Fingerprint] = []
-  /// The same while nobody may win an election in their term any more.
+  /// Like `ownFingerprints`, for when the election in the node's term can no longer be won.
   private(set) var ownFingerprintsAfterElection: [Fingerprint] = []
-  /// What leaders know of each node, by column.
+  /// Fingerprints of what each leader knows about each peer, by column.
   private(set) var peerFingerprints: [Fingerprint] = []
   private(set) var logs: [KnownLog] = []
   private(set) var logFingerprints: [Fingerprint] = []
   private(set) var logValues: [ValuesHeld] = []
   private(set) var messages: [Message] = []
   private(set) var messageFingerprints: [Fingerprint] = []
-  /// Everything in the messages, the names of nodes included.
+  /// Fingerprints of whole messages, including node IDs.
   private(set) var exactMessageFingerprints: [Fingerprint] = []
   private(set) var messageValues: [ValuesHeld] = []
-  /// The messages of all outcomes, one outcome behind the other.
+  /// The sent messages of all outcomes, concatenated.
   private(set) var sent: [MessageID] = []
 
   private var envelopes: [Envelope] = []
@@ -43,7 +42,7 @@ struct NodeTable: Sendable {
   private var messageIDs: [Message: MessageID] = [:]
   private var outcomes: [Transition: Outcomes] = [:]
 
-  /// How a stimulus ends when the lowest wins every tie, and when it does not, by the indexes at which it does not.
+  /// The outcome of a stimulus with the default tie-break (the lowest ID wins), and with each of the other tie-breaks.
   private struct Outcomes {
     var usual: Outcome
     var others: [TieWinners: Outcome] = [:]
@@ -72,7 +71,7 @@ struct NodeTable: Sendable {
 }
 
 extension NodeTable {
-  /// What the stimulus makes of the node. Complexity: a lookup, where it is known.
+  /// Returns the outcome of applying a stimulus to a node, computing it only on first use.
   mutating func outcome(of node: NodeStateID, _ stimulus: Stimulus, ties: TieWinners) -> Outcome {
     guard ties.isEmpty, let code = stimulus.code else { return lookUp(node, stimulus, ties) }
     if let known = recent.outcome(of: node, code) { return known }
@@ -95,8 +94,8 @@ extension NodeTable {
     outcomes.usual.ties.isDisjoint(with: ties) ? outcomes.usual : outcomes.others[ties.intersection(outcomes.usual.ties)] ?? outcomes.usual
   }
 
-  /// Every other way to end the ties that there are. What wins at one index does not change what was reported or voted for at another, so
-  /// each index with a tie shows when the highest wins there alone.
+  /// Computes the outcome of every other tie-break. The winner at one index does not affect the hints or votes at another, so ties can be
+  /// detected by changing the tie-break at one index at a time.
   private mutating func computeOthers(_ node: NodeStateID, _ stimulus: Stimulus, _ outcomes: inout Outcomes) {
     let usual = outcomes.usual.node
     if compute(node, stimulus, ties: .everywhere).node == usual { return }
@@ -122,7 +121,6 @@ extension NodeTable {
 }
 
 extension NodeTable {
-  /// Takes a message into the collection.
   mutating func intern(_ message: Message) -> MessageID {
     if let known = messageIDs[message] { return known }
     let id = MessageID(messages.count)
@@ -149,7 +147,6 @@ extension NodeTable {
     entries.reduce(into: ValuesHeld()) { $0.note(code: Content.code(of: $1, nodeCount: nodeCount)) }
   }
 
-  /// Takes a log into the collection.
   mutating func intern(_ log: KnownLog) -> LogID {
     if let known = logIDs[log] { return known }
     let id = LogID(logs.count)
@@ -171,7 +168,6 @@ extension NodeTable {
     return fingerprint
   }
 
-  /// Takes a node's state into the collection.
   mutating func intern(_ node: NodeState) -> NodeStateID {
     let fingerprinter = fingerprinter(of: node)
     let exact = tellsEncodingsApart ? node.fingerprint() : fingerprinter.exact

@@ -1,6 +1,6 @@
 import Raft
 
-/// The outcomes that were asked for last, each at the one place that its node and stimulus name. It spares most lookups in the dictionary of all.
+/// A direct-mapped cache of recent outcomes, keyed by node state and stimulus. It avoids most lookups in the full dictionary.
 struct RecentOutcomes: Sendable {
   private struct Place {
     var node = NodeStateID.max
@@ -11,7 +11,7 @@ struct RecentOutcomes: Sendable {
   private static let count = 1 << 15
   private var places = [Place](repeating: Place(), count: count)
 
-  /// - Parameter stimulus: its ``Stimulus/code``.
+  /// - Parameter stimulus: The ``Stimulus/code`` of the stimulus.
   func outcome(of node: NodeStateID, _ stimulus: UInt64) -> Outcome? {
     let place = places[Self.position(node, stimulus)]
     return place.node == node && place.stimulus == stimulus ? place.outcome : nil

@@ -1,39 +1,39 @@
 import Raft
 
-/// Something that happens to one node.
+/// An input to a single node.
 enum Stimulus: Hashable, Sendable {
   /// A fast proposal arrives.
   case proposal(index: Int, value: Int)
-  /// The same, and the node crashes before it has written anything.
+  /// A fast proposal arrives, and the node crashes before persisting anything.
   case proposalBeforeCrash(index: Int, value: Int)
-  /// A fast proposal arrives at the leader, who appends it alone.
+  /// A fast proposal arrives at the leader, which appends it without waiting for votes.
   case append(index: Int, value: Int)
-  /// The leader's patience with what is undecided ends.
+  /// The leader's decision timeout expires.
   case decide
-  /// The node campaigns until it is a candidate of this term.
+  /// The node campaigns until it is a candidate in this term.
   case campaign(term: Int)
-  /// A message of the collection arrives.
+  /// An interned message arrives.
   case message(MessageID)
-  /// The grants arrive, one after the other.
+  /// The granted votes arrive in order.
   case grants([MessageID])
-  /// A part of a term's log arrives.
+  /// An append with part of the log of a term's leader arrives.
   case entries(LogID, term: Int, from: NodeID, behind: Int, through: Int, commit: Int, fast: Int)
   /// The node crashes and restarts.
   case restart
-  /// The node drops as much of its log as it may.
+  /// The node compacts its log as far as it is allowed to.
   case compact
-  /// The oldest write that waits for the node's disk becomes durable.
+  /// The node's oldest pending write becomes durable.
   case persist
-  /// The node's application applies all that waits for it.
+  /// The node applies all its queued committed entries.
   case apply
-  /// From now on the node's disk is as quick as others are. Nothing waits for it.
+  /// The node's disk stops being slow. It must have no pending writes.
   case quicken
-  /// The leader is asked for the next part of the planned change.
+  /// The leader proposes the next stage of the planned membership change.
   case change
-  /// The leader is asked for a read index, and these nodes, as bits, answer its heartbeats. It stays as it was.
+  /// The leader serves a read index request, and the nodes in the bitmask answer its heartbeats. Its state does not change.
   case read(confirming: UInt8)
 
-  /// A number that no other stimulus has; nil for rare ones.
+  /// A unique cache key, or nil for rare stimuli, which are not cached.
   var code: UInt64? {
     switch self {
     case .decide: return 0
@@ -54,19 +54,19 @@ enum Stimulus: Hashable, Sendable {
   }
 }
 
-/// A message of the growing set, interned.
+/// The ID of an interned message.
 typealias MessageID = UInt32
-/// A leader-approved log, interned.
+/// The ID of an interned leader-approved log.
 typealias LogID = UInt32
-/// A node's whole state, interned.
+/// The ID of an interned node state.
 typealias NodeStateID = UInt32
 
-/// What a stimulus made of a node.
+/// The result of applying a stimulus to a node.
 struct Outcome: Sendable {
   /// The node's new state.
   var node: NodeStateID
-  /// Where the messages that matter stand in ``NodeTable/sent``: votes, grants, acknowledgements, in the order of sending.
+  /// The range in ``NodeTable/sent`` of the votes, grants and acknowledgements that the node sent, in order.
   var messages: Range<Int32>
-  /// The indexes at which a tie could have ended in another way.
+  /// The indexes at which a tie could have been broken differently.
   var ties: TieWinners = []
 }

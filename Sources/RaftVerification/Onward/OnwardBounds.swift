@@ -1,28 +1,28 @@
-/// What an ``OnwardSearch`` may use up, counted from the state that it starts from.
+/// The limits of an ``OnwardSearch``, counted from its starting state.
 public struct OnwardBounds: Hashable, Sendable {
-  /// The most steps in a schedule.
+  /// The maximum number of steps in a schedule.
   public var stepsMax = 8
-  /// How many terms higher than the highest a campaign may bring about.
+  /// How far campaigns may raise the term above the highest starting term.
   public var termsMax = 1
-  /// The most proposals.
+  /// The maximum number of proposals.
   public var proposalsMax = 1
-  /// The most crashes with a restart.
+  /// The maximum number of crashes, each followed by a restart.
   public var crashesMax = 1
-  /// How often nodes that are down start again.
+  /// The maximum number of restarts of nodes that are already down.
   public var restartsMax = 0
-  /// The most heartbeats that leaders send: ticks of a leader's clock.
+  /// The maximum number of heartbeat rounds, which are ticks of a leader's clock.
   public var heartbeatsMax = 0
-  /// The most linearizable reads that clients ask for.
+  /// The maximum number of linearizable reads.
   public var readsMax = 0
-  /// The most changes of the membership, single ones and swaps through a joint configuration.
+  /// The maximum number of membership changes, either single changes or swaps through a joint configuration.
   public var changesMax = 0
-  /// The most ticks of any node's clock, by which timers and leases run out.
+  /// The maximum number of clock ticks on any node. Ticks let timers and leases expire.
   public var ticksMax = 0
 
-  /// Bounds that suit a few minutes of searching from most states.
+  /// Creates the default bounds, which take a few minutes to search from most states.
   public init() {}
 
-  /// Why these cannot be searched within, naming the setting; nil when they can.
+  /// An error message naming the first setting that is out of range, or nil if the bounds are valid.
   public var objection: String? {
     for setting in Setting.allCases where !setting.range.contains(self[setting]) {
       return "\(setting.rawValue)=\(self[setting]): expected a number from \(setting.range.lowerBound) to \(setting.range.upperBound)"
@@ -32,7 +32,7 @@ public struct OnwardBounds: Hashable, Sendable {
 }
 
 extension OnwardBounds {
-  /// The bounds by name, as a command line sets them.
+  /// The names of the bounds on the command line.
   public enum Setting: String, Hashable, Sendable, CaseIterable {
     /// ``OnwardBounds/stepsMax``.
     case steps
@@ -53,10 +53,10 @@ extension OnwardBounds {
     /// ``OnwardBounds/ticksMax``.
     case ticks
 
-    /// What may be asked for. Beyond it a search would not end.
+    /// The allowed values. A search with higher ones would not finish.
     public var range: ClosedRange<Int> { self == .steps ? 1...64 : 0...15 }
 
-    /// What it bounds.
+    /// The help text for the setting.
     public var help: String {
       switch self {
       case .steps: "the most steps in a schedule"
@@ -72,7 +72,7 @@ extension OnwardBounds {
     }
   }
 
-  /// A bound by its name.
+  /// Accesses a bound by name.
   public subscript(_ setting: Setting) -> Int {
     get { self[keyPath: Self.field(of: setting)] }
     set { self[keyPath: Self.field(of: setting)] = newValue }
@@ -94,6 +94,6 @@ extension OnwardBounds {
 }
 
 extension OnwardBounds: CustomStringConvertible {
-  /// `steps ≤ 8, terms ≤ 1, …`.
+  /// A summary such as `steps ≤ 8, terms ≤ 1, …`.
   public var description: String { Setting.allCases.map { "\($0.rawValue) ≤ \(self[$0])" }.joined(separator: ", ") }
 }

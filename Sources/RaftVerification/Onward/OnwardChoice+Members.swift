@@ -2,8 +2,8 @@ import Raft
 import RaftSimulation
 
 extension OnwardChoice {
-  /// What can become of the membership next: a node comes or goes, one takes another's place through a joint configuration, or such a
-  /// configuration is left.
+  /// Returns the possible membership changes: adding or removing a node, swapping two nodes through a joint configuration, or leaving the
+  /// joint configuration.
   static func changes(in cluster: Cluster) -> [OnwardChoice] {
     guard let leader = cluster.leader, let configuration = cluster.running(leader)?.raw.status.config.voters else { return [] }
     func choice(_ input: Input) -> OnwardChoice { OnwardChoice(kind: .change, inputs: [input], node: leader) }

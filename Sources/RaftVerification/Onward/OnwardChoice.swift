@@ -1,42 +1,41 @@
 import Raft
 import RaftSimulation
 
-/// One thing that may happen next in an ``OnwardSearch``.
+/// A possible next step in an ``OnwardSearch``.
 public struct OnwardChoice: Hashable, Sendable {
-  /// The kinds, to count and to bound them.
+  /// The kinds of step, used for statistics and bounds.
   public enum Kind: Int, Hashable, Sendable, CaseIterable {
     /// A message arrives.
     case deliver
-    /// A write reaches a slow disk.
+    /// A pending write on a slow disk becomes durable.
     case persist
     /// A node starts an election.
     case campaign
-    /// A client at a node proposes a value.
+    /// A client proposes a value at a node.
     case propose
-    /// A node crashes and starts again.
+    /// A node crashes and restarts.
     case crash
-    /// A node that is down starts again.
+    /// A node that is down restarts.
     case restart
     /// A leader's clock ticks.
     case heartbeat
-    /// A client at a node asks for a linearizable read.
+    /// A client requests a linearizable read at a node.
     case read
-    /// The membership is to change.
+    /// A membership change is proposed.
     case change
-    /// The clock of any node ticks.
+    /// A node's clock ticks.
     case tick
   }
 
-  /// What it is.
   var kind: Kind
-  /// What it does, in order.
+  /// The inputs to apply, in order.
   var inputs: [Input]
-  /// The node that it happens to.
+  /// The node that the step affects.
   var node: NodeID
 }
 
 extension OnwardChoice {
-  /// Everything that may happen next, in an order that depends on the state alone.
+  /// Returns all enabled steps, in an order that depends only on the state.
   static func choices(in cluster: Cluster, spent: OnwardSpent, bounds: OnwardBounds, termMax: Term, values: [String]) -> [OnwardChoice] {
     var choices = deliveries(in: cluster)
     if spent.changes < bounds.changesMax { choices += changes(in: cluster) }
@@ -52,7 +51,7 @@ extension OnwardChoice {
       }
       if spent.proposals < bounds.proposalsMax {
         let value = values[spent.proposals]
-        // Only what stands under a key can be read.
+        // Reads need a key, so use a put if the search has reads.
         let input: Input =
           bounds.readsMax > 0 ? .put(node: node.id, key: keys(in: cluster)[0], value: value) : .propose(node: node.id, value: value)
         choices.append(OnwardChoice(kind: .propose, inputs: [input], node: node.id))
@@ -71,7 +70,7 @@ extension OnwardChoice {
     return choices
   }
 
-  /// Each message that can arrive; of equal ones the first.
+  /// Returns a delivery for each deliverable message, skipping duplicates.
   private static func deliveries(in cluster: Cluster) -> [OnwardChoice] {
     var seen: Set<Message> = []
     return cluster.network.messages.compactMap { item in
@@ -80,7 +79,7 @@ extension OnwardChoice {
     }
   }
 
-  /// The keys that clients have written, in order; a new one where there are none.
+  /// The sorted keys that clients have used, or a default key if there are none.
   private static func keys(in cluster: Cluster) -> [String] {
     let known = Set(cluster.clientHistory.operations.map(\.key)).sorted()
     return known.isEmpty ? ["k"] : known

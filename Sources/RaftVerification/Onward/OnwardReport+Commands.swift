@@ -2,14 +2,14 @@ import RaftSession
 import RaftSimulation
 
 extension OnwardReport.Counterexample {
-  /// A step in the words of commands.
+  /// A step written as a scenario command.
   public struct StepText: Hashable, Sendable {
-    /// The command for what was chosen, in words that last beyond the run.
+    /// The command for the chosen step, in a form that stays valid outside this run.
     public var command: String
-    /// How many messages arrive at once behind it.
+    /// The number of messages delivered immediately after the command.
     public var followerCount: Int
 
-    /// ` and 2 that follow at once`, or nothing.
+    /// A suffix such as ` and 2 that follow at once`, or an empty string.
     public var followers: String {
       switch followerCount {
       case 0: ""
@@ -19,9 +19,9 @@ extension OnwardReport.Counterexample {
     }
   }
 
-  /// The steps as commands.
+  /// Returns the steps as scenario commands.
   ///
-  /// - Parameter run: the run that the search went on from, with the same cursor.
+  /// - Parameter run: The run that the search started from, with its cursor unchanged.
   public func stepTexts(behind run: Run) -> [StepText] {
     var replay = run
     return steps.map { step in

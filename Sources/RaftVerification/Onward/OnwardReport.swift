@@ -1,24 +1,24 @@
 import RaftSimulation
 
-/// How far an ``OnwardSearch`` has come.
+/// The progress and result of an ``OnwardSearch``.
 @dynamicMemberLookup
 public struct OnwardReport: Hashable, Sendable {
-  /// A row of inputs that breaks a safety property.
+  /// A sequence of inputs that violates a safety property.
   public struct Counterexample: Hashable, Sendable {
-    /// The steps from the state where the search began; each is one choice and what follows it at once.
+    /// The steps from the starting state. Each is one choice followed by the deliveries that it triggers.
     public var steps: [[Input]]
-    /// What the last step breaks.
+    /// The violation caused by the last step.
     public var violation: Violation
 
     /// All inputs, in order.
     public var inputs: [Input] { steps.flatMap { $0 } }
   }
 
-  /// What every search tells.
+  /// The statistics common to all searches.
   public var progress = SearchProgress()
-  /// How often each kind of step led to a state that had not been met, in the order of ``OnwardChoice/Kind``.
+  /// The number of new states reached by each kind of step, indexed by ``OnwardChoice/Kind``.
   public var stepsByKind = [Int](repeating: 0, count: OnwardChoice.Kind.allCases.count)
-  /// What was found.
+  /// The counterexample, if one was found.
   public var counterexample: Counterexample?
 
   public init() {}
@@ -29,10 +29,10 @@ public struct OnwardReport: Hashable, Sendable {
     counterexample = search.counterexample
   }
 
-  /// What every search tells.
+  /// Forwards to the properties of ``progress``.
   public subscript<Value>(dynamicMember path: KeyPath<SearchProgress, Value>) -> Value { progress[keyPath: path] }
 
-  /// What the steps were: `deliver 812, campaign 40`.
+  /// The step counts by kind, such as `deliver 812, campaign 40`.
   public var coverage: String {
     OnwardChoice.Kind.allCases.filter { stepsByKind[$0.rawValue] > 0 }.map { "\($0) \(stepsByKind[$0.rawValue])" }.joined(separator: ", ")
   }

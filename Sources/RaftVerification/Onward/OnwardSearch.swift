@@ -2,30 +2,32 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Searches on from any state of a simulated cluster for a schedule that breaks a safety property: nearest states first, so that what is
-/// found is a shortest one.
+/// Searches for a safety violation starting from any state of a simulated cluster. The search is breadth-first, so it finds a shortest
+/// counterexample.
 ///
-/// Where an ``Explorer`` searches small clusters from their start, by steps of single nodes that it remembers, this takes a cluster as it is:
-/// with its members, its settings, what is cut, held or down, and the messages on their way. A step is one choice, and what follows at once:
-/// each message may arrive at any time, in any order, or never; nodes may campaign, propose, crash and start again. Acknowledgements, votes on
-/// the fast track, confirmations and pre-votes that a step sends arrive within it (`fast-raft.md` calls such steps macro steps). What is cut or
-/// held stays so. Clocks stand still and whoever is down stays down unless the bounds say otherwise, so a person can
-/// narrow a search by hand.
+/// An ``Explorer`` searches small clusters from their initial state using memoized node steps. This search instead takes a cluster as it
+/// is, with its members, settings, faults and in-flight messages. Messages may be delivered in any order or never, and nodes may campaign,
+/// propose, crash and restart. Each step is a macro step: one choice, plus the delivery of the acknowledgements, fast votes, read
+/// confirmations and pre-votes that it triggers.
+///
+/// Cut links stay cut and held messages stay held. Unless the bounds allow it, clocks do not tick and crashed nodes stay down. Users can
+/// therefore narrow the search by setting up faults first.
 public struct OnwardSearch: Sendable {
-  /// What it does not tell states apart by: it lets any message arrive next, whenever it was sent, and no clock tick but a leader's.
+  /// The fields left out of fingerprints. Any message may be delivered next regardless of its arrival time, and by default no clock ticks
+  /// other than a leader's.
   package static let omissions: StateOmissions = [.arrivals, .clocks, .counts]
 
-  /// The bounds.
+  /// The limits of the search.
   public let bounds: OnwardBounds
 
   private var search: Search<SimulationModel>
-  /// How many states it looks into at a time.
+  /// The number of states expanded per round.
   private let roundCount: Int
 
-  /// Prepares a search from the state at a run's cursor. What is broken there already does not count.
+  /// Creates a search from the state at a run's cursor. Violations that have already occurred are ignored.
   ///
-  /// - Parameter coreCount: on how many cores. The result does not depend on it.
-  /// - Precondition: the bounds have no ``OnwardBounds/objection``.
+  /// - Parameter coreCount: The number of CPU cores to use. It does not affect the result.
+  /// - Precondition: ``OnwardBounds/objection`` is nil.
   public init(from run: Run, bounds: OnwardBounds = OnwardBounds(), coreCount: Int = 1) {
     precondition(bounds.objection == nil, "bounds out of range")
     self.bounds = bounds
@@ -35,23 +37,23 @@ public struct OnwardSearch: Sendable {
     roundCount = coreCount > 1 ? 128 * coreCount : 1
   }
 
-  /// How far it has come.
+  /// The progress and result so far.
   public var report: OnwardReport { OnwardReport(search) }
 
-  /// A share of the same search, from its beginning.
+  /// Returns one shard of this search, from its starting state.
   public func shard(_ place: ShardPlace) -> any SearchShard<OnwardReport.Counterexample> {
-    // A state of the simulation takes ten times as long.
+    // Simulation states take about ten times as long to expand, so use smaller pieces.
     var place = place
     place.statesPerPiece = max(place.statesPerPiece / 10, 1)
     return search.shard(place)
   }
 
-  /// Goes on.
+  /// Continues the search.
   ///
   /// - Parameters:
-  ///   - transitions: how many steps are tried, give or take those of one round.
-  ///   - statesMax: how many different states are met at most; nil for any number.
-  /// - Returns: whether there is more to do.
+  ///   - transitions: The number of transitions to try. The last round may exceed it.
+  ///   - statesMax: The maximum number of distinct states to visit, or nil for no limit.
+  /// - Returns: Whether the search can continue.
   @discardableResult
   public mutating func search(transitions: Int, statesMax: Int? = nil) -> Bool {
     let statesMax = statesMax ?? .max

@@ -1,4 +1,4 @@
-/// What a schedule of an ``OnwardSearch`` has used up of its bounds.
+/// How much of each ``OnwardBounds`` limit a schedule has used.
 struct OnwardSpent: Hashable, Sendable {
   private(set) var proposals = 0
   private(set) var crashes = 0
@@ -21,7 +21,7 @@ struct OnwardSpent: Hashable, Sendable {
     }
   }
 
-  /// All of it in one number: no bound is above 15 (``OnwardBounds/Setting/range``).
+  /// All counters packed into one integer. They fit because no bound exceeds 15 (``OnwardBounds/Setting/range``).
   var packed: UInt64 {
     [proposals, crashes, restarts, heartbeats, reads, changes, ticks].reduce(0) { $0 << 8 | UInt64($1) }
   }

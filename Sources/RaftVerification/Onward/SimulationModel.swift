@@ -2,21 +2,22 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// A step of an ``OnwardSearch`` as it is remembered: enough to do it again.
+/// A recorded step of an ``OnwardSearch``, with enough information to replay it.
 struct OnwardStep: Sendable {
   var kind: OnwardChoice.Kind
   var inputs: [Input]
 }
 
-/// A cluster of the simulation, as it is, with the simulation's own steps.
+/// A search model that steps a simulated cluster directly.
 ///
-/// A whole cluster takes a hundred times as much memory as the way there, and some steps bring it back: so the frontier keeps none.
+/// A cluster takes about a hundred times as much memory as the path to it, so the frontier stores no clusters. They are rebuilt by
+/// replaying the path.
 struct SimulationModel: SearchModel {
   private let bounds: OnwardBounds
   private let termMax: Term
   private let values: [String]
   private let start: SimulationState
-  /// The state from which the last one was reached that was looked into: its neighbours in the frontier were often reached from it as well.
+  /// The parent of the last expanded state. It is cached because adjacent states in the frontier often share a parent.
   private var origin: SimulationState
   private(set) var violation: Violation?
 
@@ -42,7 +43,7 @@ struct SimulationModel: SearchModel {
     return next
   }
 
-  /// A timer that runs out does not ask how many terms there may be.
+  /// An election timeout can raise the term beyond the bound, so check it here.
   func isWithinBoundary(_ state: SimulationState) -> Bool {
     bounds.ticksMax == 0 || state.cluster.nodes.allSatisfy { $0.disk.hardState.term <= termMax }
   }

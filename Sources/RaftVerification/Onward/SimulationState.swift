@@ -1,20 +1,20 @@
 import Raft
 import RaftSimulation
 
-/// A state of an ``OnwardSearch``: a simulated cluster, and how the last step led there.
+/// A state of an ``OnwardSearch``: a simulated cluster and the step that produced it.
 struct SimulationState: Sendable {
   private(set) var cluster: Cluster
   private(set) var spent = OnwardSpent()
-  /// Its number in the search; that of the state before, while a step is being tried.
+  /// The state's number in the search. While a step is being tried, this is still the parent's number.
   var number: StateNumber = 0
-  /// Everything that happened in the last step.
+  /// The inputs applied in the last step.
   private(set) var inputs: [Input] = []
 
-  /// Of each node, in order, so that a step needs only those of the nodes that it touches.
+  /// Cached per node, so that a step only rehashes the nodes that it affects.
   private var nodeFingerprints: [Fingerprint] = []
-  /// Whether clients may read: then what they did before counts.
+  /// Whether reads are possible, in which case the client history is part of the state.
   private let mayRead: Bool
-  /// What nodes are not told apart by. Their clocks count where they may tick.
+  /// The fields left out of node fingerprints. Clocks are included if the bounds allow ticks.
   private let nodeOmissions: StateOmissions
 
   init(_ cluster: Cluster, bounds: OnwardBounds) {
@@ -24,8 +24,8 @@ struct SimulationState: Sendable {
     updateFingerprints()
   }
 
-  /// Tells it from other states, by the cluster's, by what is left of the bounds, and by what the safety properties remember: which values
-  /// are committed, and who was elected.
+  /// A fingerprint of the cluster, the budget used, and the history that the safety checkers depend on: the committed values and the
+  /// election winners.
   var fingerprint: Fingerprint {
     var encoder = StateEncoder(omitting: OnwardSearch.omissions)
     cluster.encode(into: &encoder, nodes: nodeFingerprints)
@@ -43,17 +43,17 @@ struct SimulationState: Sendable {
     return encoder.fingerprint
   }
 
-  /// Does again what led from here to another state.
+  /// Replays a recorded step.
   mutating func take(_ step: OnwardStep, number: StateNumber) {
     for input in step.inputs { cluster.apply(input) }
     spent.note(step.kind)
     self.number = number
   }
 
-  /// Brings ``fingerprint`` up to date after steps that were done again.
+  /// Brings ``fingerprint`` up to date after replaying steps.
   mutating func updateFingerprints() { nodeFingerprints = cluster.nodes.map { $0.fingerprint(omitting: nodeOmissions) } }
 
-  /// Does what a choice says, and lets what follows at once follow.
+  /// Applies a choice and delivers the responses that it triggers.
   mutating func carryOut(_ choice: OnwardChoice) {
     let sentBefore = cluster.network.sentCount
     inputs = choice.inputs
@@ -72,7 +72,8 @@ struct SimulationState: Sendable {
 }
 
 extension Cluster {
-  /// The next message that says no more than what its receiver would hear anyway, and that was sent since.
+  /// Returns the next message sent after `number` that is delivered within the same step, because it only carries information that its
+  /// receiver would get anyway.
   fileprivate func nextReport(sentAfter number: MessageNumber) -> InFlightMessage? {
     network.messages.first { item in
       guard item.number > number, network.status(of: item) == .inFlight else { return false }

@@ -1,8 +1,8 @@
 import RaftSimulation
 
 extension ClusterSettings {
-  /// A cluster in which schedules are carried out: a learner for each competing value, who holds what it proposes and never counts, and
-  /// entries that travel one at a time. Before them stand the learners who may join.
+  /// Creates the settings for replaying a schedule. Entries are sent one per message. Each competing value is proposed by its own learner,
+  /// which can hold it without affecting quorums. These learners are numbered after any that may become voters.
   init(schedule: [ScheduleStep], bounds: ExplorationBounds, mutants: [Mutant]) {
     self.init(nodeCount: bounds.voterCount, seed: 1, fastPath: !bounds.isClassic)
     learnerCount = bounds.nodeCount - bounds.voterCount + (bounds.isClassic ? 0 : Self.valueCount(of: schedule))
@@ -12,6 +12,6 @@ extension ClusterSettings {
     self.mutants = mutants
   }
 
-  /// How many learners propose in a schedule: as many as there are competing values.
+  /// The number of competing values in a schedule, and so the number of proposing learners.
   static func valueCount(of schedule: [ScheduleStep]) -> Int { (schedule.compactMap(\.step.value).max() ?? -1) + 1 }
 }

@@ -2,12 +2,13 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// What a search calls the values that compete in a scenario: at each index x, y and z, the lowest identifier first, so that ties end alike.
+/// Maps a scenario's content IDs to the search's values x, y and z at each index. IDs are assigned in ascending order, so that ties break
+/// the same way in both.
 struct ContentNames {
   private var indexes: [ContentID: Int] = [:]
   private var contents: [[ContentID]] = []
 
-  /// Goes through a run from its start and notes every value that reaches a voter.
+  /// Replays a run from the start and records every value that reaches a voter.
   init(_ run: Run) {
     var replay = run
     replay.seek(to: 0)
@@ -33,10 +34,9 @@ struct ContentNames {
     }
   }
 
-  /// Whether it is what a leader appends when it is elected.
   static func isNoop(_ entry: Entry) -> Bool { entry.kind == .normal && entry.data.isEmpty }
 
-  /// Which of the competitors for its index an entry holds; nil when its value was proposed for another index before.
+  /// The entry's rank among the values competing for its index, or nil if its value was first proposed at another index.
   func value(of entry: Entry) -> Int? {
     guard indexes[entry.content] == Int(entry.index) else { return nil }
     return contents[Int(entry.index)].firstIndex(of: entry.content)

@@ -3,10 +3,10 @@ import RaftSession
 import RaftSimulation
 
 extension ExplorationReport.Counterexample {
-  /// The counterexample as a scenario; where ties would have to end in ways in which the core does not end them, another counterexample, for
-  /// which up to so many states are searched.
+  /// Converts the counterexample to a scenario. If it depends on tie-breaks that the core never makes, searches up to `statesMax` states
+  /// for another counterexample and converts that one.
   ///
-  /// - Parameter prefix: the steps that the search began behind; the scenario begins with them.
+  /// - Parameter prefix: The steps that were run before the search. The scenario starts with them.
   public func scenario(
     bounds: ExplorationBounds, mutants: [Mutant], title: String, searchingStates statesMax: Int, behind prefix: [ScheduleStep] = []
   ) -> Scenario? {
@@ -18,7 +18,7 @@ extension ExplorationReport.Counterexample {
       ?? nearbyScenario(bounds: bounds, mutants: mutants, title: title)
   }
 
-  /// Goes along the schedule as far as the simulation can, and searches from there by the simulation's own steps.
+  /// Replays as much of the schedule as the simulation can, then runs an ``OnwardSearch`` from there.
   private func nearbyScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String) -> Scenario? {
     guard let replay = ScheduleReplay(schedule, breaking: violation.property, bounds: bounds, mutants: mutants) else { return nil }
     var near = OnwardBounds()
@@ -38,8 +38,8 @@ extension ExplorationReport.Counterexample {
     return nil
   }
 
-  /// The counterexample as a scenario that breaks a safety property of the simulation, as short as shrinking makes it; nil when the
-  /// messages of the simulation cannot bring the schedule about.
+  /// Converts the counterexample to a minimized scenario that violates a safety property in the simulation. Returns nil if the simulation
+  /// cannot reproduce the schedule.
   public func scenario(bounds: ExplorationBounds, mutants: [Mutant], title: String) -> Scenario? {
     for (isSparing, relabelled) in [false, true].flatMap({ isSparing in relabelledSchedules(bounds).map { (isSparing, $0) } }) {
       guard let replay = ScheduleReplay(relabelled, breaking: violation.property, bounds: bounds, mutants: mutants) else { continue }
@@ -57,7 +57,7 @@ extension ExplorationReport.Counterexample {
     return nil
   }
 
-  /// In a scenario the lowest identifier wins every tie, so values change their names until the schedule works that way.
+  /// Returns the schedule under every swap of values. The lowest ID always wins a tie in a scenario, so only some of them reproduce.
   private func relabelledSchedules(_ bounds: ExplorationBounds) -> [[ScheduleStep]] {
     let indexes = Set(schedule.compactMap(\.step.index)).sorted()
     return (0..<(1 << indexes.count)).map { bits in
@@ -68,7 +68,7 @@ extension ExplorationReport.Counterexample {
 }
 
 extension MacroStep {
-  /// The step with the first two values changing places at these indexes.
+  /// Returns the step with the first two values swapped at the given indexes.
   func swappingValues(at indexes: Set<Int>) -> MacroStep {
     guard let index, let value, value < 2, indexes.contains(index) else { return self }
     switch self {

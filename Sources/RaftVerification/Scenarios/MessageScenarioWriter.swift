@@ -2,10 +2,10 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Carries out a schedule of single messages in the simulation, so that it can be written as a scenario file: each step is one event there,
-/// or a leader's ticks.
+/// Replays a single-message schedule in the simulation so that it can be saved as a scenario. Each step becomes one event, or a series of
+/// leader ticks.
 ///
-/// Competing values come from learners, as they do for schedules of macro steps (``ScenarioWriter``), and entries travel one at a time.
+/// As in ``ScenarioWriter``, learners propose the competing values and entries are sent one per message.
 struct MessageScenarioWriter {
   private(set) var run: Run
 
@@ -18,9 +18,9 @@ struct MessageScenarioWriter {
     run = Run(settings: ClusterSettings(schedule: schedule, bounds: bounds, mutants: mutants))
   }
 
-  /// Carries out the schedule.
+  /// Replays the schedule.
   ///
-  /// - Returns: false when a step could not be brought about by the messages of the simulation.
+  /// - Returns: False if the simulation cannot reproduce the violation.
   mutating func write() -> Bool {
     guard perform(.campaign(.id(NodeID(1)))), perform(.settle()) else { return false }
     for value in 0..<ClusterSettings.valueCount(of: schedule) { propose(value) }
@@ -33,7 +33,7 @@ struct MessageScenarioWriter {
 
   private mutating func perform(_ command: Command) -> Bool { (try? run.perform(command)) != nil }
 
-  /// A learner proposes its values for all indexes in order, since it aims behind what it has proposed before.
+  /// Makes a learner propose its value at every index in order, because a proposer always targets the index after its last proposal.
   private mutating func propose(_ value: Int) {
     let last = schedule.compactMap { $0.step.value == value ? $0.step.index : nil }.max() ?? 1
     for index in 2...max(2, last) {
@@ -41,7 +41,7 @@ struct MessageScenarioWriter {
     }
   }
 
-  /// Whether two steps take the same message.
+  /// Whether two steps deliver the same message.
   private static func needs(_ later: MacroStep, same step: MacroStep) -> Bool {
     if case .deliver = step { return later == step }
     return later.node != nil && later.node == step.node && later.index == step.index && later.value == step.value
@@ -82,7 +82,7 @@ struct MessageScenarioWriter {
     }
   }
 
-  /// The message of the simulation that stands for one of the search: all but the names of values and members is the same.
+  /// Finds the simulated message that matches one from the search, ignoring content IDs and membership.
   private func counterpart(_ message: Message) -> InFlightMessage? {
     run.cluster.network.messages.first {
       let other = $0.message
@@ -93,7 +93,7 @@ struct MessageScenarioWriter {
     }
   }
 
-  /// The leader ticks until it decides, as many times as the search lets it.
+  /// Ticks the leader until it decides, up to the same number of ticks as in the search.
   private mutating func tick(_ id: NodeID) -> Bool {
     guard let leader = run.cluster.node(id)?.raft?.replica else { return false }
     let last = leader.log.lastIndex
@@ -103,9 +103,11 @@ struct MessageScenarioWriter {
 }
 
 extension ExplorationReport.Counterexample {
-  /// A counterexample of a search by single messages as a scenario that breaks a safety property of the simulation, shortened; nil when the
-  /// simulation's messages cannot bring the schedule about. Where ties would have to end in ways in which the core does not end them,
-  /// another counterexample is searched for, in up to so many states.
+  /// Converts a counterexample from a single-message search to a minimized scenario that violates a safety property in the simulation.
+  /// Returns nil if the simulation cannot reproduce the schedule.
+  ///
+  /// If the schedule depends on tie-breaks that the core never makes, searches up to `statesMax` states for another counterexample and
+  /// converts that one.
   public func messageScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String, searchingStates statesMax: Int) -> Scenario? {
     if schedule.allSatisfy(\.ties.isEmpty) { return written(bounds, mutants, title) }
     var explorer = Explorer(bounds: bounds, mutants: mutants, triesBothTies: false, grain: .singleMessages)

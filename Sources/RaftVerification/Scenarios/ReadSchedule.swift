@@ -1,9 +1,9 @@
 import RaftSimulation
 
-/// What a scenario is as a schedule of macro steps.
+/// The result of converting a scenario to macro steps.
 public enum ReadSchedule: Hashable, Sendable {
-  /// These steps do what it does. The last of them may break a safety property.
+  /// The equivalent steps. The last one may violate a safety property.
   case steps([ScheduleStep])
-  /// The line breaks a safety property in a way that no macro steps show, so there is nothing left to search for.
+  /// The scenario already violates a safety property at this line, in a way that macro steps cannot express. No search is needed.
   case breaks(line: Int, Violation)
 }

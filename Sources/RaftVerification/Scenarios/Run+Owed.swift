@@ -3,9 +3,9 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// Delivers votes and acknowledgements to whoever still leads their term, as a macro step has it.
+  /// Delivers votes and acknowledgements to leaders that are still in the message's term, as a macro step does.
   ///
-  /// - Returns: whether there were any.
+  /// - Returns: Whether any message was delivered.
   @discardableResult
   mutating func deliverOwed(nodeCount: Int) -> Bool {
     var isAny = false

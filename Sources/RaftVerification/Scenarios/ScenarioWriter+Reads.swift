@@ -2,12 +2,12 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// A stale read shows only where a client has heard of the write before.
+/// Reproduces stale reads. A read is only detectably stale if a client has already seen the write complete.
 extension ScenarioWriter {
-  /// Where the values of an index are written. Under one key, writes that overlap could be taken in another order.
+  /// The key written at `index`. Each index has its own key, because concurrent writes to one key could be linearized in either order.
   static func key(_ index: Int) -> String { "k\(index)" }
 
-  /// Lets the learners that propose hear everything that leaders send them.
+  /// Delivers all appends to the proposing learners, and their responses.
   mutating func tellClients(above last: NodeID) {
     deliverAll { message, cluster in
       (message.kind == .append && message.to > last)
@@ -15,7 +15,7 @@ extension ScenarioWriter {
     }
   }
 
-  /// Reads at the followers too: a leader may have applied more than the index that it names.
+  /// Reads at the leader and at its followers. The leader alone could hide a stale read index, because it may have applied beyond it.
   mutating func read(at leader: NodeID) -> Bool {
     if let id = replay.slowApplication { act(.holdApplication(id, false)) }
     guard let newest = run.cluster.commits.records.last(where: { $0.request != nil }) else { return false }

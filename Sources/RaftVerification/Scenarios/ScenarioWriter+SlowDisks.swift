@@ -1,14 +1,14 @@
 import Raft
 import RaftSimulation
 
-/// Where disks are slow: in the simulation all are, so those that are quick in the search write as soon as something waits.
+/// Reproduces slow disks. In the simulation all disks are slow, so those that are fast in the search are flushed after every input.
 extension ScenarioWriter {
-  /// Nodes whose disk has something to do in the rest of the schedule, or that crash there.
+  /// Whether the node has a `persist` or `restart` step in the rest of the schedule.
   private func isDiskSlow(_ id: NodeID) -> Bool {
     schedule[position...].contains { $0.step == .persist(id) || $0.step == .restart(id) }
   }
 
-  /// Lets quick disks write.
+  /// Flushes the pending writes of all fast disks.
   mutating func writeQuickDisks() {
     guard run.settings.hasSlowDisks else { return }
     while let node = run.cluster.nodes.first(where: { canWrite($0) }) { run.act(.persist(node.id)) }
@@ -16,11 +16,11 @@ extension ScenarioWriter {
 
   private func canWrite(_ node: SimulatedNode) -> Bool {
     guard node.isAlive, let next = node.waitingWrites.first else { return false }
-    // What has nothing to write waits only for what is before it.
+    // An empty write only waits for the writes before it.
     return next.storageWrite.isEmpty || !isDiskSlow(node.id)
   }
 
-  /// A slow disk writes until it holds what it does in the search.
+  /// Persists writes until the node's disk matches its disk in the search.
   mutating func persist(_ id: NodeID) -> Bool {
     guard let target = replay.details[position].disk else { return false }
     while let node = run.cluster.node(id), !node.waitingWrites.isEmpty, !Self.isSame(node.disk, target.raft.storage) {
@@ -46,7 +46,7 @@ extension ScenarioWriter {
     }
   }
 
-  /// The requests or grants of a step, as the simulation has them in flight.
+  /// Delivers the simulated counterparts of the current step's vote requests or grants.
   mutating func deliverDetails(to id: NodeID) -> Bool {
     for message in replay.details[position].messages {
       let found = run.cluster.network.messages.first {
@@ -56,7 +56,7 @@ extension ScenarioWriter {
           && other.entries.map(\.index) == message.entries.map(\.index)
       }
       guard let found else { return false }
-      // A grant may count in two lives.
+      // A grant may be delivered both before and after the candidate restarts.
       if isNeededAgain(message, to: id) { act(.duplicate(found.number)) }
       act(.deliver(found.number))
     }

@@ -2,18 +2,18 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Carries out a schedule of macro steps in the simulation, so that it can be written as a scenario file.
+/// Replays a schedule of macro steps in the simulation so that it can be saved as a scenario.
 ///
-/// Competing values come from learners, who hold what they propose and never count: all their proposals are in flight from the start, as
-/// the search has it. Entries travel one at a time, so that a node can receive any part of a log.
+/// Learners propose the competing values, because they can hold them without affecting quorums. As in the search, all proposals are in
+/// flight from the start. Entries are sent one per message, so that a follower can receive any prefix of the log.
 struct ScenarioWriter {
-  /// How it begins: the first node leads.
+  /// The opening commands, which elect the first node.
   static let opening: [Command] = [.campaign(.id(NodeID(1))), .settle()]
 
   var run: Run
-  /// Whether a follower gets no message beyond those that make it what it is in the search. The next one might tell it of a commit.
+  /// Whether to stop delivering appends as soon as a follower matches its state in the search. One more could advance its commit index.
   var isSparing = false
-  /// How many events the opening has.
+  /// The number of events that the opening commands produce.
   private(set) var openingEventCount = 0
 
   let replay: ScheduleReplay
@@ -21,10 +21,10 @@ struct ScenarioWriter {
   private(set) var position = 0
   private let nodeCount: Int
   private let bounds: ExplorationBounds
-  /// Which nodes led which terms.
+  /// The leader of each term.
   private var leaders: [Term: NodeID] = [1: 1]
 
-  /// How many exchanges between a leader and a follower one macro step may take.
+  /// The maximum number of round trips between a leader and a follower in one macro step.
   private static let exchangesMax = 40
 
   init(replay: ScheduleReplay, schedule: [ScheduleStep], bounds: ExplorationBounds, mutants: [Mutant]) {
@@ -35,9 +35,9 @@ struct ScenarioWriter {
     run = Run(settings: ClusterSettings(schedule: schedule, bounds: bounds, mutants: mutants))
   }
 
-  /// Carries out the schedule.
+  /// Replays the schedule.
   ///
-  /// - Returns: false when a step could not be brought about by the messages of the simulation.
+  /// - Returns: False if the simulation cannot reproduce a step.
   mutating func write() -> Bool {
     guard Self.opening.allSatisfy({ perform($0) }) else { return false }
     openingEventCount = run.cursor
@@ -52,8 +52,8 @@ struct ScenarioWriter {
     return true
   }
 
-  /// Whether the simulation has broken a property; where disks are slow the one that the search has found, since what a node promises too early
-  /// is broken as soon as it leaves, before anything has come of it.
+  /// Whether the simulation has found a violation. With slow disks it must be the property that the search found, because a message sent
+  /// before its write is durable is flagged immediately, before it has caused any harm.
   var isDone: Bool {
     let violations = run.cluster.violations
     return bounds.hasSlowDisks ? violations.contains { $0.checker == replay.property.rawValue } : !violations.isEmpty
@@ -71,7 +71,7 @@ struct ScenarioWriter {
 
   private func node(_ id: NodeID) -> RawNode<MemoryStorage>? { run.cluster.running(id)?.raw }
 
-  /// Every learner proposes its values for all indexes in order, since each aims behind what it has proposed before.
+  /// Makes each learner propose its value at every index in order, because a proposer always targets the index after its last proposal.
   private mutating func proposeAll() {
     for value in 0..<(bounds.isClassic ? 0 : ClusterSettings.valueCount(of: schedule)) {
       let last = schedule.compactMap { $0.step.value == value ? $0.step.index : nil }.max() ?? 1
@@ -81,7 +81,7 @@ struct ScenarioWriter {
     }
   }
 
-  /// Only what stands under a key can be read.
+  /// Proposes a value. Reads need a key, so this uses a put when reproducing a stale read.
   private mutating func propose(_ index: Int, _ value: Int, at id: NodeID) {
     let name = "\(index)\(MacroStep.name(ofValue: value))"
     act(replay.property == .linearizable ? .put(node: id, key: Self.key(index), value: name) : .propose(node: id, value: name))
@@ -147,7 +147,7 @@ extension ScenarioWriter {
     return true
   }
 
-  /// The leader's patience ends.
+  /// Ticks the leader until its decision timeout expires.
   private mutating func decide(_ id: NodeID) -> Bool {
     guard let before = node(id)?.replica.log.lastIndex else { return false }
     let wasDecided = node(id)?.replica.slots.isEmpty == true
@@ -190,7 +190,7 @@ extension ScenarioWriter {
     if replay.property == .linearizable { tellClients(above: NodeID(nodeCount)) }
   }
 
-  /// Lets a follower receive a term's log up to an index, as far as the leader's messages reach.
+  /// Delivers the appends of `term` to a follower, up to index `through` or as far as the leader's messages go.
   private mutating func replicate(_ term: Term, behind: Int, _ through: Int, _ id: NodeID) -> Bool {
     guard let leader = leaders[term] else { return false }
     for _ in 0..<Self.exchangesMax {
@@ -221,7 +221,7 @@ extension ScenarioWriter {
       && log.frontier >= wanted.frontier
   }
 
-  /// What a message without entries does where a shortcut answers before it looks at them, one with entries does as well.
+  /// Substitutes a non-empty append for an empty one. They have the same effect if the follower responds before looking at the entries.
   private mutating func answersEarly(_ term: Term, _ behind: Int, _ id: NodeID) -> Bool {
     guard let leader = leaders[term],
       let append = messages(.append, from: leader, to: id).first(where: {
@@ -245,7 +245,8 @@ extension ScenarioWriter {
     quiet()
   }
 
-  /// Lets nothing arrive that would make a snapshot needless, and all that tells the leader how far behind the node is.
+  /// Delivers the appends that the follower will reject, so that the leader learns how far behind it is. Drops the others, which would make
+  /// the snapshot unnecessary.
   private mutating func refuseAppends(_ leader: NodeID, _ id: NodeID) {
     for append in messages(.append, from: leader, to: id) {
       let isBeyond = append.message.index > node(id)?.replica.log.lastIndex ?? 0
@@ -268,7 +269,7 @@ extension ScenarioWriter {
 }
 
 extension MacroStep {
-  /// The index that it proposes for.
+  /// The index of the proposal, if the step is one.
   var index: Int? {
     switch self {
     case .propose(_, let index, _), .proposeAndCrash(_, let index, _), .append(_, let index, _): index
@@ -276,7 +277,7 @@ extension MacroStep {
     }
   }
 
-  /// The value that it proposes.
+  /// The value of the proposal, if the step is one.
   var value: Int? {
     switch self {
     case .propose(_, _, let value), .proposeAndCrash(_, _, let value), .append(_, _, let value): value
@@ -284,7 +285,7 @@ extension MacroStep {
     }
   }
 
-  /// The node that it proposes to.
+  /// The node that receives the proposal, if the step is one.
   var node: NodeID? {
     switch self {
     case .propose(let id, _, _), .proposeAndCrash(let id, _, _), .append(let id, _, _): id

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension ScheduleReader {
-  /// Takes the macro steps that an event stands for.
+  /// Executes the macro steps that correspond to one simulation event.
   mutating func read(_ input: Input, before: Cluster, after: Cluster) throws(ScheduleReadingError) {
     switch input {
     case .deliver(let number):
@@ -21,7 +21,7 @@ extension ScheduleReader {
   }
 
   private mutating func readDelivery(_ message: Message, _ before: Cluster, _ after: Cluster) throws(ScheduleReadingError) {
-    // Learners hold and propose, but never count.
+    // Ignore learners: they hold and propose values but do not count towards quorums.
     let voters = 1...NodeID(bounds.nodeCount)
     guard voters.contains(message.to), after.node(message.to)?.isAlive == true else { return }
     if message.kind == .fastProposal {
@@ -71,7 +71,7 @@ extension ScheduleReader {
 
   private func role(_ id: NodeID, _ cluster: Cluster) -> Role? { cluster.node(id)?.raft?.replica.role }
 
-  /// What a voter proposes is in its own slot first.
+  /// Adds a step for each slot that a voter has filled with its own proposal.
   private mutating func readSlots(_ id: NodeID, _ before: Cluster, _ after: Cluster) throws(ScheduleReadingError) {
     guard id <= NodeID(bounds.nodeCount), let now = after.node(id)?.raft?.replica, let then = before.node(id)?.raft?.replica else { return }
     for entry in now.slots.entries where !then.slots.entries.contains(where: { $0.index == entry.index && $0.content == entry.content }) {
@@ -79,7 +79,7 @@ extension ScheduleReader {
     }
   }
 
-  /// Whoever has become a candidate. Term 1 is that of the leader that searches start with.
+  /// Adds a step for each node that has started a campaign. Term 1 needs none, because searches start with its leader elected.
   private mutating func readElections(_ before: Cluster, _ after: Cluster) throws(ScheduleReadingError) {
     for id in 1...NodeID(bounds.nodeCount) {
       guard let now = after.node(id)?.raft?.replica, let then = before.node(id)?.raft?.replica else { continue }
@@ -97,7 +97,7 @@ extension ScheduleReader {
     }
   }
 
-  /// What a leader has appended, where the schedule has not had it do so yet.
+  /// Adds a step for each entry that a leader has appended in the simulation but not yet in the model.
   private mutating func readDecisions(_ before: Cluster, _ after: Cluster) throws(ScheduleReadingError) {
     for id in 1...NodeID(bounds.nodeCount) {
       guard let now = after.node(id)?.raft?.replica, let then = before.node(id)?.raft?.replica else { continue }

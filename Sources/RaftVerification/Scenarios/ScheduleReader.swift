@@ -2,11 +2,11 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// Reads a scenario back as a schedule of macro steps, so that a search can go on from its end.
+/// Converts a scenario to a schedule of macro steps, so that a search can continue from where it ends.
 ///
-/// Each event of the scenario that a macro step stands for becomes one; votes and acknowledgements become none, since they follow at once in
-/// a search. At the end the nodes of the scenario must stand where the schedule leads: roles, terms, votes, logs and slots are compared. A
-/// scenario that breaks a safety property itself is read up to there.
+/// Each event with a corresponding macro step is converted to that step. Votes and acknowledgements are skipped, because a search delivers
+/// them implicitly. At the end, every node must have the same role, term, vote, log and slots in the simulation and in the model. If the
+/// scenario violates a safety property, conversion stops there.
 public struct ScheduleReader {
   let file: String
   let bounds: ExplorationBounds
@@ -15,18 +15,18 @@ public struct ScheduleReader {
   var model: ClusterModel<MacroSteps>
   var state: SystemState
   private(set) var schedule: [ScheduleStep] = []
-  /// Who has granted its vote to whom, as far as the grants have arrived.
+  /// The voters whose grants have reached each candidate.
   var grants: [NodeID: [NodeID]] = [:]
-  /// Whether the last step has broken a safety property.
+  /// Whether the last step violated a safety property.
   private var isBroken = false
   private var run: Run
 
-  /// The macro steps of a scenario, or the line of it that breaks a safety property in a way that they do not show.
+  /// Returns the scenario's macro steps, or the line at which it causes a violation that macro steps cannot express.
   ///
   /// - Parameters:
-  ///   - bounds: those of the search that is to go on from there; as many nodes as the scenario has.
-  ///   - settingsLine: the line of the file that sets the cluster up.
-  /// - Throws: ``ScheduleReadingError`` for the first line that no macro step stands for, or that leaves the bounds.
+  ///   - bounds: The bounds of the search that will follow. The node count must match the scenario's.
+  ///   - settingsLine: The number of the line that configures the cluster.
+  /// - Throws: ``ScheduleReadingError`` for the first line that has no corresponding macro step or exceeds the bounds.
   public static func schedule(
     of scenario: Scenario, mutants: [Mutant], bounds: ExplorationBounds, file: String, settingsLine: Int = 1
   ) throws(ScheduleReadingError) -> ReadSchedule {
@@ -49,7 +49,7 @@ public struct ScheduleReader {
     }
   }
 
-  /// The steps up to the first that breaks a property.
+  /// Returns the steps up to and including the first violation.
   private static func steps(
     of run: Run, _ lines: [Int], _ bounds: ExplorationBounds, _ file: String
   ) throws(ScheduleReadingError) -> [ScheduleStep] {
@@ -98,7 +98,7 @@ public struct ScheduleReader {
     try read(input, before: before, after: run.cluster)
   }
 
-  /// Takes a macro step, unless nothing happens in it.
+  /// Executes a macro step and appends it to the schedule, unless it has no effect.
   mutating func take(_ step: MacroStep) throws(ScheduleReadingError) {
     if let index = step.index, index > bounds.userIndexMax {
       throw failure("\(step) is behind index \(bounds.userIndexMax); expected --user-indexes of at least \(index)")
@@ -117,7 +117,7 @@ public struct ScheduleReader {
     if state.crashes > 15 || state.compactions > 15 { throw failure("\(step) is the 16th of its kind; expected at most 15") }
   }
 
-  /// The nodes must stand where the schedule leads, once the votes and acknowledgements that are on their way have arrived.
+  /// Delivers the outstanding votes and acknowledgements, then checks that every node matches its state in the model.
   private mutating func compare() throws(ScheduleReadingError) {
     run.deliverOwed(nodeCount: bounds.nodeCount)
     for column in 0..<bounds.nodeCount {

@@ -1,12 +1,12 @@
-/// A line of a scenario that no macro step stands for.
+/// An error for a scenario line that cannot be converted to macro steps.
 public struct ScheduleReadingError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The file, as it was named.
+  /// The file name, as given by the caller.
   public var file: String
-  /// The line, counted from 1.
+  /// The 1-based line number.
   public var line: Int
-  /// What is wrong there, and what was expected.
+  /// What is wrong and what was expected.
   public var problem: String
 
-  /// `FILE:7: …; expected …`, in one line.
+  /// A one-line message of the form `FILE:7: …; expected …`.
   public var description: String { "\(file):\(line): \(problem)" }
 }

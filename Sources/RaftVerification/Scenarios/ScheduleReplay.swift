@@ -1,28 +1,28 @@
 import Raft
 import RaftSimulation
 
-/// A schedule that breaks a property, carried out again in the search, with what its steps do not say themselves.
+/// Replays a counterexample in the model to collect the details that its steps leave implicit.
 struct ScheduleReplay {
-  /// What a step brings about beside what it says.
+  /// The implicit details of one step.
   struct Detail {
-    /// The request that a voter answers, or the grants that make a candidate win.
+    /// The vote request that a voter answers, or the grants that elect a candidate.
     var messages: [Message] = []
-    /// What the node's disk holds afterwards, where the step is one of its disk.
+    /// The node's state after a `persist` step.
     var disk: NodeState?
-    /// What a node that receives entries has become.
+    /// The receiver's state after a `replicate` step.
     var receiver: (summary: NodeSummary, lastTerm: Term?)?
   }
 
-  /// The property that it breaks.
+  /// The violated property.
   let property: ExplorationViolation.Property
   /// The node whose application lags.
   private(set) var slowApplication: NodeID?
-  /// For each step.
+  /// One element per step.
   private(set) var details: [Detail] = []
 
-  /// Carries out a schedule from each state in which the search may start.
+  /// Replays a schedule from each initial state until one violates `property`.
   ///
-  /// - Returns: nil when the property holds from each of them.
+  /// - Returns: Nil if none does.
   init?(_ schedule: [ScheduleStep], breaking property: ExplorationViolation.Property, bounds: ExplorationBounds, mutants: [Mutant]) {
     self.property = property
     var model = ClusterModel<MacroSteps>(bounds: bounds, mutants: mutants, properties: [property], triesBothTies: false)
@@ -54,7 +54,7 @@ struct ScheduleReplay {
 }
 
 extension ClusterModel where Grain == MacroSteps {
-  /// The messages that a step of an election has arrive.
+  /// Returns the messages that an election step delivers.
   fileprivate func messages(of step: MacroStep, _ state: SystemState) -> [Message] {
     switch step {
     case .answer(_, let candidate, let ago):

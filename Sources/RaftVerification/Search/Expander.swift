@@ -1,35 +1,35 @@
 import Raft
 
-/// Looks into states, for one core. What a state leads to does not depend on who looks, so several can share the work.
+/// Expands states on one CPU core. A state's successors do not depend on which expander computes them, so several can share the work.
 ///
-/// Each has a copy of the model, so that they have nothing to wait for.
+/// Each expander has its own copy of the model, so no locking is needed.
 struct Expander<Model: SearchModel>: Sendable {
-  /// A state that a step leads to, and that was not met before this round.
+  /// A successor state that had not been visited before this round.
   struct Candidate: Sendable {
     var state: Model.Waiting
     var fingerprint: Fingerprint
     var spent: Spent
     var step: Model.Step
-    /// How many steps of the state before it were tried then.
+    /// The number of the parent's transitions that had been tried when this state was found.
     var triedCount: Int32
   }
 
-  /// What came of looking into one state.
+  /// The result of expanding one state.
   struct Expansion: Sendable {
-    /// The position in the frontier.
+    /// The state's position in the frontier.
     var position: Int
-    /// How many of the candidates belong to it.
+    /// The number of elements of `candidates` that came from this state.
     var candidateCount = 0
     var counts = StepCounts()
-    /// What its last step broke, and that step. Nothing was tried after it.
+    /// The violating step and its violation, if any. Expansion stops at that step.
     var violation: (step: Model.Step, violation: Model.Violation)?
   }
 
   var model: Model
-  /// What was found in this round, state after state.
+  /// The results of this round, in frontier order.
   private(set) var expansions: [Expansion] = []
   private(set) var candidates: [Candidate] = []
-  /// What it is to look into: positions in the frontier, rising, and the states there.
+  /// The states to expand, in ascending order of frontier position.
   private var waiting: [(position: Int, number: StateNumber, state: Model.Waiting)] = []
   private var actions: [Model.Action] = []
 
@@ -37,12 +37,12 @@ struct Expander<Model: SearchModel>: Sendable {
     self.model = model
   }
 
-  /// Takes over a state to look into.
+  /// Queues a state for expansion.
   mutating func take(_ state: Model.Waiting, number: StateNumber, at position: Int) { waiting.append((position, number, state)) }
 }
 
 extension Expander {
-  /// Looks into what it has taken over, and forgets what it found before.
+  /// Expands the queued states, replacing the results of the previous round.
   mutating func expand(_ visited: borrowing VisitedStates<Model.Step>) {
     expansions.removeAll(keepingCapacity: true)
     candidates.removeAll(keepingCapacity: true)

@@ -1,26 +1,24 @@
-/// The states that a search has met and not looked into, in the order in which it will.
+/// The states that have been discovered but not yet expanded, in expansion order.
 struct Frontier<State: Sendable>: Sendable {
-  /// A state that waits.
   struct Item: Sendable {
     var state: State
     var number: StateNumber
     var depth: Int
-    /// The core in whose numbers the state is.
+    /// The CPU core whose model the state's IDs refer to.
     var owner: Int
   }
 
   private let order: SearchOrder
-  /// Nearest first these are of one depth, and `later` is one step further. Newest first they are all.
+  /// In a breadth-first search, `items` holds the current depth and `later` the next. A depth-first search only uses `items`.
   private var items: [Item] = []
   private var later: [Item] = []
-  /// The first of the items that was not looked into.
+  /// The position of the first unexpanded item.
   private var position = 0
 
   init(_ order: SearchOrder) {
     self.order = order
   }
 
-  /// How many states wait.
   var count: Int { items.count - position + later.count }
 
   subscript(position: Int) -> Item {
@@ -31,8 +29,8 @@ struct Frontier<State: Sendable>: Sendable {
     if order == .depthFirst { items.append(item) } else { later.append(item) }
   }
 
-  /// The positions of the states that come next, at most so many. What is found in one of them may come before the next only newest first,
-  /// where it is one at a time.
+  /// Returns the positions of up to `countMax` states to expand next. A depth-first search gets one at a time, because a state's successors
+  /// come before the rest of the frontier.
   mutating func next(countMax: Int) -> Range<Int> {
     if order == .depthFirst { return max(items.count - 1, 0)..<items.count }
     if position == items.count {
@@ -43,7 +41,6 @@ struct Frontier<State: Sendable>: Sendable {
     return position..<min(items.count, position + countMax)
   }
 
-  /// Takes out the state that comes next.
   mutating func removeNext() -> Item {
     if order == .depthFirst { return items.removeLast() }
     position += 1

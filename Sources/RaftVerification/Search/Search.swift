@@ -1,22 +1,20 @@
 import Dispatch
 
-/// Goes through every state that a model leads to, until a step breaks something: the one loop behind every search in
-/// memory. Shards keep their frontier in files, level by level (``ModelShard``); they step with the same function.
+/// Explores every reachable state of a model until a step causes a violation. All in-memory searches use this loop. Sharded searches
+/// (``ModelShard``) keep their frontier in files instead, but share the code that expands a state.
 ///
-/// On several cores it meets the same states in the same order as on one. It goes in rounds: the cores look into so many states of the
-/// frontier, each into some; then what they found is taken over in the order of the frontier, one after the other. So the first way that
-/// reaches a state stays the one that is remembered, and the first counterexample stays the first.
+/// The search visits the same states in the same order on any number of CPU cores. In each round, the cores expand a batch of frontier
+/// states in parallel, and the results are then merged sequentially in frontier order. The path recorded for each state and the first
+/// counterexample are therefore deterministic.
 struct Search<Model: SearchModel>: Sendable {
-  /// How many states a round looks into at most. More would be kept in memory until they are taken over, fewer would leave cores waiting.
+  /// The maximum number of states per round. Larger rounds hold more results in memory, and smaller ones leave cores idle.
   private static var roundCountMax: Int { 2048 }
 
-  /// How far it has come.
   private(set) var progress = SearchProgress()
-  /// What it has met beside the number of states.
+  /// Model-specific coverage statistics.
   private(set) var coverage: Model.Coverage
-  /// How often each kind of step changed something.
+  /// The number of state-changing steps of each kind.
   private(set) var changesByKind = Array(repeating: 0, count: StepCounts.kindCountMax)
-  /// What was found.
   private(set) var counterexample: Model.Counterexample?
 
   private let order: SearchOrder
@@ -25,17 +23,16 @@ struct Search<Model: SearchModel>: Sendable {
   private var expanders: [Expander<Model>]
   private var visited = VisitedStates<Model.Step>()
   private var frontier: Frontier<Model.Waiting>
-  /// Where the search begins, by number.
+  /// The initial states, indexed by state number.
   private var starts: [Model.Waiting] = []
 
-  /// Prepares a search.
+  /// Creates a search.
   ///
   /// - Parameters:
-  ///   - coverage: of nothing.
-  ///   - stepsMax: how many steps away from the start states are looked into no more.
-  ///   - stopsWithinState: whether a search that has met as many states as it may stops at once. Otherwise it tries all steps of the state that
-  ///     it looks into.
-  ///   - coreCount: on how many cores. Nothing but the time that it takes depends on it.
+  ///   - coverage: The initial, empty coverage.
+  ///   - stepsMax: The depth at which states are no longer expanded.
+  ///   - stopsWithinState: Whether to stop as soon as the state limit is reached, rather than finish expanding the current state.
+  ///   - coreCount: The number of CPU cores to use. It does not affect the result.
   init(
     _ model: Model, coverage: Model.Coverage, order: SearchOrder = .breadthFirst, stepsMax: Int = .max, stopsWithinState: Bool = false,
     coreCount: Int = 1
@@ -63,18 +60,18 @@ struct Search<Model: SearchModel>: Sendable {
     noteProgress()
   }
 
-  /// The model, and the state that the search begins in first.
+  /// The model and its first initial state.
   var beginning: (model: Model, start: Model.Waiting) { (expanders[0].model, starts[0]) }
 
-  /// The steps that have led to a state first.
+  /// Returns the path by which a state was first reached.
   func steps(to number: StateNumber) -> [Model.Step] { visited.path(to: number).steps }
 }
 
 extension Search {
-  /// Goes on and looks into so many states.
+  /// Continues the search, expanding up to `count` states.
   ///
-  /// - Parameter statesMax: how many different states are met at most.
-  /// - Returns: whether there is more to do, but for that.
+  /// - Parameter statesMax: The maximum number of distinct states to visit.
+  /// - Returns: False if the search is exhausted or has found a counterexample. Reaching `statesMax` does not count as either.
   mutating func search(states count: Int, statesMax: Int) -> Bool {
     var left = count
     while left > 0 && counterexample == nil && visited.count < statesMax {
@@ -95,9 +92,9 @@ extension Search {
     progress.frontier = frontier.count
   }
 
-  /// Looks into the states that come next.
+  /// Expands the next batch of states.
   ///
-  /// - Returns: how many there were.
+  /// - Returns: The number of states processed.
   private mutating func searchRound(countMax: Int, statesMax: Int) -> Int {
     let positions = frontier.next(countMax: countMax)
     if positions.isEmpty { return 0 }
@@ -106,7 +103,7 @@ extension Search {
     return takeOver(positions, statesMax: statesMax)
   }
 
-  /// Shares out the states: each stays with its owner as long as nobody gets more than the others.
+  /// Distributes states evenly among the cores, leaving each with the core that found it when possible.
   private mutating func deal(_ positions: Range<Int>) {
     let share = (positions.count + expanders.count - 1) / expanders.count
     var counts = Array(repeating: 0, count: expanders.count)
@@ -134,7 +131,7 @@ extension Search {
     let count = expanders.count
     let visited = visited
     expanders.withUnsafeMutableBufferPointer { buffer in
-      // Each core has an expander of its own, and nobody writes what is visited meanwhile.
+      // Safe because each thread uses its own expander and `visited` is not mutated until all have finished.
       nonisolated(unsafe) let expanders = buffer
       DispatchQueue.concurrentPerform(iterations: count) { expanders[$0].expand(visited) }
     }
@@ -142,9 +139,9 @@ extension Search {
 }
 
 extension Search {
-  /// Takes over what was found, in the order of the frontier.
+  /// Merges the expanders' results in frontier order.
   ///
-  /// - Returns: of how many states.
+  /// - Returns: The number of states whose results were merged.
   private mutating func takeOver(_ positions: Range<Int>, statesMax: Int) -> Int {
     var expansions = Array(repeating: 0, count: expanders.count)
     var candidates = expansions
@@ -162,7 +159,7 @@ extension Search {
     return positions.count
   }
 
-  /// Takes over what looking into a state brought about.
+  /// Merges the result of expanding one state.
   private mutating func takeOver(
     _ expansion: Expander<Model>.Expansion, firstCandidate first: Int, of item: Frontier<Model.Waiting>.Item, _ core: Int, statesMax: Int
   ) {
@@ -176,7 +173,7 @@ extension Search {
     for kind in changesByKind.indices { changesByKind[kind] += expansion.counts.changed(kind) }
     if let (step, violation) = expansion.violation {
       let path = visited.path(to: item.number)
-      // The expander whose numbers the start is in knows what is there.
+      // Use the first expander, because the initial states' IDs refer to its model.
       counterexample = expanders[0].model.counterexample(path.steps + [step], from: starts[Int(path.start)], violation)
     }
   }
@@ -189,7 +186,7 @@ extension Search {
     wait(Frontier.Item(state: candidate.state, number: number, depth: item.depth + 1, owner: core))
   }
 
-  /// Lets a state wait, unless it is as many steps away from the start as schedules may have.
+  /// Adds a state to the frontier, unless it is at the depth limit.
   private mutating func wait(_ item: consuming Frontier<Model.Waiting>.Item) {
     if item.depth < stepsMax { frontier.append(item) } else { progress.statesCut += 1 }
   }

@@ -1,59 +1,58 @@
 import Raft
 
-/// What a ``Search`` asks of what it searches: where it begins, what may happen in a state, what comes of it, what must hold, and how far it
-/// goes. These are the five questions of stateright's `Model` (initial states, actions, next state, properties, boundary).
+/// A state machine that a ``Search`` can explore. Like stateright's `Model`, it defines the initial states, the actions, the next state,
+/// the properties and the boundary.
 ///
-/// Each core has a copy of the model, which may remember what it has computed. What it answers must not depend on that.
+/// Each CPU core has its own copy of the model. A copy may cache results, but the cache must not affect its answers.
 protocol SearchModel: Sendable {
-  /// What is searched, as steps are taken from it.
   associatedtype State: Sendable
-  /// What the frontier keeps of a state that waits: all of it, or nothing but its place in the search.
+  /// The form in which the frontier stores a state: either the whole state, or nothing if it can be rebuilt from its path.
   associatedtype Waiting: Sendable
-  /// Something that may happen.
+  /// A transition that can be enabled in a state.
   associatedtype Action: Sendable
-  /// What is remembered of an action, to tell the way to a state.
+  /// The recorded form of an action, used to reconstruct paths.
   associatedtype Step: Sendable
-  /// What was broken.
+  /// A description of a violated property.
   associatedtype Violation: Sendable
-  /// A way to a state in which something is broken.
+  /// A path that ends in a violation.
   associatedtype Counterexample: Sendable
-  /// What a search has met beside the number of states.
+  /// Model-specific coverage statistics.
   associatedtype Coverage: Sendable
 
-  /// The states that the search begins in. If ``violation`` is set afterwards, something is broken in the last of them already.
+  /// Returns the initial states. If ``violation`` is set afterwards, the last of them already violates a property.
   mutating func initialStates() -> [State]
-  /// Lists what may happen in a state, in an order that depends on the state alone.
+  /// Lists the actions enabled in a state, in an order that depends only on the state.
   func listActions(in state: State, into actions: inout [Action])
-  /// The state behind an action; nil when nothing happens. ``violation`` tells what the action broke.
+  /// Returns the state after an action, or nil if the action has no effect. Updates ``violation``.
   mutating func next(after action: Action, from state: State) -> State?
-  /// What the last action broke.
+  /// The violation caused by the last action, if any.
   var violation: Violation? { get }
-  /// Whether the search goes on from a state.
+  /// Whether the search should continue from a state.
   func isWithinBoundary(_ state: State) -> Bool
 
-  /// Another way in which an action may end that was not taken yet, where rules leave it open. It is asked after each way.
+  /// Returns an untried variant of a nondeterministic action, or nil if none is left. Called after each variant has been tried.
   mutating func otherWay(of action: Action) -> Action?
-  /// The kind of an action, below ``StepCounts/kindCountMax``.
+  /// Returns the action's kind, which must be less than ``StepCounts/kindCountMax``.
   func kind(of action: Action) -> Int
-  /// What is remembered of the action that led to a state.
+  /// Returns the recorded form of the action that led to `state`.
   func step(to state: State, by action: Action) -> Step
-  /// Tells states apart, by everything that can influence what follows.
+  /// Returns a fingerprint of everything in the state that can affect future behavior.
   func fingerprint(of state: State) -> Fingerprint
-  /// What the way to the state has used up, where less of it leads to everything that more leads to.
+  /// Returns the budget used to reach the state. Using less must allow every behavior that using more allows.
   func spent(in state: State) -> Spent
 
-  /// What the frontier keeps of a state.
+  /// Converts a state to the form stored in the frontier.
   func waiting(_ state: State) -> Waiting
-  /// Brings back a state that waits.
+  /// Restores a state from the form stored in the frontier.
   mutating func state(_ waiting: Waiting, number: StateNumber, _ visited: borrowing VisitedStates<Step>) -> State
-  /// Takes over a state that waits from the copy of the model that another core has.
+  /// Imports a frontier state from another CPU core's copy of the model.
   mutating func adopt(_ waiting: Waiting, from other: Self, core: Int) -> Waiting
 
-  /// Notes a state that was met for the first time.
+  /// Records a newly discovered state in `coverage`.
   ///
-  /// - Parameter step: what led there; nil where the search begins.
+  /// - Parameter step: The step that led to it, or nil for an initial state.
   mutating func note(_ waiting: Waiting, by step: Step?, in coverage: inout Coverage)
-  /// The way through these steps, the last of which breaks something.
+  /// Builds a counterexample from a path whose last step causes `violation`.
   mutating func counterexample(_ steps: [Step], from start: Waiting, _ violation: Violation) -> Counterexample
 }
 

@@ -1,7 +1,7 @@
-/// In which order a search looks into states.
+/// The order in which a search expands states.
 public enum SearchOrder: Hashable, Sendable {
-  /// Nearest first: the first counterexample is a shortest one.
+  /// Shallowest states first. The first counterexample found is a shortest one.
   case breadthFirst
-  /// Newest first: far states come early. Such a search uses one core.
+  /// Newest states first, which reaches deep states early. Uses only one CPU core.
   case depthFirst
 }

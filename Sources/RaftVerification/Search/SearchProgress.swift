@@ -1,17 +1,17 @@
-/// How far a search has come, whatever it searches.
+/// Progress statistics common to all searches.
 public struct SearchProgress: Hashable, Sendable {
-  /// How many steps were tried.
+  /// The number of transitions tried.
   public var transitions = 0
-  /// How many different states were met.
+  /// The number of distinct states visited.
   public var states = 0
-  /// The most steps from the start to a state.
+  /// The greatest depth reached.
   public var depth = 0
-  /// How many states wait to be looked into.
+  /// The number of states waiting to be expanded.
   public var frontier = 0
-  /// How many states were not looked into because schedules may have no more steps.
+  /// The number of states left unexpanded because they are at the depth limit.
   public var statesCut = 0
-  /// Whether every state within the bounds was met; a bound on the steps is one of them. A depth-first search with such a bound does not know,
-  /// once it has reached it.
+  /// Whether every state within the bounds, including the depth limit, has been visited. A depth-first search cannot guarantee this once it
+  /// has hit the depth limit.
   public var isExhausted = false
 
   public init() {}

@@ -1,10 +1,10 @@
-/// What a schedule has used up of what its bounds allow. Of two states that are otherwise equal, the one that has used up no more leads to
-/// everything that the other leads to.
+/// The fault budget that a schedule has used. If two states are otherwise equal, the one that has used no more of it can reach everything
+/// that the other can.
 struct Spent: Hashable, Sendable {
   var crashes: UInt8
   var compactions: UInt8
 
-  /// Whether this is at most the other in everything.
+  /// Whether `other` has used no more crashes and no more compactions than this.
   @inline(__always)
   func isCovered(by other: Spent) -> Bool { other.crashes <= crashes && other.compactions <= compactions }
 }

@@ -1,11 +1,10 @@
-/// How many steps of a state were tried, and how many of each kind changed something.
+/// Counts the transitions tried from one state, and how many of each kind changed the state.
 struct StepCounts: Sendable {
-  /// How many kinds there may be.
+  /// The maximum number of kinds. The last lane is reserved for `tried`.
   static let kindCountMax = 31
 
   private var lanes = SIMD32<UInt16>()
 
-  /// How many were tried.
   var tried: Int {
     get { Int(lanes[Self.kindCountMax]) }
     set { lanes[Self.kindCountMax] = UInt16(truncatingIfNeeded: newValue) }
@@ -13,6 +12,6 @@ struct StepCounts: Sendable {
 
   mutating func noteChange(_ kind: Int) { lanes[kind] &+= 1 }
 
-  /// How many of a kind changed something.
+  /// The number of state-changing transitions of a kind.
   func changed(_ kind: Int) -> Int { Int(lanes[kind]) }
 }

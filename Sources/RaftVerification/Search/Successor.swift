@@ -1,18 +1,18 @@
-/// Which of the ways from a state leads to another.
+/// Identifies one outgoing transition of a state.
 struct Successor {
-  /// The position of the action among those that are listed.
+  /// The action's position in the list of enabled actions.
   var position: Int
-  /// The way in which the action ended; 0 is the first.
+  /// The variant of the action, starting at 0.
   var ending: Int
-  /// How many ways were tried, this one included.
+  /// The number of transitions tried so far, including this one.
   var triedCount: Int
 }
 
 extension SearchModel {
-  /// Tries each action in each way that it may end, until one breaks something. Searches in memory and in files both step by this.
+  /// Tries every variant of every action, stopping at the first violation. Both in-memory and sharded searches use this.
   ///
-  /// - Parameter found: hears of each state within the boundary.
-  /// - Returns: how many ways were tried, and the one that breaks something. ``violation`` says what.
+  /// - Parameter found: Called for each successor within the boundary.
+  /// - Returns: The number of transitions tried, and the one that set ``violation``, if any.
   @inline(__always)
   mutating func tryAll(
     _ actions: [Action], from state: State, found: (State, Action, Successor, inout Self) -> Void

@@ -1,38 +1,36 @@
 import Raft
 
-/// The number of a state in a search, in the order of discovery. Those that it begins in come first.
+/// Numbers the states of a search in order of discovery, starting with the initial states.
 typealias StateNumber = UInt32
 
-/// The states that a search has met: for each its fingerprint, what it has used up, the state that it was reached from, and the step that
-/// reached it. The states themselves are kept in the frontier only, if at all.
+/// The set of visited states. It stores each state's fingerprint, used budget, parent and incoming step, but not the state itself.
 struct VisitedStates<Step: Sendable>: Sendable {
   private var fingerprints: [Fingerprint] = []
   private var spent: [Spent] = []
-  /// How many states the search begins in. They have no parents.
+  /// The number of initial states, which have no parent.
   private var startCount = 0
   private var parents: [StateNumber] = []
   private var steps: [Step] = []
-  /// Where each fingerprint is, plus 1, by its low bits and linear probing; 0 is free.
+  /// A hash table with linear probing, keyed by the fingerprint's low bits. Each slot holds a state number plus 1, or 0 if empty.
   private var slots: [StateNumber] = Array(repeating: 0, count: 1 << 16)
 
-  /// How many states were met.
   var count: Int { fingerprints.count }
 
-  /// Whether the state was met before, having used up no more.
+  /// Whether the state was already visited with the same or less budget used.
   func covers(_ fingerprint: Fingerprint, spent: Spent) -> Bool { place(of: fingerprint, spent).isCovered }
 
-  /// Adds a state that the search begins in, before all others.
+  /// Inserts an initial state. All initial states must be inserted before any other.
   ///
-  /// - Returns: its number, or nil when it was met before, having used up no more.
+  /// - Returns: Its number, or nil if it was already visited with the same or less budget used.
   mutating func insertStart(_ fingerprint: Fingerprint, spent: Spent) -> StateNumber? {
     guard let number = insert(fingerprint, spent) else { return nil }
     startCount += 1
     return number
   }
 
-  /// Adds a state.
+  /// Inserts a state.
   ///
-  /// - Returns: its number, or nil when it was met before, having used up no more.
+  /// - Returns: Its number, or nil if it was already visited with the same or less budget used.
   mutating func insert(_ fingerprint: Fingerprint, spent: Spent, parent: StateNumber, step: Step) -> StateNumber? {
     guard let number = insert(fingerprint, spent) else { return nil }
     parents.append(parent)
@@ -50,7 +48,7 @@ struct VisitedStates<Step: Sendable>: Sendable {
     return StateNumber(fingerprints.count - 1)
   }
 
-  /// Whether the state was met before, having used up no more; if not, where it belongs.
+  /// Finds the slot of a visited state that covers this one, or else the free slot in which to insert it.
   @inline(__always)
   private func place(of fingerprint: Fingerprint, _ spent: Spent) -> (slot: Int, isCovered: Bool) {
     let mask = slots.count - 1
@@ -75,20 +73,19 @@ struct VisitedStates<Step: Sendable>: Sendable {
 }
 
 extension VisitedStates {
-  /// Whether the search begins in the state.
   func isStart(_ number: StateNumber) -> Bool { number < startCount }
 
-  /// The state that one was reached from first of all.
+  /// Returns the state from which this one was first reached.
   ///
-  /// - Precondition: the search does not begin in it.
+  /// - Precondition: It is not an initial state.
   func parent(of number: StateNumber) -> StateNumber { parents[Int(number) - startCount] }
 
-  /// The step that reached a state first of all.
+  /// Returns the step by which a state was first reached.
   ///
-  /// - Precondition: the search does not begin in it.
+  /// - Precondition: It is not an initial state.
   func step(to number: StateNumber) -> Step { steps[Int(number) - startCount] }
 
-  /// Where the way to a state begins, and its steps.
+  /// Returns the initial state and the steps that lead to a state.
   func path(to number: StateNumber) -> (start: StateNumber, steps: [Step]) {
     var path: [Step] = []
     var current = number

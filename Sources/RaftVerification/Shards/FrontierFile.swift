@@ -1,10 +1,10 @@
-/// States in a file, each as its hash and the way to it. Neighbours share the beginning of their ways, which is written once.
+/// A file of states, each stored as its hash and its path. The prefix that a path shares with the previous one is omitted.
 struct FrontierFile: Sendable {
   private(set) var file: ShardFile
-  /// The state that was added or read last.
+  /// The state most recently added or read.
   private(set) var hash = StateHash()
   private(set) var way: Way = []
-  /// How many were added.
+  /// The number of states added.
   private(set) var count = 0
 
   init(_ file: ShardFile) { self.file = file }
@@ -21,7 +21,7 @@ struct FrontierFile: Sendable {
 
   /// Reads the next state.
   ///
-  /// - Returns: whether there was one.
+  /// - Returns: False at the end of the file.
   mutating func advance() throws -> Bool {
     if file.isAtEnd { return false }
     hash = try StateHash(from: &file)

@@ -1,4 +1,5 @@
-/// Writes a shard's new states of one depth in pieces: their ways, which go when they were looked into, and their hashes, which stay.
+/// Writes a shard's new states at one depth, split into pieces. Each piece has a file of paths, which is deleted after expansion, and a
+/// file of hashes, which is kept.
 struct LevelWriter {
   private let place: ShardPlace
   private let depth: Int

@@ -1,6 +1,6 @@
 import Raft
 
-/// A ``SearchShard`` of any model.
+/// The implementation of ``SearchShard``, generic over the model.
 struct ModelShard<Model: SearchModel>: SearchShard {
   private let place: ShardPlace
   private let stepsMax: Int
@@ -17,13 +17,13 @@ struct ModelShard<Model: SearchModel>: SearchShard {
 
   private func allLedgers() throws -> [ShardLedger] { try (1...place.shard.count).map { try ShardLedger(of: $0, at: place) } }
 
-  /// A state's hash, and the position of the shard that owns it, which comes from the other half of the fingerprint.
+  /// Returns a state's hash and the index of the shard that owns it. The two use different halves of the fingerprint.
   private static func locate(_ state: Model.State, _ model: Model, shardCount: Int) -> (hash: StateHash, owner: Int) {
     let fingerprint = model.fingerprint(of: state)
     return (StateHash(fingerprint, spent: model.spent(in: state)), Int(fingerprint.low % UInt64(shardCount)))
   }
 
-  /// Whether the search ends behind a depth that all have finished.
+  /// Whether the search is over after `depth`, which all shards must have finished.
   private func ends(at depth: Int, _ ledgers: [ShardLedger]) -> Bool {
     depth == stepsMax || ledgers.allSatisfy { $0.levels[depth].stateCount == 0 }
       || ledgers.contains { !$0.breaking.isEmpty && $0.levels.count == depth + 1 }
@@ -69,7 +69,7 @@ struct ModelShard<Model: SearchModel>: SearchShard {
 }
 
 extension ModelShard {
-  /// Goes on where an earlier life has stopped, or takes its share of the states that the search begins in.
+  /// Resumes from the last checkpoint, or starts with this shard's share of the initial states.
   private mutating func begin() throws {
     ledger = try allLedgers()[place.shard.number - 1]
     for (depth, level) in ledger.levels.enumerated() {
@@ -88,7 +88,7 @@ extension ModelShard {
     try ledger.write(at: place)
   }
 
-  /// Takes over what all shards have found for this one, and keeps what is new as the next depth.
+  /// Merges the successors that all shards found for this shard, and writes the new ones as the next depth.
   private mutating func gather(_ ledgers: [ShardLedger]) throws {
     let names = ledgers.enumerated().map { finder, ledger in
       (0..<ledger.levels[depth].pieceCount).map { ShardPlace.foundName(by: finder + 1, for: place.shard.number, depth, $0) }
@@ -102,13 +102,13 @@ extension ModelShard {
     for name in names.joined() { place.files.remove(name) }
   }
 
-  // It is reached through a protocol, where the compiler does not know the model: that took half of the time.
+  // Callers go through a protocol, which hides the model's type from the compiler. Specializing halves the running time.
   @_specialize(where Model == ClusterModel<MacroSteps>) @_specialize(where Model == ClusterModel<SingleMessages>) @inline(never)
   private mutating func expandPiece() throws {
     let (depth, piece) = (depth, ledger.levels[depth].piecesDone)
     var states = FrontierFile(try ShardFile(place.statesName(depth, piece), at: place))
     var found = (1...place.shard.count).map { FrontierFile(ShardFile(ShardPlace.foundName(by: place.shard.number, for: $0, depth, piece))) }
-    // Most states are found again soon, and need not be written twice.
+    // Most duplicates occur close together, so a small cache avoids writing them twice.
     var recent = [StateHash](repeating: StateHash(), count: 2 << (Int.bitWidth - place.statesPerPiece.leadingZeroBitCount))
     while ledger.breaking.isEmpty, try states.advance() {
       guard let state = walker.walk(states.way), Self.locate(state, walker.model, shardCount: 1).hash == states.hash else {
@@ -141,6 +141,6 @@ extension ModelShard {
 }
 
 extension Search {
-  /// A share of the same search, from its beginning.
+  /// Returns one shard of this search, starting from the initial states.
   func shard(_ place: ShardPlace) -> ModelShard<Model> { ModelShard(beginning.model, stepsMax: stepsMax, place: place) }
 }

@@ -1,9 +1,9 @@
-/// Files that all shards of a search can reach, such as a directory that their machines share.
+/// File storage that all shards of a search can access, such as a shared directory.
 public protocol SearchFiles: Sendable {
-  /// All of a file; nil where there is none.
+  /// Returns the contents of a file, or nil if it does not exist.
   func read(_ name: String) throws -> [UInt8]?
-  /// Writes a file durably, in place of any of that name. Nobody may ever read a part of it.
+  /// Writes a file durably and atomically, replacing any file with that name. Readers must never see a partial file.
   func write(_ name: String, _ bytes: [UInt8]) throws
-  /// Removes a file, if it is there.
+  /// Removes a file if it exists.
   func remove(_ name: String)
 }

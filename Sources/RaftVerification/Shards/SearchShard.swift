@@ -1,34 +1,34 @@
-/// A share of a search whose states are split by their fingerprints, and that keeps its work in files.
+/// One shard of a search that partitions its states by fingerprint and stores its progress in files.
 ///
 /// ```
 /// depth d      shard 1: its states ──┬──▶ found for 1 ──┐                 depth d + 1
-///                                    └──▶ found for 2 ─╮├──▶ shard 1: those that are new
+///                                    └──▶ found for 2 ─╮├──▶ shard 1: the new states
 ///              shard 2: its states ──┬──▶ found for 1 ─│╯
-///                                    └──▶ found for 2 ─┴───▶ shard 2: those that are new
+///                                    └──▶ found for 2 ─┴───▶ shard 2: the new states
 /// ```
 ///
-/// A state travels as the way to it. Ways are merged in their order, so all shards together meet the same states, and find the same
-/// counterexample, as one search in memory. A shard may be killed at any moment: a new one goes on behind the last piece that was finished.
+/// Shards exchange states as paths and merge them in path order, so together they visit the same states and find the same counterexample
+/// as an in-memory search. A shard can be killed at any time: its replacement resumes after the last completed piece.
 public protocol SearchShard<Counterexample>: Sendable {
-  /// A way to a state in which something is broken.
+  /// A path that ends in a violation.
   associatedtype Counterexample
 
-  /// Does a piece of the work, if there is one.
+  /// Does the next piece of work, if any is available.
   ///
-  /// - Throws: ``ShardError``, and what the files throw.
+  /// - Throws: ``ShardError``, or any error from ``SearchFiles``.
   mutating func advance() throws -> ShardStatus
-  /// How far all shards together have come, and what they have found.
+  /// Returns the combined progress of all shards, and the counterexample if one was found.
   ///
-  /// - Throws: ``ShardError``, and what the files throw.
+  /// - Throws: ``ShardError``, or any error from ``SearchFiles``.
   mutating func report() throws -> (progress: SearchProgress, counterexample: Counterexample?)
 }
 
-/// What came of asking a shard to go on.
+/// The result of ``SearchShard/advance()``.
 public enum ShardStatus: Hashable, Sendable {
-  /// It has done a piece.
+  /// The shard completed a piece of work.
   case worked
-  /// It can do nothing before the shards with these numbers have finished the present depth.
+  /// The shard is blocked until these shards finish the current depth.
   case waiting(for: [Int])
-  /// The whole search is over.
+  /// The whole search has finished.
   case finished
 }

@@ -1,27 +1,27 @@
-/// A part of the seeds of a soak, or of the states of a search, so that several machines can split the work.
+/// One partition of a soak test's seeds or a search's states, used to split the work across machines.
 public struct Shard: Hashable, Sendable {
-  /// Which part, counted from 1.
+  /// The 1-based number of this shard.
   public let number: Int
-  /// How many parts there are.
+  /// The total number of shards.
   public let count: Int
 
-  /// Makes a part; nil unless 1 ≤ number ≤ count.
+  /// Creates a shard, or returns nil unless 1 ≤ number ≤ count.
   public init?(number: Int, count: Int) {
     guard count >= 1, (1...count).contains(number) else { return nil }
     self.number = number
     self.count = count
   }
 
-  /// Reads `2/8`.
+  /// Parses text such as `2/8`.
   public init?(_ text: String) {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
     guard parts.count == 2, let number = parts[0], let count = parts[1] else { return nil }
     self.init(number: number, count: count)
   }
 
-  /// The seed at a position of this part, with all seeds counted from `first`.
+  /// Returns this shard's seed at `position`. Seeds are dealt to the shards round-robin, starting at `first`.
   public func seed(at position: Int, first: UInt64) -> UInt64 { first + UInt64(position * count + number - 1) }
 
-  /// How many of so many seeds fall to this part.
+  /// Returns how many of `total` seeds belong to this shard.
   public func seedCount(of total: Int) -> Int { total / count + (number <= total % count ? 1 : 0) }
 }

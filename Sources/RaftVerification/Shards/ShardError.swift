@@ -1,6 +1,6 @@
-/// A file of a shared search that cannot be used.
+/// An error for a file of a sharded search that is missing, corrupt or from another search.
 public struct ShardError: Error, Hashable, CustomStringConvertible {
-  /// The file's name, what is wrong, and what was expected.
+  /// The file name, what is wrong, and what was expected.
   public let description: String
 
   init(_ file: String, _ problem: String, expected: String = "the file as the search has written it") {

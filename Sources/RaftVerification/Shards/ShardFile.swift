@@ -1,15 +1,15 @@
 import Raft
 
-/// Numbers in a file of a shared search, seven bits to a byte, with a check sum behind them.
+/// A file of a sharded search: a sequence of varints followed by a checksum.
 struct ShardFile: Sendable {
   let name: String
   private var bytes: [UInt8] = []
   private var position = 0
 
-  /// An empty one, to be written.
+  /// Creates an empty file for writing.
   init(_ name: String) { self.name = name }
 
-  /// Reads one; nil where there is none.
+  /// Reads a file, or returns nil if it does not exist.
   init?(_ name: String, ifIn files: any SearchFiles, title: String) throws {
     guard let whole = try files.read(name) else { return nil }
     self.name = name
@@ -17,7 +17,7 @@ struct ShardFile: Sendable {
     guard whole.suffix(8).elementsEqual(checkSum(title)) else { throw damaged }
   }
 
-  /// Reads one that must be there.
+  /// Reads a file that must exist.
   init(_ name: String, at place: ShardPlace) throws {
     guard let file = try ShardFile(name, ifIn: place.files, title: place.title) else { throw ShardError(name, "is missing") }
     self = file
@@ -29,7 +29,7 @@ struct ShardFile: Sendable {
   var isAtEnd: Bool { position == bytes.count }
   var damaged: ShardError { ShardError(name, "is damaged") }
 
-  /// The search's title and the name are in it, so that no file can stand for another.
+  /// Includes the search's title and the file name, so that a renamed or foreign file is rejected.
   private func checkSum(_ title: String) -> [UInt8] {
     var encoder = StateEncoder()
     encoder.encode(title + name)
@@ -67,7 +67,7 @@ extension ShardFile {
     throw damaged
   }
 
-  /// Reads what ``add(all:)`` has written, and appends it.
+  /// Reads a list written by ``add(all:)`` and appends it to `numbers`.
   mutating func next(into numbers: inout [some BinaryInteger]) throws {
     for _ in 0..<(try next(Int.self)) { numbers.append(try next()) }
   }

@@ -1,21 +1,22 @@
-/// How far one shard has come. It is written behind the files that it speaks of, so it is both the checkpoint and the word to the others.
+/// The progress of one shard. It is written after the files that it refers to, so it serves both as a checkpoint and as the signal to other
+/// shards that those files are complete.
 struct ShardLedger: Sendable {
   /// The shard's states at one depth.
   struct Level: Sendable {
     var stateCount = 0
-    /// In how many files they are.
+    /// The number of files that the states are split into.
     var pieceCount = 0
-    /// How many of these files were looked into, and how many states and transitions that was.
+    /// The number of pieces expanded so far, and the states and transitions in them.
     var piecesDone = 0
     var statesDone = 0
     var transitions = 0
   }
 
   var levels: [Level] = []
-  /// The first way from the last depth that breaks something; empty for none.
+  /// The first violating path found at the last depth, or empty if there is none.
   var breaking: Way = []
 
-  /// Whether the shard has nothing more to do at a depth.
+  /// Whether the shard has no work left at `depth`.
   func hasFinished(_ depth: Int, stepsMax: Int) -> Bool {
     depth < levels.count && (depth == stepsMax || !breaking.isEmpty || levels[depth].piecesDone == levels[depth].pieceCount)
   }
@@ -24,7 +25,8 @@ struct ShardLedger: Sendable {
 }
 
 extension ShardLedger {
-  /// Reads the ledger of a shard. One that has not begun has an empty one. It holds the title itself, so that an error can name it.
+  /// Reads a shard's ledger, which is empty if the shard has not started. The ledger stores the search's title in full, so that a mismatch
+  /// can be reported by name.
   init(of shard: Int, at place: ShardPlace) throws {
     guard var file = try ShardFile(Self.name(shard), ifIn: place.files, title: "") else { return }
     var title: [UInt8] = []

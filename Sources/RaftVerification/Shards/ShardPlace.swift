@@ -1,4 +1,4 @@
-/// Which share of a search is meant, and where it meets the others.
+/// Identifies one shard of a search and the files that it shares with the other shards.
 public struct ShardPlace: Sendable {
   let shard: Shard
   let files: any SearchFiles
@@ -6,8 +6,8 @@ public struct ShardPlace: Sendable {
   var statesPerPiece: Int
 
   /// - Parameters:
-  ///   - title: tells this search from all others. Files with another title are refused.
-  ///   - statesPerPiece: how many states are looked into between two checkpoints.
+  ///   - title: Uniquely identifies the search. Files written under another title are rejected.
+  ///   - statesPerPiece: The number of states to expand between checkpoints.
   public init(_ shard: Shard, files: any SearchFiles, title: String, statesPerPiece: Int = 100_000) {
     self.shard = shard
     self.files = files
@@ -16,7 +16,7 @@ public struct ShardPlace: Sendable {
   }
 }
 
-/// The names of the files, by depth and piece.
+/// File names, by depth and piece.
 extension ShardPlace {
   func statesName(_ depth: Int, _ piece: Int) -> String { "states-\(shard.number).\(depth).\(piece)" }
   func hashesName(_ depth: Int, _ piece: Int) -> String { "hashes-\(shard.number).\(depth).\(piece)" }

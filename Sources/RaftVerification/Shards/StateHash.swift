@@ -1,15 +1,16 @@
 import Raft
 
-/// A state in ten bytes: half of its fingerprint, and what it has used up. Among 10⁸ states two have the same one with odds of 3 in 10,000.
+/// A ten-byte digest of a state: half of its fingerprint, plus the budget used. With 10⁸ states, the probability of any collision is about
+/// 3 in 10,000.
 struct StateHash: Equatable, Sendable {
-  /// 0 for no state.
+  /// Zero marks an empty entry.
   var key: UInt64 = 0
   var spent = Spent(crashes: 0, compactions: 0)
 
-  /// Its place in a table whose size is a power of two.
+  /// The bucket in a table of `count` entries. `count` must be a power of two.
   func place(among count: Int) -> Int { Int(truncatingIfNeeded: key) & (count - 1) }
 
-  /// Whether everything that can follow this state can follow the other.
+  /// Whether everything reachable from this state is also reachable from `other`.
   func isCovered(by other: StateHash) -> Bool { key == other.key && spent.isCovered(by: other.spent) }
 }
 

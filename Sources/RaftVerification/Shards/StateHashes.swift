@@ -1,6 +1,6 @@
-/// The states that a shard has met, in 14 to 27 bytes each. It is all that a shard keeps of them in memory.
+/// A shard's visited set, using 14 to 27 bytes per state. The shard keeps nothing else about visited states in memory.
 struct StateHashes: Sendable {
-  // Apart, since together they would be padded to sixteen bytes.
+  // Separate arrays, because a combined element would be padded to 16 bytes.
   private var keys: [UInt64]
   private var spent: [Spent]
   private var count = 0
@@ -10,10 +10,10 @@ struct StateHashes: Sendable {
     spent = Array(repeating: StateHash().spent, count: capacity)
   }
 
-  /// Whether the state was met, having used up no more.
+  /// Whether the state was already visited with the same or less budget used.
   func covers(_ hash: StateHash) -> Bool { freePlace(for: hash) == nil }
 
-  /// - Returns: whether the state is new.
+  /// - Returns: Whether the state is new.
   @discardableResult
   mutating func insert(_ hash: StateHash) -> Bool {
     if count * 4 >= keys.count * 3 { grow() }

@@ -1,4 +1,4 @@
-/// Reads what several shards have found, in the order of the ways. It holds one file of each in memory.
+/// Merges the states found by several shards in path order, holding one file per shard in memory.
 struct StateMerge {
   private struct Source {
     var names: ArraySlice<String>
@@ -13,7 +13,7 @@ struct StateMerge {
     }
   }
 
-  /// The files of each shard, in their order.
+  /// The file names of each shard, in order.
   let names: [[String]]
   let place: ShardPlace
 

@@ -1,8 +1,9 @@
-/// The way to a state: which start, and then which choice at each step. It means the same in every process, as the numbers in a model do not.
+/// The path to a state: the index of an initial state, then the choice made at each step. Unlike a model's interned IDs, it means the same
+/// in every process.
 typealias Way = [UInt32]
 
 extension Way {
-  /// How many choices two ways begin with alike.
+  /// The length of the common prefix of two paths.
   func sharedCount(with other: Way) -> Int {
     var shared = 0
     while shared < count && shared < other.count && self[shared] == other[shared] { shared += 1 }
@@ -10,9 +11,9 @@ extension Way {
   }
 }
 
-/// Goes along ways through a model. It keeps the states on the last way, so that the way to a neighbour costs a step or two.
+/// Replays paths through a model. It caches the states along the last path, so replaying a similar one takes only a step or two.
 struct Walker<Model: SearchModel>: Sendable {
-  /// A choice is the position of an action, times this, plus the way in which the action ends.
+  /// A choice is encoded as `position * endingsMax + ending`: the action's position in the list, and its variant.
   private static var endingsMax: UInt32 { 1 << 9 }
 
   private(set) var model: Model
@@ -20,7 +21,7 @@ struct Walker<Model: SearchModel>: Sendable {
   private var way: Way = []
   private var states: [Model.State] = []
   private var steps: [Model.Step] = []
-  /// What may happen in each of the states. The lists are used again.
+  /// The enabled actions of each cached state. The arrays are reused to avoid allocations.
   private var actions: [[Model.Action]] = []
 
   init(_ model: Model) {
@@ -28,9 +29,9 @@ struct Walker<Model: SearchModel>: Sendable {
     starts = self.model.initialStates()
   }
 
-  /// Goes to the end of a way.
+  /// Replays a path.
   ///
-  /// - Returns: the state there; nil where the model has no such way.
+  /// - Returns: The final state, or nil if the path is not valid in this model.
   mutating func walk(_ target: Way) -> Model.State? {
     let shared = way.sharedCount(with: target)
     way.removeLast(way.count - shared)
@@ -58,10 +59,10 @@ struct Walker<Model: SearchModel>: Sendable {
     return next
   }
 
-  /// Tries every choice at the end of the last way, until one breaks something.
+  /// Tries every choice at the end of the current path, stopping at the first violation.
   ///
-  /// - Parameter found: hears of each choice that leads to a state within the boundary.
-  /// - Returns: how many were tried, and the one that breaks something.
+  /// - Parameter found: Called for each choice that leads to a state within the boundary.
+  /// - Returns: The number of choices tried, and the violating choice, if any.
   mutating func expand(found: (UInt32, Model.State, Model) -> Void) -> (triedCount: Int, breaking: UInt32?) {
     func choice(of next: Successor) -> UInt32 { UInt32(next.position) * Self.endingsMax + UInt32(next.ending) }
     let (triedCount, breaking) = model.tryAll(actions[way.count - 1], from: states[way.count - 1]) { next, _, successor, model in
@@ -70,7 +71,7 @@ struct Walker<Model: SearchModel>: Sendable {
     return (triedCount, breaking.map { choice(of: $0.successor) })
   }
 
-  /// The counterexample at the end of a way; nil where nothing breaks there.
+  /// Returns the counterexample for a path, or nil if the path does not end in a violation.
   mutating func counterexample(_ target: Way) -> Model.Counterexample? {
     guard walk(target.dropLast()) != nil, walk(target) != nil, let violation = model.violation else { return nil }
     return model.counterexample(steps, from: model.waiting(states[0]), violation)

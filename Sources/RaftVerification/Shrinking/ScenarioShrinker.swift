@@ -1,22 +1,22 @@
 import RaftSession
 import RaftSimulation
 
-/// Makes a scenario that breaks a safety property as short as it gets by leaving lines out (delta debugging: Zeller, Hildebrandt:
-/// Simplifying and Isolating Failure-Inducing Input, 2002).
+/// Minimizes a scenario that violates a safety property by removing lines. This is delta debugging (Zeller and Hildebrandt, "Simplifying
+/// and Isolating Failure-Inducing Input", 2002).
 ///
-/// Lines name messages by what they are, so most still mean the same when others are gone; a line that has become impossible is passed
-/// over, and is not in the result.
+/// Lines identify messages by content, so most keep their meaning when other lines are removed. A line that can no longer run is skipped
+/// and omitted from the result.
 public struct ScenarioShrinker: Sendable {
   private let scenario: Scenario
   private let checker: String
   private let openingCount: Int
   private let passesOthers: Bool
 
-  /// Prepares to shrink a scenario that breaks the property of a checker.
+  /// Creates a shrinker for a scenario that fails the named checker.
   ///
   /// - Parameters:
-  ///   - openingCount: how many lines at its head stay, whether or not they are needed.
-  ///   - passesOthers: whether other properties may be broken before.
+  ///   - openingCount: The number of leading lines to keep even if they are not needed.
+  ///   - passesOthers: Whether to tolerate earlier violations of other properties.
   public init(scenario: Scenario, checker: String, keeping openingCount: Int = 0, passesOthers: Bool = false) {
     self.passesOthers = passesOthers
     self.scenario = scenario
@@ -24,7 +24,7 @@ public struct ScenarioShrinker: Sendable {
     self.openingCount = openingCount
   }
 
-  /// The shortest scenario that was found. It ends with the claim that the property is broken.
+  /// Returns the shortest scenario found. It ends with an `expect violation` line.
   public func shrunk() -> Scenario {
     guard var steps = violatingSteps(of: scenario.steps) else { return scenario }
     var size = max(steps.count / 2, 1)
@@ -36,7 +36,7 @@ public struct ScenarioShrinker: Sendable {
     return announced(steps)
   }
 
-  /// Leaves out rows of so many lines, from the end to the start, wherever the violation stays.
+  /// Tries removing each chunk of `size` lines, from last to first, and keeps the removals that preserve the violation.
   private func shrink(_ whole: [Scenario.Step], by size: Int) -> [Scenario.Step] {
     var steps = whole
     var end = steps.count
@@ -50,7 +50,7 @@ public struct ScenarioShrinker: Sendable {
     return steps
   }
 
-  /// The steps that did something, up to the violation; nil when there is none.
+  /// Returns the steps that had an effect, up to the violation, or nil if the violation does not occur.
   private func violatingSteps(of steps: [Scenario.Step]) -> [Scenario.Step]? {
     var settings = scenario.settings
     settings.recordsDecisions = false
@@ -74,7 +74,7 @@ public struct ScenarioShrinker: Sendable {
     for violation in run.cluster.violations where !checkers.contains(violation.checker) { checkers.append(violation.checker) }
     var result = scenario
     result.steps = steps
-    // Through its text, so that what is returned is what a file says.
+    // Round-trip through text, so that the result is exactly what a saved file would contain.
     let claims = checkers.map { "expect violation \($0)\n" }.joined()
     return (try? Scenario.parse(result.text + claims, file: "shrunk")) ?? scenario
   }

@@ -6,7 +6,7 @@ extension SingleMessages {
     var termMin = UInt8.max
     for column in 0..<model.bounds.nodeCount { termMin = min(termMin, UInt8(model.table[nodes[column]].termAfterCrash)) }
     for term in 1...Int(state.termLast) where term < Int(termMin) { state.logs[term] = 0 }
-    // Whether a value was committed in an earlier term is asked of new leaders only, and nobody can win in a term that all have left.
+    // A value's commit term is only checked against new leaders, and no node can win a term that every node has left.
     for index in 1...ExplorationBounds.numberMax where state.committedTerms[index] < termMin { state.committedTerms[index] = 0 }
     state.inFlight.removeAll {
       let message = model.table.envelope($0)
@@ -14,17 +14,17 @@ extension SingleMessages {
     }
   }
 
-  /// Whether its receiver ignores the message now and for ever.
+  /// Whether the receiver will ignore the message, both now and in every future state.
   private static func isIgnored(_ message: Envelope, _ receiver: NodeSummary, _ broken: BrokenRules) -> Bool {
     let term = Int(message.term.value)
     if broken.hearsOlderTerm(of: .fastVote) && message.kind == .fastVote { return false }
     if term != receiver.term { return term < receiver.termAfterCrash }
-    // Its memory may be lost, and the term with it.
+    // The receiver's term is not durable yet, so a crash could revert it.
     if term > receiver.termAfterCrash { return false }
     switch message.kind {
-    // Whoever led the term and does not any more will not again.
+    // A leader that has stepped down never leads the same term again.
     case .appendResponse, .heartbeatResponse, .fastVote: return receiver.role != .leader
-    // Grants are fixed at the moment of winning (rule R10).
+    // The set of grants is fixed when the candidate wins (R10).
     case .voteResponse: return receiver.role != .candidate
     default: return false
     }

@@ -1,6 +1,6 @@
 import Raft
 
-/// One message arrives, or one node does something, and nothing follows by itself: what nodes send joins the messages that may arrive.
+/// The granularity at which a step is one message delivery or one action of a node. Sent messages are only added to the in-flight set.
 enum SingleMessages: StepGrain {
   static let grain = Grain.singleMessages
 
@@ -17,11 +17,11 @@ enum SingleMessages: StepGrain {
     }
   }
 
-  /// Partial-order reduction: behind a delivery, none is tried to a node with a lower name that was possible before.
+  /// Partial-order reduction: after a delivery, skip the deliveries to lower-numbered nodes that were already enabled.
   ///
-  /// Deliveries to different nodes commute, since each changes its receiver and only adds messages. The delivery to the lower name stands first in
-  /// the list, so the search has come to the same state in the other order before. It leaves out steps, and no state (Bošnački, Elkind, Genest,
-  /// Peled: On Commutativity Based Edge Lean Search, 2007).
+  /// Deliveries to different nodes commute, because each changes only its receiver and only adds messages. The delivery to the
+  /// lower-numbered node is listed first, so the search has already reached the same state in the other order. This prunes transitions but
+  /// no states (Bošnački, Elkind, Genest and Peled, "On Commutativity Based Edge Lean Search", 2007).
   static func asleep(in next: SystemState, after step: MacroStep, from state: SystemState, _ model: ClusterModel<SingleMessages>) -> UInt64
   {
     guard case .deliver(let delivery) = step, let delivered = model.table.message(delivery, in: state) else { return 0 }
@@ -40,14 +40,14 @@ enum SingleMessages: StepGrain {
       state.termLast = max(state.termLast, UInt8(term))
       model.apply(.campaign(term: term), to: node, &state)
     case .deliver(let delivery):
-      // It stays among the messages that were sent, since it may arrive again.
+      // The message stays in flight, because it may be delivered again.
       guard let id = model.table.message(delivery, in: state) else { return }
       model.apply(.message(id), to: model.table.envelope(id).to, &state)
     default: preconditionFailure("\(step) is a macro step; expected one that a single message or node takes")
     }
   }
 
-  /// Adds a message to those that may arrive, in an order that does not depend on when it was sent.
+  /// Adds a message to the in-flight set, which is sorted by fingerprint so that the order of sending does not matter.
   static func send(_ id: MessageID, _ state: inout SystemState, _ model: inout ClusterModel<SingleMessages>) {
     let message = model.table.envelope(id)
     if message.kind == .appendResponse && !message.reject { model.judgeAcknowledgement(message, state) }
@@ -57,7 +57,7 @@ enum SingleMessages: StepGrain {
     state.inFlight.insert(id, at: position)
   }
 
-  /// The state, with the names of nodes and values in it.
+  /// Returns the fingerprint without node or value symmetry reduction.
   static func fingerprint(of state: SystemState, _ model: ClusterModel<SingleMessages>) -> Fingerprint {
     let table = model.table
     var fingerprint = Fingerprint(8)

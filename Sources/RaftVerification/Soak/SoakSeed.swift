@@ -1,25 +1,25 @@
 import RaftSession
 import RaftSimulation
 
-/// One seed of a soak: a random schedule, and what came of it.
+/// The random schedule for one seed of a soak test, and its result.
 public struct SoakSeed: Sendable {
-  /// The seed.
+  /// The seed that determines the schedule.
   public let seed: UInt64
-  /// How many events there were, those that end the faults included.
+  /// The number of events, including those that heal the faults at the end.
   public let eventCount: Int
-  /// What happened often enough to be worth counting.
+  /// Counts of the notable events in the run.
   public let coverage: Coverage
-  /// What went wrong, if something did.
+  /// The failure, or nil if the run passed.
   public let failure: ScheduleFailure?
 
-  /// What was done.
+  /// The schedule that was run.
   public let schedule: RandomSchedule
   private let passedOver: [String]
 
-  /// The numbers of nodes that seeds take in turn.
+  /// The cluster sizes that consecutive seeds cycle through.
   public static let nodeCounts = [3, 4, 5, 7]
 
-  /// Runs the schedule of a seed, on the fast track or without it. Violations of the checkers in `passingOver` do not end it.
+  /// Runs the schedule for a seed. Violations reported by the checkers in `passingOver` do not stop the run.
   public init(
     seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, mutants: [Mutant] = [], passingOver: [String] = []
   ) {
@@ -34,7 +34,7 @@ public struct SoakSeed: Sendable {
     failure = schedule.failure
   }
 
-  /// The schedule as a scenario file; shrunk, where a safety property was broken. Complexity: shrinking runs it hundreds of times.
+  /// Returns the schedule as a scenario file. If it violates a safety property it is shrunk first, which replays it hundreds of times.
   public func scenarioText() -> String {
     let text = schedule.scenarioText(title: "Seed \(seed): \(failure?.description ?? "nothing went wrong")")
     guard case .violation(let violation) = failure, let scenario = try? Scenario.parse(text, file: "seed") else { return text }

@@ -1,9 +1,9 @@
-/// The specification in TLA+ that traces are held against. It is part of the program, so that an installed one needs no files.
+/// The TLA+ specification that traces are validated against. It is embedded so that an installed executable needs no extra files.
 public enum TraceSpecification {
-  /// The module that the model checker is given.
+  /// The name of the root module to pass to the model checker.
   public static let module = "FastRaftTrace"
 
-  /// What the model checker reads beside the traces.
+  /// The files that the model checker needs in addition to the traces.
   public static let files: [(name: String, text: String)] = [
     ("FastRaft.tla", String(decoding: PackageResources.FastRaft_tla, as: UTF8.self)),
     ("\(module).tla", String(decoding: PackageResources.FastRaftTrace_tla, as: UTF8.self)),

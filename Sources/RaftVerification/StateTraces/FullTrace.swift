@@ -2,22 +2,22 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// What the nodes of a cluster did, on both tracks and on their disks. `FastRaftTrace.tla` says whether the rules allow it.
+/// A trace of everything a cluster's nodes did, covering both tracks and storage. `FastRaftTrace.tla` validates it against the rules.
 ///
-/// The first line says how the cluster began, and each other line is an event.
+/// The first line describes the initial cluster, and each following line is an event.
 public struct FullTrace: Hashable, Sendable {
-  /// How the text of one begins.
+  /// The prefix that identifies the text of a full trace.
   static let textStart = #"{"trace":"#
-  /// The form of the lines. It rises when they mean something else.
+  /// The format version. It is incremented whenever the meaning of the lines changes.
   public static let version = TraceValue.word("fastraft.1")
 
-  /// The lines.
+  /// The header line, followed by the events.
   public var lines: [TraceValue]
 
-  /// A trace that was read.
+  /// Creates a trace from parsed lines.
   public init(lines: [TraceValue]) { self.lines = lines }
 
-  /// The trace of a cluster that takes these inputs.
+  /// Records the trace of a cluster that is given these inputs.
   public init(settings: ClusterSettings, inputs: some Sequence<Input>) {
     let buffer = TraceEventBuffer(.full)
     var cluster = Cluster(settings: settings, traceLogger: buffer)
@@ -29,7 +29,7 @@ public struct FullTrace: Hashable, Sendable {
     lines = [heading] + buffer.take().map(\.value)
   }
 
-  /// The trace of a run up to its cursor.
+  /// Records the trace of a run up to its cursor.
   ///
   /// - Throws: ``StateTraceProblem/recorded``.
   public init(of run: Run) throws(StateTraceProblem) {
@@ -37,6 +37,6 @@ public struct FullTrace: Hashable, Sendable {
     self.init(settings: run.settings, inputs: (0..<run.cursor).compactMap { run.input(of: $0 + 1) })
   }
 
-  /// The lines in JSON, each ended by a line feed.
+  /// The trace as newline-terminated lines of JSON.
   public var text: String { lines.map { $0.json + "\n" }.joined() }
 }

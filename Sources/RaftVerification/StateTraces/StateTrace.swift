@@ -2,12 +2,12 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// The state trace of a run: what its nodes did, step by step, in the form of etcd/raft's recorded traces.
+/// Exports a run in etcd/raft's state trace format.
 ///
-/// The specification that checks such traces starts from members that came by ``RawNode/bootstrap(peers:)``. The inputs of a run whose members
-/// did not are therefore applied to a bootstrapped cluster: the same nodes do the same, one index later for each founding member.
+/// etcd/raft's specification assumes that the initial members were added by ``RawNode/bootstrap(peers:)``. Other runs are therefore
+/// replayed on a bootstrapped cluster. The nodes behave the same, but every index is shifted by the number of initial members.
 public enum StateTrace {
-  /// The lines of the run up to its cursor, each ended by a line feed. Time stamps are the simulation's.
+  /// Returns the trace of a run up to its cursor, as newline-terminated lines. Timestamps are in simulated time.
   ///
   /// - Throws: ``StateTraceProblem``.
   public static func text(of run: Run) throws(StateTraceProblem) -> String {
@@ -15,8 +15,8 @@ public enum StateTrace {
     return try StateTraceReplay(of: run).text()
   }
 
-  /// The lines of a scenario's commands on a bootstrapped cluster. Its expectations are not looked at, and what is impossible there is left out:
-  /// for scenarios whose run goes another way when the members are bootstrapped (``StateTraceProblem/otherCourse(event:command:)``).
+  /// Returns the trace of a scenario's commands on a bootstrapped cluster, ignoring expectations and skipping commands that cannot run. Use
+  /// this for scenarios that diverge when bootstrapped (``StateTraceProblem/otherCourse(event:command:)``).
   ///
   /// - Throws: ``StateTraceProblem``.
   public static func text(ofCommandsIn scenario: Scenario) throws(StateTraceProblem) -> String {
@@ -30,16 +30,17 @@ public enum StateTrace {
     return try text(of: run)
   }
 
-  /// Whether a text begins as a state trace does.
+  /// Whether `text` starts like a trace in either format.
   public static func isTrace(_ text: String) -> Bool { text.hasPrefix(StateTraceWriter.lineStart) || text.hasPrefix(FullTrace.textStart) }
 
-  /// Why etcd/raft's form cannot tell of a cluster; nil where it can.
+  /// Returns the reason why etcd/raft's format cannot represent this cluster, or nil if it can.
   public static func obstacle(in settings: ClusterSettings) -> StateTraceProblem? {
     if settings.isRecorded { return .recorded }
     return settings.fastPath ? .fastTrack : settings.learnerCount > 0 ? .learners : settings.hasSlowDisks ? .slowDisks : nil
   }
 
-  /// What happens in a run that etcd/raft's specification does not describe, so that it may refuse the trace. It refuses etcd/raft's own then too.
+  /// Lists the features in a run that etcd/raft's specification does not model. They may cause it to reject the trace, as they do for
+  /// etcd/raft's own traces.
   public static func undescribed(in run: Run) -> [String] {
     var found = (run.settings.preVote ? ["prevote"] : []) + (run.settings.checkQuorum ? ["checkquorum"] : [])
     var cluster = Cluster(settings: run.settings)
@@ -65,7 +66,7 @@ public enum StateTrace {
   }
 }
 
-/// Applies the inputs of a run to a bootstrapped cluster that tells of its steps.
+/// Replays a run's inputs on a bootstrapped cluster with tracing enabled.
 private struct StateTraceReplay {
   private let buffer = TraceEventBuffer()
   private var writer = StateTraceWriter()
@@ -73,7 +74,7 @@ private struct StateTraceReplay {
   private var run: Run
   private let eventCount: Int
   private var traced: Cluster
-  /// How many entries the bootstrap has put before those of the run.
+  /// The number of entries that bootstrapping adds before those of the run.
   private let indexesAhead: LogIndex
 
   init(of run: Run) {
@@ -110,7 +111,8 @@ private struct StateTraceReplay {
     return .compact(node, index + indexesAhead)
   }
 
-  /// A ready tells that its writes are durable and its messages on their way. Of one over whose writes the node went down neither is true.
+  /// Removes the last `Ready` event of a node that crashed before writing. The event would claim that its writes were durable and its
+  /// messages sent.
   private func withoutLostReadies(_ events: [TraceEvent], _ record: EventRecord) -> [TraceEvent] {
     var events = events
     for case .crashed(let node, .beforeWrite) in record.facts {
@@ -119,7 +121,7 @@ private struct StateTraceReplay {
     return events
   }
 
-  /// What has to be the same in an event, be the members bootstrapped or not: the messages that it moved, and what the nodes are after it.
+  /// Summarizes the parts of an event that bootstrapping must not change: the affected messages and each node's resulting soft state.
   private func outline(_ record: EventRecord, _ cluster: Cluster) -> [String] {
     let moves = record.facts.compactMap { fact in
       switch fact {

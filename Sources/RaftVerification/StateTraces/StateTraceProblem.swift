@@ -1,17 +1,17 @@
-/// Why there is no state trace of a run.
+/// The reason why a run cannot be exported as a state trace.
 public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The cluster is on the fast track.
+  /// The cluster uses the fast track.
   case fastTrack
-  /// The cluster begins with learners.
+  /// The cluster starts with learners.
   case learners
-  /// The nodes write to their disks asynchronously, which the specification does not know: to it a ready is durable at once.
+  /// The nodes use asynchronous storage writes, but the specification assumes that a `Ready` is durable immediately.
   case slowDisks
-  /// The run comes from recordings, which may begin at any time.
+  /// The run was loaded from recordings, which may start at any point.
   case recorded
-  /// With bootstrapped members the event does something else.
+  /// The run diverges at this event when the cluster is bootstrapped.
   case otherCourse(event: Int, command: String)
 
-  /// What is wrong and what was expected, on one line.
+  /// A one-line message saying what is wrong and what was expected.
   public var description: String {
     switch self {
     case .fastTrack: "etcd/raft's form of traces knows the classic track only; expected the word classic on the cluster line"

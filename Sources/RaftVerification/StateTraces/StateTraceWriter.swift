@@ -1,10 +1,10 @@
 import Raft
 
-/// Writes trace events as lines of JSON, wrapped as the log lines of etcd/raft's tests are.
+/// Writes trace events as JSON lines, in the log format that etcd/raft's tests use.
 public struct StateTraceWriter: Hashable, Sendable {
-  /// The lowest time stamp in tenths of a microsecond: it gives all of them ten digits of seconds.
+  /// The base timestamp, in units of 100 ns. It is chosen so that the seconds always have ten digits.
   private static let epoch: UInt64 = 1_000_000_000 * ticksPerSecond
-  /// How every line begins.
+  /// The prefix of every line.
   static let lineStart = #"{"level":"debug","ts":"#
   private static let ticksPerSecond: UInt64 = 10_000_000
 
@@ -12,10 +12,10 @@ public struct StateTraceWriter: Hashable, Sendable {
 
   public init() {}
 
-  /// The line of an event, ended by a line feed.
+  /// Returns the newline-terminated line for an event.
   ///
-  /// Validation sorts the lines by the text of their time stamps. Those are therefore equally long, and each is higher than the one before:
-  /// what happens at the same time is set a tenth of a microsecond apart, in its order.
+  /// Validation sorts lines by timestamp as text, so timestamps have a fixed width and strictly increase. Simultaneous events are spaced
+  /// 100 ns apart to preserve their order.
   public mutating func line(_ event: TraceEvent, timeMicroseconds: UInt64) -> String {
     lastTimestamp = max(lastTimestamp + 1, Self.epoch + timeMicroseconds * 10)
     let fraction = String(lastTimestamp % Self.ticksPerSecond)

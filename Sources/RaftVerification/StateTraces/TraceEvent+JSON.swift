@@ -1,8 +1,8 @@
 import Raft
 
-/// Identifiers are strings, since the specification treats them as names; terms, indexes and counts are numbers.
+/// Node IDs are encoded as strings, because the specification treats them as names. Terms, indexes and counts are numbers.
 extension TraceEvent {
-  /// The event as an object of JSON, with the fields in etcd/raft's order; what does not belong to the event is left out.
+  /// The event as a JSON object, with fields in etcd/raft's order. Fields that do not apply are omitted.
   var json: String {
     var text = #"{"name":"\#(name.rawValue)","nid":"\#(node)""#
     text += #","state":{"term":\#(state.term),"vote":"\#(state.voteOrNoNode)","commit":\#(state.commit)}"#
@@ -13,7 +13,7 @@ extension TraceEvent {
     return text + "}"
   }
 
-  /// A snapshot appears as an append of everything that it covers.
+  /// Encodes a message. A snapshot is encoded as an append of all the entries that it covers.
   private func json(of message: Message) -> String {
     let isSnapshot = message.kind == .snapshot
     let entries = isSnapshot ? message.snapshot?.index ?? 0 : LogIndex(message.entries.count)
@@ -24,7 +24,7 @@ extension TraceEvent {
 }
 
 extension TraceEventDetail {
-  /// The fields of the event's properties; nil when it has none.
+  /// The fields of the event's `prop` object, or nil if it has none.
   fileprivate var json: String? {
     switch self {
     case .none, .entries, .index, .grants, .work, .disk: nil
@@ -36,7 +36,7 @@ extension TraceEventDetail {
 }
 
 extension ConfChangeSingle {
-  /// The step; nil for one that changes no membership, which the specification does not know.
+  /// The change as JSON, or nil for a node update, which the specification does not model.
   fileprivate var json: String? {
     let action: String
     switch kind {

@@ -23,7 +23,7 @@ extension TraceEvent {
 }
 
 extension TraceValue {
-  /// Nodes are names to the specification, as they are in etcd/raft's traces.
+  /// Encodes a node ID as a string, as etcd/raft's traces do.
   init(_ node: NodeID) { self = .word("\(node)") }
 
   init(_ nodes: [NodeID]) { self = .list(nodes.map(TraceValue.init)) }
@@ -36,8 +36,8 @@ extension TraceValue {
     ])
   }
 
-  /// A snapshot is named by the index and the term of its last entry. The entries of a granted vote are its hints. The round of a heartbeat
-  /// counts the reads that it confirms.
+  /// Encodes a message. A snapshot is represented by its last index and term. The entries of a granted vote are its hints. A heartbeat's
+  /// `round` is the number of reads that it confirms.
   fileprivate init(_ message: Message) {
     self.init([
       "type": .word("\(message.kind)"), "from": TraceValue(message.from), "to": TraceValue(message.to),
@@ -53,7 +53,7 @@ extension TraceValue {
     self = .list(entries.map { TraceValue(["index": .number($0.index), "term": .number($0.term.value), "value": Self.value(of: $0)]) })
   }
 
-  /// What stays of an entry when its term changes. A hash stands for its payload.
+  /// Encodes the parts of an entry that do not change when it is re-stamped with a new term. The payload is replaced by its hash.
   private static func value(of entry: Entry) -> TraceValue {
     var payload = StateEncoder()
     payload.encode(entry.data)
@@ -64,7 +64,7 @@ extension TraceValue {
     ])
   }
 
-  /// What a change does to the voters. The last step about a node stands.
+  /// Encodes the net effect of a configuration change on the voters. If a node appears more than once, its last change wins.
   private static func value(of change: ConfChangeV2) -> TraceValue {
     let steps = change.changes.filter { $0.kind != .updateNode && $0.node != noNode }
     let nodes = NodeIDSet(steps.map(\.node)).ids

@@ -1,7 +1,7 @@
 import Raft
 import Synchronization
 
-/// Keeps trace events until they are asked for.
+/// Buffers trace events until they are taken.
 final class TraceEventBuffer: TraceLogger {
   private let events = Mutex<[TraceEvent]>([])
   let form: TraceForm
@@ -10,7 +10,7 @@ final class TraceEventBuffer: TraceLogger {
 
   func trace(_ event: TraceEvent) { events.withLock { $0.append(event) } }
 
-  /// Gives out the events since the last call, in order.
+  /// Removes and returns the buffered events, in order.
   func take() -> [TraceEvent] {
     events.withLock { events in
       defer { events = [] }

@@ -1,13 +1,14 @@
-/// Writes traces as the TLA+ module `TraceData`, so that the model checker needs nothing that reads JSON.
+/// Writes traces as the TLA+ module `TraceData`, so that the model checker does not need a JSON library.
 ///
-/// A state or a message stands in many lines. It is defined once and named from then on, which leaves a fraction of the text to parse.
+/// The same states and messages recur on many lines. Each is defined once and then referenced by name, which greatly reduces the text to
+/// parse.
 public struct TraceModule {
   private var names: [String: String] = [:]
   private var definitions = ""
   private var servers: Set<String> = []
   private var indexMax: UInt64 = 1
 
-  /// The text of the module.
+  /// Returns the source of the module.
   public static func text(of traces: [FullTrace]) -> String {
     var module = TraceModule()
     let all = module.expression(.list(traces.map { .list($0.lines) }))

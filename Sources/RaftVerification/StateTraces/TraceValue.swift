@@ -1,36 +1,36 @@
 import TextFormats
 
-/// A line of a full trace, or a part of one: what JSON and TLA+ can both say.
+/// A value in a full trace, limited to what both JSON and TLA+ can represent.
 public enum TraceValue: Hashable, Sendable {
-  /// A number that is not negative.
+  /// A non-negative integer.
   case number(UInt64)
-  /// A name, of letters, digits and dots.
+  /// A string of letters, digits and dots.
   case word(String)
-  /// True or false.
+  /// A Boolean.
   case truth(Bool)
-  /// Values in an order.
+  /// An ordered list.
   case list([TraceValue])
-  /// Values under names, at least one.
+  /// A record with at least one field.
   case record([Field])
 
-  /// A value under a name.
+  /// A named field of a record.
   public struct Field: Hashable, Sendable {
     var name: String
     var value: TraceValue
   }
 
-  /// A record of the fields that have a value.
+  /// Creates a record, omitting the fields that are nil.
   init(_ fields: KeyValuePairs<String, TraceValue?>) {
     self = .record(fields.compactMap { name, value in value.map { Field(name: name, value: $0) } })
   }
 
-  /// A field of a record.
+  /// Returns the named field, or nil if it is missing or this is not a record.
   public subscript(name: String) -> TraceValue? {
     guard case .record(let fields) = self else { return nil }
     return fields.first { $0.name == name }?.value
   }
 
-  /// The value in JSON, on one line.
+  /// The value as single-line JSON.
   public var json: String {
     switch self {
     case .number(let number): "\(number)"
@@ -43,12 +43,12 @@ public enum TraceValue: Hashable, Sendable {
 }
 
 extension TraceValue: Decodable {
-  /// How deep the values of a trace lie in each other, with room to spare.
+  /// The maximum nesting depth, well above what a valid trace needs.
   private static let depthMax = 12
-  /// The highest index that is read. The model checker keeps a slot for each.
+  /// The highest log index accepted. The model checker allocates a slot for every index.
   public static let indexMax: Int32 = 10_000
 
-  /// Reads a value. It becomes part of a program for the model checker, so nothing is taken that could mean something there.
+  /// Decodes a value. It will be embedded in TLA+ source, so anything that could inject code is rejected.
   public init(from decoder: any Decoder) throws {
     let one = try decoder.singleValueContainer()
     func refusal(_ expected: String) -> DecodingError { .dataCorruptedError(in: one, debugDescription: expected) }

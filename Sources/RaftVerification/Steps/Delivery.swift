@@ -1,13 +1,13 @@
 import Raft
 import RaftSimulation
 
-/// One of the messages that were sent, and arrives.
+/// The delivery of one previously sent message.
 public struct Delivery: Sendable {
-  /// A part of the fingerprint of everything in the message, 48 bits: it tells the message from the others of its state.
+  /// 48 bits of the message's fingerprint, enough to identify it among the messages in flight.
   let fingerprint: UInt64
-  /// The message; nil in a schedule that was read from its packed form and not carried out yet.
+  /// The message, or nil if the step was unpacked and has not been replayed yet.
   let message: Message?
-  /// What its entries are called.
+  /// The display names of the message's entries.
   let names: [String]
 
   init(fingerprint: UInt64, message: Message? = nil, names: [String] = []) {
@@ -18,15 +18,15 @@ public struct Delivery: Sendable {
 }
 
 extension Delivery: Hashable {
-  /// Whether it is the same message.
+  /// Whether both deliver the same message.
   public static func == (left: Delivery, right: Delivery) -> Bool { left.fingerprint == right.fingerprint }
 
-  /// Hashes what ``==(_:_:)`` compares.
+  /// Hashes the message's fingerprint, consistent with ``==(_:_:)``.
   public func hash(into hasher: inout Hasher) { hasher.combine(fingerprint) }
 }
 
 extension Delivery: CustomStringConvertible {
-  /// Its way and kind, and what matters of the rest, such as `S2→S1 MsgFastVote 2x of term 1`.
+  /// The sender, receiver, kind and key fields, such as `S2→S1 MsgFastVote 2x of term 1`.
   public var description: String {
     guard let message else { return "message \(String(fingerprint, radix: 16))" }
     var text = "\(nodeName(message.from))→\(nodeName(message.to)) \(message.kind)"

@@ -1,49 +1,48 @@
 import RaftSimulation
 
-/// What a search covers. Within these bounds it leaves nothing out that the macro steps can express.
+/// The limits of a search. Within them, the search covers every schedule that macro steps can express.
 public struct ExplorationBounds: Hashable, Sendable {
-  /// The most nodes that a search takes.
+  /// The largest supported cluster size.
   public static let nodeCountMax = 7
-  /// The highest index and term that a search takes.
+  /// The highest supported index and term.
   public static let numberMax = 7
 
-  /// How many nodes there are, all of them voters but for those that the ``change`` adds.
+  /// The number of nodes. All start as voters, except those that ``change`` adds.
   public var nodeCount: Int
-  /// The change of the membership that leaders may make.
+  /// The membership change that leaders may propose.
   public var change: PlannedChange?
-  /// The highest index at which anything is proposed. Index 1 is the first leader's no-op.
+  /// The highest index at which clients propose. Index 1 holds the first leader's no-op.
   public var userIndexMax: Int
-  /// The highest index of any log.
+  /// The highest index in any log.
   public var indexMax: Int
   /// The highest term.
   public var termMax: Int
-  /// How many values compete for each index.
+  /// The number of values that compete for each index.
   public var valuesPerIndex: Int
-  /// How many crashes with a restart there are, at most, in one schedule.
+  /// The maximum number of crashes in a schedule, each followed by a restart.
   public var crashesMax: Int
-  /// How many compactions there are, at most, in one schedule.
+  /// The maximum number of compactions in a schedule.
   public var compactionsMax: Int
-  /// How many macro steps a schedule has, at most; nil for any number.
+  /// The maximum number of steps in a schedule, or nil for no limit.
   public var stepsMax: Int?
 
-  /// Whether the fast track is off.
+  /// Whether the fast track is disabled.
   public var isClassic = false
-  /// Whether writes wait for the disks of the nodes that may crash, and a crash loses those that still wait.
+  /// Whether writes are asynchronous on the nodes that may crash. A crash loses the pending writes.
   public var hasSlowDisks = false
-  /// Whether the application of one node lags: what is committed there waits for a step.
+  /// Whether one node applies committed entries only in an explicit step.
   public var hasSlowApplication = false
-  /// Whether clients read at leaders, at any time.
+  /// Whether clients may read from leaders at any time.
   public var hasReads = false
-  /// Whether voters may answer a request again that they have granted.
+  /// Whether a voter may answer a vote request that it has already granted.
   public var repeatsRequests = false
-  /// Whether writes wait for every disk, also where a late write is no more than a late message: to check that it is not.
+  /// Makes every disk slow, to test that delaying messages is equivalent on nodes that do not crash.
   package var delaysEveryWrite = false
-  /// Whether single messages to different nodes are tried in both orders: to check that one is enough.
+  /// Disables the partial-order reduction, to test that it loses no states.
   package var triesEveryOrder = false
-  /// Whether nodes are told apart by their whole encoding too, names and flow control included: to check that what a search leaves out of it
-  /// has no effect.
+  /// Distinguishes nodes by their full encoding, including IDs and flow control, to test that the erased fields have no effect.
   package var tellsEncodingsApart = false
-  /// Whether the usual fingerprints of all states are kept, to compare two searches.
+  /// Keeps the normal fingerprint of every state, so that two searches can be compared.
   package var keepsFingerprints = false
 
   public init(
@@ -61,19 +60,19 @@ public struct ExplorationBounds: Hashable, Sendable {
     self.stepsMax = stepsMax
   }
 
-  /// Whether more than one request of a candidate, and more than one grant of a voter, are kept apart.
+  /// Whether the search tracks several requests per candidate and several grants per voter.
   var keepsRequests: Bool { hasSlowDisks || repeatsRequests }
 
-  /// How many nodes are voters at the start.
+  /// The initial number of voters.
   var voterCount: Int { nodeCount - (change?.learnerCount ?? 0) }
 
-  /// How many voters there are, before and after a change: `3`, `4→3` or `3→joint→5`.
+  /// The number of voters before and after the change, such as `3`, `4→3` or `3→joint→5`.
   public var votersText: String {
     guard let parts = change?.parts(nodeCount: nodeCount) else { return "\(nodeCount)" }
     return "\(voterCount)→\(parts.count > 1 ? "joint→" : "")\(nodeCount - parts.count { $0.kind == .remove })"
   }
 
-  /// What is wrong with them, nil if nothing is.
+  /// An error message for the first bound that is out of range, or nil if all are valid.
   public var objection: String? {
     func outside(_ name: String, _ value: Int, _ range: ClosedRange<Int>) -> String? {
       range.contains(value) ? nil : "\(name) \(value): expected a number from \(range.lowerBound) to \(range.upperBound)"

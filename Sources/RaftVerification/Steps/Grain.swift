@@ -1,10 +1,10 @@
-/// How much happens in one step of a search.
+/// The granularity of a search step.
 public enum Grain: Hashable, Sendable {
-  /// One choice, and everything that follows from it (``MacroStep``).
+  /// A step is one choice plus all its consequences (``MacroStep``).
   case macroSteps
-  /// One message arrives, or one node does something; what it sends joins the messages that may arrive at any time, twice, or never.
+  /// A step is one message delivery or one action of a node. Any sent message may be delivered at any time, repeatedly, or never.
   ///
-  /// Appends, acknowledgements, heartbeats, requests, grants, refusals and votes are those that the core sent, flow control included;
-  /// several nodes may campaign in one term. Nodes keep their names: states are not one that differ in these.
+  /// All messages are exactly those that the core sent, so flow control is covered. Several nodes may campaign in the same term. There is
+  /// no symmetry reduction over node IDs.
   case singleMessages
 }

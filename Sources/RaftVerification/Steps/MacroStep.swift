@@ -1,54 +1,54 @@
 import Raft
 import RaftSimulation
 
-/// One choice of a schedule. Everything that follows from it happens at once: writes, votes, acknowledgements, commits.
+/// One choice in a schedule. The writes, votes, acknowledgements and commits that it causes all happen within the same step.
 ///
-/// Messages are a growing set: whatever was ever sent may arrive at any time, twice, or never, so loss, duplication and reordering need no
-/// steps of their own.
+/// The network is modeled as a growing set: any sent message may be delivered at any time, repeatedly, or never. Loss, duplication and
+/// reordering therefore need no steps of their own.
 public enum MacroStep: Hashable, Sendable {
   /// A fast proposal for an index reaches a node.
   case propose(NodeID, index: Int, value: Int)
-  /// The same, and the node crashes before it has written anything, and restarts.
+  /// A fast proposal reaches a node, which crashes before persisting anything and then restarts.
   case proposeAndCrash(NodeID, index: Int, value: Int)
-  /// A fast proposal reaches the leader, who appends it alone (rules L1, L3).
+  /// A fast proposal reaches the leader, which appends it without waiting for votes (L1, L3).
   case append(NodeID, index: Int, value: Int)
-  /// The leader decides alone what it holds (rule L3).
+  /// The leader decides its undecided slots without waiting for more votes (L3).
   case decide(NodeID)
-  /// A node campaigns in the next term that nobody has used.
+  /// A node campaigns in the next unused term.
   case campaign(NodeID)
   /// A node that lost its term in a crash campaigns in it again.
   case campaignAgain(NodeID, term: Int)
-  /// A voter answers a candidate: its last request, or one that is so many requests older.
+  /// A voter answers a candidate's vote request. `ago` selects the request, with 0 for the latest.
   case answer(NodeID, candidate: NodeID, ago: Int = 0)
-  /// A candidate wins with its own grant and these. Each is the voter's last one, or one that is so many grants older, two bits for each.
+  /// A candidate wins with its own vote and those of `grants`. `ago` selects each voter's grant in two bits, with 0 for the latest.
   case win(NodeID, grants: [NodeID], ago: Int = 0)
-  /// A node receives a term's log up to an index, behind an index.
+  /// A node receives the log of `term`'s leader, after index `behind` and up to index `through`.
   case replicate(term: Int, behind: Int, through: Int, to: NodeID)
   /// A node receives the leader's snapshot.
   case snapshot(from: NodeID, to: NodeID)
   /// A node crashes and restarts from its disk.
   case restart(NodeID)
-  /// The oldest write that waits for a node's slow disk becomes durable, and what it promises leaves.
+  /// The oldest pending write on a node's slow disk becomes durable, and its responses are sent.
   case persist(NodeID)
-  /// A node's slow application applies all that is committed there.
+  /// A node with a slow application applies all its committed entries.
   case apply(NodeID)
-  /// A node takes a snapshot and drops as much of its log as it may.
+  /// A node takes a snapshot and compacts its log as far as it is allowed to.
   case compact(NodeID)
   /// A leader appends the ``PlannedChange``, or leaves its joint configuration.
   case change(leader: NodeID)
-  /// A client reads at a leader, and every node that has not left the leader's term confirms it.
+  /// A client reads from a leader, and every node that has not moved to a later term confirms its leadership.
   case read(NodeID)
-  /// One message arrives, in a search by single messages.
+  /// One message is delivered. Only used in a single-message search.
   case deliver(Delivery)
 }
 
 extension MacroStep: CustomStringConvertible {
   static func name(ofValue value: Int) -> String { ["x", "y", "z"][value] }
 
-  /// A mark for each younger message of the same kind.
+  /// One prime for each newer message of the same kind.
   private static func primes(_ count: Int) -> String { String(repeating: "′", count: count) }
 
-  /// The step in the notation of the catalogue, such as `P(S2,2x)`.
+  /// The step in schedule notation, such as `P(S2,2x)`.
   public var description: String {
     switch self {
     case .propose(let node, let index, let value): return "P(\(nodeName(node)),\(index)\(Self.name(ofValue: value)))"

@@ -1,25 +1,25 @@
 import Raft
 import RaftSimulation
 
-/// The change of the membership that the leaders of a search may make. Nodes that are to become voters begin as learners.
+/// The membership change that leaders may propose during a search. Nodes that will become voters start as learners.
 public enum PlannedChange: String, Hashable, Sendable, CaseIterable {
   /// The last node becomes a voter.
   case promote
   /// The last node is removed.
   case remove
-  /// The first node is removed, which leads at the start.
+  /// The first node, which is the initial leader, is removed.
   case removeLeader = "remove-leader"
   /// The last two nodes become voters, through a joint configuration.
   case joint
-  /// The last node takes the place of the first, through a joint configuration.
+  /// The last node replaces the first, through a joint configuration.
   case swap
 
-  /// How far a node has applied a change.
+  /// How much of a change a node has applied.
   enum Stage: UInt8 {
     case before, joint, after
   }
 
-  /// What happens, such as `the last node joins`.
+  /// A short description, such as `the last node joins`.
   public var words: String {
     switch self {
     case .promote: "the last node joins"
@@ -30,7 +30,7 @@ public enum PlannedChange: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// How many nodes begin as learners.
+  /// The number of nodes that start as learners.
   var learnerCount: Int {
     switch self {
     case .remove, .removeLeader: 0
@@ -39,7 +39,7 @@ public enum PlannedChange: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// What becomes of which node.
+  /// The individual additions and removals.
   func parts(nodeCount: Int) -> [MemberChange] {
     let additions = (nodeCount - learnerCount..<nodeCount).map { MemberChange(kind: .add, node: NodeID($0 + 1)) }
     switch self {
@@ -56,7 +56,8 @@ public enum PlannedChange: String, Hashable, Sendable, CaseIterable {
     return voters.incoming.voters.ids.contains(first.node) == (first.kind == .add) ? .after : .before
   }
 
-  /// What a leader is asked for next, in the words of the simulation and of the core. Leaving a joint configuration is a step of its own.
+  /// Returns the leader's next proposal, both as a simulation input and as a configuration change. Leaving a joint configuration is a
+  /// separate step.
   func request(to leader: Replica, nodeCount: Int) -> (input: Input, change: AnyConfChange) {
     if leader.tracker.config.voters.isJoint { return (.leaveJoint, .v2(ConfChangeV2())) }
     let parts = parts(nodeCount: nodeCount)

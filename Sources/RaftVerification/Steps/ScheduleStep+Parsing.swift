@@ -2,14 +2,15 @@ import Raft
 import RaftSimulation
 
 extension ScheduleStep {
-  /// Reads a step in the notation of ``description``, such as `P(S2,2x)` or `win S1{S1 S3} (ties: highest at 2)`; nil if it is none.
+  /// Parses a step in the notation of ``description``, such as `P(S2,2x)` or `win S1{S1 S3} (ties: highest at 2)`. Returns nil if the text
+  /// is invalid.
   public init?(_ text: String) {
     var text = Substring(text)
     guard let ties = TieWinners.cut(from: &text), let step = MacroStep(String(text)) else { return nil }
     self.init(step, ties: ties)
   }
 
-  /// Reads a schedule, one step a line.
+  /// Parses a schedule with one step per line.
   public static func schedule(_ text: String) -> [ScheduleStep]? {
     let lines = text.split(separator: "\n")
     let steps = lines.compactMap { ScheduleStep(String($0)) }
@@ -18,9 +19,9 @@ extension ScheduleStep {
 }
 
 extension MacroStep {
-  /// Reads a step in the notation of ``description``; nil if it is none.
+  /// Parses a step in the notation of ``description``. Returns nil if the text is invalid.
   init?(_ text: String) {
-    // Names, numbers and words, in their order; what stands between them tells the kind.
+    // Split into tokens. For some steps, only the separators identify the kind.
     let words = text.split { " (),+→>≤{}".contains($0) }.map(String.init)
     guard let first = words.first, let step = Self.step(text, first, words) else { return nil }
     self = step

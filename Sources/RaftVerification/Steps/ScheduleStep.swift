@@ -1,10 +1,10 @@
 import Raft
 
-/// A macro step, and how ties between equally supported values end in it. R4 and R10 leave that open, so a search tries every way.
+/// A macro step and its tie-breaks between equally supported values. R4 and R10 allow any tie-break, so a search tries them all.
 public struct ScheduleStep: Hashable, Sendable, CustomStringConvertible {
-  /// What happens.
+  /// The step to execute.
   public var step: MacroStep
-  /// Where another than the lowest content identifier wins a tie.
+  /// The indexes at which a tie is not won by the lowest content ID.
   public var ties: TieWinners
 
   public init(_ step: MacroStep, ties: TieWinners = []) {
@@ -12,15 +12,15 @@ public struct ScheduleStep: Hashable, Sendable, CustomStringConvertible {
     self.ties = ties
   }
 
-  /// The step in the notation of the catalogue, such as `P(S2,2x)`.
+  /// The step in schedule notation, such as `P(S2,2x)`.
   public var description: String { "\(step)\(ties)" }
 }
 
-/// A step in 64 bits, as a search remembers it.
+/// The 64-bit form in which a search stores a step.
 typealias PackedStep = UInt64
 
 extension ScheduleStep {
-  /// The step in 64 bits: ties, kind, node, and three numbers.
+  /// Packs the tie-breaks, the kind, the node and up to three arguments into 64 bits.
   var packed: PackedStep { UInt64(ties.rawValue) << 53 | packedStep }
 
   private var packedStep: UInt64 {
@@ -49,7 +49,7 @@ extension ScheduleStep {
     kind << 48 | node.value << 40 | UInt64(first) << 24 | UInt64(second) << 12 | UInt64(third)
   }
 
-  /// Reads ``packed``. Messages are named only until they are looked up in the state where they arrive.
+  /// Unpacks ``packed``. A delivery has only its fingerprint until the message is looked up during a replay.
   init(packed: PackedStep) {
     let node = packed >> 40 & 0xFF
     let first = Int(packed >> 24 & 0xFFFF)

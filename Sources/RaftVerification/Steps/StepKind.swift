@@ -1,12 +1,12 @@
-/// The kinds of macro steps, to count them.
+/// The kinds of macro step, used for statistics.
 public enum StepKind: Int, Hashable, Sendable, CaseIterable {
-  /// What ``MacroStep`` has under the same name.
+  /// Each case corresponds to the ``MacroStep`` case with the same name.
   case propose, proposeAndCrash, append, decide, campaign, answer, win, replicate, snapshot, restart, compact, change, deliver,
     campaignAgain, persist, apply, read
 }
 
 extension MacroStep {
-  /// Its kind.
+  /// The step's kind, without its arguments.
   public var kind: StepKind {
     switch self {
     case .propose: .propose

@@ -1,14 +1,14 @@
 import Raft
 
-/// The indexes at which the highest or the middle content identifier wins a tie between equally supported values, instead of the lowest. R4 and
-/// R10 leave open how ties end, so a search takes every way, for each index by itself.
+/// The indexes at which the highest or middle content ID, instead of the lowest, wins a tie between equally supported values. R4 and R10
+/// allow any tie-break, so a search tries them all, independently at each index.
 public struct TieWinners: OptionSet, Hashable, Sendable {
-  /// A bit for each index at which the highest wins, and above these eight one for each at which the middle one does.
+  /// The low eight bits mark the indexes at which the highest ID wins. The bits above mark those at which the middle ID wins.
   public let rawValue: UInt16
 
-  /// The highest wins at every index.
+  /// The highest ID wins at every index.
   public static let everywhere = TieWinners(rawValue: 0xFF)
-  /// Where the middle one can win. No search with three values comes further, and a packed step has no room for more.
+  /// The indexes at which the middle ID can win. No three-value search gets further, and a packed step has no room for more.
   static let middleIndexes = 2...4
   private static let highestIndexes = 1...ExplorationBounds.numberMax
 
@@ -16,23 +16,23 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
     self.rawValue = rawValue
   }
 
-  /// The highest wins at one index.
+  /// The highest ID wins at `index`.
   static func highest(at index: Int) -> TieWinners { TieWinners(rawValue: 1 << index) }
 
-  /// The middle one of three wins at one of ``middleIndexes``.
+  /// The middle of three IDs wins at `index`, which must be in ``middleIndexes``.
   static func middle(at index: Int) -> TieWinners { TieWinners(rawValue: 1 << (8 + index - middleIndexes.lowerBound)) }
 
   private var highest: [Int] { Self.highestIndexes.filter { contains(.highest(at: $0)) } }
   private var middle: [Int] { Self.middleIndexes.filter { contains(.middle(at: $0)) } }
 
-  /// Every choice of some of these with one winner at an index, the empty one left out.
+  /// All non-empty subsets that have at most one winner per index.
   var subsets: [TieWinners] {
     sequence(first: 0) { $0 == rawValue ? nil : ($0 &- rawValue) & rawValue }.dropFirst().map(TieWinners.init).filter { choice in
       !choice.middle.contains { choice.contains(.highest(at: $0)) }
     }
   }
 
-  /// What tells the core.
+  /// The flags that make the core break ties this way.
   var rules: BrokenRules {
     if self == .everywhere { return .tiesToHighest }
     let rules = highest.map { BrokenRules.tiesToHighest(at: LogIndex($0)) } + middle.map { .tiesToMiddle(at: LogIndex($0)) }
@@ -41,7 +41,7 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
 }
 
 extension TieWinners: CustomStringConvertible {
-  /// What stands behind a step, such as ` (ties: highest at 2 3, middle at 4)`; nothing where the lowest wins everywhere.
+  /// The suffix for a step, such as ` (ties: highest at 2 3, middle at 4)`. Empty if the lowest ID wins everywhere.
   public var description: String {
     if isEmpty { return "" }
     if self == .everywhere { return " (ties: highest)" }
@@ -51,7 +51,7 @@ extension TieWinners: CustomStringConvertible {
     return " (ties: \(parts.joined(separator: ", ")))"
   }
 
-  /// Cuts a description off the end of a step's text; nil where one begins but is none.
+  /// Parses and removes the tie-break suffix of a step's text. Returns nil if the suffix is malformed.
   static func cut(from text: inout Substring) -> TieWinners? {
     guard let start = text.firstRange(of: " (ties: ") else { return [] }
     let rest = text[start.upperBound...]
@@ -61,7 +61,7 @@ extension TieWinners: CustomStringConvertible {
     return rest.hasSuffix(")") && !parts.contains(nil) ? TieWinners(parts.compactMap { $0 }) : nil
   }
 
-  /// Reads `middle at 2 3`.
+  /// Parses text such as `middle at 2 3`.
   private init?(words: Substring) {
     let isMiddle = words.hasPrefix("middle at ")
     let indexes = words.split(separator: " ").dropFirst(2).map { Int($0) ?? 0 }

@@ -1,43 +1,45 @@
 import Raft
 
-/// The indexes at which the two competing values trade their names.
+/// The set of indexes at which the two competing values are swapped, used for symmetry reduction.
 ///
-/// **Why states that differ in that only are one.** Let π trade the names of x and y at some indexes, in a whole state: logs, slots,
-/// tallies, hints, what was committed. Then whatever a step makes of s, the step with its own value traded makes, traded, of π(s):
-/// - The rules look at contents in two ways only: whether two are the same, which π keeps, and which is lower, to end a tie.
-/// - Where a tie could end otherwise, a search takes every way, for each index by itself (``TieWinners``). So what is reached from s by
-///   letting the highest win at k is reached, traded, from π(s) by letting the lowest win there.
-/// - Properties compare contents for equality too, so s breaks one where π(s) does.
+/// **Why this is sound.** Let π swap x and y at some indexes throughout a state: in logs, slots, tallies, hints and committed values. If a
+/// step takes s to t, then the same step with its value swapped takes π(s) to π(t):
+/// - The rules only compare contents for equality, which π preserves, and by order, to break a tie.
+/// - The search tries every tie-break independently at each index (``TieWinners``). If s reaches t by letting the highest ID win at k, then
+///   π(s) reaches π(t) by letting the lowest win there.
+/// - The safety properties also only compare contents for equality, so s violates one exactly when π(s) does.
 ///
-/// A client's value is only ever held at the index that it was proposed for, so each index trades by itself. A step with a value that was
-/// never used is left out where another such value is tried (``ClusterModel/listActions(in:into:)``): trading these two leaves the state as it is.
+/// A client value is only ever stored at the index that it was proposed for, so indexes can be swapped independently. Only one unused value
+/// is tried per index (``ClusterModel/listActions(in:into:)``), because swapping two unused values does not change the state.
 ///
-/// It does not hold, and nothing is traded, where a search ends ties as the core does (`triesBothTies` is false). Three values keep their names too.
+/// The argument fails if the search only uses the core's tie-break (`triesBothTies` is false), so nothing is swapped then. Searches with
+/// three values do not swap either.
 struct ValueExchange: Hashable, Sendable {
-  /// A bit for each index.
+  /// One bit per index.
   let bits: UInt8
 
-  /// Nothing is traded.
+  /// Swaps nothing.
   static let none = ValueExchange(bits: 0)
 
-  /// The first index that clients propose for.
+  /// The first index at which clients propose.
   private static let indexMin = 2
-  /// Only at so many indexes are names traded: each doubles what is remembered of a node's state. Fewer than there are is sound as well.
+  /// The maximum number of indexes to swap at, since each doubles the fingerprints stored per node state. Swapping at fewer indexes is
+  /// still sound.
   private static let indexCountMax = 3
 
   private init(bits: UInt8) {
     self.bits = bits
   }
 
-  /// One of those that a search with so many indexes knows, by its number.
+  /// Creates the swap with the given number, which must be less than ``count(userIndexMax:)``.
   init(number: Int) {
     self.init(bits: UInt8(number << Self.indexMin))
   }
 
-  /// How many there are where clients propose for indexes up to this one, that of no index included.
+  /// The number of possible swaps, including the identity, when clients propose up to `userIndexMax`.
   static func count(userIndexMax: Int) -> Int { 1 << min(max(userIndexMax - indexMin + 1, 0), indexCountMax) }
 
-  /// A content's code (``Content/code(_:nodeCount:exchange:)``) with its name traded.
+  /// Applies the swap to a content code (``Content/code(_:nodeCount:exchange:)``).
   @inline(__always)
   func applied(toCode code: UInt32) -> UInt32 {
     guard code >> 31 == 0, bits >> UInt8(truncatingIfNeeded: code & 7) & 1 == 1 else { return code }
@@ -45,14 +47,14 @@ struct ValueExchange: Hashable, Sendable {
   }
 }
 
-/// Which of the two competing values a state holds, two bits for each index: the first value's, and the second's.
+/// The competing values that occur in a state, with two bits per index: one for each of the first two values.
 struct ValuesHeld: Hashable, Sendable {
   private var bits: UInt32 = 0
 
-  /// Notes a content by its code.
+  /// Records the value with this content code.
   @inline(__always)
   mutating func note(code: UInt32) {
-    // A third value has nobody to trade with.
+    // A third value is never swapped.
     guard code != 0, code >> 31 == 0, code >> 16 <= 2 else { return }
     bits |= 1 << ((code & 0xFFFF) * 2 + (code >> 16) - 1)
   }
@@ -60,8 +62,8 @@ struct ValuesHeld: Hashable, Sendable {
   @inline(__always)
   mutating func formUnion(_ other: ValuesHeld) { bits |= other.bits }
 
-  /// The numbers of the exchanges (``ValueExchange/init(number:)``) of which one makes the state's fingerprint: `forced` with any part of
-  /// `open`. Where only the second value is held it trades its name, so that it is called the first; where both are, either may be.
+  /// Returns the swaps (``ValueExchange/init(number:)``) to try for the canonical fingerprint: `forced` combined with any subset of `open`.
+  /// An index with only the second value is always swapped. An index with both values is tried both ways.
   @inline(__always)
   func exchanges(count: Int) -> (forced: Int, open: Int) {
     let second = Int(bits >> 5)

@@ -1,7 +1,8 @@
 import Raft
 import Testing
 
-/// What etcd/raft does where one might do it in another way. Whole clusters are compared with it by transcripts; here is what these cannot say.
+/// Checks details where etcd/raft made one of several reasonable choices. The transcript tests compare whole clusters, and these tests
+/// cover what transcripts cannot express.
 @Suite("Agreement with etcd/raft in small things") struct AgreementTests {
   @Test("an entry's size is that of etcd/raft's encoding: a plain entry does not name its kind") func sizes() {
     let plain = Entry(term: 1, index: 127)
@@ -12,7 +13,7 @@ import Testing
     #expect(Entry(term: 1, index: 1, data: long).sizeInBytes == 135)
     #expect(Entry(term: 1, index: 1, kind: .confChangeV2, data: ConfChangeV2().encoded()).sizeInBytes == 10)
     #expect(Entry(term: .max, index: .max, kind: .confChange).sizeInBytes == 24)
-    // The fast track's part does not count.
+    // Fast-track fields do not count towards the size.
     let named = Entry(term: 1, index: 127, insertedBy: .leader, content: ContentID(node: 1, incarnation: 2, sequence: 3))
     #expect(named.sizeInBytes == plain.sizeInBytes)
   }
@@ -23,7 +24,7 @@ import Testing
     for _ in 0..<2 { try cluster[1].proposeConfChange(change) }
     try cluster[1].propose([])
     try cluster.settle()
-    // A no-op, the change, what stands for the refused one, and a proposal of nothing.
+    // The no-op, the change, the empty entry that replaces the refused change, and an empty proposal.
     let sizes: [UInt64] = [4, 16, 6, 4]
     for id in NodeID(1)...2 {
       let entries = cluster[id].replica.log.allEntries
@@ -40,7 +41,7 @@ import Testing
     cluster[1].readIndex(context: [1])
     cluster[3].readIndex(context: [3])
     try cluster.settle()
-    // Node 2 leads and commits; what node 1 was asked it still knows.
+    // Node 2 takes over and commits. Node 1 still has its pending reads.
     cluster.isLost = { _ in false }
     try cluster[2].campaign()
     try cluster.settle()
@@ -49,7 +50,7 @@ import Testing
     try cluster.settle()
     try cluster[1].campaign()
     try cluster.settle()
-    // Its own no-op of its second term: nothing that was committed before is missed.
+    // The read index is the no-op of node 1's second leadership, so it covers every earlier commit.
     #expect(cluster.commit(1) == 5)
     #expect(cluster.readStates[0] == [ReadState(index: 5, requestContext: [1])])
     #expect(cluster.readStates[2] == [ReadState(index: 5, requestContext: [3])])
@@ -86,7 +87,7 @@ import Testing
     #expect(try cluster.outbox(.snapshot).map(\.to) == [2])
     let progress = try #require(cluster[1].status.progress[2])
     #expect(progress.match == last + 2 && progress.state == .snapshot)
-    // Nobody else's word commits what is not there.
+    // Even a quorum of such acknowledgements does not commit beyond the end of the log.
     message.from = 3
     try cluster[1].step(message)
     #expect(cluster.commit(1) == last)
@@ -113,17 +114,17 @@ import Testing
     try cluster.receive(.append, from: 1, to: 3, term: 2) {
       ($0.logTerm, $0.index, $0.commit, $0.entries) = (2, 5, 6, [Entry(term: 2, index: 6, data: [1])])
     }
-    // The disk refuses the write, and its answers are lost.
+    // The write fails, and its responses are lost.
     let write = try #require(cluster[3].ready().messages.first { $0.kind == .storageAppend })
     #expect(write.snapshot?.index == 5 && write.entries.count == 1)
     #expect(cluster[3].replica.log.lastIndex == 6)
     var answer = Message(kind: .storageAppendResponse, to: 3, from: .localAppendThread, term: 2, logTerm: 2, index: 6)
     try cluster[3].step(answer)
     #expect(cluster[3].replica.log.lastIndex == 5 && cluster[3].replica.log.lastPosition.term == 2)
-    // A commit index that is known already may lie beyond that; a new one may not.
+    // The commit index already known may lie beyond the last index, but a higher one is rejected.
     try cluster.receive(.heartbeat, from: 1, to: 3, term: 2) { $0.commit = 6 }
     #expect(throws: RaftError.self) { try cluster.receive(.heartbeat, from: 1, to: 3, term: 2) { $0.commit = 7 } }
-    // Once the snapshot is there all is well again.
+    // The node recovers once the snapshot is persisted.
     answer.index = 0
     answer.snapshot = write.snapshot
     try cluster[3].storage.applySnapshot(try #require(write.snapshot))

@@ -1,9 +1,9 @@
 import Raft
 import Testing
 
-/// `committedSizePerReadyMax` holds for all readies together whose entries are not yet applied.
+/// `committedSizePerReadyMax` limits the total size of unapplied entries across all outstanding `Ready`s.
 @Suite("How much is handed out to apply") struct ApplyLimitTests {
-  /// A single voter whose committed entries 3 to 7 have ten bytes of payload each, none of them handed out.
+  /// A single voter whose entries 3 to 7 are committed but not yet returned in a `Ready`. Each has a ten-byte payload.
   private func node(asynchronous: Bool, limit: UInt64) throws -> RawNode<MemoryStorage> {
     var config = Config(id: 1)
     config.asyncStorageWrites = asynchronous
@@ -18,7 +18,7 @@ import Testing
 
   @Test("each ready has as many as fit, and at least one", arguments: [(0, 1), (1, 1), (2, 2), (3, 3), (9, 5)] as [(UInt64, Int)])
   func pages(entries: UInt64, count: Int) throws {
-    // A byte less than one entry more.
+    // Leave some room, but not enough for another entry.
     var node = try node(asynchronous: false, limit: max(1, entries * entrySize + entrySize / 2))
     var sizes: [Int] = []
     while node.hasReady() {

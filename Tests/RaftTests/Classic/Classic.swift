@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// A cluster without the fast track: what etcd/raft's own unit tests are about. Node 1 leads term 2, whose no-op stands at index 2.
+/// Builds clusters without the fast track, like those in etcd/raft's unit tests. In `led`, node 1 leads term 2 and its no-op is at index 2.
 enum Classic {
   static func led(_ count: Int, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
     var cluster = try unled(count, learners: learners, configure: configure)
@@ -25,25 +25,25 @@ extension Ensemble {
   func term(_ id: NodeID) -> Term { self[id].basicStatus.hardState.term }
   func commit(_ id: NodeID) -> LogIndex { self[id].basicStatus.hardState.commit }
 
-  /// The payloads that a node's application got, no-ops and changes left out.
+  /// The payloads that a node has applied, excluding no-ops and configuration changes.
   func payloads(_ id: NodeID) -> [[UInt8]] {
     applied[Int(id) - 1].filter { $0.kind == .normal && !$0.data.isEmpty }.map(\.data)
   }
 
-  /// What nodes want sent now, after their writes.
+  /// Processes all `Ready`s and returns the in-flight messages of one kind.
   mutating func outbox(_ kind: MessageKind) throws -> [Message] {
     try drain()
     return inFlight.filter { $0.kind == kind }
   }
 
-  /// A message reaches a node; what it answers waits.
+  /// Steps a message into a node without delivering its responses.
   mutating func receive(_ kind: MessageKind, from: NodeID, to: NodeID, term: Term, set: (inout Message) -> Void = { _ in }) throws {
     var message = Message(kind: kind, to: to, from: from, term: term)
     set(&message)
     try self[to].step(message)
   }
 
-  /// Cuts a node off from all others, or lets everything through again.
+  /// Partitions a node from all others, or heals the partition if `id` is nil.
   mutating func isolate(_ id: NodeID?) {
     isLost = { message in id.map { (message.from == $0 || message.to == $0) && message.from != message.to } ?? false }
   }

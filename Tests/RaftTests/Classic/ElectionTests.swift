@@ -179,7 +179,7 @@ import Testing
   }
 
   @Test("a candidate of a higher term stuck behind pre-voters is freed by the leader's next message") func stuck() throws {
-    // Node 3 was started without pre-votes.
+    // Node 3 has pre-vote disabled.
     var cluster = try Ensemble(3, fast: false) { $0.preVote = $0.id != 3 }
     try cluster[1].campaign()
     try cluster.settle()
@@ -225,7 +225,7 @@ import Testing
     try cluster[3].campaign()
     try cluster.settle()
     #expect(cluster.role(1) == .leader && cluster.term(2) == 2 && cluster.role(3) == .candidate)
-    // The leader hears of the higher term, which frees the candidate.
+    // The leader learns of the higher term and steps down, which unblocks the candidate.
     try cluster.tick()
     #expect(cluster.term(1) == 3)
     for _ in 0..<40 { try cluster.tick() }

@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 @Suite("Flow control") struct FlowControlTests {
-  /// Leader 1 replicates to 2, whose answers wait.
+  /// A two-node cluster in which node 1 replicates to node 2. Tests deliver the responses by hand.
   private func replicating(configure: (inout Config) -> Void) throws -> Ensemble {
     try Classic.led(2, configure: configure)
   }
@@ -19,7 +19,7 @@ import Testing
     for acknowledged in LogIndex(3)...4 {
       try cluster.receive(.appendResponse, from: 2, to: 1, term: 2) { $0.index = acknowledged }
       let sent = try cluster.outbox(.append)
-      // The message after a commit carries everything that stands there.
+      // The first append after the commit carries all the queued entries.
       #expect(sent.flatMap { $0.entries.map(\.index) } == (acknowledged == 3 ? [6, 7] : []))
       cluster.inFlight = []
     }
@@ -33,7 +33,7 @@ import Testing
     }
     try cluster.receive(.appendResponse, from: 2, to: 1, term: 2) { $0.index = 4 }
     #expect(cluster[1].status.progress[2]?.inflights.count == 1)
-    // What is acknowledged twice frees nothing more.
+    // A duplicate acknowledgement frees nothing more.
     try cluster.receive(.appendResponse, from: 2, to: 1, term: 2) { $0.index = 4 }
     #expect(cluster[1].status.progress[2]?.inflights.count == 1)
   }
@@ -88,7 +88,7 @@ import Testing
     for (limit, counts) in [(0, [1, 1, 1, 1]), (40, [2, 2]), (1 << 20, [4])] as [(UInt64, [Int])] {
       var cluster = try replicating { $0.sizePerMessageMax = limit }
       cluster[1].reportUnreachable(2)
-      // The first one is the probe.
+      // The first append is the probe.
       for number in UInt8(0)..<4 { try cluster[1].propose(Array(repeating: number, count: 10)) }
       try cluster.drain()
       cluster.inFlight = []

@@ -1,7 +1,7 @@
 import Raft
 import Synchronization
 
-/// The log lines of a node.
+/// A logger that collects a node's log lines.
 final class Lines: RaftLogger {
   private let lines = Mutex<[String]>([])
 

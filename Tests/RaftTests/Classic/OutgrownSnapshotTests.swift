@@ -1,9 +1,9 @@
 import Raft
 import Testing
 
-/// A node that joins after the latest snapshot was taken is no member in it.
+/// A node that joins after the latest snapshot was taken is missing from that snapshot's configuration.
 @Suite("A snapshot that is older than a member") struct OutgrownSnapshotTests {
-  /// Leader 1 of three, whose log is cut at a snapshot of the three; node 4 has joined since.
+  /// A three-node cluster whose leader, node 1, compacts its log and then proposes adding node 4.
   private func joined(asEtcd: Bool = false) throws -> Ensemble {
     var cluster = try Classic.led(3) { $0.sendsOutgrownSnapshots = asEtcd }
     for number in UInt8(1)...4 { try cluster[1].propose([number]) }
@@ -17,7 +17,7 @@ import Testing
     return cluster
   }
 
-  /// Delivers everything, and counts what the leader asks its application for and what it sends to node 4.
+  /// Delivers all messages. Returns the leader's snapshot requests and the number of snapshots sent to node 4.
   private func settle(_ cluster: inout Ensemble, ticks: Int) throws -> (requests: [SnapshotRequest], snapshots: Int) {
     var snapshots = 0
     for _ in 0..<ticks {

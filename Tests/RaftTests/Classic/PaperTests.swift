@@ -1,13 +1,13 @@
 import Raft
 import Testing
 
-/// What the Raft paper says of a leader and of followers, sections 5.2 to 5.4.
+/// Checks the leader and follower rules in sections 5.2 to 5.4 of the Raft paper.
 @Suite("The Raft paper's rules") struct PaperTests {
   private func entries(_ terms: [Term], after index: LogIndex = 1) -> [Entry] {
     terms.enumerated().map { Entry(term: $1, index: index + 1 + LogIndex($0)) }
   }
 
-  /// A cluster whose nodes' logs have these terms from index 2 on, behind a snapshot at index 1 of term 1.
+  /// Builds a cluster whose logs have the given terms from index 2 on, after a snapshot at index 1, term 1.
   private func cluster(_ logs: [[Term]], term: Term) throws -> Ensemble {
     var cluster = try Ensemble(0)
     let voters = (1...logs.count).map { NodeID($0) }
@@ -39,7 +39,7 @@ import Testing
 
   @Test("entries of earlier terms commit only with one of the leader's own", arguments: [2, 3, 4] as [LogIndex])
   func ownTermOnly(_ acknowledged: LogIndex) throws {
-    // 1 leads term 3; 2 is of term 1, 3 of term 2, and 4 is its no-op.
+    // Node 1 leads term 3. Entry 2 is from term 1, entry 3 is from term 2, and entry 4 is the no-op.
     var cluster = try cluster([[1, 2], [], []], term: 2)
     cluster.isLost = { $0.kind == .append }
     try cluster[1].campaign()
@@ -103,7 +103,7 @@ import Testing
     ] as [[Term]])
   func syncs(_ follower: [Term]) throws {
     let leader: [Term] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
-    // The third member has what the leader has, so that it is elected whatever the follower thinks.
+    // The third node has the leader's log, so the leader is elected however the follower votes.
     var cluster = try cluster([leader, follower, leader], term: 8)
     try cluster[1].campaign()
     try cluster.settle()

@@ -54,7 +54,7 @@ import Testing
 }
 
 @Suite("The limit of the uncommitted tail") struct UncommittedSizeTests {
-  /// Leader 1 hears from nobody, so that nothing is committed.
+  /// A cluster whose leader, node 1, is partitioned and cannot commit.
   private func stuck(_ limit: UInt64) throws -> Ensemble {
     var cluster = try Classic.led(3) { $0.uncommittedEntriesSizeMax = limit }
     cluster.isolate(1)

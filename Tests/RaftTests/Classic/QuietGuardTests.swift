@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Guards that `fastraft mutants` showed to be looked at by no other test.
+/// Covers safety checks that, according to `fastraft mutants`, no other test exercises.
 @Suite("Guards that nothing else looks at") struct QuietGuardTests {
   @Test("In a joint configuration a majority of all together elects nobody") func unionElects() throws {
     let members = ConfState(voters: [1, 4, 5], votersOutgoing: [1, 2, 3])

@@ -120,7 +120,7 @@ import Testing
         let next = change(ConfChangeKind.allCases)
         if let tracker = try? start.simple(changes: [next]) { start.tracker = tracker }
       }
-      // No step takes a member that another one names, as the order would matter; a voter stays in between.
+      // Change each node at most once, so that the order does not matter, and leave node 1 alone, so that there is always a voter.
       var named: [NodeID] = [1]
       let changes = (0..<random.below(6)).map { _ in change(ConfChangeKind.allCases) }.filter { step in
         defer { named.append(step.node) }

@@ -1,9 +1,9 @@
 import Raft
 import Testing
 
-/// Parts of etcd/raft that its transcripts have no command for.
+/// Covers the etcd/raft features that its transcripts have no command for.
 @Suite("Reports, forwarding, bytes in flight and the first members, as etcd/raft documents them") struct ReportsAndLimitsTests {
-  /// Leader 1, whose follower 2 waits for a snapshot of index 6.
+  /// A cluster in which node 1 leads and node 2 is waiting for a snapshot at index 6.
   private func waiting() throws -> Ensemble {
     var cluster = try Classic.led(3)
     cluster.isolate(2)
@@ -28,7 +28,7 @@ import Testing
       cluster[1].reportSnapshot(2, succeeded: succeeded)
       let progress = try #require(cluster[1].status.progress[2])
       #expect(progress.next == (succeeded ? 7 : progress.match + 1) && progress.pendingSnapshot == 0)
-      // Nothing goes out until there is a sign of life; then a probe.
+      // The leader sends nothing until the follower responds, and then probes.
       try cluster[1].propose([9])
       #expect(try cluster.outbox(.append).filter { $0.to == 2 }.isEmpty)
       let outcome = succeeded ? "succeeded" : "failed"
@@ -61,7 +61,7 @@ import Testing
     #expect(cluster.inFlight.map(\.kind) == [.readIndex, .transferLeader])
     try cluster.settle()
     #expect(cluster.role(3) == .leader)
-    // The new leader takes proposals, of its own application.
+    // The new leader accepts local proposals.
     try cluster[3].proposeConfChange(change)
     try cluster.settle()
     #expect(cluster[1].status.config.learners.ids == [4])
@@ -72,7 +72,7 @@ import Testing
       $0.sizePerMessageMax = 8
       $0.inflightBytesMax = 8
     }
-    // No-ops and empty payloads weigh nothing, so that their number is not limited by bytes.
+    // No-ops and empty payloads count as zero bytes, so the byte limit does not apply to them.
     for _ in 0..<5 { try cluster[1].propose([]) }
     #expect(try cluster.outbox(.append).filter { !$0.entries.isEmpty }.count == 5)
     try cluster.settle()
@@ -83,7 +83,7 @@ import Testing
     try cluster.receive(.heartbeatResponse, from: 2, to: 1, term: 2)
     #expect(try cluster.outbox(.append).map(\.entries.count) == [0])
     cluster.inFlight = []
-    // An answer for the first message makes room for one more.
+    // Acknowledging the first message makes room for one more.
     try cluster.receive(.appendResponse, from: 2, to: 1, term: 2) { $0.index = 8 }
     #expect(try cluster.outbox(.append).flatMap(\.entries).map(\.index) == [10])
   }
@@ -96,7 +96,7 @@ import Testing
     let ready = node.ready()
     #expect(ready.hardState == HardState(term: 1, commit: 3) && ready.mustSync)
     #expect(ready.entries == ready.committedEntries && ready.entries.map(\.term) == [1, 1, 1])
-    // An identifier that nobody gave is not on the wire; kind and node are.
+    // The encoding includes the kind and the node, but omits the unset ID.
     #expect(ready.entries.map(\.data) == [[0x10, 0, 0x18, 3, 0x22, 1, 7], [0x10, 0, 0x18, 0xac, 0x02], [0x10, 0, 0x18, 3]])
     try node.storage.write(ready.storageWrite)
     for entry in ready.committedEntries { try node.applyConfChange(try #require(try entry.confChange())) }
@@ -132,7 +132,7 @@ import Testing
     try await node.persist(try #require(try await readies.next()))
     await node.advance()
     #expect(await node.basicStatus.softState.role == .leader)
-    // Node 1 lacks what its leader has: the answer to its first append says so.
+    // Node 1 rejects the first append, which tells the leader that it is behind.
     try await node.step(Message(kind: .appendResponse, to: 2, from: 1, term: 3, index: 1, reject: true))
     #expect(await node.status.progress[1]?.state == .snapshot)
     await node.reportSnapshot(1, succeeded: false)

@@ -11,7 +11,7 @@ import Testing
     return try cluster.outbox(.appendResponse).last
   }
 
-  /// Leader 1, whose follower 2 lacks what the leader has compacted.
+  /// A cluster in which node 1 leads and node 2 needs entries that have been compacted.
   private func behind(checkQuorum: Bool = false) throws -> Ensemble {
     var cluster = try Classic.led(3) { $0.checkQuorum = checkQuorum }
     cluster.isolate(2)
@@ -51,7 +51,7 @@ import Testing
       #expect(try send(Self.snapshot(index), to: 2, of: &cluster)?.index == 2)
       #expect(cluster[2].replica.log.lastIndex == 2)
     }
-    // So is an empty one, or none at all.
+    // An empty or missing snapshot is ignored too.
     #expect(try send(Snapshot(), to: 2, of: &cluster)?.index == 2)
     try cluster.receive(.snapshot, from: 1, to: 2, term: 2)
     #expect(try cluster.outbox(.appendResponse).last?.index == 2)
@@ -109,7 +109,7 @@ import Testing
   @Test("a follower that was not heard of lately gets none") func inactive() throws {
     var cluster = try behind(checkQuorum: true)
     cluster.isolate(2)
-    // The first check finds everybody active and forgets it; then only 3 answers.
+    // The first quorum check finds every node active and clears the flags. After that, only node 3 responds.
     for _ in 0..<10 { try cluster.tick() }
     #expect(cluster.role(1) == .leader && cluster[1].status.progress[2]?.recentActive == false)
     cluster[1].reportUnreachable(2)
@@ -129,7 +129,7 @@ import Testing
       cluster[1].reportSnapshot(2, succeeded: succeeded)
       let progress = try #require(cluster[1].status.progress[2])
       #expect(progress.state == .probe && progress.next == (succeeded ? 7 : 3) && progress.isPaused)
-      // Where no snapshot is out, a report means nothing.
+      // A report is ignored if no snapshot is in flight.
       cluster[1].reportSnapshot(3, succeeded: false)
       #expect(cluster[1].status.progress[3]?.state == .replicate)
       cluster.isLost = { _ in false }
@@ -149,7 +149,7 @@ import Testing
   }
 }
 
-/// A disk whose snapshot takes its time.
+/// A storage whose snapshot is temporarily unavailable.
 private struct SlowSnapshotStorage: Storage {
   var disk: MemoryStorage
   var isBusy = true

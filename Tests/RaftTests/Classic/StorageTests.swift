@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Entries 4 and 5, of terms 4 and 5, behind a snapshot at index 3 of term 3.
+/// The fixture has entries 4 and 5, of terms 4 and 5, after a snapshot at index 3, term 3.
 @Suite("Storage in memory") struct StorageTests {
   private let state = ConfState(voters: [1, 2, 3])
 

@@ -56,7 +56,7 @@ import Testing
       #expect(try cluster.outbox(.timeoutNow).isEmpty && cluster[1].basicStatus.leadTransferee == nil)
     }
     try cluster[1].propose([7])
-    // A learner that is told all the same does not campaign.
+    // A learner does not campaign even if it receives `MsgTimeoutNow`.
     try cluster.receive(.timeoutNow, from: 1, to: 3, term: 2)
     #expect(cluster.role(3) == .follower && cluster.term(3) == 2)
   }
@@ -78,7 +78,7 @@ import Testing
     for _ in 0..<5 { cluster[1].tick() }
     cluster[1].transferLeader(to: 3)
     for _ in 0..<5 { cluster[1].tick() }
-    // The second request did not give it more time.
+    // The second request did not extend the timeout.
     #expect(cluster[1].basicStatus.leadTransferee == nil)
     cluster[1].transferLeader(to: 3)
     cluster[1].transferLeader(to: 2)

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// The loops in the documentation, around a storage that is not the library's.
+/// Runs the example loops from the documentation on a custom storage.
 @Suite("The documented loops") struct ServerTests {
   private static func config(_ id: NodeID, fast: Bool, life: UInt64 = 0) -> Config {
     var config = Config(id: id)
@@ -16,7 +16,7 @@ import Testing
     return try (1...3).map { try Server(config: config($0, fast: fast), storage: RecordStorage(records: [start])) }
   }
 
-  /// Lets everything arrive.
+  /// Delivers messages until none are left.
   private func settle(_ servers: inout [Server]) throws {
     while true {
       var messages: [Message] = []
@@ -70,7 +70,7 @@ import Testing
     servers[1].node.storage.writeFailure = DiskFull()
     _ = try servers[0].propose(Array("later".utf8))
     #expect(throws: StorageError.failed(DiskFull())) { try tick(&servers, 20) }
-    // The node has handed out what was not written, so it is thrown away; another one starts from the records that are there.
+    // The failed `Ready` cannot be retried, so discard the node and restart from the synced records.
     let records = Array(servers[1].node.storage.records.prefix(servers[1].node.storage.syncedCount))
     servers[1] = try Server(config: Self.config(2, fast: fast, life: 1), storage: RecordStorage(records: records))
     try tick(&servers, 60)
@@ -90,7 +90,7 @@ import Testing
     var random = SeededRandom(seed: 7)
     var number = 0
     for round in 0..<12_000 {
-      // After half of the time the first node asks for a fourth, who needs a snapshot that names it.
+      // Halfway through, add a fourth node. It needs a snapshot whose configuration includes it.
       if round == 6_000 {
         var config = Self.config(4, fast: fast)
         config.asyncStorageWrites = true

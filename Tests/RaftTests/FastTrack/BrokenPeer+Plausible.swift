@@ -1,9 +1,9 @@
 import Raft
 
-/// Lies that fit together: a leader that nobody elected, followers that acknowledge what they do not have, voters that grant twice. Random
-/// parts alone hardly ever make such messages, and a node believes them.
+/// Generates messages that are well-formed but false: appends from an unelected leader, acknowledgements of missing entries, and double
+/// votes. Random mutation rarely produces these, and a node accepts them.
 extension BrokenPeer {
-  /// A message that a correct peer could have sent, given the end of the node's log.
+  /// Returns a message that a correct peer could have sent to a node whose log ends at `last`.
   mutating func plausibleMessage(to node: NodeID, last: EntryPosition, term: Term) -> Message {
     let kinds: [MessageKind] = [
       .append, .append, .heartbeat, .snapshot, .appendResponse, .heartbeatResponse, .vote, .voteResponse, .timeoutNow,
@@ -34,7 +34,7 @@ extension BrokenPeer {
     return message
   }
 
-  /// Entries that follow on the log, or replace its end, and commit themselves.
+  /// Fills an append with entries that extend the log or replace its tail, and a commit index for them.
   private mutating func lead(_ message: inout Message, last: EntryPosition) {
     message.index = last.index
     message.logTerm = last.term

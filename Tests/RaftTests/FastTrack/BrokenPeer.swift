@@ -1,13 +1,13 @@
 import Raft
 
-/// Says what no correct peer says: messages made up from nothing, and real ones with some of their parts replaced.
+/// Generates messages that no correct peer would send, either from scratch or by mutating real ones.
 struct BrokenPeer {
   var random: SeededRandom
   private let extremes: [UInt64] = [0, 1, 2, 255, 256, 257, 1 << 31, 1 << 32, (1 << 62) - 1, 1 << 62, 1 << 63, .max - 1, .max]
 
   init(seed: UInt64) { random = SeededRandom(seed: seed) }
 
-  /// A message that might be a disturbed copy of one of `real`.
+  /// Returns a random message, usually a mutated copy of one in `real`.
   mutating func message(to node: NodeID, near last: LogIndex, term: Term, disturbing real: [Message]) -> Message {
     var message =
       real.isEmpty || random.chance(25)

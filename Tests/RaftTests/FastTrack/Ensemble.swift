@@ -1,6 +1,6 @@
 import Raft
 
-/// A handful of nodes that speak over a perfect network until nothing is left to say; tests take messages out where they want trouble.
+/// A small test cluster on a reliable network. Tests inject faults by dropping messages.
 struct Ensemble {
   var nodes: [RawNode<MemoryStorage>] = []
   var inFlight: [Message] = []
@@ -8,16 +8,16 @@ struct Ensemble {
   var readStates: [[ReadState]] = []
   var outcomes: [[FastOutcome]] = []
   var decisions: [[Decision]] = []
-  /// What leaders have asked their applications for, who do nothing about it.
+  /// The snapshot requests that leaders have made. They are recorded but not served.
   var snapshotRequests: [SnapshotRequest] = []
-  /// Messages for which this holds are lost.
+  /// Messages that match this predicate are dropped.
   var isLost: (Message) -> Bool = { _ in false }
-  /// Whether configuration changes that do not fit are passed over.
+  /// Whether invalid configuration changes are skipped instead of throwing.
   var isForgiving = false
   private var configs: [Config] = []
   private let mutants: BrokenRules
 
-  /// What the nodes find in storage: the usual start behind a snapshot at index 1, or nothing but the membership.
+  /// The initial storage: a snapshot at index 1, or only the membership.
   enum Start { case snapshot, empty }
 
   init(
@@ -40,7 +40,7 @@ struct Ensemble {
     }
   }
 
-  /// Adds a node on its storage. Nodes stand in the order of their identifiers.
+  /// Adds a node with the given storage. Nodes must be added in ID order.
   mutating func add(_ config: Config, storage: MemoryStorage) throws {
     nodes.append(try RawNode(underTest: config, storage: storage, mutants: mutants))
     configs.append(config)
@@ -55,8 +55,8 @@ struct Ensemble {
     _modify { yield &nodes[Int(id) - 1] }
   }
 
-  /// Starts a node anew from its storage: everything that was not written is gone. Its application has kept what it applied, unless told
-  /// that it starts over from the snapshot.
+  /// Restarts a node from its storage, losing all unpersisted state. The application starts over from the snapshot unless `keepsApplied` is
+  /// set.
   mutating func restart(_ position: Int, keepsApplied: Bool = false) throws {
     configs[position].seed &+= 1000
     configs[position].applied = keepsApplied ? nodes[position].basicStatus.applied : 0
@@ -64,7 +64,7 @@ struct Ensemble {
     nodes[position] = try RawNode(underTest: configs[position], storage: nodes[position].storage, mutants: mutants)
   }
 
-  /// Carries out all readies; messages land in the network.
+  /// Processes all `Ready`s and adds their messages to `inFlight`.
   mutating func drain() throws {
     for position in nodes.indices {
       while nodes[position].hasReady() { try carryOut(position) }
@@ -88,7 +88,7 @@ struct Ensemble {
     }
   }
 
-  /// The threads of asynchronous storage writes, which do their work at once.
+  /// Emulates the append and apply threads, completing their work immediately.
   private mutating func handle(_ message: Message, _ position: Int) throws {
     switch message.kind {
     case .storageAppend: try nodes[position].storage.write(message.storageWrite)
@@ -111,7 +111,7 @@ struct Ensemble {
     }
   }
 
-  /// Delivers, hop after hop, until nothing is in flight. Returns the number of hops.
+  /// Delivers messages until none are in flight, and returns the number of hops.
   @discardableResult
   mutating func settle(hopsMax: Int = 200) throws -> Int {
     var hops = 0
@@ -123,7 +123,7 @@ struct Ensemble {
     return hops
   }
 
-  /// Delivers everything that is in flight, once.
+  /// Delivers the messages currently in flight, but not their responses.
   mutating func hop() throws {
     let now = inFlight
     inFlight = []

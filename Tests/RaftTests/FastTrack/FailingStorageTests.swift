@@ -1,11 +1,11 @@
 import Raft
 import Testing
 
-/// A disk whose reads can fail.
+/// A storage whose reads can be made to fail.
 private struct FailingStorage: Storage {
   var disk: MemoryStorage
   var isFailing = false
-  /// What its reads say then.
+  /// The error that failing reads throw.
   var error = StorageError.unavailable
 
   func initialState() throws(StorageError) -> InitialState { disk.initialState() }
@@ -28,9 +28,9 @@ private struct FailingStorage: Storage {
   }
 }
 
-/// What cannot be read is neither unsaid nor thrown away: the node stops, or refuses.
+/// A node must never omit or discard entries that it cannot read. It halts or rejects the request instead.
 @Suite("A disk that cannot be read") struct FailingStorageTests {
-  /// A follower that holds 2x and 3x of leader 1.
+  /// A follower that has entries 2x and 3x from leader 1.
   private func follower() throws -> RawNode<FailingStorage> {
     var config = Config(id: 2)
     config.enableFastPath = true
@@ -57,7 +57,7 @@ private struct FailingStorage: Storage {
   @Test("grants no vote that would leave out what it holds") func vote() throws {
     var node = try follower()
     node.storage.isFailing = true
-    // The candidate's log is newer, and ends before this node's.
+    // The candidate's log has a later last term but is shorter than this node's.
     try node.step(Message(kind: .vote, to: 2, from: 3, term: 3, logTerm: 2, index: 2, fastPath: true))
     #expect(node.haltReason != nil)
     #expect(!node.ready().messages.contains { $0.kind == .voteResponse && !$0.reject })
@@ -91,7 +91,7 @@ private struct FailingStorage: Storage {
     #expect(node.haltReason != nil && readies < 9)
   }
 
-  /// The cause that a disk gives.
+  /// A transient disk error.
   private struct Flicker: Error {}
 
   @Test("that comes back is asked again after 1, 2, 4 ticks, and nothing is lost") func applyLater() throws {
@@ -136,7 +136,7 @@ private struct FailingStorage: Storage {
     node.storage.isFailing = true
     known.removeLast()
     let message = Message(kind: .append, to: 2, from: 1, term: 1, entries: known, commit: 1, fastPath: true)
-    // Again from the start, as a leader sends it that does not know how far this node is.
+    // Resend from the start, as a leader would if it did not know this node's progress.
     node.replica.log.committed = 0
     #expect(throws: RaftError.storage(.failed(Flicker()))) { try node.step(message) }
     #expect(node.replica.log.lastIndex == 3 && node.fastStatus.slots.isEmpty)

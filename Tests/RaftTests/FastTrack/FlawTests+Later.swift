@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// What went wrong in earlier Fast Raft code, the rest.
+/// Tests for bugs 11 to 19 of earlier Fast Raft implementations.
 @Suite("Flaws of earlier implementations, 11 to 19") struct LaterFlawTests {
   @Test("11: members on different configurations count different quorums") func onlyTheLeaderCounts() throws {
     var stage = try Stage(3, learners: 1)
@@ -159,7 +159,7 @@ import Testing
     let names = stage.sent.filter { $0.kind == .fastProposal && $0.from == .c }.map { $0.entries[0].content }
     try #require(names.count == 4 && Set(names).count == 2)
 
-    // Should it happen all the same, the node that sees it stops.
+    // If a content ID is reused anyway, the node that notices halts.
     var forged = Stage.entry("2y")
     forged.content = names[0]
     forged.data = Array("other".utf8)

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// What went wrong in earlier Fast Raft code, the first ten: one test each, named for what it denies.
+/// Tests for bugs 1 to 10 of earlier Fast Raft implementations. Each test is named after the bug that it rules out.
 @Suite("Flaws of earlier implementations, 1 to 10") struct FlawTests {
   @Test("1: hints without payload or voter leave the new leader nothing to rebuild from") func hintsRebuildTheEntry() throws {
     var stage = try Stage(5)
@@ -87,7 +87,7 @@ import Testing
     try stage.votes(from: .b, to: .a)
     #expect(stage[.a].fastStatus.tallies.flatMap(\.candidates).map(\.content) == [Stage.entry("2x").content])
 
-    // A crash between the decision to vote and the write: neither slot nor vote.
+    // A crash after deciding to vote but before the write must leave neither a slot nor a vote.
     var node = stage[.c]
     try node.step(Message(kind: .fastProposal, to: .c, from: .client, entries: [Stage.entry("2x")], fastPath: true))
     let ready = node.ready()
@@ -169,7 +169,7 @@ import Testing
     try cluster[1].campaign()
     try cluster.settle()
     for id in NodeID(3)...5 { try cluster[id].propose([UInt8(id.value)]) }
-    // 1 hears 3 first, 2 hears 4 first: two votes for 3's, two for 4's, one for 5's.
+    // Node 1 gets node 3's proposal first and node 2 gets node 4's first. That gives two votes each to 3 and 4, and one to 5.
     try cluster.drain()
     let proposals = cluster.inFlight.filter { $0.kind == .fastProposal }
     cluster.inFlight =

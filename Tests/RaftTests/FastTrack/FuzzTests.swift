@@ -2,8 +2,8 @@ import Foundation
 import Raft
 import Testing
 
-/// A broken peer cannot crash a node: whatever arrives is accepted, dropped, or refused with a thrown error, and no node's own invariants
-/// break over it. `FASTRAFT_FUZZ=1` makes it a million messages, another number that many.
+/// Checks that a faulty peer cannot crash a node: every message is accepted, dropped or rejected with an error, and the node's invariants
+/// still hold. Set `FASTRAFT_FUZZ=1` to send a million messages, or use another number to send that many.
 @Suite("A broken peer") struct FuzzTests {
   struct Setting: CustomTestStringConvertible {
     var fast: Bool
@@ -40,7 +40,7 @@ import Testing
   }
 }
 
-/// A small cluster that lives its life among broken messages.
+/// A small cluster that runs normally while also receiving malformed messages.
 struct FuzzEpisode {
   var ensemble: Ensemble
   private var peer: BrokenPeer
@@ -73,7 +73,7 @@ struct FuzzEpisode {
     ensemble.isForgiving = true
   }
 
-  /// Something that happens in any cluster.
+  /// Performs one random, legitimate operation.
   mutating func live() throws {
     let id = NodeID(1 + random.below(ensemble.nodes.count))
     switch random.below(14) {
@@ -109,7 +109,7 @@ struct FuzzEpisode {
     try? ensemble[id].storage.compact(to: index)
   }
 
-  /// A broken message, and what comes of it. Returns whether it was taken or dropped, not refused.
+  /// Delivers one malformed message and checks the node afterwards. Returns false if the node rejected it with an error.
   mutating func attack(_ position: Int) throws -> Bool {
     var isTaken = true
     let before = ensemble.nodes[position].replica
@@ -120,7 +120,7 @@ struct FuzzEpisode {
     do {
       try ensemble.nodes[position].step(message)
     } catch RaftError.proposalDropped(_) {
-      // Slots may have been decided before it.
+      // The log may have changed: the leader can decide slots before it drops the proposal.
     } catch {
       isTaken = false
       let after = ensemble.nodes[position].replica

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rule R17's other half: where the fast path is off, nothing that the fast track says is heard.
+/// R17: with the fast path off, a node ignores all fast-track messages and fields.
 @Suite("With the fast path off") struct PathOffTests {
   @Test("messages and hints of the fast track change nothing: the readies are those of the same inputs without them", arguments: 0..<20)
   func changesNothing(_ block: UInt64) throws {
@@ -22,7 +22,7 @@ import Testing
     var config = Config(id: 1)
     #expect(throws: RaftError.self) { try RawNode(underTest: config, storage: fast[1].storage) }
 
-    // The names of the entries tell, even where the count of starts was lost.
+    // The entries' content IDs reveal fast-path storage even if the incarnation was lost.
     var stripped = fast[1].storage
     var state = stripped.hardState
     state.incarnation = 0
@@ -44,7 +44,7 @@ import Testing
   }
 }
 
-/// The same cluster twice. The second one hears of the fast track, in messages of its own and in parts of ordinary ones.
+/// Two identical clusters. The second also receives fast-track messages, and fast-track fields in ordinary messages.
 private struct Twins {
   private var plain: Ensemble
   private var teased: Ensemble
@@ -124,7 +124,7 @@ private struct Twins {
     }
   }
 
-  /// The message as a peer with the fast path on would send it.
+  /// Returns the message as a peer with the fast path on would send it.
   private mutating func decorate(_ message: Message) -> Message {
     decorated += 1
     var message = message
@@ -159,7 +159,7 @@ private struct Twins {
   }
 }
 
-/// The other half of the same promise.
+/// The converse: enabling the fast path changes nothing until a fast proposal is made.
 @Suite("With the fast path on and no fast proposal") struct NoFastProposalTests {
   @Test("the committed sequences are those of the fast path off", arguments: 0..<10) func sameCommits(_ block: UInt64) throws {
     for seed in (block * 10)..<(block * 10 + 10) {

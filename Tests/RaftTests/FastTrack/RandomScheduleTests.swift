@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-/// Chaos: any message may come at any time, again, or never; appends come in parts; nodes crash, compact, change their membership.
-/// `FASTRAFT_FUZZ=1` makes it a hundred times as much.
+/// Runs random schedules in which messages are delayed, duplicated and dropped, appends are split, and nodes crash, compact and change
+/// membership. `FASTRAFT_FUZZ=1` runs a hundred times as many.
 @Suite("Random schedules") struct RandomScheduleTests {
   @Test("never commit two values at an index, nor one at two") func agree() throws {
     var sometimes = Chaos.Sometimes()
@@ -18,7 +18,7 @@ import Testing
 
 /// One random run.
 struct Chaos {
-  /// What has to happen now and then, so that the runs prove something.
+  /// Counts the events that must occur at least once for the test to be meaningful.
   struct Sometimes {
     var fastCommits = 0
     var recoveries = 0
@@ -75,7 +75,7 @@ struct Chaos {
     try stage.observe()
   }
 
-  /// A campaign that most of the others hear of.
+  /// Runs an election in which most, but not all, of the other nodes take part.
   private mutating func elect(_ node: NodeID) throws {
     try stage.campaign(node)
     for voter in 1...NodeID(stage.cluster.nodes.count) where voter != node && random.chance(75) {
@@ -90,7 +90,7 @@ struct Chaos {
     for other in 1...NodeID(stage.cluster.nodes.count) where other == node || random.chance(60) { try stage.propose(name, to: other) }
   }
 
-  /// A leader and some of the others hear each other.
+  /// Exchanges recent messages between the leader and a random subset of the other nodes.
   private mutating func round(_ leader: NodeID) throws {
     guard stage.role(leader) == .leader else { return }
     for other in 1...NodeID(stage.cluster.nodes.count) where other != leader && random.chance(70) {

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rule R11 and what hangs on it: nothing is promised that a crash could take back.
+/// R11 and related rules: a node never sends a message that depends on state it could lose in a crash.
 @Suite("Rule R11, promises and crashes") struct RuleDurabilityTests {
   private func follower() throws -> SlowDisk {
     var disk = try SlowDisk(2, of: 3)
@@ -102,7 +102,7 @@ import Testing
     #expect(ready.entries.isEmpty && ready.hardState == nil && ready.slotWrites.count == 1 && ready.mustSync)
   }
 
-  /// A candidate that two others would elect before its own disk has done anything.
+  /// Two other nodes vote for the candidate before its own vote is persisted.
   @Test("R10: a candidate leads only once its own vote is durable") func ownVote() throws {
     var disk = try SlowDisk(1, of: 3)
     try disk.node.campaign()

@@ -3,7 +3,7 @@ import Testing
 
 /// Rules R12 and R15: two frontiers, compaction, snapshots.
 @Suite("Rules R12 and R15, frontiers and snapshots") struct RuleFrontierTests {
-  /// A has committed 2x and 3x fast and applied both; B has recovered them in term 2.
+  /// A has fast-committed and applied 2x and 3x. B has recovered both in term 2.
   private func restamped() throws -> Stage {
     var stage = try Stage(3)
     try stage.propose("2x", "3x", to: .a, .b, .c)
@@ -42,7 +42,7 @@ import Testing
     let late = stage.decisions(.c)[before...]
     #expect(stage.commit(.c) == 4 && stage.fast(.c) == 3)
     #expect(!late.contains { if case .frontiersLearned = $0 { true } else { false } }, "\(late)")
-    // What goes beyond is news.
+    // Only a frontier beyond the known one is reported.
     try stage.append(term: 2, through: 4, to: .a, commit: 1, fast: 2)
     #expect(stage.decisions(.a).last { if case .frontiersLearned = $0 { true } else { false } } == nil)
     try stage.append(term: 2, through: 4, to: .a, commit: 1, fast: 4)

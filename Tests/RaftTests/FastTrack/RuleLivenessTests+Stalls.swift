@@ -1,18 +1,18 @@
 import Raft
 import Testing
 
-/// States from which a node did not get on by itself.
+/// Regression tests for states in which a node stopped making progress.
 extension RuleLivenessTests {
   @Test("R15, L3: what a new leader recovers and has applied before does not fill its uncommitted tail") func tailDoesNotDrift() throws {
     var stage = try Stage(3) { $0.uncommittedEntriesSizeMax = 5 }
-    // A commits 2x and 3x fast, while C's vote for B is on its way.
+    // A fast-commits 2x and 3x while C's vote for B is in flight.
     try stage.propose("2x", "3x", to: .b, .c)
     try stage.campaign(.b)
     try stage.ask(.c, for: .b)
     try stage.propose("2x", "3x", to: .a)
     try stage.votes(from: .b, .c, to: .a)
     #expect(stage.fast(.a) == 3 && stage[.a].basicStatus.applied == 3)
-    // What B recovered reaches A in parts: A's log ends before what A has applied.
+    // A receives only part of what B recovered, so its log ends before its applied index.
     try stage.win(.b, with: .c)
     try stage.append(term: 2, through: 2, to: .a)
     #expect(stage.log(.a) == "1:N 2x" && stage.slots(.a) == "3x")
@@ -23,7 +23,7 @@ extension RuleLivenessTests {
     try stage.append(term: 3, through: 4, to: .c)
     try stage.acknowledge(from: .c, to: .a)
     #expect(stage.commit(.a) == 4 && stage[.a].basicStatus.applied == 4)
-    // Nothing is uncommitted, so there is room for four bytes.
+    // Nothing is uncommitted, so a four-byte proposal fits.
     try stage.lead(.a, appends: "5xyz")
     #expect(stage.log(.a) == "1:N 2x 3x 4:N 5xyz")
   }
@@ -48,7 +48,7 @@ extension RuleLivenessTests {
     for _ in 0..<3 { stage[.b].tick() }
     try stage.observe()
     #expect(stage.cluster.outcomes[1] == [.reproposed(content: name, from: 2, to: 2 + window)])
-    // It drives the log on: the leader holds it, and decides everything below.
+    // The proposal advances the log: once the leader has it, it decides every lower index.
     try stage.deliver(.fastProposal, from: .b, to: .a) { $0.entries[0].content == name && $0.entries[0].index > 2 }
     for _ in 0..<2 { stage[.a].tick() }
     try stage.observe()

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rules L1 to L7: nothing waits for ever, and nothing is live twice.
+/// Rules L1 to L7: every proposal makes progress, and none is live at two indexes.
 @Suite("Rules L1 to L7, liveness and identity") struct RuleLivenessTests {
   private func pending(_ stage: Stage, _ node: NodeID) -> [LogIndex] { stage[node].fastStatus.pending.map(\.index) }
 

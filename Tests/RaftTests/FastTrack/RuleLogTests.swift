@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rules R6 to R10: the log, what a conflict leaves, and what an election finds.
+/// Rules R6 to R10: classic commits, demotion after a conflict, and recovery after an election.
 @Suite("Rules R6 to R10, from a classic commit to a recovery") struct RuleLogTests {
   @Test("R6: a classic quorum commits what has too few votes") func classicCommit() throws {
     var stage = try Stage(5)

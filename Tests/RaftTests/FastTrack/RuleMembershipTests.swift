@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rules R13 and R14: configuration changes beside the fast track.
+/// Rules R13 and R14: how configuration changes interact with the fast track.
 @Suite("Rules R13 and R14, conf changes beside the fast track") struct RuleMembershipTests {
   @Test("R13: a follower's conf change goes to the leader, whatever is open") func notProposedFast() throws {
     var stage = try Stage(3)

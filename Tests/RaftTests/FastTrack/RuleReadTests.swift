@@ -1,9 +1,9 @@
 import Raft
 import Testing
 
-/// Rules R16 and R17: when reads may be served, and that the setting is one for all.
+/// Rules R16 and R17: when reads may be served, and that the fast path setting is cluster-wide.
 @Suite("Rules R16 and R17, reads and the one setting") struct RuleReadTests {
-  /// B leads term 2 with 2x and 3x recovered, and 2x alone is classically committed.
+  /// B leads term 2 and has recovered 2x and 3x. Only 2x is classically committed.
   private func recovering(_ option: ReadOnlyOption) throws -> Stage {
     var stage = try Stage(3) {
       $0.readOnlyOption = option

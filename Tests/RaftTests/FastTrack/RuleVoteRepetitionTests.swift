@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rules L4 to L7: votes are repeated, windows bounded, arrivals out of order wait.
+/// Rules L4 to L7: repeated votes, the proposal window, and buffering of out-of-order proposals.
 @Suite("Rules L4 to L7, repetition and order") struct RuleVoteRepetitionTests {
   private func votes(_ stage: Stage, from node: NodeID, term: Term = 1) -> [String] {
     stage.sent.filter { $0.kind == .fastVote && $0.from == node && $0.term == term && !$0.reject }.map { Stage.text($0.entries) }
@@ -80,7 +80,7 @@ import Testing
     try stage.pass(.c, proposes: "9z")
     #expect(stage[.c].fastStatus.pending.isEmpty)
     #expect(stage.sent.contains { $0.kind == .propose && $0.from == .c })
-    // The log grows past whatever the claim stood for within the window.
+    // Grow the log past the hinted index, which was clamped to the window.
     for number in 2...9 { try stage.lead(.a, appends: "\(number)z") }
     try stage.append(term: 1, through: 9, to: .c)
     try stage.pass(.c, proposes: "10x")

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rules R1 to R5: who may vote for what, who counts it, and what commits fast.
+/// Rules R1 to R5: when a node may vote, how votes are counted, and when an entry is fast-committed.
 @Suite("Rules R1 to R5, from a vote to a fast commit") struct RuleVotingTests {
   @Test("R1: the fast quorum is the least that leaves a strict majority in every classic quorum") func quorums() {
     for count in 1...200 {
@@ -133,7 +133,7 @@ import Testing
     for voter in others {
       try stage.votes(from: voter, to: .a)
       votes += 1
-      // The leader itself holds the value as soon as it has decided, by a classic quorum of votes.
+      // The leader's own vote counts once it has decided the value, which takes a classic quorum of votes.
       let isDecided = votes >= QuorumSize.classic(voters: count)
       #expect(stage.fast(.a) == (isDecided && votes + 1 >= needed ? 2 : 0), "\(votes) votes of \(count)")
     }

@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-/// The schedules that break a Fast Raft which lacks one of the rules, played on this one. `observe()` checks after each step that no index
-/// is committed with two values; what a mutant would have done wrong is named and denied.
+/// Replays the mutants' counterexamples on the correct implementation. After each step, `observe()` checks that no index is committed with
+/// two values. Each test also asserts that the mutant's mistake does not happen.
 @Suite("Schedules that break a Fast Raft without one of its rules") struct ScheduleTests {
   @Test("M1: two of four are no quorum") func halfIsNoMajority() throws {
     var stage = try Stage(4)
@@ -59,7 +59,7 @@ import Testing
     #expect(stage.log(.b) == "1:N 2x 3x")
   }
 
-  /// Up to where C, with part of term 2's log, asks the deposed leader A.
+  /// Runs the schedule up to the point where C, which has part of term 2's log, requests a vote from the deposed leader A.
   private func staleLeaderIsAsked() throws -> Stage {
     var stage = try Stage(4)
     try stage.propose("2x", to: .b, .c, .d)

@@ -1,6 +1,6 @@
 import Raft
 
-/// Random numbers that are a function of a seed alone (SplitMix64).
+/// A deterministic random number generator (SplitMix64).
 struct SeededRandom: RandomNumberGenerator {
   private var state: UInt64
 

@@ -1,15 +1,15 @@
 import Raft
 
-/// A node with asynchronous storage writes whose disk does nothing by itself.
+/// A node with asynchronous storage writes that complete only when the test says so.
 struct SlowDisk {
   var node: RawNode<MemoryStorage>
-  /// What the node has sent to others, in order.
+  /// The messages sent to other nodes, in order.
   var sent: [Message] = []
-  /// Whether the application takes no committed entries.
+  /// Whether applying committed entries is paused.
   var holdsApplication = false
-  /// What waits for the disk.
+  /// The pending writes.
   private(set) var queue: [Message] = []
-  /// The reads that may be served.
+  /// The read states that the node has returned.
   private(set) var readStates: [ReadState] = []
   private var config: Config
 
@@ -48,7 +48,7 @@ struct SlowDisk {
     collect()
   }
 
-  /// The disk does the oldest write, and what depended on it is sent.
+  /// Completes the oldest write and sends its responses.
   mutating func writeOne() throws {
     let message = queue.removeFirst()
     try node.storage.write(message.storageWrite)
@@ -60,7 +60,7 @@ struct SlowDisk {
 
   mutating func writeAll() throws { while !queue.isEmpty { try writeOne() } }
 
-  /// Everything that is not on disk is gone.
+  /// Restarts the node from its disk, losing all pending writes.
   mutating func crash() throws {
     let disk = node.storage
     self = try SlowDisk(config.id, of: 3, storage: disk)

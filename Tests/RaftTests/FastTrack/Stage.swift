@@ -7,21 +7,21 @@ extension NodeID {
   static let c: NodeID = 3
   static let d: NodeID = 4
   static let e: NodeID = 5
-  /// A client that proposes straight to the nodes and is none of them.
+  /// An external client that sends proposals directly to the nodes.
   static let client: NodeID = 9
 }
 
-/// A cluster on a stage: every message waits until the test lets it through, and may be let through again. The numbers are those of the
-/// rules' schedules: every node starts with the no-op N1 at index 1, of term 1, and A leads.
+/// A scripted cluster. Messages are only delivered when the test asks, and can be delivered repeatedly. The initial state matches the
+/// mutants' schedules: A leads term 1, and every node has the no-op N1 at index 1.
 ///
-/// Values are named by index and letter, such as `2x`. Among equals, y has the lower content identifier, so that ties go to y.
+/// Values are named by index and letter, such as `2x`. At each index, y has the lower content ID and so wins ties.
 struct Stage {
   var cluster: Ensemble
-  /// Everything that was ever sent between nodes, in order.
+  /// Every message sent between nodes so far, in order.
   private(set) var sent: [Message] = []
-  /// What the leader of each term had in its log at last.
+  /// The latest log of each term's leader.
   private var logs: [Term: [Entry]] = [:]
-  /// What was committed at each index, by whichever node said so first.
+  /// The first content that any node committed at each index.
   private(set) var committed: [LogIndex: ContentID] = [:]
 
   init(_ count: Int, learners: Int = 0, mutants: BrokenRules = [], configure: (inout Config) -> Void = { _ in }) throws {
@@ -45,7 +45,7 @@ struct Stage {
 }
 
 extension Stage {
-  /// Carries out what the nodes want done, keeps what they say, and checks that no index was committed with two values.
+  /// Processes all `Ready`s, records the sent messages, and checks that no index is committed with two values.
   mutating func observe() throws {
     try cluster.drain()
     sent += cluster.inFlight
@@ -61,7 +61,7 @@ extension Stage {
     }
   }
 
-  /// Lets messages through: all that were ever sent and match, in order.
+  /// Delivers every matching message sent so far, in order, including those delivered before.
   mutating func deliver(_ kinds: MessageKind..., from: NodeID, to: NodeID, where matches: (Message) -> Bool = { _ in true }) throws {
     for message in sent where kinds.contains(message.kind) && message.from == from && message.to == to && matches(message) {
       try? cluster[to].step(message)
@@ -69,14 +69,14 @@ extension Stage {
     try observe()
   }
 
-  /// P: the client's proposals reach some nodes, which insert and vote; the votes wait.
+  /// `P`: delivers the client's proposals to some nodes, which fill their slots and vote. The votes are not delivered.
   mutating func propose(_ names: String..., to nodes: NodeID...) throws {
     for node in nodes {
       for name in names { try step(Message(kind: .fastProposal, from: .client, entries: [Self.entry(name)]), at: node) }
     }
   }
 
-  /// A made-up message of a peer reaches a node.
+  /// Steps a hand-made message into a node.
   mutating func step(_ message: Message, at node: NodeID) throws {
     var message = message
     message.to = node
@@ -98,19 +98,19 @@ extension Stage {
     try observe()
   }
 
-  /// `voter→candidate`: the request of the candidate's present term is answered; the answer waits.
+  /// `voter→candidate`: delivers the vote request of the candidate's current term, but not the response.
   mutating func ask(_ voter: NodeID, for candidate: NodeID) throws {
     let term = cluster[candidate].basicStatus.hardState.term
     try deliver(.vote, from: candidate, to: voter) { $0.term == term }
   }
 
-  /// `win`: the answers of these voters arrive.
+  /// `win`: delivers these voters' responses and checks that the candidate wins.
   mutating func win(_ candidate: NodeID, with voters: NodeID...) throws {
     for voter in voters { try deliver(.voteResponse, from: voter, to: candidate) }
     #expect(cluster[candidate].basicStatus.softState.role == .leader)
   }
 
-  /// `AEterm≤last→node`: the log of the term's leader arrives up to an index, with its frontiers cut as a leader cuts them.
+  /// `AEterm≤last→node`: delivers the log of the term's leader up to index `last`, with the given commit indexes.
   mutating func append(term: Term, through last: LogIndex, to node: NodeID, commit: LogIndex = 0, fast: LogIndex = 0) throws {
     let log = try #require(logs[term])
     let own = cluster[node].replica.log
@@ -123,26 +123,26 @@ extension Stage {
     try step(message, at: node)
   }
 
-  /// `A+2y`: a leader appends a proposal of its own.
+  /// `A+2y`: the leader appends a proposal of its own.
   mutating func lead(_ leader: NodeID, appends name: String) throws {
     try cluster[leader].propose(Array(name.utf8))
     try observe()
   }
 
-  /// The same with any payload; only a leader does it.
+  /// Appends an arbitrary payload if the node is the leader, and otherwise does nothing.
   mutating func lead(_ leader: NodeID, appending data: [UInt8]) throws {
     guard role(leader) == .leader else { return }
     _ = try? cluster[leader].propose(data)
     try observe()
   }
 
-  /// A node's own application proposes.
+  /// Proposes a value at a node, as its application would.
   mutating func pass(_ node: NodeID, proposes name: String) throws {
     try cluster[node].propose(Array(name.utf8))
     try observe()
   }
 
-  /// A leader appends the change of one member.
+  /// Proposes a single membership change.
   mutating func change(_ leader: NodeID, _ kind: ConfChangeKind, _ node: NodeID) throws {
     try cluster[leader].proposeConfChange(.v1(ConfChange(kind: kind, node: node)))
     try observe()
@@ -155,7 +155,7 @@ extension Stage {
 }
 
 extension Stage {
-  /// The leader-approved log: names of values, N for empty entries, C for conf changes.
+  /// The leader-approved log as text: values by name, N for empty entries, and C for configuration changes.
   func log(_ node: NodeID) -> String { Self.text(cluster[node].replica.log.allEntries) }
 
   func slots(_ node: NodeID) -> String { Self.text(cluster[node].fastStatus.slots) }
@@ -166,7 +166,7 @@ extension Stage {
 
   func role(_ node: NodeID) -> Role { cluster[node].basicStatus.softState.role }
 
-  /// The last grants of a voter to a candidate, with its hints.
+  /// The hints in a voter's most recent grant to a candidate, as text.
   func hints(of voter: NodeID, to candidate: NodeID) -> String {
     let grants = sent.filter { $0.kind == .voteResponse && $0.from == voter && $0.to == candidate && !$0.reject }
     return Self.text(grants.filter { $0.term == grants.last?.term }.flatMap(\.entries))

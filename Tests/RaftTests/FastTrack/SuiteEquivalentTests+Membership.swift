@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// The same, where memberships change and terms pass.
+/// Equivalents of other implementations' fast-track tests that involve membership and term changes.
 @Suite("What fast-track suites elsewhere check of memberships and terms") struct MembershipEquivalentTests {
   @Test("the quorum switches when a conf change is applied, not before") func quorumSwitches() throws {
     var stage = try Stage(4)
@@ -83,7 +83,7 @@ import Testing
     for node in [NodeID.b, .d] { try stage.append(term: 1, through: 2, to: node, commit: 2) }
     try stage.acknowledge(from: .b, to: .a)
     #expect(stage[.a].replica.tracker.config.voters.isJoint && stage.log(.a) == "1:N 2:C 3:N")
-    // The new half alone is no quorum, neither for a commit nor for an election, and nothing goes fast.
+    // The incoming voters alone can neither commit nor elect a leader, and the fast track is closed.
     for node in [NodeID.d, .e] { try stage.append(term: 1, through: 3, to: node, commit: 2) }
     try stage.acknowledge(from: .d, .e, to: .a)
     #expect(stage.commit(.a) == 2)
@@ -94,7 +94,7 @@ import Testing
     try stage.ask(.e, for: .d)
     try stage.deliver(.voteResponse, from: .e, to: .d)
     #expect(stage.role(.d) == .candidate)
-    // With the old half they are, and its reports count with theirs.
+    // Adding the outgoing voters completes the quorum, and recovery counts the hints of both halves.
     for node in [NodeID.b, .c] { try stage.ask(node, for: .d) }
     try stage.win(.d, with: .b, .c)
     #expect(stage.log(.d).hasPrefix("1:N 2:C 3:N 4x"))

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// What the fast-track suites of other implementations check, on this one.
+/// Equivalents of the fast-track tests in other implementations.
 @Suite("What fast-track suites elsewhere check") struct SuiteEquivalentTests {
   private func led(_ count: Int, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
     var cluster = try Ensemble(count, learners: learners, configure: configure)
@@ -111,7 +111,7 @@ import Testing
     #expect(commit == 5)
     try cluster[1].storage.createSnapshot(at: commit, confState: nil, data: [])
     try cluster[1].storage.compact(to: commit)
-    // 3 holds a slot above the snapshot that it is going to get, and the vote for it is pending.
+    // Node 3 has a slot above the snapshot that it is about to receive, and its vote for that slot is pending.
     let entry = Entry(index: 6, content: ContentID(node: .client, incarnation: 1, sequence: 1), data: [9])
     try cluster[3].step(Message(kind: .fastProposal, to: 3, from: .client, entries: [entry], fastPath: true))
     #expect(cluster[3].fastStatus.slots.map(\.index) == [6])

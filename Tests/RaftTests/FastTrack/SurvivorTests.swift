@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-/// Guards that could once be taken away without anything noticing. The first four are needed: `break-…` scenarios show what happens without
-/// them. Correct peers cannot tell whether the last one is there.
+/// Covers safety checks whose mutants survived the other tests. The first four are necessary, as the `break-…` scenarios show. The last
+/// makes no difference if all peers are correct.
 @Suite("Guards that went untested") struct SurvivorTests {
   @Test("R9: a vote that is granted again to the same candidate reports everything again") func repeatedGrant() throws {
     var stage = try Stage(4)
@@ -82,7 +82,7 @@ import Testing
     try stage.lead(.a, appends: "2x")
     try stage.deliver(.append, from: .a, to: .b)
     #expect(stage.log(.b) == "1:N 2x")
-    // No correct leader sends this: its log is longer than what it sends, and its entry behind that is of its own term.
+    // A correct leader never sends this: its log would extend beyond the append, and its next entry would be from its own term.
     try stage.step(Message(kind: .append, from: .c, term: 2, logTerm: 1, index: 1, commit: 2, fastCommit: 2), at: .b)
     #expect(stage.commit(.b) == 1 && stage.fast(.b) <= 1)
   }

@@ -1,7 +1,8 @@
 import Raft
 import Testing
 
-/// Rule L4's repetition is bounded (`Config.fastVoteRepeatsMax`): it costs the same at any window, and still makes up for every lost vote.
+/// L4: vote repetition is bounded by `Config.fastVoteRepeatsMax`. Its cost does not depend on the window size, yet it still recovers every
+/// lost vote.
 @Suite("Rule L4, what repetition costs and heals") struct VoteRepetitionCostTests {
   private func cluster(_ count: Int, window: Int, configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
     var cluster = try Ensemble(count) {
@@ -15,7 +16,7 @@ import Testing
     return cluster
   }
 
-  /// The bytes of entries that votes carry for each committed entry, with so many proposals of one follower in flight.
+  /// Returns the entry bytes that votes carry per committed entry, while one follower keeps `window` proposals in flight.
   private func voteBytesPerEntry(window: Int) throws -> Int {
     var cluster = try cluster(5, window: window)
     let before = cluster.applied[1].count
@@ -37,7 +38,7 @@ import Testing
 
   @Test("L4: what votes carry for an entry does not grow with the window") func bytes() throws {
     let entryBytes = Int(Entry(term: 1, index: 1000, data: [7, 7, 7, 7]).sizeInBytes)
-    // Four followers vote: for the entry, with those of a few lowest slots, and once for everything when they learn the leader.
+    // Each of the four followers votes for the entry, repeats its votes for the lowest few slots, and revotes once on learning the leader.
     let most = 4 * entryBytes * (2 + Config(id: 1).fastVoteRepeatsMax)
     for window in [4, 32, 128] {
       let bytes = try voteBytesPerEntry(window: window)
@@ -48,7 +49,7 @@ import Testing
   @Test("L4: a vote repeats those for the lowest slots, then carries what it is for") func shape() throws {
     var stage = try Stage(3) { $0.fastVoteRepeatsMax = 2 }
     for name in ["2x", "3x", "4x", "5x", "6x"] { try stage.propose(name, to: .b) }
-    try stage.propose("5x", "6x", to: .b)  // again, one by one
+    try stage.propose("5x", "6x", to: .b)  // Duplicates, delivered one at a time.
     let votes = stage.sent.filter { $0.kind == .fastVote && $0.from == .b }.map { Stage.text($0.entries) }
     #expect(votes == ["2x", "2x 3x", "2x 3x 4x", "2x 3x 5x", "2x 3x 6x", "2x 3x 5x", "2x 3x 6x"])
   }
@@ -87,7 +88,7 @@ import Testing
   }
 }
 
-/// Draws which messages are lost.
+/// Randomly selects the messages to drop.
 private final class Losses {
   private var random: SeededRandom
 

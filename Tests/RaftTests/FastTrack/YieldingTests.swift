@@ -9,7 +9,7 @@ import Testing
     return cluster
   }
 
-  /// Which track a node's proposals took, in order: c or f.
+  /// The track that each of a node's proposals took, in order: `c` for classic and `f` for fast.
   private func tracks(_ cluster: Ensemble, _ id: NodeID) -> String {
     cluster.decisions[Int(id) - 1].compactMap { decision in
       switch decision {
@@ -60,7 +60,7 @@ import Testing
       try cluster[id].propose([UInt8(id.value)])
       try cluster.settle()
     }
-    // Both were alone, and now both aim at the same index.
+    // Neither node has seen contention, so both now propose at the same index.
     for id in NodeID(2)...3 { try cluster[id].propose([9, UInt8(id.value)]) }
     var asked = 0
     try cluster.drain()

@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-/// The contract between application and log: entries are applied once they are committed and on disk; the commit index that said so may come
-/// to the disk later, and be lost.
+/// An entry is applied once it is committed and durable. The commit index may be persisted later, so a crash can leave the applied index
+/// ahead of it.
 @Suite("An application ahead of the stored commit index") struct AppliedAheadTests {
   private func storage(fast: Bool, commit: LogIndex) throws -> MemoryStorage {
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 0, term: 0)

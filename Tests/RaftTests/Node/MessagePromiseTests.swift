@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// What may overtake which writes: rules R11 and R18, message kind by message kind.
+/// Rules R11 and R18: which kinds of message must wait for a write, and which may be sent before it.
 @Suite("What a message promises") struct MessagePromiseTests {
   private func node(fast: Bool = false, asynchronous: Bool = true, early: Bool = false) throws -> RawNode<MemoryStorage> {
     var config = Config(id: 1)
@@ -41,7 +41,7 @@ import Testing
     var node = try node()
     try node.campaign()
     _ = node.ready()
-    // The next election timeout passes before the disk has answered.
+    // Another election timeout expires before the write completes.
     try node.campaign()
     let ready = node.ready()
     #expect(!ready.messages.contains { $0.kind == .vote })

@@ -16,7 +16,7 @@ import Testing
     await node.advance()
   }
 
-  /// A cluster of one, whose node leads and has nothing left to do.
+  /// Returns the idle leader of a single-node cluster.
   private func leader() async throws -> Node<MemoryStorage> {
     let node = try Node.start(config: config(), storage: MemoryStorage(), peers: [Peer(id: 1)])
     var readies = node.readies.makeAsyncIterator()
@@ -26,7 +26,7 @@ import Testing
     return node
   }
 
-  /// Lets other tasks run until the condition holds; nothing here depends on time.
+  /// Yields until the condition holds, without depending on timing.
   private func wait(until condition: () async -> Bool) async {
     while await !condition() { await Task.yield() }
   }
@@ -74,7 +74,7 @@ import Testing
     let consumer = Task {
       var readies = node.readies.makeAsyncIterator()
       let ready = try await readies.next()
-      // Cancelled from here on, whatever it may do first.
+      // Wait here for the cancellation, so that the next call always sees it.
       while !Task.isCancelled { await Task.yield() }
       return (ready, try await readies.next())
     }
@@ -102,7 +102,7 @@ import Testing
     let again = try Node.restart(config: config(), storage: await node.storage)
     #expect(await again.storage.lastIndex() == 3)
     var later = again.readies.makeAsyncIterator()
-    // The members are in the log, so they are applied once more.
+    // The membership is in the log, so it is applied again after the restart.
     try await carryOut(try #require(try await later.next()), again)
     try await again.campaign()
     while true {
@@ -120,7 +120,7 @@ import Testing
     let node = try Node.restart(config: config(), storage: storage)
     let waiting = Task { try await node.propose([1]) }
     await wait { await node.waitingProposalCount == 1 }
-    // What it has yet to apply is taken from under its feet.
+    // Compact away entries that the node has not applied yet.
     try await node.withStorage { storage throws(StorageError) in
       try storage.createSnapshot(at: 3, confState: ConfState(voters: [1, 2]), data: [])
       try storage.compact(to: 3)

@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 @Suite("Three nodes as actors, with many tasks that propose") struct NodeClusterTests {
-  /// What each node has applied.
+  /// The payloads that each node has applied.
   private actor Applied {
     private(set) var payloads: [NodeID: [[UInt8]]] = [:]
 
@@ -10,7 +10,7 @@ import Testing
       payloads[node, default: []] += entries.filter { $0.kind == .normal && !$0.data.isEmpty }.map(\.data)
     }
 
-    /// Whether so many nodes have applied so many payloads.
+    /// Whether `nodes` nodes have each applied at least `count` payloads.
     func isComplete(nodes: Int, payloads count: Int) -> Bool {
       payloads.count == nodes && payloads.values.allSatisfy { $0.count >= count }
     }
@@ -20,7 +20,7 @@ import Testing
     let peers = (1...3).map { Peer(id: $0) }
     var nodes: [NodeID: Node<MemoryStorage>] = [:]
     for peer in peers {
-      // Ticks may come as fast as they like: nobody misses the leader.
+      // Use a huge election timeout, so that ticking in a tight loop never triggers an election.
       var config = Config(id: peer.id, electionTicks: 1 << 30)
       config.seed = peer.id.value
       config.enableFastPath = fastPath
@@ -29,7 +29,7 @@ import Testing
     return nodes
   }
 
-  /// What the task of a node does: its readies, in the order that storage and network demand.
+  /// A node's `Ready` loop: persist, send, apply, advance.
   private static func run(_ id: NodeID, of nodes: [NodeID: Node<MemoryStorage>], into applied: Applied) async throws {
     guard let node = nodes[id] else { return }
     for try await ready in node.readies {
@@ -50,7 +50,7 @@ import Testing
     let applied = Applied()
     try await withThrowingTaskGroup(of: Void.self) { tasks in
       for id in ids { tasks.addTask { try await Self.run(id, of: nodes, into: applied) } }
-      // Some proposals are there before any leader is.
+      // Some of these proposals arrive before there is a leader.
       for payload in UInt8(1)...30 {
         tasks.addTask { try await nodes[NodeID(payload % 3 + 1)]?.propose([payload]) }
       }

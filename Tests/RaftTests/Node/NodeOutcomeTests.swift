@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 @Suite("What callers of a node can wait for") struct NodeOutcomeTests {
-  /// A node of two. Each test carries out its readies by hand.
+  /// One node of a two-node cluster. Each test processes its `Ready`s by hand.
   private func node(_ change: (inout Config) -> Void = { _ in }) throws -> Node<MemoryStorage> {
     var config = Config(id: 1)
     change(&config)
@@ -10,7 +10,7 @@ import Testing
     return try Node.restart(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))
   }
 
-  /// Carries out what there is to do, and gives back the messages.
+  /// Processes all pending `Ready`s and returns their messages.
   private func drain(_ node: Node<MemoryStorage>) async throws -> [Message] {
     var messages: [Message] = []
     while await node.hasReady {
@@ -149,7 +149,7 @@ import Testing
     #expect(outcomes(&follower, Self.ready(Entry(term: 2, index: 5, data: [1]))) == ["1 committed(5)", "2 lost"])
     let content = ContentID(node: 1, incarnation: 1, sequence: 4)
     _ = follower.follow(.appended(index: 6, term: 4, content: content), payload: [3])
-    // A later leader's stamp changes the term only.
+    // A later leader re-stamps the entry with its term, but the content ID stays the same.
     #expect(outcomes(&follower, Self.ready(Entry(term: 5, index: 6, content: content, data: [3]))) == ["3 committed(6)"])
   }
 

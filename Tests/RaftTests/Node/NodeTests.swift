@@ -12,7 +12,7 @@ import Testing
     try Node.start(config: config(change), storage: MemoryStorage(), peers: [Peer(id: 1)])
   }
 
-  /// Carries out one ready, with what it brings to the application.
+  /// Persists a `Ready`, applies its configuration changes, and advances.
   private func carryOut(_ ready: Ready, _ node: Node<MemoryStorage>) async throws {
     try await node.persist(ready)
     for entry in ready.committedEntries {
@@ -21,7 +21,7 @@ import Testing
     await node.advance()
   }
 
-  /// Carries out readies until the payload comes to the application.
+  /// Processes `Ready`s until the payload is committed.
   private func apply(until payload: [UInt8], _ node: Node<MemoryStorage>) async throws {
     for try await ready in node.readies {
       try await carryOut(ready, node)
@@ -30,7 +30,7 @@ import Testing
     Issue.record("the readies ended before \(payload) was applied")
   }
 
-  /// Lets other tasks run until the condition holds; nothing here depends on time.
+  /// Yields until the condition holds, without depending on timing.
   private func wait(until condition: () async -> Bool) async {
     while await !condition() { await Task.yield() }
   }
@@ -89,7 +89,7 @@ import Testing
     await wait { await node.waitingProposalCount == 2 }
     try await node.campaign()
     #expect(await node.waitingProposalCount == 2)
-    // The vote for itself is durable, so the node leads.
+    // The node becomes leader once its own vote is durable.
     try await carryOut(try #require(try await readies.next()), node)
     _ = try await first.value
     _ = try await second.value
@@ -122,7 +122,7 @@ import Testing
     try await carryOut(try #require(try await readies.next()), node)
     #expect(await node.storage.lastIndex() == 1)
     try await carryOut(try #require(try await readies.next()), node)
-    // The conf change and the no-op; neither proposal.
+    // Only the configuration change and the no-op were appended, not the proposals.
     #expect(await node.storage.lastIndex() == 2)
   }
 
@@ -134,7 +134,7 @@ import Testing
     try await node.campaign()
     let ready = try #require(try await readies.next())
     try await node.persist(ready)
-    // There is more to do now: another term, another vote.
+    // Campaigning again creates more work: a new term and vote.
     try await node.campaign()
     let next = Task {
       var readies = node.readies.makeAsyncIterator()

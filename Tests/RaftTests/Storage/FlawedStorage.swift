@@ -1,20 +1,20 @@
 import Raft
 import RaftTesting
 
-/// A disk that keeps records of what was written, and may have one of the flaws that the suite is there to find.
+/// A record-based storage that can have one of the bugs that the conformance suite should detect.
 struct FlawedStorage: DurableStorage {
   enum Flaw: CaseIterable {
-    /// The entries and the hard state of a write are two records, and a crash may come in between.
+    /// Writes the entries and the hard state as separate records, so a crash can fall between them.
     case tearsWrites
-    /// What is to be synced stays in a cache.
+    /// Ignores `mustSync`.
     case syncsLater
-    /// What a process had written when it was killed in the middle of a write is taken for whole.
+    /// Recovers a partially written record as if it were complete.
     case keepsTornTail
-    /// A full disk is nobody's business.
+    /// Reports success when the disk is full.
     case hidesFailures
-    /// The term of an entry that is gone is 0 instead of an error.
+    /// Returns term 0 for a missing entry instead of throwing.
     case inventsTerms
-    /// Entries are given without regard to the limit.
+    /// Ignores the size limit when returning entries.
     case ignoresLimit
   }
 
@@ -22,7 +22,7 @@ struct FlawedStorage: DurableStorage {
   private var memory = MemoryStorage()
   private var records: [StorageWrite] = []
   private var syncedCount = 0
-  /// Whether there is no room on the disk.
+  /// Simulates a full disk.
   var isFull = false
 
   init(flaw: Flaw?) { self.flaw = flaw }
@@ -44,14 +44,14 @@ struct FlawedStorage: DurableStorage {
     }
   }
 
-  /// What is found after a crash: with the power gone, the fewest records that may be left.
+  /// Returns the storage as recovered after a crash. A power failure loses every unsynced record.
   func reopened(after crash: StorageCrash) throws -> FlawedStorage {
     var found = FlawedStorage(flaw: flaw)
     for record in crash == .power ? records.prefix(syncedCount) : records[...] { try found.write(record, mustSync: true) }
     return found
   }
 
-  /// What is found after a crash in the middle of a write. A checksum tells a whole record from a part of one.
+  /// Returns the storage as recovered after a crash during a write. A correct storage detects the partial record by its checksum.
   func reopened(killedWriting write: StorageWrite, permille: Int) throws -> FlawedStorage {
     var found = try reopened(after: .process)
     if flaw == .keepsTornTail {

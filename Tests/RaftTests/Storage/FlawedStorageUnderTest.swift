@@ -1,7 +1,7 @@
 import Raft
 import RaftTesting
 
-/// A storage with a flaw, or with none, as the conformance suites drive it.
+/// Adapts a `FlawedStorage`, with or without a flaw, to the conformance suites.
 protocol FlawedStorageUnderTest: StorageUnderTest where Store == FlawedStorage {
   static var flaw: FlawedStorage.Flaw? { get }
 }

@@ -4,7 +4,7 @@ import Testing
 @Suite("States that wait until they may be published") struct SnapshotDraftsTests {
   private let members = ConfState(voters: [1, 2])
 
-  /// A disk with entries up to 9, of term 2 from 5 on, of which some are committed.
+  /// A storage with entries 1 to 9, committed up to `commit`. Entries from index 5 on are from term 2.
   private func storage(commit: LogIndex) throws -> MemoryStorage {
     var storage = MemoryStorage()
     let entries = (1...9).map { Entry(term: $0 < 5 ? 1 : 2, index: $0) }

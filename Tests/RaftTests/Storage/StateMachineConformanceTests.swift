@@ -3,7 +3,7 @@ import RaftTesting
 import Testing
 
 @Suite("The conformance suite for state machines") struct StateMachineConformanceTests {
-  /// Adds up what it is given; what goes wrong depends on the type that it is made for.
+  /// A state machine that sums its inputs. `Habit` selects which bug it has.
   private struct Sum<Habit: SumHabit>: StateMachineUnderTest {
     private var sum = 0
     private var count = 0

@@ -3,7 +3,7 @@ import RaftTesting
 import Testing
 
 @Suite("The conformance suite for storages") struct StorageConformanceTests {
-  /// The storage of the manual.
+  /// The example storage from the documentation.
   private enum DocumentedStorage: StorageUnderTest {
     static func create() -> RecordStorage { RecordStorage() }
 
@@ -18,7 +18,7 @@ import Testing
     }
   }
 
-  /// The kinds of flaws that some seeds find.
+  /// The distinct kinds among the reported flaws.
   private func kinds(_ flaws: [StorageFlaw]) -> Set<StorageFlaw.Kind> { Set(flaws.map(\.kind)) }
 
   @Test("has nothing against a sound one") func sound() throws {

@@ -1,8 +1,8 @@
 import Raft
 
-/// Values of all types that states are made of, found by reflection in states that runs have led to.
+/// Sample values of every type that occurs in a state, collected by reflection from the states of real runs.
 struct FoundValues {
-  /// A value, and a text that tells it from others.
+  /// A value and a string used to deduplicate it.
   struct Found {
     var value: Any
     var text: String
@@ -10,23 +10,24 @@ struct FoundValues {
     init(_ value: Any) {
       self.value = value
       text = ""
-      // Whole clusters would take long to write out.
+      // Prefer the fingerprint, because dumping a whole cluster is slow.
       if let state = value as? any StateEncodable { text = "\(state.fingerprint())" } else { dump(value, to: &text) }
     }
   }
 
-  /// So many different values of each type are kept.
+  /// The maximum number of distinct values kept per type.
   private static let countMax = 32
 
   private(set) var byType: [ObjectIdentifier: [Found]] = [:]
-  /// Lists and optionals of found values, empty and with one: many are empty whenever an event has ended.
+  /// Empty and one-element arrays and optionals of the collected values. Many such fields are always empty between events, so runs provide
+  /// no samples.
   private var wrapped: [ObjectIdentifier: [Any]] = [:]
-  /// Fields that are not looked into, by type and name.
+  /// The fields to skip, by type and field name.
   private let skipped: Set<String>
 
   init(skipping skipped: some Sequence<String>) { self.skipped = Set(skipped) }
 
-  /// Goes through a value and all that it holds.
+  /// Recursively collects a value and everything that it contains.
   mutating func search(_ value: Any) {
     let type = type(of: value)
     let known = byType[ObjectIdentifier(type)] ?? []

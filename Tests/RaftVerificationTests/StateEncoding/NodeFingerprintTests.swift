@@ -2,11 +2,11 @@ import Raft
 import RaftVerification
 import Testing
 
-/// `fastraft explore` tells the states of a node apart by their encoding, after it has erased some of it. If that erased a field that matters, the search would take one
-/// state for another. What it leaves out stands in a list, with the reasons. What a leader, a candidate or a member's progress has is changed as
-/// a whole.
+/// `fastraft explore` identifies a node's state by its encoding, after erasing some fields. Erasing a field that matters would merge
+/// distinct states, so every ignored field must be listed in `NotInNodeFingerprint` with a reason. Leader state, candidate state and peer
+/// progress are each replaced as a whole.
 @Suite("The fingerprint of a node in a search notices each field", .serialized) struct NodeFingerprintTests {
-  /// Structs whose fields are changed one by one.
+  /// The structs whose fields are mutated individually.
   private static let takenApart: Set = [
     "RawNode<MemoryStorage>", "Replica", "RaftLog", "FastProposer", "ProgressTracker", "SelfApprovedSlots",
   ]

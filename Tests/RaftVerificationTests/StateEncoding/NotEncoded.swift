@@ -1,9 +1,9 @@
-/// Fields that the encoding of a state leaves out, each with the reason.
+/// The fields that the state encoding omits, each with the reason.
 enum NotEncoded {
-  /// Types whose fields make sense together only. They are exchanged whole. What a box holds is tried by itself.
+  /// Types whose fields are only valid together, so they are replaced as a whole. The contents of a box are tested separately.
   static let wholes = ["Boxed", "FrontTrimmedArray", "PagedArray", "LinkTable", "Inflights", "SnapshotContent"]
 
-  /// What no encoding has.
+  /// The fields omitted from every encoding.
   static let always = [
     // The core.
     "Replica.config": setting, "Replica.broken": setting,
@@ -43,7 +43,7 @@ enum NotEncoded {
     "Cluster.invariants": record, "Cluster.newestLeader": record, "Cluster.draft": record, "Cluster.cause": record,
   ]
 
-  /// What the search on from any state does not tell states apart by.
+  /// The fields that `OnwardSearch` also omits.
   static let onward = [
     "InFlightMessage.number": anyOrder, "InFlightMessage.dueAt": anyOrder,
     "Network.sentCount": anyOrder, "Network.carried": anyOrder, "Network.lastDue": anyOrder, "Network.latency.own": anyOrder,

@@ -1,4 +1,4 @@
-/// Fields of a node that its fingerprint in `fastraft explore` need not notice, each with the reason.
+/// The fields that a node's fingerprint in `fastraft explore` may ignore, each with the reason.
 enum NotInNodeFingerprint {
   static let reasons = [
     "raft.isAsync": setting, "raft.replica.broken": setting,
@@ -20,10 +20,10 @@ enum NotInNodeFingerprint {
     "raft.replica.slots.stableSequence": written, "raft.replica.slots.acceptedSequence": written,
     "raft.replica.slots.writes": settled, "raft.replica.slots.writeCountLast": room,
     "raft.replica.slots.keepsFormer": setting, "raft.replica.slots.formerEntries": "only a mutant keeps them",
-    // The members.
+    // Membership.
     "raft.replica.tracker.config": "changes only where a change is planned; its stage is in the fingerprint there",
     "raft.replica.tracker.inflightMessagesMax": setting, "raft.replica.tracker.inflightBytesMax": setting,
-    // Proposals of the node's own.
+    // The node's own proposals.
     "raft.replica.proposer.node": "the node's own name, which its settings have too",
 
     "raft.replica.proposer.inFlight": clients, "raft.replica.proposer.firstIndex": clients, "raft.replica.proposer.lastIndex": clients,

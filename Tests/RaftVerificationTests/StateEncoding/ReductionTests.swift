@@ -2,8 +2,8 @@ import Foundation
 import RaftVerification
 import Testing
 
-/// Macro steps take many states for one: other names, other flow control, what can have no effect any more. If any of that mattered, a search
-/// that tells nodes apart by their whole encoding would reach something that the usual one does not.
+/// The macro-step search merges states that differ only in names, flow control, or data that can no longer have an effect. If that were
+/// unsound, a search using the nodes' full encoding would reach a state that the normal search misses.
 @Suite("What a search leaves out of a node's encoding has no effect") struct ReductionTests {
   enum Mode: CaseIterable {
     case fast, classic, slowDisks, swap, laterLeader

@@ -4,11 +4,11 @@ import RaftSimulation
 import RaftVerification
 import Testing
 
-/// What belongs to a state is said by hand, so something may be forgotten: here every stored field is changed, whatever it is called.
-// One after the other, since objects are changed where they are.
+/// State encodings are written by hand and could miss a field, so these tests use reflection to mutate every stored field.
+// Serialized, because class instances are mutated in place.
 @Suite("The encoding of a state notices each field", .serialized)
 struct StateEncodingTests {
-  /// States that random schedules lead to: all settings, members and faults.
+  /// States from random schedules, covering a range of settings, memberships and faults.
   private static let randomStates: [Cluster] = (1...6 as ClosedRange<UInt64>).flatMap { seed in
     var schedule = RandomSchedule(seed: seed)
     return [60, 150].map { count in
@@ -17,7 +17,8 @@ struct StateEncodingTests {
     }
   }
 
-  /// States in the midst of reads, a fast commit, snapshots that wait for the classic one, a contention, a decision and an election.
+  /// States captured in the middle of reads, a fast commit, snapshots waiting for the classic commit, contention, a decision and an
+  /// election.
   private static func statesOnTheWay() throws -> [Cluster] {
     var run = Run(settings: ClusterSettings(nodeCount: 5))
     var states: [Cluster] = []
@@ -38,7 +39,7 @@ struct StateEncodingTests {
     return states.reversed()
   }
 
-  /// Proposals on their way to a leader: gone by the end of most events.
+  /// A `ContentionWatch` with forwarded proposals outstanding, which is rare between events.
   private static var passedProposals: ContentionWatch {
     var watch = ContentionWatch()
     watch.pass(2)
@@ -51,7 +52,7 @@ struct StateEncodingTests {
     return losses
   }
 
-  /// What no run of correct nodes has, or hardly ever.
+  /// Values that rarely or never occur in runs of correct nodes.
   private nonisolated(unsafe) static let rareValues: [Any] = [
     String?("stopped") as Any, CrashPoint?(.beforeWrite) as Any, Snapshot?(Snapshot(index: 3, term: 1)) as Any,
     passedProposals, lossyLinks, [NodeSetting(.preVote, 1), NodeSetting(.inflightBytes, 5)],
@@ -59,7 +60,7 @@ struct StateEncodingTests {
     SlotWrite.insert(Entry(index: 9)), CampaignVotes(),
   ]
 
-  /// A failure is kept, so that each test fails by it.
+  /// Stored as a `Result` so that a setup error fails every test.
   private nonisolated(unsafe) static let foundValues = Result {
     var values = FoundValues(skipping: NotEncoded.always.keys)
     for value in rareValues { values.search(value) }
@@ -98,7 +99,7 @@ struct StateEncodingTests {
     for name in exceptions.keys { #expect(met.contains(name), "\(name) is excepted, and there is no such field") }
   }
 
-  /// Structs of ours that do not say themselves what belongs to them.
+  /// Whether a type is one of our structs that has no encoding of its own, so that its fields are mutated individually.
   private static func isTakenApart(_ type: Any.Type) -> Bool {
     String(reflecting: type).hasPrefix("Raft") && !(type is any StateEncodable.Type) && !(type is any Collection.Type)
       && !NotEncoded.wholes.contains { typeName(type).hasPrefix($0) }

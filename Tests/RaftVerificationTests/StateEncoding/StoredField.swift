@@ -1,20 +1,20 @@
 @_spi(Reflection) import Swift
 
-/// What a type is called within its module, such as `Replica` or `FastProposer.Pending`.
+/// A type's name without its module, such as `Replica` or `FastProposer.Pending`.
 func typeName(_ type: Any.Type) -> String { String(reflecting: type).replacing(/Raft[A-Za-z]*\./, with: "") }
 
-/// What a stored field is called in the sources: one in a box is stored with an underscore.
+/// A stored field's name in the source. Boxed fields are stored with a leading underscore.
 func fieldName(_ stored: String) -> String { String(stored.trimmingPrefix("_")) }
 
-/// A stored field of a type, found by reflection, so that nobody can forget one.
+/// A stored field of a type. Fields are found by reflection, so none can be overlooked.
 struct StoredField {
-  /// Its name; behind dots where it lies in a struct within the type.
+  /// The field's name, or its dot-separated path if it is in a nested struct.
   var name: String
-  /// Where it begins, in bytes.
+  /// The offset in bytes.
   var offset: Int
   var type: Any.Type
 
-  /// The fields of a type, those of structs in it instead of these where `isTakenApart` says so.
+  /// Returns the fields of a type, flattening the nested structs for which `isTakenApart` returns true.
   static func all(of type: Any.Type, isTakenApart: (Any.Type) -> Bool) -> [StoredField] {
     var fields: [StoredField] = []
     _ = _forEachField(of: type, options: _EachFieldOptions(rawValue: type is AnyClass ? 1 : 0)) { name, offset, type, kind in
@@ -31,19 +31,19 @@ struct StoredField {
     return fields
   }
 
-  /// What it holds.
+  /// Reads the field from the value at `base`.
   func value(in base: UnsafeMutableRawPointer) -> Any {
     func read<Value>(_ type: Value.Type) -> Any { (base + offset).assumingMemoryBound(to: Value.self).pointee }
     return _openExistential(type, do: read)
   }
 
-  /// Puts a value of its type there.
+  /// Overwrites the field. `value` must have the field's type.
   func put(_ value: Any, in base: UnsafeMutableRawPointer) {
     func write<Value>(_ value: Value) { (base + offset).assumingMemoryBound(to: Value.self).pointee = value }
     _openExistential(value, do: write)
   }
 
-  /// What `change` makes of a value of which this field holds something else. An object is as it was afterwards.
+  /// Calls `change` on `whole` with this field set to `value`. A class instance is restored afterwards.
   func withValue<Whole, Result>(_ value: Any, in whole: Whole, _ change: (Whole) -> Result) -> Result {
     if Swift.type(of: whole) is AnyClass {
       let base = Unmanaged.passUnretained(whole as AnyObject).toOpaque()

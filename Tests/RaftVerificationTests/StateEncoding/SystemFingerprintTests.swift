@@ -3,7 +3,8 @@ import RaftSimulation
 import RaftVerification
 import Testing
 
-/// `fastraft explore` keeps a cluster as numbers: of its nodes' states, of messages, of logs. Each field of that is changed here.
+/// `fastraft explore` represents a cluster by the IDs of its node states, messages and logs. This suite mutates each field of that
+/// representation.
 @Suite("The fingerprint of a cluster in a search notices each field") struct SystemFingerprintTests {
   private static let always = [
     "crashes": spent, "compactions": spent,
@@ -22,7 +23,7 @@ import Testing
   private static let spent = "kept beside the fingerprint: with fewer, a state is looked into again"
   private static let unused = "only macro steps read it; here the messages themselves are in flight"
 
-  /// The fields that no value of another state, nor a rare one, makes a difference to.
+  /// Returns the fields that never affect the fingerprint, whichever sample value they are set to.
   private func unnoticed(by explorer: Explorer) throws -> Set<String> {
     let (states, fingerprint) = try #require(explorer.samples(wayCount: 60))
     let samples = stride(from: 0, to: states.count, by: 17).map { states[$0] }
@@ -39,7 +40,7 @@ import Testing
 
   @Test(arguments: [Grain.macroSteps, .singleMessages]) func fields(grain: Grain) throws {
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 5, termMax: 3, valuesPerIndex: 2, crashesMax: 2, compactionsMax: 1)
-    // Only this mutant lets votes of older terms count, so that they are kept.
+    // Votes from older terms are only stored with this mutant.
     let mutants = Mutant.all.filter { [$0].broken == [.votesOfOlderTermsCount] }
     let withOldVotes = try unnoticed(by: Explorer(bounds: bounds, mutants: mutants, grain: grain))
     bounds.hasSlowDisks = true

@@ -11,7 +11,7 @@ struct ExampleTraceTests {
   func sameStart() throws {
     var cluster = try TracedCluster(5)
     try cluster.at(2) { try $0.campaign() }
-    // The recorded run's node 2 had its votes from 5, then from 4.
+    // In the recorded run, node 2 received the votes of node 5 and then node 4.
     for voter in [5, 4, 1, 3] as [NodeID] { try cluster.deliver { $0.to == voter } }
     for voter in [5, 4] as [NodeID] { try cluster.deliver { $0.from == voter } }
     for id in NodeID(1)...5 {
@@ -46,7 +46,7 @@ struct ExampleTraceTests {
     #expect(Set(cluster.names()) == Set(TraceEventName.ofEtcd.map(\.rawValue)))
   }
 
-  /// A line without its numbers, identifiers, the names of kinds and the contents of lists; the name of the event stays.
+  /// Strips a line of its numbers, IDs, kind names and list contents, keeping the structure and the event name.
   private static func shape(_ line: Substring) -> String {
     var shape: [UInt8] = []
     var word: [UInt8] = []
@@ -75,6 +75,6 @@ struct ExampleTraceTests {
 
   private static func isDigit(_ byte: UInt8) -> Bool { byte >= 0x30 && byte <= 0x39 }
 
-  /// Outside of quotes only true and false have letters.
+  /// The only unquoted letters are those of `true` and `false`.
   private static func isLetter(_ byte: UInt8) -> Bool { byte >= 0x61 && byte <= 0x7a }
 }

@@ -6,8 +6,8 @@ import RaftVerification
 import Testing
 
 @Suite("State traces of runs") struct RunTraceTests {
-  /// A random classic run with faults, after which the membership changes. The specification knows neither pre-votes nor leases nor
-  /// asynchronous writes, so the seeds that draw them are left out.
+  /// A random classic run with faults, followed by membership changes. Returns nil for seeds that enable pre-vote, leases or asynchronous
+  /// writes, which the specification does not model.
   private static func run(seed: UInt64) -> (run: Run, hasDuplicates: Bool)? {
     var schedule = RandomSchedule(seed: seed, fastPath: false, bootstrap: true)
     let settings = schedule.cluster.settings
@@ -48,7 +48,7 @@ import Testing
       restarts += events.filter { $0.name == "InitState" }.count - run.cluster.nodes.count
       snapshots += events.filter { $0.msg?.type == "MsgSnap" }.count
     }
-    // Nothing holds for want of an occasion.
+    // Make sure that the checks did not pass vacuously.
     #expect(names == Set(TraceEventName.ofEtcd.map(\.rawValue)))
     #expect(restarts > 10)
     #expect(snapshots > 2)
@@ -76,7 +76,7 @@ import Testing
     let events = try TracedEvent.read(try StateTrace.text(of: run))
     #expect(TraceOrder(events, duplicates: false).faults.isEmpty)
     let restart = try #require(events.lastIndex { $0.name == "InitState" })
-    // It had appended the entry, but no ready says so.
+    // The node had appended the entry, but no `Ready` made it durable.
     let before = try #require(events[..<restart].last { $0.nid == "2" })
     #expect(before.name == "SendAppendEntriesResponse")
     #expect(events[restart].log == before.log - 1)
@@ -90,7 +90,7 @@ import Testing
     }
     let events = try TracedEvent.read(try StateTrace.text(of: run))
     #expect(TraceOrder(events, duplicates: false).faults.isEmpty)
-    // These are missed; the others say nothing that does not show in another event, too.
+    // Removing one of these events must be detected. The others are implied by neighboring events.
     let said = [
       "BecomeCandidate", "BecomeFollower", "BecomeLeader", "InitState", "Replicate", "SendAppendEntriesRequest",
       "SendAppendEntriesResponse", "SendRequestVoteRequest",
@@ -144,7 +144,7 @@ import Testing
     let scenario = try Scenario.parse(text, file: "f")
     var runner = ScenarioRunner(scenario: scenario, file: "f")
     runner.runToEnd()
-    // One entry a message: the newcomer needs more messages for the founding members in its log.
+    // With one entry per message, the new node needs extra messages for the bootstrap entries, so the runs diverge.
     #expect(throws: StateTraceProblem.self) { try StateTrace.text(of: runner.run) }
     let events = try TracedEvent.read(try StateTrace.text(ofCommandsIn: scenario))
     #expect(TraceOrder(events, duplicates: false).faults.isEmpty)

@@ -2,10 +2,10 @@ import Raft
 import RaftVerification
 import Synchronization
 
-/// Records the trace events of a cluster as newline-delimited JSON, in the form of etcd/raft's recorded traces.
+/// Records the trace events of a cluster as newline-delimited JSON, in etcd/raft's trace format.
 ///
-/// All nodes of a cluster share one recorder, so that the lines stand in the order in which things happened. The driver tells it the
-/// simulated time; a clock is never read.
+/// All nodes of a cluster share one recorder, so the lines are in the order in which the events happened. The caller sets the
+/// simulated time. The recorder never reads a clock.
 ///
 /// ```swift
 /// let recorder = StateTraceRecorder()
@@ -15,7 +15,7 @@ import Synchronization
 /// write(recorder.take())
 /// ```
 ///
-/// The specification starts from nodes whose members came by ``RawNode/bootstrap(peers:)``, and knows the classic track only.
+/// The specification assumes that the initial members were added by ``RawNode/bootstrap(peers:)``, and only models the classic track.
 final class StateTraceRecorder: TraceLogger {
   private struct State {
     var timeMicroseconds: UInt64 = 0
@@ -25,18 +25,17 @@ final class StateTraceRecorder: TraceLogger {
 
   private let state = Mutex(State())
 
-  /// The simulated time of what happens from now on, in microseconds.
+  /// The simulated time to stamp on subsequent events, in microseconds.
   var timeMicroseconds: UInt64 {
     get { state.withLock { $0.timeMicroseconds } }
     set { state.withLock { $0.timeMicroseconds = newValue } }
   }
 
-  /// Takes an event.
   func trace(_ event: TraceEvent) {
     state.withLock { $0.text += $0.writer.line(event, timeMicroseconds: $0.timeMicroseconds) }
   }
 
-  /// Gives out the lines since the last call, each ended by a line feed.
+  /// Removes and returns the newline-terminated lines recorded since the last call.
   func take() -> String {
     state.withLock { state in
       defer { state.text = "" }

@@ -101,7 +101,7 @@ import Testing
     #expect(names.prefix(2) == ["ChangeConf", "SendAppendEntriesResponse"])
     #expect(!names.contains("Replicate"))
     #expect(cluster.text.contains(#""conf":[["1"],[]],"prop":{"cc":{"newconf":["1","2"]}}"#))
-    // Refused, it is an empty entry like any other.
+    // A refused change is traced as an ordinary empty entry.
     let refused = cluster.names(1).count
     try cluster.at(1) { try $0.proposeConfChange(.v2(ConfChangeV2())) }
     #expect(cluster.names(1)[refused] == "Replicate")

@@ -1,25 +1,25 @@
-/// What must be true of any trace, whatever the nodes did: a model of a node that knows which event may change what.
+/// Checks the rules that every trace must follow, by modeling which parts of a node's state each event may change.
 struct TraceOrder {
-  /// What is wrong, each with the number of its line.
+  /// The errors found, each with its line number.
   private(set) var faults: [String] = []
 
   private struct Node {
     var last: TracedEvent
-    /// The last ready: what a restart finds.
+    /// The last `Ready` event, which holds the state that survives a restart.
     var durable: TracedEvent?
-    /// Whether the hard state is still to be loaded.
+    /// Whether the hard state has yet to be loaded.
     var isStarting = true
   }
 
   private var nodes: [String: Node] = [:]
-  /// Messages that were sent, and not yet told by a ready of their sender.
+  /// For each node, the messages that it has sent but not yet released in a `Ready`.
   private var pending: [String: [TracedEvent.Message]] = [:]
-  /// Messages that may arrive, and how often.
+  /// The deliverable messages and the number of copies of each.
   private var network: [TracedEvent.Message: Int] = [:]
   private let duplicates: Bool
   private var line = 0
 
-  /// - Parameter duplicates: whether the network doubled messages.
+  /// - Parameter duplicates: Whether the network may have duplicated messages.
   init(_ events: [TracedEvent], duplicates: Bool) {
     self.duplicates = duplicates
     for event in events {
@@ -42,7 +42,7 @@ struct TraceOrder {
     if event.name == "BecomeFollower" { nodes[event.nid]?.isStarting = false }
   }
 
-  /// A node starts with what its last ready made durable, and what it had not told by then is gone.
+  /// A node restarts with the state of its last `Ready`, and loses the messages queued since then.
   private mutating func start(_ event: TracedEvent) {
     expect(event.state.term == 0 && event.state.vote == "0", event, "nothing is loaded yet")
     expect(event.role == "StateFollower" && event.conf == [[], []], event, "nothing is known yet")
@@ -81,20 +81,20 @@ struct TraceOrder {
     case "Replicate", "ChangeConf": expect(event.log == last.log + 1, event, "an entry enters the log")
     case "ReceiveAppendEntriesRequest": break
     default:
-      // What only leaves a joint configuration enters the leader's log without an event: the specification knows no such change.
+      // The entry that leaves a joint configuration is appended without an event, because the specification does not model it.
       let isLeaving = event.role == "StateLeader" && !event.conf[1].isEmpty && event.log == last.log + 1
       expect(event.log == last.log || isBootstrap || isLeaving, event, "the log stays as it was")
     }
     if last.name == "ApplyConfChange" {
       expect(event.conf[0] == last.prop?.cc?.newconf ?? [], event, "the configuration is the one that was applied")
     } else if event.conf != last.conf {
-      // A snapshot's configuration is built from nothing.
+      // Restoring a snapshot rebuilds the configuration from scratch.
       let isRestored = last.name == "ReceiveAppendEntriesRequest" && event.name == "ApplyConfChange" && event.conf == [[], []]
       expect(isRestored, event, "nothing was applied")
     }
   }
 
-  /// A message is sent, told by a ready of its sender, and only then received.
+  /// A message can only be received after it was sent and then released in a `Ready`.
   private mutating func lookAtMessage(_ event: TracedEvent) {
     if event.name == "Ready" {
       for message in pending[event.nid] ?? [] { network[message, default: 0] += 1 }

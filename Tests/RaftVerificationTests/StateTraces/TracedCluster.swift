@@ -8,7 +8,7 @@ struct TracedCluster {
   private(set) var text = ""
   private let members: Int
 
-  /// Makes `count` nodes, of which the first `members` know each other from the start.
+  /// Creates `count` nodes and bootstraps the first `members` of them as the initial cluster.
   init(_ count: Int, members: Int? = nil) throws {
     self.members = members ?? count
     for id in 1...NodeID(count) {
@@ -26,7 +26,7 @@ struct TracedCluster {
     return config
   }
 
-  /// Does something with a node, and carries out what it then wants done.
+  /// Calls `body` on a node and then processes its `Ready`s.
   mutating func at(_ id: NodeID, _ body: (inout RawNode<MemoryStorage>) throws -> Void) throws {
     try body(&nodes[Int(id) - 1])
     try carryOut(Int(id) - 1)
@@ -45,7 +45,7 @@ struct TracedCluster {
     text += recorder.take()
   }
 
-  /// Delivers the messages in flight for which the condition holds, one after the other.
+  /// Delivers the in-flight messages that match the predicate, in order.
   mutating func deliver(_ isWanted: (Message) -> Bool = { _ in true }) throws {
     let wanted = inFlight.filter(isWanted)
     inFlight.removeAll(where: isWanted)
@@ -55,7 +55,7 @@ struct TracedCluster {
     }
   }
 
-  /// Delivers until nothing is in flight, but loses those for which the condition holds.
+  /// Delivers messages until none are in flight, dropping those that match `isLost`.
   mutating func settle(losing isLost: (Message) -> Bool = { _ in false }) throws {
     while !inFlight.isEmpty {
       inFlight.removeAll(where: isLost)
@@ -63,20 +63,20 @@ struct TracedCluster {
     }
   }
 
-  /// Starts a node again from its disk.
+  /// Restarts a node from its storage.
   mutating func restart(_ id: NodeID) throws {
     let disk = nodes[Int(id) - 1].storage
     nodes[Int(id) - 1] = try RawNode(config: Self.config(id), storage: disk, traceLogger: recorder, broken: [])
     try carryOut(Int(id) - 1)
   }
 
-  /// The names of the events of a node, in order.
+  /// The names of a node's events, in order.
   func names(_ id: NodeID? = nil) -> [String] {
     events(text, of: id).map { String($0.dropFirst(9).prefix { $0 != "\"" }) }
   }
 }
 
-/// The events in a trace, without what wraps them.
+/// Returns the JSON of each event in a trace, without the enclosing log line.
 func events(_ text: String, of id: NodeID? = nil) -> [String] {
   text.split(separator: "\n").compactMap { line in
     guard let start = line.range(of: "\"event\":") else { return nil }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// An event of a state trace, read back from its line.
+/// An event decoded from a line of a state trace.
 struct TracedEvent: Decodable {
   struct State: Decodable, Equatable {
     var term: UInt64
@@ -41,7 +41,7 @@ struct TracedEvent: Decodable {
   var msg: Message?
   var prop: Properties?
 
-  /// The events of a trace, in order.
+  /// Decodes all the events of a trace, in order.
   static func read(_ trace: String) throws -> [TracedEvent] {
     let decoder = JSONDecoder()
     return try trace.split(separator: "\n").map { try decoder.decode(Line.self, from: Data($0.utf8)).event }
