@@ -1,11 +1,11 @@
 import Raft
 
-/// What a server does around a node with `asyncStorageWrites`: the loop only hands work on. Disk and application are threads of their own; here
-/// each is a queue, which is worked off whenever the caller likes.
+/// An example server for a node with `asyncStorageWrites`. The `Ready` loop only dispatches work. A real server would run storage and the
+/// application on their own threads. Here each is a queue that the caller drains.
 struct AsynchronousServer {
   var node: RawNode<RecordStorage>
   var application = Notebook()
-  /// What waits for the disk, and what for the application. The order in each is kept.
+  /// The pending work for the append and apply threads. Each queue must be processed in order.
   var appendQueue: [Message] = []
   var applyQueue: [Message] = []
   var outbox: [Message] = []
@@ -24,7 +24,7 @@ struct AsynchronousServer {
 
   mutating func propose(_ payload: [UInt8]) throws -> UInt64 { follower.follow(try node.propose(payload), payload: payload) }
 
-  /// The node's loop. There is no `advance()`: the next ready may be taken at once.
+  /// The `Ready` loop. It does not call `advance()`, and can take the next `Ready` immediately.
   mutating func carryOut() {
     while node.hasReady() {
       let ready = node.ready()
@@ -35,7 +35,7 @@ struct AsynchronousServer {
         default: outbox.append(message)
         }
       }
-      // What no message carries.
+      // Handle the parts of the `Ready` that are not messages.
       if let state = ready.softState { leader = state.leader }
       reads += ready.readStates
       answers += follower.outcomes(in: ready)
@@ -43,13 +43,13 @@ struct AsynchronousServer {
     }
   }
 
-  /// The append thread: one write, in one piece, and only then what it promises. A write that fails is tried again or ends the process; its
-  /// responses never leave before it is done.
+  /// The append thread. It performs one atomic write and only then delivers the responses. If the write fails, retry it or exit the
+  /// process. Never deliver the responses first.
   mutating func writeOne() throws {
     if let snapshot = try drafts.publish(in: node.storage) { node.storage.keep(snapshot) }
     guard let message = appendQueue.first else { return }
     try node.storage.write(message.storageWrite, mustSync: message.mustSync)
-    // A leader's snapshot. What follows it goes to the apply thread only after the responses.
+    // Restore a snapshot from the leader. Later entries only reach the apply thread after the responses are delivered.
     if let snapshot = message.snapshot, snapshot.index > application.appliedIndex { application = Notebook(restoring: snapshot) }
     appendQueue.removeFirst()
     try deliver(message.responses)
@@ -59,18 +59,18 @@ struct AsynchronousServer {
   mutating func applyOne() throws {
     if !applyQueue.isEmpty {
       let message = applyQueue.removeFirst()
-      // A snapshot may have overtaken them.
+      // Skip entries that a snapshot has already covered.
       for entry in message.entries where entry.index > application.appliedIndex { try application.apply(entry, by: &node) }
       try deliver(message.responses)
     }
-    // Between two messages the state belongs to the last index that was applied.
+    // Take snapshots between messages, when the state corresponds exactly to the applied index.
     if isSnapshotWanted || (drafts.isEmpty && application.appliedIndex >= node.storage.firstIndex() + 100) {
       isSnapshotWanted = false
       drafts.keep(application.data, at: application.appliedIndex, members: application.members)
     }
   }
 
-  /// Answers for the node itself go straight to it, the others over the network.
+  /// Steps the responses addressed to this node, and sends the rest over the network.
   private mutating func deliver(_ responses: [Message]) throws {
     for response in responses {
       if response.to == node.basicStatus.id { try node.step(response) } else { outbox.append(response) }

@@ -1,24 +1,25 @@
 import Raft
 
-/// A storage of one's own: a write-ahead log, one record a write. What a node reads is what the records add up to.
+/// An example of a custom storage: a write-ahead log with one record per write. Reads are served from the state built by replaying the
+/// records.
 ///
-/// The records are in memory here. On a disk each is written with its length and a checksum, so that a torn one is recognized and dropped, and the
-/// file is synced when `mustSync` asks for it.
+/// This example keeps the records in memory. On disk, write each with its length and a checksum so that a torn record can be detected and
+/// dropped, and sync the file when `mustSync` is set.
 struct RecordStorage: DurableStorage {
-  /// What would be in the file.
+  /// The contents of the log file.
   private(set) var records: [StorageWrite]
-  /// How many of them a crash cannot take back.
+  /// The number of records that would survive a crash.
   private(set) var syncedCount: Int
-  /// The next writes fail for this reason.
+  /// If set, writes fail with this error.
   var writeFailure: (any Error)?
 
   private var state = HardState()
   private var latest = Snapshot()
   private var slots: [LogIndex: Entry] = [:]
-  /// The entries behind the latest snapshot.
+  /// The entries after the latest snapshot.
   private var log: [Entry] = []
 
-  /// Reads the records of a file, an empty one for a new node.
+  /// Replays the records of a log file. A new node has none.
   init(records: [StorageWrite] = []) {
     self.records = records
     syncedCount = records.count
@@ -32,7 +33,7 @@ struct RecordStorage: DurableStorage {
     take(write)
   }
 
-  /// Adds a snapshot of the application's state. The log behind it stays.
+  /// Saves a snapshot of the application's state, keeping the entries after it.
   mutating func keep(_ snapshot: Snapshot) { write(StorageWrite(snapshot: snapshot, entries: log.filter { $0.index > snapshot.index })) }
 
   private mutating func write(_ write: StorageWrite) {

@@ -1,46 +1,46 @@
 import Raft
 
-/// What a server does around its node: it carries out the readies, and answers its clients.
+/// An example server that processes a node's `Ready`s and responds to clients.
 struct Server {
   var node: RawNode<RecordStorage>
   var application = Notebook()
-  /// What the network takes away.
+  /// The messages to send over the network.
   var outbox: [Message] = []
-  /// Answers to clients: the number of a request, and how it ended.
+  /// The responses to clients: each request's ID and outcome.
   var answers: [(UInt64, ProposalOutcome)] = []
-  /// Reads that wait until the application is as far as their index.
+  /// Reads that are waiting for the application to reach their index.
   var reads: [ReadState] = []
-  /// States that may not be published yet.
+  /// Snapshots that cannot be published yet.
   private var drafts = SnapshotDrafts()
   private var follower = ProposalFollower()
 
-  /// Starts from what storage holds: the state of the latest snapshot, and behind it whatever the node hands out again.
+  /// Restores the application from the latest snapshot. The node then delivers the committed entries after it again.
   init(config: Config, storage: RecordStorage) throws {
     let latest = try storage.snapshot()
     if !latest.isEmpty { application = Notebook(restoring: latest) }
     node = try RawNode(config: config, storage: storage)
   }
 
-  /// A client's request. The number comes back with the answer.
+  /// Proposes a client's request, and returns the ID that will identify its outcome in `answers`.
   mutating func propose(_ payload: [UInt8]) throws -> UInt64 { follower.follow(try node.propose(payload), payload: payload) }
 
-  /// Carries out whatever there is to do. To be called after every tick, message and proposal.
+  /// Processes all pending `Ready`s. Call this after every tick, message and proposal.
   ///
-  /// If a write fails, the ready is lost and the node must not go on: throw it away and start another one from storage.
+  /// If a write fails, the `Ready` is lost and the node cannot continue. Discard it and create a new one from storage.
   mutating func carryOut() throws {
     while node.hasReady() {
       let ready = node.ready()
-      // 1. One atomic write, before anything leaves that promises it.
+      // 1. Persist everything in one atomic write, before sending any message that depends on it.
       if !ready.storageWrite.isEmpty { try node.storage.write(ready.storageWrite, mustSync: ready.mustSync) }
-      // 2. The network may lose, double and reorder them.
+      // 2. Send the messages. The network may drop, duplicate and reorder them.
       outbox += ready.messages
-      // 3. The application: a snapshot that is newer than its state, then the entries.
+      // 3. Restore the snapshot if it is newer than the application's state, then apply the entries.
       if let snapshot = ready.snapshot, snapshot.index > application.appliedIndex { application = Notebook(restoring: snapshot) }
       for entry in ready.committedEntries { try application.apply(entry, by: &node) }
-      // 4. Those who wait.
+      // 4. Collect the results for waiting clients.
       answers += follower.outcomes(in: ready)
       reads += ready.readStates
-      // 5. Snapshots: one that a new member needs, or one because the log has grown.
+      // 5. Take a snapshot if a new member needs one or the log has grown too long.
       if ready.snapshotRequest != nil || (drafts.isEmpty && application.appliedIndex >= node.storage.firstIndex() + 100) {
         drafts.keep(application.data, at: application.appliedIndex, members: application.members)
       }
@@ -50,11 +50,11 @@ struct Server {
   }
 }
 
-/// The replicated state: lines, in the order in which they were committed.
+/// The replicated state machine: a list of lines in commit order.
 struct Notebook {
   var lines: [String] = []
   var appliedIndex: LogIndex = 0
-  /// The membership as of the last entry that was applied. A snapshot has to carry this one.
+  /// The membership as of the last applied entry. Snapshots must include it.
   var members = ConfState()
 
   init() {}
@@ -65,7 +65,7 @@ struct Notebook {
     members = snapshot.confState
   }
 
-  /// The lines as a snapshot carries them.
+  /// The lines, serialized for a snapshot.
   var data: [UInt8] { Array(lines.joined(separator: "\n").utf8) }
 
   mutating func apply(_ entry: Entry, by node: inout RawNode<RecordStorage>) throws {
