@@ -24,7 +24,7 @@ public struct NodeMetrics: Sendable {
   private let dimensions: [(String, String)]
   private let factory: any MetricsFactory
   private let gauges: [Gauge: Meter]
-  private var counters: [NodeCount.Metric: Counter] = [:]
+  private var counters: [CounterIncrement.Metric: Counter] = [:]
 
   private enum Gauge: String, CaseIterable {
     case term
@@ -51,11 +51,11 @@ public struct NodeMetrics: Sendable {
   /// Updates the counters from recorded decisions.
   public mutating func count(_ decisions: [Decision]) {
     for decision in decisions {
-      if let count = NodeCount(decision) { counter(for: count.metric).increment(by: count.amount) }
+      if let count = CounterIncrement(decision) { counter(for: count.metric).increment(by: count.amount) }
     }
   }
 
-  private mutating func counter(for metric: NodeCount.Metric) -> Counter {
+  private mutating func counter(for metric: CounterIncrement.Metric) -> Counter {
     if let counter = counters[metric] { return counter }
     let counter = Counter(label: "raft_\(metric.name)_total", dimensions: dimensions + metric.dimensions, factory: factory)
     counters[metric] = counter

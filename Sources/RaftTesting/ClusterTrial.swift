@@ -21,7 +21,7 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
         try step()
         try carryOut()
       }
-      try comeToRest()
+      try runUntilConverged()
       return nil
     } catch let flaw as AppliedRecord.Flaw {
       return StateMachineFlaw(kind: flaw.kind, seed: seed, node: flaw.node, detail: flaw.detail)
@@ -32,7 +32,7 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     let place = random.draw(below: nodes.count)
     switch random.draw(below: 100) {
     case 0: try nodes[place].restart(after: random.draw(below: 2) == 0 ? .process : .power, &record)
-    case 1...3: nodes[place].keepState()
+    case 1...3: nodes[place].captureSnapshotDraft()
     case 4...13:
       proposalCount += 1
       // The proposal is rejected if there is no leader, as it would be for a real client.
@@ -63,7 +63,7 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
   }
 
   /// Runs the cluster without faults until all nodes converge.
-  private mutating func comeToRest() throws {
+  private mutating func runUntilConverged() throws {
     for _ in 0..<400 {
       for place in nodes.indices { nodes[place].raw.tick() }
       try carryOut()

@@ -38,7 +38,7 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
   }
 
   /// Captures the current state as a snapshot draft.
-  mutating func keepState() {
+  mutating func captureSnapshotDraft() {
     if appliedIndex > 0 { drafts.keep(machine.snapshot, at: appliedIndex, members: members) }
   }
 

@@ -5,7 +5,7 @@
 extension RawNode where Store == MemoryStorage {
   /// Clears the fields that have no effect when the node has no pending `Ready`, timers fire only on demand, and clients are modeled
   /// outside the node.
-  package mutating func eraseWhatNoSearchNeeds() {
+  package mutating func eraseIrrelevantState() {
     // With no pending `Ready`, both equal the current state.
     previousSoftState = SoftState(leader: nil, role: .follower)
     previousHardState = HardState()
@@ -15,8 +15,8 @@ extension RawNode where Store == MemoryStorage {
     // The node makes no proposals, and the search assigns the IDs of the leader's own entries.
     replica.proposer.sequence = 0
     replica.proposer.taken = 0
-    replica.proposer.contention = ContentionWatch()
-    replica.lead { replica, leadership in leadership.eraseClocksAndPassedMarks(replica.log) }
+    replica.proposer.contention = ContentionDetector()
+    replica.lead { replica, leadership in leadership.eraseTimersAndStaleIndexes(replica.log) }
     for position in replica.tracker.progress.indices {
       // CheckQuorum is off, and the in-flight window never fills.
       replica.tracker.progress[at: position].recentActive = false
@@ -53,7 +53,7 @@ extension RawNode where Store == MemoryStorage {
 }
 
 extension Leadership {
-  fileprivate mutating func eraseClocksAndPassedMarks(_ log: RaftLog) {
+  fileprivate mutating func eraseTimersAndStaleIndexes(_ log: RaftLog) {
     // The search delivers all the ticks needed for a decision at once.
     heartbeatElapsed = 0
     fast.undecided = UndecidedClock()

@@ -18,12 +18,12 @@ extension RawNode {
     let delaysSlots = replica.broken.contains(.slotsWrittenAfterEntries) && !ready.entries.isEmpty
     if !delaysSlots { ready.slotWrites = replica.slots.nextWrites }
     do { ready.committedEntries = try replica.log.nextCommittedEntries(allowUnstable: appliesUnstable) } catch {
-      replica.noteUnreadable("the entries to apply", error)
+      replica.handleReadFailure("the entries to apply", error)
     }
     if ready.committedEntries.isEmpty && hasEntriesToApply { replica.halt("storage has none of the entries to apply") }
     ready.snapshot = replica.log.unstable.nextSnapshot
     takeState(into: &ready)
-    takeAnswers(into: &ready)
+    takeResults(into: &ready)
     takeMessages(into: &ready)
     replica.log.unstable.acceptInProgress()
     if !delaysSlots { replica.slots.acceptWrites() }
@@ -43,7 +43,7 @@ extension RawNode {
 
   /// Messages that are sent before the state they depend on is durable. Always empty in a correct node (rules R11, R18).
   package var messagesBeforeDurable: [Message] {
-    replica.broken.isEmpty ? [] : replica.messages.filter { replica.broken.leavesEarly($0.kind) && $0.to != replica.id }
+    replica.broken.isEmpty ? [] : replica.messages.filter { replica.broken.sendsBeforeDurable($0.kind) && $0.to != replica.id }
   }
 
   private mutating func takeState(into ready: inout Ready) {
@@ -63,7 +63,7 @@ extension RawNode {
     if !hardState.isEmpty { previousHardState = hardState }
   }
 
-  private mutating func takeAnswers(into ready: inout Ready) {
+  private mutating func takeResults(into ready: inout Ready) {
     if !replica.readStates.isEmpty { swap(&ready.readStates, &replica.readStates) }
     if !replica.fastOutcomes.isEmpty { swap(&ready.fastOutcomes, &replica.fastOutcomes) }
     if replica.snapshotRequest != nil { swap(&ready.snapshotRequest, &replica.snapshotRequest) }
@@ -79,14 +79,14 @@ extension RawNode {
       return
     }
     precondition(stepsOnAdvance.isEmpty, "two readies were taken without advance() between them")
-    takePromises(into: &ready)
+    takeMessagesAfterAppend(into: &ready)
     if needsAppendResponse(snapshot: ready.snapshot) { stepsOnAdvance.append(appendResponse(snapshot: ready.snapshot)) }
     if !ready.committedEntries.isEmpty { stepsOnAdvance.append(applyResponse(to: ready.committedEntries)) }
   }
 
   /// Routes the messages that depend on the write: those for peers go into `ready`, and self-addressed ones wait for `advance()`. Usually
   /// they are all for peers (on a follower) or all self-addressed (on a leader), which needs no copying.
-  private mutating func takePromises(into ready: inout Ready) {
+  private mutating func takeMessagesAfterAppend(into ready: inout Ready) {
     let id = replica.id
     let count = replica.messagesAfterAppend.count
     if count == 0 { return }
@@ -115,7 +115,7 @@ extension RawNode {
     while let step = steps.popLast() { try? replica.step(step) }
     swap(&steps, &stepsOnAdvance)
     if replica.snapshotOutgrown > 0 { replica.sendAwaitedSnapshot() }
-    replica.checkItself()
+    replica.checkInvariantsIfEnabled()
     noteInput(.advance)
   }
 }

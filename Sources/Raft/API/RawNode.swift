@@ -110,7 +110,7 @@ extension RawNode {
   /// Advances the node's logical clock by one tick.
   public mutating func tick() {
     defer {
-      replica.checkItself()
+      replica.checkInvariantsIfEnabled()
       noteInput(.tick)
     }
     replica.tick()
@@ -119,7 +119,7 @@ extension RawNode {
   /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced.
   public mutating func tickQuiesced() {
     replica.electionElapsed += 1
-    replica.checkItself()
+    replica.checkInvariantsIfEnabled()
     noteInput(.tickQuiesced)
   }
 
@@ -128,7 +128,7 @@ extension RawNode {
   /// - Throws: ``RaftError/halted(_:)``.
   public mutating func campaign() throws(RaftError) {
     defer {
-      replica.checkItself()
+      replica.checkInvariantsIfEnabled()
       noteInput(.campaign)
     }
     try replica.step(Message(kind: .hup))
@@ -141,7 +141,7 @@ extension RawNode {
   @discardableResult
   public mutating func propose(_ data: [UInt8]) throws(RaftError) -> ProposalReceipt {
     defer {
-      replica.checkItself()
+      replica.checkInvariantsIfEnabled()
       noteInput(.propose([data]))
     }
     return try replica.propose([Entry(data: data)])
@@ -154,7 +154,7 @@ extension RawNode {
   @discardableResult
   public mutating func propose(batch: [[UInt8]]) throws(RaftError) -> [ProposalReceipt] {
     defer {
-      replica.checkItself()
+      replica.checkInvariantsIfEnabled()
       noteInput(.propose(batch))
     }
     if batch.isEmpty { return [] }
@@ -170,7 +170,7 @@ extension RawNode {
   @discardableResult
   public mutating func proposeConfChange(_ change: AnyConfChange) throws(RaftError) -> ProposalReceipt {
     defer {
-      replica.checkItself()
+      replica.checkInvariantsIfEnabled()
       noteInput(.proposeConfChange(change))
     }
     let encoded = change.encoded()
@@ -190,7 +190,7 @@ extension RawNode {
   @discardableResult
   public mutating func applyConfChange(_ change: AnyConfChange) throws(RaftError) -> ConfState {
     defer {
-      replica.checkItself()
+      replica.checkInvariantsIfEnabled()
       noteInput(.applyConfChange(change))
     }
     return try replica.applyConfChange(change.asV2)
@@ -201,7 +201,7 @@ extension RawNode {
   /// - Throws: ``RaftError`` if the message is rejected. The caller can drop the message and continue.
   public mutating func step(_ message: Message) throws(RaftError) {
     defer {
-      replica.checkItself()
+      replica.checkInvariantsIfEnabled()
       noteInput(.step(message))
     }
     let isFromThread = message.from.isLocalThread
@@ -243,14 +243,14 @@ extension RawNode {
   /// Reports that a message could not be delivered to a peer.
   public mutating func reportUnreachable(_ id: NodeID) {
     try? replica.step(Message(kind: .unreachable, from: id))
-    replica.checkItself()
+    replica.checkInvariantsIfEnabled()
     noteInput(.reportUnreachable(id))
   }
 
   /// Reports whether a snapshot was delivered to a peer.
   public mutating func reportSnapshot(_ id: NodeID, succeeded: Bool) {
     try? replica.step(Message(kind: .snapshotStatus, from: id, reject: !succeeded))
-    replica.checkItself()
+    replica.checkInvariantsIfEnabled()
     noteInput(.reportSnapshot(id, succeeded: succeeded))
   }
 
@@ -261,7 +261,7 @@ extension RawNode {
   public mutating func transferLeader(to id: NodeID) -> TransferRefusal? {
     let refusal = replica.transferRefusal(for: id)
     try? replica.step(Message(kind: .transferLeader, from: id))
-    replica.checkItself()
+    replica.checkInvariantsIfEnabled()
     noteInput(.transferLeader(to: id))
     return refusal
   }
@@ -271,7 +271,7 @@ extension RawNode {
   /// - Throws: ``RaftError/halted(_:)``.
   public mutating func forgetLeader() throws(RaftError) {
     defer {
-      replica.checkItself()
+      replica.checkInvariantsIfEnabled()
       noteInput(.forgetLeader)
     }
     try replica.step(Message(kind: .forgetLeader))
@@ -284,7 +284,7 @@ extension RawNode {
   @discardableResult
   public mutating func readIndex(context: [UInt8]) -> ReadRefusal? {
     try? replica.step(Message(kind: .readIndex, entries: [Entry(data: context)]))
-    replica.checkItself()
+    replica.checkInvariantsIfEnabled()
     noteInput(.readIndex(context: context))
     return replica.leader == noNode ? .noLeader : nil
   }

@@ -2,7 +2,7 @@ extension Node {
   /// Advances the node's logical clock by one tick. Call this at regular intervals.
   public func tick() {
     change { $0.tick() }
-    tickWaits()
+    tickWaiters()
   }
 
   /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced.

@@ -19,7 +19,7 @@ extension Node {
   ///     timeouts.
   /// - Throws: The same errors as ``propose(_:)``. If the task is cancelled or the node stops while waiting, the outcome is unknown.
   public func commit(_ data: [UInt8], ticksMax: Int? = nil) async throws -> ProposalOutcome {
-    let proposed = try await whenLed(following: data) { node throws(RaftError) in [try node.propose(data)] }
+    let proposed = try await proposeWhenLeaderKnown(following: data) { node throws(RaftError) in [try node.propose(data)] }
     let number = proposed.number
     return try await withTaskCancellationHandler {
       try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<ProposalOutcome, any Error>) in
@@ -38,7 +38,7 @@ extension Node {
   }
 
   /// Resumes the tasks whose proposals are resolved by `ready`.
-  func tellOutcomes(in ready: Ready) {
+  func deliverOutcomes(in ready: Ready) {
     for (number, outcome) in follower.outcomes(in: ready) { tell(outcome, of: number) }
   }
 
@@ -59,7 +59,7 @@ extension Node {
   }
 
   /// Advances the timeouts of pending reads and proposals by one tick.
-  func tickWaits() {
+  func tickWaiters() {
     if !waitingReads.isEmpty { tickReads() }
     for number in waitingOutcomes.keys.sorted() {
       guard let ticks = waitingOutcomes[number]?.ticksLeft, ticks > 0 else { continue }
@@ -71,7 +71,7 @@ extension Node {
   }
 
   /// Fails all pending reads and outcome waits with `error`.
-  func endWaits(_ error: RaftError) {
+  func failWaiters(_ error: RaftError) {
     for number in waitingOutcomes.keys.sorted() {
       guard let continuation = waitingOutcomes[number]?.continuation else { continue }
       waitingOutcomes[number] = nil

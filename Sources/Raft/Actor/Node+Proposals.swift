@@ -25,7 +25,7 @@ extension Node {
   ///   ``RaftError/stopped``. Throws `CancellationError` if the task is cancelled while waiting, in which case nothing was proposed.
   @discardableResult
   public func propose(_ data: [UInt8]) async throws -> ProposalReceipt {
-    try await whenLed { node throws(RaftError) in [try node.propose(data)] }.receipts[0]
+    try await proposeWhenLeaderKnown { node throws(RaftError) in [try node.propose(data)] }.receipts[0]
   }
 
   /// Proposes several payloads at consecutive indexes. Otherwise behaves like ``propose(_:)``.
@@ -33,7 +33,7 @@ extension Node {
   /// - Throws: The same errors as ``propose(_:)``.
   @discardableResult
   public func propose(batch: [[UInt8]]) async throws -> [ProposalReceipt] {
-    try await whenLed { node throws(RaftError) in try node.propose(batch: batch) }.receipts
+    try await proposeWhenLeaderKnown { node throws(RaftError) in try node.propose(batch: batch) }.receipts
   }
 
   /// Proposes a configuration change. Only one unapplied change is allowed at a time; the leader replaces any other with an empty entry.
@@ -42,7 +42,7 @@ extension Node {
   ///   change. A rejection by a remote leader is not reported; the change is simply never applied.
   @discardableResult
   public func proposeConfChange(_ change: AnyConfChange) async throws -> ProposalReceipt {
-    let receipt = try await whenLed { node throws(RaftError) in [try node.proposeConfChange(change)] }.receipts[0]
+    let receipt = try await proposeWhenLeaderKnown { node throws(RaftError) in [try node.proposeConfChange(change)] }.receipts[0]
     if case .replaced(let refusal) = receipt { throw RaftError.confChangeRefused(refusal) }
     return receipt
   }
@@ -70,7 +70,7 @@ extension Node {
   /// Submits a proposal as soon as there is a leader.
   ///
   /// - Parameter payload: The payload to track, if the caller wants the outcome.
-  func whenLed(following payload: [UInt8]? = nil, _ propose: @escaping Proposing) async throws -> Proposed {
+  func proposeWhenLeaderKnown(following payload: [UInt8]? = nil, _ propose: @escaping Proposing) async throws -> Proposed {
     try Task.checkCancellation()
     try requireRunning()
     noteLeader()

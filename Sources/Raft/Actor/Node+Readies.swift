@@ -71,11 +71,11 @@ extension Node {
     // `ready()` halts the node if storage is unreadable. Fail all waiters so that they don't hang.
     if let end {
       resumeProposals()
-      endWaits(end)
+      failWaiters(end)
       return nil
     }
     isReadyOutstanding = !isAsync
-    if !waitingOutcomes.isEmpty { tellOutcomes(in: ready) }
+    if !waitingOutcomes.isEmpty { deliverOutcomes(in: ready) }
     takeReads(from: &ready)
     return ready
   }

@@ -114,7 +114,7 @@ public actor Node<Store: Storage> {
   func resumeWaiters() {
     resumeProposals()
     resumeConsumers()
-    if !waitingOutcomes.isEmpty || !waitingReads.isEmpty, let end { endWaits(end) }
+    if !waitingOutcomes.isEmpty || !waitingReads.isEmpty, let end { failWaiters(end) }
   }
 
   /// The terminal error, if the node has stopped or halted.

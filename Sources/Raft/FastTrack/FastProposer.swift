@@ -42,7 +42,7 @@ package struct FastProposer: Hashable, Sendable {
   package var taken: LogIndex = 0
 
   /// Detects concurrent proposals from other nodes.
-  package internal(set) var contention = ContentionWatch()
+  package internal(set) var contention = ContentionDetector()
 
   /// The number of content IDs assigned in this incarnation.
   package var sequence: UInt64 = 0
@@ -143,7 +143,7 @@ extension FastProposer: StateEncodable {
     encoder.encode(taken)
     encoder.encode(sequence)
     // The contention state keeps its initial value unless the node yields under contention.
-    if contention != ContentionWatch() { encoder.encode(contention) }
+    if contention != ContentionDetector() { encoder.encode(contention) }
   }
 }
 

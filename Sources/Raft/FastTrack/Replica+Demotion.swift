@@ -6,7 +6,7 @@ extension Replica {
     guard fastPath, index < log.lastIndex else { return [] }
     let entries: [Entry]
     do { entries = try log.entries(from: max(index + 1, log.firstIndex), sizeInBytesMax: .max) } catch { throw .storage(error) }
-    return entries.filter { $0.kind.mayStandInSlot(broken) && $0.index > index }
+    return entries.filter { $0.kind.isAllowedInSlot(broken) && $0.index > index }
   }
 
   /// Moves truncated entries into the slots at their indexes. They may be part of a fast quorum, so this node must still report them.
@@ -38,5 +38,5 @@ extension Replica {
 extension EntryKind {
   /// Rule R13: configuration changes never use the fast track. They are not fast-proposed, voted for, demoted or reported.
   @inline(__always)
-  func mayStandInSlot(_ broken: BrokenRules) -> Bool { !isConfChange || broken.contains(.confChangesInSlots) }
+  func isAllowedInSlot(_ broken: BrokenRules) -> Bool { !isConfChange || broken.contains(.confChangesInSlots) }
 }

@@ -118,7 +118,7 @@ extension Replica {
   }
 
   /// Immediately decides a proposal that was sent only to the leader, along with all earlier indexes, since no votes will arrive for it.
-  mutating func decideForLoser(_ leadership: inout Leadership) {
+  mutating func decideLeaderOnlyProposal(_ leadership: inout Leadership) {
     let last = log.lastIndex
     _ = decideAllHeld(cause: .askedAlone, &leadership)
     if log.lastIndex != last { broadcastAppend(&leadership) }

@@ -19,7 +19,7 @@ extension Replica {
       try step(Message(kind: .propose, from: id, entries: entries))
       return .forwarded(leader: leader)
     }
-    defer { giveBack(leadership) }
+    defer { restoreLeadership(leadership) }
     try handleProposal(entries, &leadership.wrappedValue)
     return receiptForAppended(count)
   }
@@ -39,18 +39,18 @@ extension Replica {
       return .contention(quiet: proposer.contention.quiet, caution: proposer.contention.caution)
     }
     if proposer.inFlight.count + count > config.fastProposalsMax { return .proposalsFull(countMax: config.fastProposalsMax) }
-    if nextAim() + LogIndex(count) - 1 > log.lastIndex + config.fastWindow { return .windowFull }
+    if nextTargetIndex() + LogIndex(count) - 1 > log.lastIndex + config.fastWindow { return .windowFull }
     return nil
   }
 
   /// Returns the first index after everything this node holds, has in flight, or knows to be occupied (rule L6). It leaves room after the
   /// log for proposals already forwarded to the leader.
-  private mutating func nextAim() -> LogIndex {
+  private mutating func nextTargetIndex() -> LogIndex {
     let last = log.lastIndex + LogIndex(proposer.contention.unplacedCount)
     return max(last, slots.lastIndex, proposer.lastIndex, min(proposer.taken, log.lastIndex + config.fastWindow)) + 1
   }
 
-  /// Chooses a new index for a proposal that lost its previous one, preferring ``nextAim()``.
+  /// Chooses a new index for a proposal that lost its previous one, preferring ``nextTargetIndex()``.
   ///
   /// That index can stay outside the window indefinitely, because rejection hints are untrusted and demoted slots can lie beyond the window
   /// (rule L5). The first fallback ignores the hints. The second takes the last index in the window that none of this node's proposals
@@ -58,10 +58,10 @@ extension Replica {
   /// loses again.
   ///
   /// - Returns: Nil if this node's own proposals fill the window. They will make progress on their own.
-  private mutating func nextAimInWindow() -> LogIndex? {
+  private mutating func nextTargetIndexInWindow() -> LogIndex? {
     let first = log.lastIndex + 1
     let last = log.lastIndex + config.fastWindow
-    let told = nextAim()
+    let told = nextTargetIndex()
     if told <= last { return told }
     let held = max(log.lastIndex, slots.lastIndex, proposer.lastIndex) + 1
     if held <= last { return held }
@@ -72,7 +72,7 @@ extension Replica {
 
   /// Broadcasts the entries on the fast track and returns the content ID of the first.
   private mutating func proposeFast(_ entries: consuming [Entry]) -> ContentID {
-    let first = nextAim()
+    let first = nextTargetIndex()
     for position in entries.indices {
       entries[position].index = first + LogIndex(position)
       entries[position].content = proposer.nextContent()
@@ -103,7 +103,7 @@ extension Replica {
       guard let position = proposer.inFlight.firstIndex(where: { $0.entry.content == due }) else { continue }
       let entry = proposer.inFlight[position].entry
       if let lostAt = proposer.inFlight[position].lostAt {
-        aimAgain(position, lostAt: lostAt)
+        retryAtNewIndex(position, lostAt: lostAt)
       } else if asksLeaderAlone && proposer.inFlight[position].attempt > 1 {
         ask(entry)
       } else {
@@ -114,8 +114,8 @@ extension Replica {
   }
 
   /// Retries a proposal that lost its index at a new index, if the node is currently able to.
-  private mutating func aimAgain(_ position: Int, lostAt: LogIndex) {
-    guard role == .leader || leader != noNode, log.lastPosition.term == term, let aim = nextAimInWindow() else { return }
+  private mutating func retryAtNewIndex(_ position: Int, lostAt: LogIndex) {
+    guard role == .leader || leader != noNode, log.lastPosition.term == term, let aim = nextTargetIndexInWindow() else { return }
     // The leader's log grows while the proposal is in transit, so target an index further ahead after each loss.
     let spare: LogIndex = asksLeaderAlone ? (1 << LogIndex(min(proposer.inFlight[position].attempt - 1, 8))) - 1 : 0
     let index = min(aim + spare, max(aim, log.lastIndex + config.fastWindow))
@@ -140,10 +140,10 @@ extension Replica {
   }
 
   /// Immediately retries proposals that just lost their index. No backoff is needed, because the leader arbitrates between contenders.
-  private mutating func aimLost() {
+  private mutating func retryLostProposals() {
     guard asksLeaderAlone else { return }
     for position in proposer.inFlight.indices where proposer.inFlight[position].ticks == 0 {
-      if let lostAt = proposer.inFlight[position].lostAt { aimAgain(position, lostAt: lostAt) }
+      if let lostAt = proposer.inFlight[position].lostAt { retryAtNewIndex(position, lostAt: lostAt) }
     }
   }
 
@@ -158,7 +158,7 @@ extension Replica {
       if proposer.inFlight[position].entry.index <= known { settle(position, first: first) }
     }
     proposer.removeSettled()
-    aimLost()
+    retryLostProposals()
   }
 
   /// Completes a proposal that committed or is covered by a snapshot, or backs off if it lost its index.

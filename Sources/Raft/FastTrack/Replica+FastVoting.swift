@@ -34,7 +34,7 @@ extension Replica {
     }
     lead { replica, leadership in
       if let wantedThrough { leadership.fast.wantedThrough = wantedThrough }
-      if message.context == FastProposer.alone { replica.decideForLoser(&leadership) }
+      if message.context == FastProposer.alone { replica.decideLeaderOnlyProposal(&leadership) }
       replica.advanceFastTrack(&leadership)
     }
   }
@@ -124,7 +124,7 @@ extension Replica {
   /// Votes for all held slots once the voter gate is open and the leader is known (rule L4).
   mutating func voteForHeldSlots() {
     guard fastPath, !slots.isEmpty, role == .follower, leader != noNode, isGateOpen else { return }
-    let occasion = VotingOccasion(term: term, leader: leader)
+    let occasion = LastVoteTarget(term: term, leader: leader)
     guard occasion != lastVotingOccasion, !broken.contains(.heldSlotsNotVotedFor) else { return }
     lastVotingOccasion = occasion
     voteForSlots(from: 0, through: slots.lastIndex)

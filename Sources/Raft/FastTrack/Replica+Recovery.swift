@@ -6,7 +6,7 @@ extension Replica {
   func hints(above index: LogIndex) throws(StorageError) -> [Entry] {
     if broken.contains(.nothingReported) { return [] }
     var held = try log.entries(from: max(index + 1, log.firstIndex), sizeInBytesMax: .max)
-    held.removeAll { !$0.kind.mayStandInSlot(broken) }
+    held.removeAll { !$0.kind.isAllowedInSlot(broken) }
     if broken.contains(.staleEntriesUnreported) { held = [] }
     held.append(contentsOf: slots.entries.filter { $0.index > index })
     return brokenHints(held, above: index)

@@ -21,14 +21,14 @@ package struct Boxed<Value: Sendable>: Sendable {
   package var wrappedValue: Value {
     @inline(__always) _read { yield held.value }
     @inline(__always) _modify {
-      if !isKnownUniquelyReferenced(&held) { makeOwn() }
+      if !isKnownUniquelyReferenced(&held) { copyStorage() }
       yield &held.value
     }
     set { held = Held(newValue) }
   }
 
   @inlinable @inline(never)
-  mutating func makeOwn() { held = Held(held.value) }
+  mutating func copyStorage() { held = Held(held.value) }
 }
 
 extension Boxed: Equatable where Value: Equatable {

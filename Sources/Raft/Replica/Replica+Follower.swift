@@ -68,14 +68,14 @@ extension Replica {
   }
 
   /// Rejects a new commit index beyond the end of the log, which no correct leader sends. An already known commit index is harmless.
-  private mutating func checkedFrontiers(_ message: Message) throws(RaftError) {
+  private mutating func validateFrontiers(_ message: Message) throws(RaftError) {
     if message.commit > log.committed && message.commit > log.lastIndex && !broken.contains(.commitBeyondLogTaken) {
       throw .malformedMessage("\(message.kind) commits \(message.commit), beyond the last index \(log.lastIndex)")
     }
   }
 
   mutating func handleHeartbeat(_ message: Message) throws(RaftError) {
-    try checkedFrontiers(message)
+    try validateFrontiers(message)
     learnFrontiers(message, lastMatching: log.lastIndex)
     var response = Message(kind: .heartbeatResponse, to: message.from)
     if !message.context.isEmpty { response.context = message.context }

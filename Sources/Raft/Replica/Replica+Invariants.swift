@@ -90,7 +90,7 @@ extension Replica {
 extension Replica {
   /// Checks the invariants after a step, if self-checking is enabled.
   @inline(__always)
-  mutating func checkItself() {
+  mutating func checkInvariantsIfEnabled() {
     if stateBeforeStep != nil { checkStep() }
   }
 

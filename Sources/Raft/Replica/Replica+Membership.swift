@@ -22,7 +22,7 @@ extension Replica {
     }
     let confState = switchTo(changed)
     trace(.applyConfChange, in: .full)
-    lead { $0.leadChangedMembers(isVoter: $0.tracker.progress.position(of: $0.id) != nil && !$0.isLearner, &$1) }
+    lead { $0.handleConfigChangeAsLeader(isVoter: $0.tracker.progress.position(of: $0.id) != nil && !$0.isLearner, &$1) }
     return confState
   }
 
@@ -40,7 +40,7 @@ extension Replica {
   }
 
   /// Updates the leader after a configuration change, which may have removed or demoted it.
-  private mutating func leadChangedMembers(isVoter: Bool, _ leadership: inout Leadership) {
+  private mutating func handleConfigChangeAsLeader(isVoter: Bool, _ leadership: inout Leadership) {
     if !isVoter {
       if config.stepDownOnRemoval { return becomeFollower(term: term, leader: noNode) }
       if fastPath {

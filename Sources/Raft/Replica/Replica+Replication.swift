@@ -38,7 +38,7 @@ extension Replica {
       } catch {
         // A transient read failure doesn't mean that the entries were compacted, so it doesn't call for a snapshot.
         if !error.isTransient { return sendSnapshot(position, &leadership) }
-        noteUnreadable("entries that a peer lacks", error)
+        handleReadFailure("entries that a peer lacks", error)
         return false
       }
     }
@@ -93,7 +93,7 @@ extension Replica {
     // The acknowledgement may have made room in the window for several messages.
     guard !isOwn, let position = tracker.progress.position(of: message.from) else { return }
     while maybeSendAppend(position, evenIfEmpty: false, &leadership) {}
-    if message.from == leadership.transferee && maySucceed(position) {
+    if message.from == leadership.transferee && isTransferTargetCaughtUp(position) {
       note(.info, "\(name) sent MsgTimeoutNow to \(message.from.hexadecimalName) after received MsgAppResp")
       send(Message(kind: .timeoutNow, to: message.from))
     }

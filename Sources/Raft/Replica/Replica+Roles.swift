@@ -5,7 +5,7 @@ extension Replica {
       term = newTerm
       vote = noNode
       proposer.taken = 0
-      proposer.contention.forgetPassed()
+      proposer.contention.discardForwarded()
     }
     leader = noNode
     state = newState

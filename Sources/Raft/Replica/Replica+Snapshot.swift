@@ -11,7 +11,7 @@ extension Replica {
     let snapshot: Snapshot
     do { snapshot = try latestSnapshot() } catch {
       note(.debug, "\(name) failed to send snapshot to \(to.hexadecimalName) because snapshot is temporarily unavailable")
-      if error.isTransient { noteUnreadable("the latest snapshot", error) }
+      if error.isTransient { handleReadFailure("the latest snapshot", error) }
       return false
     }
     guard !snapshot.isEmpty else {

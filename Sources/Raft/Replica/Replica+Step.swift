@@ -8,7 +8,7 @@ extension Replica {
     if message.term > term {
       if refusesDuringLease(message) { return }
       adoptHigherTerm(of: message)
-    } else if message.term < term && message.term != 0 && !broken.hearsOlderTerm(of: message.kind) {
+    } else if message.term < term && message.term != 0 && !broken.acceptsOlderTerm(of: message.kind) {
       handleLowerTerm(message)
       return
     }

@@ -39,7 +39,7 @@ extension Replica {
     // The transfer must complete within one election timeout.
     electionElapsed = 0
     leadership.transferee = successor
-    if maySucceed(position) {
+    if isTransferTargetCaughtUp(position) {
       send(Message(kind: .timeoutNow, to: successor))
       note(.info, "\(name) sends MsgTimeoutNow to \(successorName) immediately as \(successorName) already has up-to-date log")
     } else {
@@ -49,7 +49,7 @@ extension Replica {
 
   /// Whether the member has the leader's entire log and can therefore be told to campaign (Raft thesis, section 3.10).
   @inline(__always)
-  func maySucceed(_ position: Int) -> Bool {
+  func isTransferTargetCaughtUp(_ position: Int) -> Bool {
     tracker.progress.match(at: position) == log.lastIndex || broken.contains(.transferBeforeLogComplete)
   }
 }

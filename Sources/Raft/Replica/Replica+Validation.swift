@@ -98,7 +98,7 @@ extension Replica {
       try require(index > last, message, "carries entries out of order")
       let kind = message.entries[position].kind
       let lacksName = kind == .normal && message.entries[position].content.isNone
-      try require(kind.mayStandInSlot(broken) && !lacksName, message, "carries an entry that cannot be on the fast track")
+      try require(kind.isAllowedInSlot(broken) && !lacksName, message, "carries an entry that cannot be on the fast track")
       last = index
     }
   }

@@ -36,7 +36,7 @@ package struct Replica: Sendable {
   package var proposer: FastProposer
   package internal(set) var isLearner = false
 
-  var lastVotingOccasion: VotingOccasion?
+  var lastVotingOccasion: LastVoteTarget?
   var messages: [Message] = []
   var messagesAfterAppend: [Message] = []
   /// The number of messages in the previous `Ready`, used to reserve capacity for the next.
@@ -202,7 +202,7 @@ extension Replica {
   }
 
   /// Handles a failed storage read. A transient error pauses reads while the node keeps running; a permanent one halts the node.
-  mutating func noteUnreadable(_ what: String, _ error: StorageError) {
+  mutating func handleReadFailure(_ what: String, _ error: StorageError) {
     guard error.isTransient else { return halt("cannot read \(what): \(error)") }
     if log.readPause.isActive { return }
     log.readPause.begin(error, ticksMax: config.electionTicks)
@@ -240,7 +240,7 @@ extension Replica {
     message.fastPath = fastPath
     if message.kind.carriesSenderTerm && !(message.kind == .fastVote && message.reject) { message.term = term }
     trace(sending: message)
-    if waitsForWrites(message.kind) && !(broken.leavesEarly(message.kind) && message.to != id) {
+    if waitsForWrites(message.kind) && !(broken.sendsBeforeDurable(message.kind) && message.to != id) {
       if messagesAfterAppend.capacity == 0 { messagesAfterAppend.reserveCapacity(messageAfterAppendCountLast) }
       messagesAfterAppend.append(message)
     } else {
@@ -328,7 +328,7 @@ extension Replica: StateArchivable {
     archive.pass(&tracker)
     archive.pass(&proposer)
     archive.pass(&isLearner)
-    archive.pass(&lastVotingOccasion, blank: VotingOccasion(term: 0, leader: noNode)) { $0.pass(&$1) }
+    archive.pass(&lastVotingOccasion, blank: LastVoteTarget(term: 0, leader: noNode)) { $0.pass(&$1) }
     passQueues(through: &archive)
     // The recording format stores this field here for every role.
     var outgrown = snapshotOutgrown

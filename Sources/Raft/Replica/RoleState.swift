@@ -60,7 +60,7 @@ extension Replica {
   @inline(__always)
   mutating func lead<Failure: Error>(_ function: (inout Self, inout Leadership) throws(Failure) -> Void) throws(Failure) {
     guard var leadership = takeLeadership() else { return }
-    defer { giveBack(leadership) }
+    defer { restoreLeadership(leadership) }
     try function(&self, &leadership.wrappedValue)
   }
 
@@ -83,7 +83,7 @@ extension Replica {
 
   /// Puts the leader state back, unless the node has stepped down in the meantime.
   @inline(__always)
-  mutating func giveBack(_ leadership: consuming Boxed<Leadership>) {
+  mutating func restoreLeadership(_ leadership: consuming Boxed<Leadership>) {
     if case .leading = state { state = .leader(leadership) }
   }
 }

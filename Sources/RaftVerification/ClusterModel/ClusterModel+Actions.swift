@@ -31,7 +31,7 @@ extension ClusterModel {
       if summary.slotBits >> UInt32(index) & 1 == 1 && !broken.overwritesSlots { continue }
       for value in 0..<valueCount(at: index, state) {
         steps.add(.propose(node, index: index, value: value))
-        if broken.leavesEarly(.fastVote) && !bounds.hasSlowDisks && Int(state.crashes) < bounds.crashesMax {
+        if broken.sendsBeforeDurable(.fastVote) && !bounds.hasSlowDisks && Int(state.crashes) < bounds.crashesMax {
           steps.add(.proposeAndCrash(node, index: index, value: value))
         }
       }

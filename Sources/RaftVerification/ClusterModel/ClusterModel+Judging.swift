@@ -10,9 +10,9 @@ extension ClusterModel {
       let reason = table.states[Int(state.nodes[column])].raft.haltReason ?? ""
       object(.noHalt, "\(nodeName(NodeID(column + 1))) stops itself: \(reason)")
     }
-    if new.frontier != old.frontier || new.log != old.log { judgeCommitted(column, old, new, &state) }
+    if new.frontier != old.frontier || new.log != old.log { checkCommittedValues(column, old, new, &state) }
     if new.role == .leader { noteLeader(column, isNew: old.role != .leader, new, &state) }
-    if new.log != old.log { judgeLogs(column, state) }
+    if new.log != old.log { checkLogMatching(column, state) }
   }
 
   func code(_ entry: Entry) -> UInt32 {
@@ -20,7 +20,7 @@ extension ClusterModel {
   }
 
   /// Checks that at most one value is ever committed at each index.
-  private mutating func judgeCommitted(_ column: Int, _ old: NodeSummary, _ new: NodeSummary, _ state: inout SystemState) {
+  private mutating func checkCommittedValues(_ column: Int, _ old: NodeSummary, _ new: NodeSummary, _ state: inout SystemState) {
     let log = table.log(new.log)
     var index = new.firstIndex
     while index <= new.frontier {
@@ -30,7 +30,7 @@ extension ClusterModel {
       if state.committed[index] == 0 {
         state.committed[index] = code
         state.committedTerms[index] = UInt8(new.term)
-        judgeLaterLeaders(index, code, new.term, state)
+        checkLaterLeaders(index, code, new.term, state)
       } else if state.committed[index] == code {
         state.committedTerms[index] = min(state.committedTerms[index], UInt8(new.term))
       } else {
@@ -44,7 +44,7 @@ extension ClusterModel {
   }
 
   /// Checks that a newly committed value is in the log of every leader of a later term.
-  private mutating func judgeLaterLeaders(_ index: Int, _ code: UInt32, _ term: Int, _ state: SystemState) {
+  private mutating func checkLaterLeaders(_ index: Int, _ code: UInt32, _ term: Int, _ state: SystemState) {
     guard properties.contains(.leaderCompleteness), term < Int(state.termLast) else { return }
     for later in (term + 1)...Int(state.termLast) where state.logs[later] > 0 {
       let log = table.log(state.logs[later] - 1)
@@ -57,8 +57,8 @@ extension ClusterModel {
 
   private mutating func noteLeader(_ column: Int, isNew: Bool, _ summary: NodeSummary, _ state: inout SystemState) {
     let term = summary.term
-    if isNew { noteElection(column, term, &state) }
-    judgeLives(column, summary, state)
+    if isNew { recordElection(column, term, &state) }
+    checkLogAcrossRestarts(column, summary, state)
     state.logs[term] = wholeLog(summary, state) + 1
     state.commits[term] = UInt8(summary.commit)
     state.fasts[term] = UInt8(max(summary.fast, summary.commit))
@@ -73,7 +73,7 @@ extension ClusterModel {
   }
 
   /// Records an election and checks that the term has only one leader.
-  private mutating func noteElection(_ column: Int, _ term: Int, _ state: inout SystemState) {
+  private mutating func recordElection(_ column: Int, _ term: Int, _ state: inout SystemState) {
     if state.ledTerms >> UInt8(term) & 1 == 1 && Int(state.owners[term]) != column {
       object(
         .oneLeader,
@@ -90,19 +90,19 @@ extension ClusterModel {
     let sent = table.log(state.logs[summary.term] - 1)
     let log = table.log(summary.log)
     guard sent.first < log.first else { return summary.log }
-    return table.intern(KnownLog(previous: sent.previous, entries: sent.entries.filter { $0.index < log.first } + log.entries))
+    return table.intern(LogView(previous: sent.previous, entries: sent.entries.filter { $0.index < log.first } + log.entries))
   }
 
   /// Checks that entries with the same index and term hold the same value.
-  private mutating func judgeLogs(_ column: Int, _ state: SystemState) {
+  private mutating func checkLogMatching(_ column: Int, _ state: SystemState) {
     guard properties.contains(.logMatching) else { return }
     let own = table.log(summary(state, column).log)
     for other in 0..<bounds.nodeCount where summary(state, other).log != summary(state, column).log {
-      judgeMatch(own, table.log(summary(state, other).log), column, other)
+      checkLogsMatch(own, table.log(summary(state, other).log), column, other)
     }
   }
 
-  private mutating func judgeMatch(_ own: KnownLog, _ other: KnownLog, _ column: Int, _ otherColumn: Int) {
+  private mutating func checkLogsMatch(_ own: LogView, _ other: LogView, _ column: Int, _ otherColumn: Int) {
     for entry in own.entries {
       guard let counterpart = other.entry(at: Int(entry.index)), counterpart.term == entry.term,
         counterpart.content != entry.content || counterpart.data != entry.data
@@ -116,7 +116,7 @@ extension ClusterModel {
   }
 
   /// Checks that a node that acknowledges an index has durably stored the leader's log up to that index.
-  mutating func judgeAcknowledgement(_ message: Envelope, _ state: SystemState) {
+  mutating func checkAcknowledgement(_ message: Envelope, _ state: SystemState) {
     guard properties.contains(.trueAcknowledgement), message.to != message.from, state.logs[Int(message.term.value)] > 0 else { return }
     let logs = (sent: state.logs[Int(message.term.value)] - 1, held: summary(state, Int(message.from) - 1).durableLog)
     if logs.sent == logs.held { return }
@@ -135,7 +135,7 @@ extension ClusterModel {
   }
 
   /// Checks that a node that leads the same term again after a restart still has the log it had before.
-  mutating func judgeLives(_ column: Int, _ summary: NodeSummary, _ state: SystemState) {
+  mutating func checkLogAcrossRestarts(_ column: Int, _ summary: NodeSummary, _ state: SystemState) {
     guard bounds.hasSlowDisks, properties.contains(.oneLeader), state.logs[summary.term] > 0 else { return }
     let (sent, held) = (table.log(state.logs[summary.term] - 1), table.log(summary.log))
     var index = max(sent.first, held.first)

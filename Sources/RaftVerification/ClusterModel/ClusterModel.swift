@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 /// A search model of a small cluster in which every node runs the real Raft core. The type parameter sets the granularity of a step.
-struct ClusterModel<Grain: StepGrain>: Sendable {
+struct ClusterModel<Grain: StepGranularity>: Sendable {
   let bounds: ExplorationBounds
   let broken: BrokenRules
   /// The safety properties to check.
@@ -21,7 +21,7 @@ struct ClusterModel<Grain: StepGrain>: Sendable {
   /// The tie-breaks already tried for the last action, other than the default.
   private var takenTies: [TieWinners] = []
   /// For each CPU core, the mapping from the IDs in its table to the IDs in this one.
-  private var known: [KnownNumbers] = []
+  private var known: [IDMapping] = []
   /// Whether each node state has been counted in the coverage, indexed by ID.
   private var isCounted: [Bool] = []
 
@@ -39,7 +39,7 @@ struct ClusterModel<Grain: StepGrain>: Sendable {
     let isTrading = tradesValues && triesBothTies && areAlike && Grain.grain == .macroSteps
     table = NodeTable(
       nodeCount: bounds.nodeCount, change: bounds.change, broken: mutants.broken,
-      exchangeCount: isTrading ? ValueExchange.count(userIndexMax: bounds.userIndexMax) : 1, grain: Grain.grain)
+      exchangeCount: isTrading ? ValueSwap.count(userIndexMax: bounds.userIndexMax) : 1, grain: Grain.grain)
     table.tellsEncodingsApart = bounds.tellsEncodingsApart
   }
 
@@ -93,12 +93,12 @@ extension ClusterModel {
   private mutating func crash(_ node: NodeID, _ state: inout SystemState) {
     state.crashes += 1
     apply(.restart, to: node, &state)
-    if bounds.hasSlowDisks && !bounds.delaysEveryWrite && Int(state.crashes) >= bounds.crashesMax { quickenDisks(&state) }
+    if bounds.hasSlowDisks && !bounds.delaysEveryWrite && Int(state.crashes) >= bounds.crashesMax { makeDisksFast(&state) }
   }
 
   /// Makes every disk fast, which is sound once no more crashes are allowed (see ``SystemState/starts(_:)``). Pending writes are persisted
   /// one at a time, so that each response is checked against what is on disk when it is sent.
-  private mutating func quickenDisks(_ state: inout SystemState) {
+  private mutating func makeDisksFast(_ state: inout SystemState) {
     for column in 0..<bounds.nodeCount where summary(state, column).isDiskSlow {
       while summary(state, column).isWriting { apply(.persist, to: NodeID(column + 1), &state) }
       apply(.quicken, to: NodeID(column + 1), &state)
@@ -110,14 +110,14 @@ extension ClusterModel: SearchModel {
   mutating func initialStates() -> [SystemState] {
     var states: [SystemState] = []
     for start in SystemState.starts(&self) {
-      states.append(behindPrefix(start))
+      states.append(runPrefix(start))
       if violation != nil { break }
     }
     return states
   }
 
   /// Runs the prefix and returns the resulting state. If a step violates a property, stops there and drops the rest of the prefix.
-  private mutating func behindPrefix(_ start: SystemState) -> SystemState {
+  private mutating func runPrefix(_ start: SystemState) -> SystemState {
     var state = start
     for (number, step) in prefix.enumerated() {
       state = next(after: step, from: state) ?? state
@@ -146,7 +146,7 @@ extension ClusterModel: SearchModel {
   }
 
   /// Returns the next untried tie-break. R4 and R10 allow any, so all are explored, which also makes values and nodes symmetric.
-  mutating func otherWay(of action: ScheduleStep) -> ScheduleStep? {
+  mutating func nextVariant(of action: ScheduleStep) -> ScheduleStep? {
     if !triesBothTies || openTies.isEmpty { return nil }
     // The outcome of one tie can determine whether another occurs.
     guard let ties = openTies.subsets.first(where: { !takenTies.contains($0) }) else { return nil }
@@ -167,7 +167,7 @@ extension ClusterModel: SearchModel {
     return fingerprint
   }
 
-  func spent(in state: SystemState) -> Spent { state.spent }
+  func spent(in state: SystemState) -> BudgetUsed { state.spent }
   func kind(of action: ScheduleStep) -> Int { action.step.kind.rawValue }
   func step(to state: SystemState, by action: ScheduleStep) -> PackedStep { action.packed }
 }
@@ -177,7 +177,7 @@ extension ClusterModel {
   func state(_ waiting: SystemState, number: StateNumber, _ visited: borrowing VisitedStates<PackedStep>) -> SystemState { waiting }
 
   mutating func adopt(_ waiting: SystemState, from other: ClusterModel, core: Int) -> SystemState {
-    while known.count <= core { known.append(KnownNumbers()) }
+    while known.count <= core { known.append(IDMapping()) }
     return waiting.renumbered(from: other.table, into: &table, &known[core])
   }
 

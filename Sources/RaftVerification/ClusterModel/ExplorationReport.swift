@@ -22,7 +22,7 @@ public struct ExplorationReport: Hashable, Sendable {
 
   public init() {}
 
-  init(_ search: Search<ClusterModel<some StepGrain>>) {
+  init(_ search: Search<ClusterModel<some StepGranularity>>) {
     progress = search.progress
     nodeStates = search.coverage.nodeStates.count
     stepsByKind = Array(search.changesByKind.prefix(StepKind.allCases.count))

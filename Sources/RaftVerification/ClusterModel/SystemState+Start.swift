@@ -2,7 +2,7 @@ import Raft
 
 extension SystemState {
   /// Returns the initial states: one for each choice of which nodes have a slow disk and which node has a slow application.
-  static func starts(_ model: inout ClusterModel<some StepGrain>) -> [SystemState] {
+  static func starts(_ model: inout ClusterModel<some StepGranularity>) -> [SystemState] {
     let bounds = model.bounds
     let slowApplications: [Int?] = bounds.hasSlowApplication ? Array(0..<bounds.nodeCount) : [nil]
     return slowDisks(bounds).flatMap { slowDisks in

@@ -50,7 +50,7 @@ package struct SystemState: Sendable {
 
 extension SystemState {
   /// The crashes and compactions used so far. The fewer were used, the more may still follow.
-  var spent: Spent { Spent(crashes: crashes, compactions: compactions) }
+  var spent: BudgetUsed { BudgetUsed(crashes: crashes, compactions: compactions) }
 
   /// Returns a voter's grants in a term, newest first.
   func grants(of voter: NodeID, inTerm term: Int) -> [Grant] {
@@ -94,7 +94,7 @@ extension SystemState {
 
 extension SystemState {
   /// Translates the state's IDs from `other` to `table`.
-  func renumbered(from other: NodeTable, into table: inout NodeTable, _ known: inout KnownNumbers) -> SystemState {
+  func renumbered(from other: NodeTable, into table: inout NodeTable, _ known: inout IDMapping) -> SystemState {
     var state = self
     for column in 0..<table.nodeCount { state.nodes[column] = known.nodeState(nodes[column], of: other, in: &table) }
     for term in 1...Int(termLast) {

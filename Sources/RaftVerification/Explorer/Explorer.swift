@@ -33,7 +33,7 @@ public struct Explorer: Sendable {
     var bounds = bounds
     // The partial-order reduction relies on breadth-first order.
     if order == .depthFirst { bounds.triesEveryOrder = true }
-    func search<Steps: StepGrain>(_ steps: Steps.Type) -> Search<ClusterModel<Steps>> {
+    func search<Steps: StepGranularity>(_ steps: Steps.Type) -> Search<ClusterModel<Steps>> {
       let model = ClusterModel<Steps>(
         bounds: bounds, mutants: mutants, properties: properties, triesBothTies: triesBothTies, tradesValues: tradesValues, prefix: prefix)
       return Search(model, coverage: NodeCoverage(), order: order, stepsMax: bounds.stepsMax ?? .max, coreCount: coreCount)

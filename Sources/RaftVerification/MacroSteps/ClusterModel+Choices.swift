@@ -8,14 +8,14 @@ extension ClusterModel where Grain == MacroSteps {
     switch message.kind {
     case .voteResponse: if bounds.keepsRequests { state.addAnotherGrant(message, id) } else { state.addGrant(message, id) }
     case .vote:
-      if bounds.keepsRequests { return keepRequest(table.message(id), &state) }
+      if bounds.keepsRequests { return storeVoteRequest(table.message(id), &state) }
       // A node campaigns repeatedly to reach an unused term. Ignore its requests for the terms it passes through.
       if message.term == Term(state.termLast) { state.requests[Int(message.term.value)] = id + 1 }
     case .appendResponse:
-      judgeAcknowledgement(message, state)
+      checkAcknowledgement(message, state)
       deliverToLeader(message, id, &state)
     case .fastVote:
-      if broken.hearsOlderTerm(of: .fastVote) { state.addVote(id) }
+      if broken.acceptsOlderTerm(of: .fastVote) { state.addVote(id) }
       deliverToLeader(message, id, &state)
     default: break
     }
@@ -23,7 +23,7 @@ extension ClusterModel where Grain == MacroSteps {
 
   private mutating func deliverToLeader(_ message: Envelope, _ id: MessageID, _ state: inout SystemState) {
     let leader = summary(state, Int(message.to) - 1)
-    guard leader.role == .leader, leader.term == Int(message.term.value) || broken.hearsOlderTerm(of: .fastVote) else { return }
+    guard leader.role == .leader, leader.term == Int(message.term.value) || broken.acceptsOlderTerm(of: .fastVote) else { return }
     apply(.message(id), to: message.to, &state)
   }
 
@@ -46,7 +46,7 @@ extension ClusterModel where Grain == MacroSteps {
     let grants = grants(voters, ago: ago, inTerm: summary(state, Int(node) - 1).term, state)
     guard grants.count == voters.count else { return }
     apply(.grants(grants), to: node, &state)
-    guard broken.hearsOlderTerm(of: .fastVote) else { return }
+    guard broken.acceptsOlderTerm(of: .fastVote) else { return }
     for vote in state.votes where table.envelope(vote).to == node { deliverToLeader(table.envelope(vote), vote, &state) }
   }
 

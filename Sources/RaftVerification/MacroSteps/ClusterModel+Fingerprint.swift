@@ -5,7 +5,7 @@ extension ClusterModel where Grain == MacroSteps {
   /// crash and compaction counts, which ``SystemState/spent`` tracks.
   ///
   /// Nodes are referred to only by their role in a term, and the per-node fingerprints are summed so that their order does not matter. The
-  /// result is the lowest fingerprint over all value swaps (``ValueExchange``). If an index has only one value, that value is renamed to
+  /// result is the lowest fingerprint over all value swaps (``ValueSwap``). If an index has only one value, that value is renamed to
   /// the first one without trying the alternative.
   func symmetricFingerprint(of state: SystemState) -> Fingerprint {
     if table.exchangeCount == 1 { return fingerprint(of: state, exchange: 0) }
@@ -21,8 +21,8 @@ extension ClusterModel where Grain == MacroSteps {
   }
 
   /// The competing values that still occur anywhere in the state.
-  private func values(of state: SystemState) -> ValuesHeld {
-    var values = ValuesHeld()
+  private func values(of state: SystemState) -> ValueSet {
+    var values = ValueSet()
     for column in 0..<bounds.nodeCount { values.formUnion(table.summaries[Int(state.nodes[column])].values) }
     for term in 1...Int(state.termLast) where state.logs[term] > 0 { values.formUnion(table.logValues[Int(state.logs[term]) - 1]) }
     for grant in state.grants { values.formUnion(table.messageValues[Int(grant.message)]) }
@@ -69,7 +69,7 @@ extension ClusterModel where Grain == MacroSteps {
       fingerprint.combine(table.messageFingerprints[Int(grant.message) * table.exchangeCount + exchange])
       columns[Int(grant.voter) - 1].add(fingerprint)
     }
-    if bounds.keepsRequests { addLives(columns, state) }
+    if bounds.keepsRequests { addIncarnations(columns, state) }
     for vote in state.votes {
       let message = table.message(vote)
       var fingerprint = Fingerprint(6)
@@ -87,7 +87,7 @@ extension ClusterModel where Grain == MacroSteps {
       if state.logs[term] > 0 { fingerprint.combine(table.logFingerprints[(Int(state.logs[term]) - 1) * table.exchangeCount + exchange]) }
       fingerprint.combine(UInt64(state.commits[term]) << 16 | UInt64(state.fasts[term]) << 8 | UInt64(state.origins[term]))
     }
-    let traded = ValueExchange(number: exchange)
+    let traded = ValueSwap(number: exchange)
     for index in 1...ExplorationBounds.numberMax where state.committed[index] > 0 {
       fingerprint.combine(
         UInt64(index) << 40 | UInt64(state.committedTerms[index]) << 32 | UInt64(traded.applied(toCode: state.committed[index])))

@@ -2,7 +2,7 @@ import Raft
 
 /// Elections with several requests and grants per term. With slow disks, these can outlive the incarnation that campaigned.
 extension ClusterModel where Grain == MacroSteps {
-  func addLives(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
+  func addIncarnations(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
     if summary.role != .leader && summary.isVoter(node) {
       for term in 1...Int(state.termLast) where term > max(summary.term, 1) && NodeID(Int(state.owners[term]) + 1) == node {
         steps.add(.campaignAgain(node, term: term))
@@ -55,7 +55,7 @@ extension ClusterModel where Grain == MacroSteps {
   }
 
   /// Stores a vote request if it comes from the term's candidate. Other nodes only pass through the term on the way to a higher one.
-  mutating func keepRequest(_ message: Message, _ state: inout SystemState) {
+  mutating func storeVoteRequest(_ message: Message, _ state: inout SystemState) {
     guard state.owners[Int(message.term.value)] == UInt8(message.from.value) - 1, message.term > 1 else { return }
     var request = message
     // Every voter gets the same request, so store it once.
@@ -92,7 +92,7 @@ extension ClusterModel where Grain == MacroSteps {
   }
 
   /// Adds to each node's fingerprint its outstanding vote requests, identified by term, and the terms in which it could campaign again.
-  func addLives(_ columns: UnsafeMutableBufferPointer<Fingerprint>, _ state: SystemState) {
+  func addIncarnations(_ columns: UnsafeMutableBufferPointer<Fingerprint>, _ state: SystemState) {
     for id in state.inFlight {
       let message = table.message(id)
       var fingerprint = Fingerprint(21)

@@ -13,7 +13,7 @@ extension ClusterModel where Grain == MacroSteps {
     } else if Int(state.termLast) < bounds.termMax && summary.isVoter(node) {
       steps.add(.campaign(node))
     }
-    if bounds.keepsRequests { return addLives(node, summary, state, &steps) }
+    if bounds.keepsRequests { return addIncarnations(node, summary, state, &steps) }
     if summary.role == .candidate {
       addAnswers(node, summary, state, &steps)
       for voters in winningSets(node, summary, state) { steps.add(.win(node, grants: voters)) }

@@ -32,7 +32,7 @@ extension ClusterModel where Grain == MacroSteps {
       let candidate = table[state.nodes[column]]
       guard candidate.role == .candidate else { continue }
       if wins(NodeID(column + 1), candidate, with: state.granters(inTerm: candidate.term))
-        || isAnyoneToAnswer(candidate, column, state)
+        || canAnyVoterAnswer(candidate, column, state)
       {
         terms |= 1 << UInt8(candidate.term)
       }
@@ -40,7 +40,7 @@ extension ClusterModel where Grain == MacroSteps {
     return terms
   }
 
-  private func isAnyoneToAnswer(_ candidate: NodeSummary, _ column: Int, _ state: SystemState) -> Bool {
+  private func canAnyVoterAnswer(_ candidate: NodeSummary, _ column: Int, _ state: SystemState) -> Bool {
     for other in 0..<bounds.nodeCount where other != column && candidate.isVoter(NodeID(other + 1)) {
       if table[state.nodes[other]].mayAnswer(inTerm: candidate.term) { return true }
     }

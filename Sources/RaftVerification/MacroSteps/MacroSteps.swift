@@ -2,7 +2,7 @@ import Raft
 
 /// The granularity at which a step is one choice plus all its consequences (``MacroStep``). Votes and acknowledgements reach the leader
 /// immediately.
-enum MacroSteps: StepGrain {
+enum MacroSteps: StepGranularity {
   static let grain = Grain.macroSteps
 
   static func listActions(

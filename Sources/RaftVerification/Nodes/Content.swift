@@ -16,7 +16,7 @@ enum Content {
   /// Returns a unique code for the content that does not depend on node IDs, or 0 for no content.
   ///
   /// - Parameter exchange: The indexes at which the first two values are swapped.
-  static func code(_ content: ContentID, nodeCount: Int, exchange: ValueExchange = .none) -> UInt32 {
+  static func code(_ content: ContentID, nodeCount: Int, exchange: ValueSwap = .none) -> UInt32 {
     if content.isNone { return 0 }
     if content.node > NodeID(nodeCount) {
       return exchange.applied(toCode: UInt32(Int(content.node) - nodeCount) << 16 | UInt32(content.sequence))
@@ -28,12 +28,12 @@ enum Content {
   static func data(_ value: Int, _ index: Int) -> [UInt8] { Array("\(index)\(MacroStep.name(ofValue: value))".utf8) }
 
   /// Returns the code of an entry's content. Without the fast track entries have no content IDs, so the payload is used instead.
-  static func code(of entry: Entry, nodeCount: Int, exchange: ValueExchange = .none) -> UInt32 {
+  static func code(of entry: Entry, nodeCount: Int, exchange: ValueSwap = .none) -> UInt32 {
     if entry.content.isNone && entry.kind == .normal { return code(ofBytesIn: entry, exchange) }
     return code(entry.content, nodeCount: nodeCount, exchange: exchange)
   }
 
-  private static func code(ofBytesIn entry: Entry, _ exchange: ValueExchange) -> UInt32 {
+  private static func code(ofBytesIn entry: Entry, _ exchange: ValueSwap) -> UInt32 {
     guard let letter = entry.data.last else {
       return 1 << 31 | UInt32(truncatingIfNeeded: sequence(term: entry.term, lastIndex: entry.index - 1))
     }

@@ -7,9 +7,9 @@ final class NodeAliases: StateAliases {
   private let own: NodeID
   private let incarnation: UInt64
   private let nodeCount: Int
-  private let exchange: ValueExchange
+  private let exchange: ValueSwap
 
-  init(of replica: borrowing Replica, peer: NodeID, nodeCount: Int, exchange: ValueExchange) {
+  init(of replica: borrowing Replica, peer: NodeID, nodeCount: Int, exchange: ValueSwap) {
     self.peer = peer
     own = replica.id
     incarnation = replica.proposer.incarnation

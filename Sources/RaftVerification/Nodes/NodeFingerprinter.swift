@@ -15,7 +15,7 @@ struct NodeFingerprinter {
     self.nodeCount = nodeCount
     self.change = change
     omissions = [.clocks, .counts, Self.slotTermsMatter(broken) ? [] : .slotTerms]
-    self.node.raft.eraseWhatNoSearchNeeds()
+    self.node.raft.eraseIrrelevantState()
     if grain == .macroSteps { self.node.raft.eraseFlowControl() }
   }
 
@@ -37,7 +37,7 @@ struct NodeFingerprinter {
   }
 
   /// The fingerprint without node IDs and without what the node knows about its peers.
-  func own(_ exchange: ValueExchange) -> Fingerprint {
+  func own(_ exchange: ValueSwap) -> Fingerprint {
     let id = node.raft.replica.id
     var fingerprint = node.fingerprint(omitting: omissions, aliases: aliases(peer: id, exchange))
     if let change {
@@ -49,7 +49,7 @@ struct NodeFingerprinter {
   }
 
   /// The fingerprint of what a leader or candidate knows about one peer. The term identifies the leader or candidate.
-  func knowledge(of peer: NodeID, _ exchange: ValueExchange) -> Fingerprint {
+  func knowledge(of peer: NodeID, _ exchange: ValueSwap) -> Fingerprint {
     var encoder = StateEncoder(omitting: omissions, aliases: aliases(peer: peer, exchange))
     encoder.encode(node.raft.replica.term)
     encoder.encode(node.raft.replica.state)
@@ -57,7 +57,7 @@ struct NodeFingerprinter {
     return encoder.fingerprint
   }
 
-  private func aliases(peer: NodeID, _ exchange: ValueExchange) -> NodeAliases {
+  private func aliases(peer: NodeID, _ exchange: ValueSwap) -> NodeAliases {
     NodeAliases(of: node.raft.replica, peer: peer, nodeCount: nodeCount, exchange: exchange)
   }
 }

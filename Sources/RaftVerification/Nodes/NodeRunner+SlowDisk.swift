@@ -25,7 +25,7 @@ extension NodeRunner {
     // A snapshot may have covered some of these entries while they were queued.
     let applied = raft.replica.log.applied
     for entry in message.entries where entry.kind.isConfChange && entry.index > applied { applyConfChange(entry) }
-    nameNext()
+    setNextContentID()
     for response in message.responses { try? raft.step(response) }
   }
 
@@ -54,7 +54,7 @@ extension NodeRunner {
   /// Steps the storage thread's responses that are addressed to this node, and sends the rest.
   private mutating func answer(_ responses: [Message]) {
     for response in responses where response.to == raft.replica.id {
-      nameNext()
+      setNextContentID()
       try? raft.step(response)
     }
     keep(responses.filter { $0.to != raft.replica.id })

@@ -25,7 +25,7 @@ struct NodeRunner {
     switch stimulus {
     case .proposal(let index, let value): step(proposal(index, value))
     case .proposalBeforeCrash(let index, let value):
-      nameNext()
+      setNextContentID()
       try? raft.step(proposal(index, value))
       // Messages that do not wait for the write are sent before the crash.
       keep(raft.messagesBeforeDurable)
@@ -45,7 +45,7 @@ struct NodeRunner {
     case .read(let confirming): read(confirming)
     case .change:
       guard let change = table.change?.request(to: raft.replica, nodeCount: nodeCount).change else { return }
-      nameNext()
+      setNextContentID()
       _ = try? raft.proposeConfChange(change)
       settle()
     }
@@ -94,13 +94,13 @@ struct NodeRunner {
   }
 
   private mutating func step(_ message: Message) {
-    nameNext()
+    setNextContentID()
     try? raft.step(message)
     settle()
   }
 
   /// Sets the content ID of the node's next own entry to its canonical value.
-  mutating func nameNext() {
+  mutating func setNextContentID() {
     raft.replica.proposer.sequence = Content.sequence(term: raft.replica.term, lastIndex: raft.replica.log.lastIndex)
   }
 
@@ -148,14 +148,14 @@ struct NodeRunner {
   private mutating func decide() {
     let last = raft.replica.log.lastIndex
     for _ in 0...raft.replica.config.fastDecisionTicks where raft.replica.log.lastIndex == last {
-      nameNext()
+      setNextContentID()
       raft.tick()
       settle()
     }
   }
 
   private func append(
-    _ log: KnownLog, _ term: Int, _ from: NodeID, _ behind: Int, _ through: Int, _ commit: Int, _ fast: Int
+    _ log: LogView, _ term: Int, _ from: NodeID, _ behind: Int, _ through: Int, _ commit: Int, _ fast: Int
   ) -> Message {
     let entries = through > behind ? Array(log.entries[(behind + 1 - log.first)...(through - log.first)]) : []
     let isFast = raft.replica.config.enableFastPath

@@ -22,11 +22,11 @@ package struct NodeState: Sendable {
   }
 
   /// The persisted log.
-  var diskLog: KnownLog {
+  var diskLog: LogView {
     let storage = raft.storage
     let first = storage.firstIndex()
     let previous = EntryPosition(term: (try? storage.term(at: first - 1)) ?? 0, index: first - 1)
-    return KnownLog(previous: previous, entries: KnownLog.alike(diskEntries))
+    return LogView(previous: previous, entries: LogView.alike(diskEntries))
   }
 
   /// The persisted log entries.

@@ -9,10 +9,10 @@ struct NodeSummarizer {
   private var replica: Replica { node.raft.replica }
 
   /// The leader-approved log.
-  var knownLog: KnownLog {
+  var knownLog: LogView {
     let index = replica.log.firstIndex - 1
     let previous = EntryPosition(term: replica.log.termOrZero(at: index), index: index)
-    return KnownLog(previous: previous, entries: KnownLog.alike(replica.log.allEntries))
+    return LogView(previous: previous, entries: LogView.alike(replica.log.allEntries))
   }
 
   /// Whether the node is a candidate that has received responses from others before its own vote is durable.
@@ -22,7 +22,7 @@ struct NodeSummarizer {
   }
 
   /// Adds the values on disk, in pending writes and in received hints to `values`.
-  private func noteWaiting(_ values: inout ValuesHeld) {
+  private func addPendingValues(_ values: inout ValueSet) {
     var entries = node.diskEntries + node.raft.storage.slots
     for write in node.waitingWrites {
       entries += write.entries + write.responses.flatMap(\.entries)
@@ -37,10 +37,10 @@ struct NodeSummarizer {
   }
 
   /// The competing values that the node holds, or knows others to hold.
-  private var values: ValuesHeld {
-    var values = ValuesHeld()
+  private var values: ValueSet {
+    var values = ValueSet()
     for entry in replica.log.allEntries + replica.slots.entries { values.note(code: Content.code(of: entry, nodeCount: nodeCount)) }
-    if node.isDiskSlow { noteWaiting(&values) }
+    if node.isDiskSlow { addPendingValues(&values) }
     guard let leadership = replica.leadership else { return values }
     for tally in leadership.fast.possibleEntries.tallies {
       for column in 0..<nodeCount {

@@ -30,7 +30,7 @@ struct NodeSummary: Sendable {
   /// A bitmask of the indexes of its occupied slots.
   let slotBits: UInt32
   /// The competing values that it holds, or knows others to hold.
-  let values: ValuesHeld
+  let values: ValueSet
   let snapshotIndex: Int
   /// The highest index that may be compacted.
   let compactionIndexMax: Int

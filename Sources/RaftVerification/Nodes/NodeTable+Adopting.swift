@@ -1,5 +1,5 @@
 /// A cache that maps the IDs of one ``NodeTable`` to those of another.
-struct KnownNumbers: Sendable {
+struct IDMapping: Sendable {
   // Each element is the mapped ID plus 1, or 0 if it is not mapped yet.
   private var states: [UInt32] = []
   private var logs: [UInt32] = []

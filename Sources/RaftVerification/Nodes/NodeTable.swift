@@ -9,7 +9,7 @@ struct NodeTable: Sendable {
   let change: PlannedChange?
   let broken: BrokenRules
   let grain: Grain
-  /// The number of value swaps (``ValueExchange``). The symmetric fingerprint arrays below have one element per item and swap.
+  /// The number of value swaps (``ValueSwap``). The symmetric fingerprint arrays below have one element per item and swap.
   let exchangeCount: Int
   /// See ``ExplorationBounds/tellsEncodingsApart``.
   var tellsEncodingsApart = false
@@ -24,21 +24,21 @@ struct NodeTable: Sendable {
   private(set) var ownFingerprintsAfterElection: [Fingerprint] = []
   /// Fingerprints of what each leader knows about each peer, by column.
   private(set) var peerFingerprints: [Fingerprint] = []
-  private(set) var logs: [KnownLog] = []
+  private(set) var logs: [LogView] = []
   private(set) var logFingerprints: [Fingerprint] = []
-  private(set) var logValues: [ValuesHeld] = []
+  private(set) var logValues: [ValueSet] = []
   private(set) var messages: [Message] = []
   private(set) var messageFingerprints: [Fingerprint] = []
   /// Fingerprints of whole messages, including node IDs.
   private(set) var exactMessageFingerprints: [Fingerprint] = []
-  private(set) var messageValues: [ValuesHeld] = []
+  private(set) var messageValues: [ValueSet] = []
   /// The sent messages of all outcomes, concatenated.
   private(set) var sent: [MessageID] = []
 
   private var envelopes: [Envelope] = []
-  private var recent = RecentOutcomes()
+  private var recent = OutcomeCache()
   private var stateIDs: [Fingerprint: NodeStateID] = [:]
-  private var logIDs: [KnownLog: LogID] = [:]
+  private var logIDs: [LogView: LogID] = [:]
   private var messageIDs: [Message: MessageID] = [:]
   private var outcomes: [Transition: Outcomes] = [:]
 
@@ -65,7 +65,7 @@ struct NodeTable: Sendable {
     _read { yield summaries[Int(id)] }
   }
 
-  func log(_ id: LogID) -> KnownLog { logs[Int(id)] }
+  func log(_ id: LogID) -> LogView { logs[Int(id)] }
   func message(_ id: MessageID) -> Message { messages[Int(id)] }
   func envelope(_ id: MessageID) -> Envelope { envelopes[Int(id)] }
 }
@@ -128,12 +128,12 @@ extension NodeTable {
     envelopes.append(Envelope(message))
     exactMessageFingerprints.append(message.fingerprint())
     messageValues.append(values(of: message.entries))
-    for number in 0..<exchangeCount { messageFingerprints.append(fingerprint(message, ValueExchange(number: number))) }
+    for number in 0..<exchangeCount { messageFingerprints.append(fingerprint(message, ValueSwap(number: number))) }
     messageIDs[message] = id
     return id
   }
 
-  private func fingerprint(_ message: Message, _ exchange: ValueExchange) -> Fingerprint {
+  private func fingerprint(_ message: Message, _ exchange: ValueSwap) -> Fingerprint {
     var fingerprint = Fingerprint(3)
     for entry in message.entries {
       fingerprint.combine(entry.index)
@@ -143,21 +143,21 @@ extension NodeTable {
     return fingerprint
   }
 
-  private func values(of entries: [Entry]) -> ValuesHeld {
-    entries.reduce(into: ValuesHeld()) { $0.note(code: Content.code(of: $1, nodeCount: nodeCount)) }
+  private func values(of entries: [Entry]) -> ValueSet {
+    entries.reduce(into: ValueSet()) { $0.note(code: Content.code(of: $1, nodeCount: nodeCount)) }
   }
 
-  mutating func intern(_ log: KnownLog) -> LogID {
+  mutating func intern(_ log: LogView) -> LogID {
     if let known = logIDs[log] { return known }
     let id = LogID(logs.count)
     logs.append(log)
     logValues.append(values(of: log.entries))
-    for number in 0..<exchangeCount { logFingerprints.append(fingerprint(log, ValueExchange(number: number))) }
+    for number in 0..<exchangeCount { logFingerprints.append(fingerprint(log, ValueSwap(number: number))) }
     logIDs[log] = id
     return id
   }
 
-  private func fingerprint(_ log: KnownLog, _ exchange: ValueExchange) -> Fingerprint {
+  private func fingerprint(_ log: LogView, _ exchange: ValueSwap) -> Fingerprint {
     var fingerprint = Fingerprint(5)
     fingerprint.combine(log.previous.index)
     fingerprint.combine(log.previous.term.value)
@@ -178,7 +178,7 @@ extension NodeTable {
     var summary = summarizer.summary(log: log, durableLog: node.isDiskSlow ? intern(node.diskLog) : log)
     let knowsPeers = summary.role == .leader || summarizer.isElectedByOthers
     if knowsPeers { summary.peerFingerprintsStart = peerFingerprints.count }
-    if grain == .macroSteps { addNamelessFingerprints(fingerprinter, knowsPeers: knowsPeers) }
+    if grain == .macroSteps { addSymmetricFingerprints(fingerprinter, knowsPeers: knowsPeers) }
     summaries.append(summary)
     states.append(node)
     exactFingerprints.append(exact)
@@ -190,10 +190,10 @@ extension NodeTable {
     NodeFingerprinter(node, nodeCount: nodeCount, change: change, broken: broken, grain: grain)
   }
 
-  private mutating func addNamelessFingerprints(_ fingerprinter: NodeFingerprinter, knowsPeers: Bool) {
+  private mutating func addSymmetricFingerprints(_ fingerprinter: NodeFingerprinter, knowsPeers: Bool) {
     let afterElection = fingerprinter.afterElection
     for number in 0..<exchangeCount {
-      let exchange = ValueExchange(number: number)
+      let exchange = ValueSwap(number: number)
       ownFingerprints.append(fingerprinter.own(exchange))
       ownFingerprintsAfterElection.append(afterElection.own(exchange))
       if !knowsPeers { continue }

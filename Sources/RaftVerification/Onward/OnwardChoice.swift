@@ -36,7 +36,8 @@ public struct OnwardChoice: Hashable, Sendable {
 
 extension OnwardChoice {
   /// Returns all enabled steps, in an order that depends only on the state.
-  static func choices(in cluster: Cluster, spent: OnwardSpent, bounds: OnwardBounds, termMax: Term, values: [String]) -> [OnwardChoice] {
+  static func choices(in cluster: Cluster, spent: OnwardBudgetUsed, bounds: OnwardBounds, termMax: Term, values: [String]) -> [OnwardChoice]
+  {
     var choices = deliveries(in: cluster)
     if spent.changes < bounds.changesMax { choices += changes(in: cluster) }
     for node in cluster.nodes where !node.isAlive && spent.restarts < bounds.restartsMax {

@@ -4,7 +4,7 @@ import RaftSimulation
 /// A state of an ``OnwardSearch``: a simulated cluster and the step that produced it.
 struct SimulationState: Sendable {
   private(set) var cluster: Cluster
-  private(set) var spent = OnwardSpent()
+  private(set) var spent = OnwardBudgetUsed()
   /// The state's number in the search. While a step is being tried, this is still the parent's number.
   var number: StateNumber = 0
   /// The inputs applied in the last step.
@@ -59,7 +59,7 @@ struct SimulationState: Sendable {
     inputs = choice.inputs
     var touched = [choice.node]
     for input in inputs { cluster.apply(input) }
-    while let report = cluster.nextReport(sentAfter: sentBefore) {
+    while let report = cluster.nextImmediateMessage(sentAfter: sentBefore) {
       inputs.append(.deliver(report.number))
       if !touched.contains(report.message.to) { touched.append(report.message.to) }
       cluster.apply(.deliver(report.number))
@@ -74,7 +74,7 @@ struct SimulationState: Sendable {
 extension Cluster {
   /// Returns the next message sent after `number` that is delivered within the same step, because it only carries information that its
   /// receiver would get anyway.
-  fileprivate func nextReport(sentAfter number: MessageNumber) -> InFlightMessage? {
+  fileprivate func nextImmediateMessage(sentAfter number: MessageNumber) -> InFlightMessage? {
     network.messages.first { item in
       guard item.number > number, network.status(of: item) == .inFlight else { return false }
       switch item.message.kind {

@@ -7,21 +7,21 @@ extension Run {
   ///
   /// - Returns: Whether any message was delivered.
   @discardableResult
-  mutating func deliverOwed(nodeCount: Int) -> Bool {
+  mutating func deliverPendingResponses(nodeCount: Int) -> Bool {
     var isAny = false
-    while let next = cluster.network.messages.first(where: { isOwed($0.message, nodeCount) }) {
+    while let next = cluster.network.messages.first(where: { isPendingResponse($0.message, nodeCount) }) {
       act(.deliver(next.number))
       isAny = true
     }
     return isAny
   }
 
-  private func isOwed(_ message: Message, _ nodeCount: Int) -> Bool {
+  private func isPendingResponse(_ message: Message, _ nodeCount: Int) -> Bool {
     guard message.from <= NodeID(nodeCount), message.to <= NodeID(nodeCount) else { return false }
     guard let leader = cluster.node(message.to)?.raft?.replica, leader.role == .leader else { return false }
     switch message.kind {
     case .appendResponse: return leader.term == message.term
-    case .fastVote: return !message.reject && (leader.term == message.term || leader.broken.hearsOlderTerm(of: .fastVote))
+    case .fastVote: return !message.reject && (leader.term == message.term || leader.broken.acceptsOlderTerm(of: .fastVote))
     default: return false
     }
   }

@@ -8,7 +8,7 @@ extension ScenarioWriter {
   static func key(_ index: Int) -> String { "k\(index)" }
 
   /// Delivers all appends to the proposing learners, and their responses.
-  mutating func tellClients(above last: NodeID) {
+  mutating func replicateToClients(above last: NodeID) {
     deliverAll { message, cluster in
       (message.kind == .append && message.to > last)
         || (message.kind == .appendResponse && message.from > last && cluster.node(message.to)?.raft?.replica.term == message.term)

@@ -9,7 +9,7 @@ extension ScenarioWriter {
   }
 
   /// Flushes the pending writes of all fast disks.
-  mutating func writeQuickDisks() {
+  mutating func flushFastDisks() {
     guard run.settings.hasSlowDisks else { return }
     while let node = run.cluster.nodes.first(where: { canWrite($0) }) { run.act(.persist(node.id)) }
   }

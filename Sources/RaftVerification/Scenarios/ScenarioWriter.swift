@@ -60,13 +60,13 @@ struct ScenarioWriter {
   }
 
   private mutating func perform(_ command: Command) -> Bool {
-    defer { writeQuickDisks() }
+    defer { flushFastDisks() }
     return (try? run.perform(command)) != nil
   }
 
   mutating func act(_ input: Input) {
     run.act(input)
-    writeQuickDisks()
+    flushFastDisks()
   }
 
   private func node(_ id: NodeID) -> RawNode<MemoryStorage>? { run.cluster.running(id)?.raw }
@@ -185,9 +185,9 @@ extension ScenarioWriter {
   }
 
   private mutating func quiet() {
-    writeQuickDisks()
-    while run.deliverOwed(nodeCount: nodeCount) { writeQuickDisks() }
-    if replay.property == .linearizable { tellClients(above: NodeID(nodeCount)) }
+    flushFastDisks()
+    while run.deliverPendingResponses(nodeCount: nodeCount) { flushFastDisks() }
+    if replay.property == .linearizable { replicateToClients(above: NodeID(nodeCount)) }
   }
 
   /// Delivers the appends of `term` to a follower, up to index `through` or as far as the leader's messages go.
@@ -201,11 +201,11 @@ extension ScenarioWriter {
       if let append = appends.first {
         act(.deliver(append.number))
         quiet()
-        if isSparing && isAsInSearch(id) { return true }
+        if isSparing && matchesSearchState(id) { return true }
         continue
       }
       if holds(term, through, id) {
-        if behind == through && position == schedule.count - 1 { _ = answersEarly(term, behind, id) }
+        if behind == through && position == schedule.count - 1 { _ = triggersEarlyResponse(term, behind, id) }
         return true
       }
       guard let replica = node(leader)?.replica, replica.role == .leader, replica.term == term else { return false }
@@ -214,7 +214,7 @@ extension ScenarioWriter {
     return holds(term, through, id)
   }
 
-  private func isAsInSearch(_ id: NodeID) -> Bool {
+  private func matchesSearchState(_ id: NodeID) -> Bool {
     guard position < replay.details.count, let (wanted, lastTerm) = replay.details[position].receiver, let log = node(id)?.replica.log
     else { return false }
     return log.lastIndex == wanted.lastIndex && log.termOrZero(at: log.lastIndex) == lastTerm && log.committed >= wanted.commit
@@ -222,7 +222,7 @@ extension ScenarioWriter {
   }
 
   /// Substitutes a non-empty append for an empty one. They have the same effect if the follower responds before looking at the entries.
-  private mutating func answersEarly(_ term: Term, _ behind: Int, _ id: NodeID) -> Bool {
+  private mutating func triggersEarlyResponse(_ term: Term, _ behind: Int, _ id: NodeID) -> Bool {
     guard let leader = leaders[term],
       let append = messages(.append, from: leader, to: id).first(where: {
         $0.message.term == term && Int($0.message.index) == behind

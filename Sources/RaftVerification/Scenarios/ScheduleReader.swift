@@ -119,7 +119,7 @@ public struct ScheduleReader {
 
   /// Delivers the outstanding votes and acknowledgements, then checks that every node matches its state in the model.
   private mutating func compare() throws(ScheduleReadingError) {
-    run.deliverOwed(nodeCount: bounds.nodeCount)
+    run.deliverPendingResponses(nodeCount: bounds.nodeCount)
     for column in 0..<bounds.nodeCount {
       let id = NodeID(column + 1)
       guard let replica = run.cluster.node(id)?.raft?.replica else {

@@ -8,7 +8,7 @@ struct Expander<Model: SearchModel>: Sendable {
   struct Candidate: Sendable {
     var state: Model.Waiting
     var fingerprint: Fingerprint
-    var spent: Spent
+    var spent: BudgetUsed
     var step: Model.Step
     /// The number of the parent's transitions that had been tried when this state was found.
     var triedCount: Int32
@@ -58,7 +58,7 @@ extension Expander {
     let start = candidates.count
     model.listActions(in: state, into: &actions)
     let (triedCount, breaking) = model.tryAll(actions, from: state) { next, action, successor, model in
-      expansion.counts.noteChange(model.kind(of: action))
+      expansion.counts.recordChange(model.kind(of: action))
       let (fingerprint, spent) = (model.fingerprint(of: next), model.spent(in: next))
       if visited.covers(fingerprint, spent: spent) { return }
       candidates.append(

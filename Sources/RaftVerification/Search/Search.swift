@@ -57,7 +57,7 @@ struct Search<Model: SearchModel>: Sendable {
     if let violation = expanders[0].model.violation, let start = starts.last {
       counterexample = expanders[0].model.counterexample([], from: start, violation)
     }
-    noteProgress()
+    updateProgress()
   }
 
   /// The model and its first initial state.
@@ -78,16 +78,16 @@ extension Search {
       let done = searchRound(countMax: min(left, Self.roundCountMax), statesMax: statesMax)
       if done == 0 {
         progress.isExhausted = order == .breadthFirst || progress.statesCut == 0
-        noteProgress()
+        updateProgress()
         return false
       }
       left -= done
     }
-    noteProgress()
+    updateProgress()
     return counterexample == nil
   }
 
-  private mutating func noteProgress() {
+  private mutating func updateProgress() {
     progress.states = visited.count
     progress.frontier = frontier.count
   }
@@ -100,7 +100,7 @@ extension Search {
     if positions.isEmpty { return 0 }
     deal(positions)
     work()
-    return takeOver(positions, statesMax: statesMax)
+    return mergeResults(positions, statesMax: statesMax)
   }
 
   /// Distributes states evenly among the cores, leaving each with the core that found it when possible.
@@ -142,7 +142,7 @@ extension Search {
   /// Merges the expanders' results in frontier order.
   ///
   /// - Returns: The number of states whose results were merged.
-  private mutating func takeOver(_ positions: Range<Int>, statesMax: Int) -> Int {
+  private mutating func mergeResults(_ positions: Range<Int>, statesMax: Int) -> Int {
     var expansions = Array(repeating: 0, count: expanders.count)
     var candidates = expansions
     for position in positions {
@@ -152,7 +152,8 @@ extension Search {
       }
       guard let core else { preconditionFailure("every state of a round was given to a core") }
       let expansion = expanders[core].expansions[expansions[core]]
-      takeOver(expansion, firstCandidate: candidates[core], of: frontier.removeNext(), core, statesMax: stopsWithinState ? statesMax : .max)
+      mergeResults(
+        expansion, firstCandidate: candidates[core], of: frontier.removeNext(), core, statesMax: stopsWithinState ? statesMax : .max)
       expansions[core] += 1
       candidates[core] += expansion.candidateCount
     }
@@ -160,11 +161,11 @@ extension Search {
   }
 
   /// Merges the result of expanding one state.
-  private mutating func takeOver(
+  private mutating func mergeResults(
     _ expansion: Expander<Model>.Expansion, firstCandidate first: Int, of item: Frontier<Model.Waiting>.Item, _ core: Int, statesMax: Int
   ) {
     for position in first..<first + expansion.candidateCount {
-      takeOver(expanders[core].candidates[position], of: item, core)
+      mergeResults(expanders[core].candidates[position], of: item, core)
       if visited.count < statesMax { continue }
       progress.transitions += Int(expanders[core].candidates[position].triedCount)
       return
@@ -178,7 +179,7 @@ extension Search {
     }
   }
 
-  private mutating func takeOver(_ candidate: Expander<Model>.Candidate, of item: Frontier<Model.Waiting>.Item, _ core: Int) {
+  private mutating func mergeResults(_ candidate: Expander<Model>.Candidate, of item: Frontier<Model.Waiting>.Item, _ core: Int) {
     let number = visited.insert(candidate.fingerprint, spent: candidate.spent, parent: item.number, step: candidate.step)
     guard let number else { return }
     progress.depth = max(progress.depth, item.depth + 1)

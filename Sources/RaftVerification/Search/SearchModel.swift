@@ -31,7 +31,7 @@ protocol SearchModel: Sendable {
   func isWithinBoundary(_ state: State) -> Bool
 
   /// Returns an untried variant of a nondeterministic action, or nil if none is left. Called after each variant has been tried.
-  mutating func otherWay(of action: Action) -> Action?
+  mutating func nextVariant(of action: Action) -> Action?
   /// Returns the action's kind, which must be less than ``StepCounts/kindCountMax``.
   func kind(of action: Action) -> Int
   /// Returns the recorded form of the action that led to `state`.
@@ -39,7 +39,7 @@ protocol SearchModel: Sendable {
   /// Returns a fingerprint of everything in the state that can affect future behavior.
   func fingerprint(of state: State) -> Fingerprint
   /// Returns the budget used to reach the state. Using less must allow every behavior that using more allows.
-  func spent(in state: State) -> Spent
+  func spent(in state: State) -> BudgetUsed
 
   /// Converts a state to the form stored in the frontier.
   func waiting(_ state: State) -> Waiting
@@ -57,7 +57,7 @@ protocol SearchModel: Sendable {
 }
 
 extension SearchModel {
-  mutating func otherWay(of action: Action) -> Action? { nil }
-  func spent(in state: State) -> Spent { Spent(crashes: 0, compactions: 0) }
+  mutating func nextVariant(of action: Action) -> Action? { nil }
+  func spent(in state: State) -> BudgetUsed { BudgetUsed(crashes: 0, compactions: 0) }
   mutating func adopt(_ waiting: Waiting, from other: Self, core: Int) -> Waiting { waiting }
 }

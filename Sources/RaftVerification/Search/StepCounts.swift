@@ -10,7 +10,7 @@ struct StepCounts: Sendable {
     set { lanes[Self.kindCountMax] = UInt16(truncatingIfNeeded: newValue) }
   }
 
-  mutating func noteChange(_ kind: Int) { lanes[kind] &+= 1 }
+  mutating func recordChange(_ kind: Int) { lanes[kind] &+= 1 }
 
   /// The number of state-changing transitions of a kind.
   func changed(_ kind: Int) -> Int { Int(lanes[kind]) }

@@ -27,7 +27,7 @@ extension SearchModel {
           if violation != nil { return (triedCount, (successor, step(to: next, by: action))) }
           if isWithinBoundary(next) { found(next, action, successor, &self) }
         }
-        (ending, pending) = (ending + 1, otherWay(of: actions[position]))
+        (ending, pending) = (ending + 1, nextVariant(of: actions[position]))
       }
     }
     return (triedCount, nil)

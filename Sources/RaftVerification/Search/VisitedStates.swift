@@ -6,7 +6,7 @@ typealias StateNumber = UInt32
 /// The set of visited states. It stores each state's fingerprint, used budget, parent and incoming step, but not the state itself.
 struct VisitedStates<Step: Sendable>: Sendable {
   private var fingerprints: [Fingerprint] = []
-  private var spent: [Spent] = []
+  private var spent: [BudgetUsed] = []
   /// The number of initial states, which have no parent.
   private var startCount = 0
   private var parents: [StateNumber] = []
@@ -17,12 +17,12 @@ struct VisitedStates<Step: Sendable>: Sendable {
   var count: Int { fingerprints.count }
 
   /// Whether the state was already visited with the same or less budget used.
-  func covers(_ fingerprint: Fingerprint, spent: Spent) -> Bool { place(of: fingerprint, spent).isCovered }
+  func covers(_ fingerprint: Fingerprint, spent: BudgetUsed) -> Bool { place(of: fingerprint, spent).isCovered }
 
   /// Inserts an initial state. All initial states must be inserted before any other.
   ///
   /// - Returns: Its number, or nil if it was already visited with the same or less budget used.
-  mutating func insertStart(_ fingerprint: Fingerprint, spent: Spent) -> StateNumber? {
+  mutating func insertStart(_ fingerprint: Fingerprint, spent: BudgetUsed) -> StateNumber? {
     guard let number = insert(fingerprint, spent) else { return nil }
     startCount += 1
     return number
@@ -31,14 +31,14 @@ struct VisitedStates<Step: Sendable>: Sendable {
   /// Inserts a state.
   ///
   /// - Returns: Its number, or nil if it was already visited with the same or less budget used.
-  mutating func insert(_ fingerprint: Fingerprint, spent: Spent, parent: StateNumber, step: Step) -> StateNumber? {
+  mutating func insert(_ fingerprint: Fingerprint, spent: BudgetUsed, parent: StateNumber, step: Step) -> StateNumber? {
     guard let number = insert(fingerprint, spent) else { return nil }
     parents.append(parent)
     steps.append(step)
     return number
   }
 
-  private mutating func insert(_ fingerprint: Fingerprint, _ spent: Spent) -> StateNumber? {
+  private mutating func insert(_ fingerprint: Fingerprint, _ spent: BudgetUsed) -> StateNumber? {
     if fingerprints.count * 2 >= slots.count { grow() }
     let place = place(of: fingerprint, spent)
     if place.isCovered { return nil }
@@ -50,7 +50,7 @@ struct VisitedStates<Step: Sendable>: Sendable {
 
   /// Finds the slot of a visited state that covers this one, or else the free slot in which to insert it.
   @inline(__always)
-  private func place(of fingerprint: Fingerprint, _ spent: Spent) -> (slot: Int, isCovered: Bool) {
+  private func place(of fingerprint: Fingerprint, _ spent: BudgetUsed) -> (slot: Int, isCovered: Bool) {
     let mask = slots.count - 1
     var slot = Int(truncatingIfNeeded: fingerprint.low) & mask
     while slots[slot] != 0 {

@@ -10,7 +10,7 @@ struct FrontierFile: Sendable {
   init(_ file: ShardFile) { self.file = file }
 
   mutating func add(_ hash: StateHash, _ way: Way) {
-    let shared = way.sharedCount(with: self.way)
+    let shared = way.commonPrefixLength(with: self.way)
     hash.write(to: &file)
     file.add(shared)
     file.add(all: way[shared...])

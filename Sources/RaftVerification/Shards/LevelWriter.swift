@@ -3,7 +3,7 @@
 struct LevelWriter {
   private let place: ShardPlace
   private let depth: Int
-  private var level = ShardLedger.Level()
+  private var level = ShardCheckpoint.Level()
   private var states: FrontierFile
   private var hashes: ShardFile
 
@@ -18,7 +18,7 @@ struct LevelWriter {
     if states.count == place.statesPerPiece { try writePiece() }
   }
 
-  mutating func finish() throws -> ShardLedger.Level {
+  mutating func finish() throws -> ShardCheckpoint.Level {
     if states.count > 0 { try writePiece() }
     return level
   }

@@ -4,18 +4,18 @@ import Raft
 struct ModelShard<Model: SearchModel>: SearchShard {
   private let place: ShardPlace
   private let stepsMax: Int
-  private var walker: Walker<Model>
-  private var ledger = ShardLedger()
+  private var walker: PathReplayer<Model>
+  private var ledger = ShardCheckpoint()
   private var visited = StateHashes()
 
   init(_ model: Model, stepsMax: Int, place: ShardPlace) {
     (self.place, self.stepsMax) = (place, stepsMax)
-    walker = Walker(model)
+    walker = PathReplayer(model)
   }
 
   private var depth: Int { ledger.levels.count - 1 }
 
-  private func allLedgers() throws -> [ShardLedger] { try (1...place.shard.count).map { try ShardLedger(of: $0, at: place) } }
+  private func allLedgers() throws -> [ShardCheckpoint] { try (1...place.shard.count).map { try ShardCheckpoint(of: $0, at: place) } }
 
   /// Returns a state's hash and the index of the shard that owns it. The two use different halves of the fingerprint.
   private static func locate(_ state: Model.State, _ model: Model, shardCount: Int) -> (hash: StateHash, owner: Int) {
@@ -24,7 +24,7 @@ struct ModelShard<Model: SearchModel>: SearchShard {
   }
 
   /// Whether the search is over after `depth`, which all shards must have finished.
-  private func ends(at depth: Int, _ ledgers: [ShardLedger]) -> Bool {
+  private func ends(at depth: Int, _ ledgers: [ShardCheckpoint]) -> Bool {
     depth == stepsMax || ledgers.allSatisfy { $0.levels[depth].stateCount == 0 }
       || ledgers.contains { !$0.breaking.isEmpty && $0.levels.count == depth + 1 }
   }
@@ -55,7 +55,7 @@ struct ModelShard<Model: SearchModel>: SearchShard {
     }
     if let finder = ledgers.enumerated().filter({ !$1.breaking.isEmpty }).min(by: { $0.1.breaking.lexicographicallyPrecedes($1.1.breaking) }
     ) {
-      guard let found = walker.counterexample(finder.element.breaking) else { throw foreign(ShardLedger.name(finder.offset + 1)) }
+      guard let found = walker.counterexample(finder.element.breaking) else { throw foreign(ShardCheckpoint.name(finder.offset + 1)) }
       return (progress, found)
     }
     let last = max(ledgers[0].levels.count - 1, 0)
@@ -89,7 +89,7 @@ extension ModelShard {
   }
 
   /// Merges the successors that all shards found for this shard, and writes the new ones as the next depth.
-  private mutating func gather(_ ledgers: [ShardLedger]) throws {
+  private mutating func gather(_ ledgers: [ShardCheckpoint]) throws {
     let names = ledgers.enumerated().map { finder, ledger in
       (0..<ledger.levels[depth].pieceCount).map { ShardPlace.foundName(by: finder + 1, for: place.shard.number, depth, $0) }
     }

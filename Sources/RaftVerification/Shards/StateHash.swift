@@ -5,7 +5,7 @@ import Raft
 struct StateHash: Equatable, Sendable {
   /// Zero marks an empty entry.
   var key: UInt64 = 0
-  var spent = Spent(crashes: 0, compactions: 0)
+  var spent = BudgetUsed(crashes: 0, compactions: 0)
 
   /// The bucket in a table of `count` entries. `count` must be a power of two.
   func place(among count: Int) -> Int { Int(truncatingIfNeeded: key) & (count - 1) }
@@ -15,10 +15,10 @@ struct StateHash: Equatable, Sendable {
 }
 
 extension StateHash {
-  init(_ fingerprint: Fingerprint, spent: Spent) { self.init(key: max(fingerprint.high, 1), spent: spent) }
+  init(_ fingerprint: Fingerprint, spent: BudgetUsed) { self.init(key: max(fingerprint.high, 1), spent: spent) }
 
   init(from file: inout ShardFile) throws {
-    self.init(key: try file.next(), spent: Spent(crashes: try file.next(), compactions: try file.next()))
+    self.init(key: try file.next(), spent: BudgetUsed(crashes: try file.next(), compactions: try file.next()))
   }
 
   func write(to file: inout ShardFile) {

@@ -2,7 +2,7 @@
 struct StateHashes: Sendable {
   // Separate arrays, because a combined element would be padded to 16 bytes.
   private var keys: [UInt64]
-  private var spent: [Spent]
+  private var spent: [BudgetUsed]
   private var count = 0
 
   init(capacity: Int = 1 << 10) {
@@ -11,19 +11,19 @@ struct StateHashes: Sendable {
   }
 
   /// Whether the state was already visited with the same or less budget used.
-  func covers(_ hash: StateHash) -> Bool { freePlace(for: hash) == nil }
+  func covers(_ hash: StateHash) -> Bool { freeBucket(for: hash) == nil }
 
   /// - Returns: Whether the state is new.
   @discardableResult
   mutating func insert(_ hash: StateHash) -> Bool {
     if count * 4 >= keys.count * 3 { grow() }
-    guard let place = freePlace(for: hash) else { return false }
+    guard let place = freeBucket(for: hash) else { return false }
     (keys[place], spent[place]) = (hash.key, hash.spent)
     count += 1
     return true
   }
 
-  private func freePlace(for hash: StateHash) -> Int? {
+  private func freeBucket(for hash: StateHash) -> Int? {
     var place = hash.place(among: keys.count)
     while keys[place] != 0 {
       if keys[place] == hash.key && hash.spent.isCovered(by: spent[place]) { return nil }

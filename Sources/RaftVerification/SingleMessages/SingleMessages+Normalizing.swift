@@ -17,7 +17,7 @@ extension SingleMessages {
   /// Whether the receiver will ignore the message, both now and in every future state.
   private static func isIgnored(_ message: Envelope, _ receiver: NodeSummary, _ broken: BrokenRules) -> Bool {
     let term = Int(message.term.value)
-    if broken.hearsOlderTerm(of: .fastVote) && message.kind == .fastVote { return false }
+    if broken.acceptsOlderTerm(of: .fastVote) && message.kind == .fastVote { return false }
     if term != receiver.term { return term < receiver.termAfterCrash }
     // The receiver's term is not durable yet, so a crash could revert it.
     if term > receiver.termAfterCrash { return false }

@@ -1,7 +1,7 @@
 import Raft
 
 /// The granularity at which a step is one message delivery or one action of a node. Sent messages are only added to the in-flight set.
-enum SingleMessages: StepGrain {
+enum SingleMessages: StepGranularity {
   static let grain = Grain.singleMessages
 
   static func listActions(
@@ -50,7 +50,7 @@ enum SingleMessages: StepGrain {
   /// Adds a message to the in-flight set, which is sorted by fingerprint so that the order of sending does not matter.
   static func send(_ id: MessageID, _ state: inout SystemState, _ model: inout ClusterModel<SingleMessages>) {
     let message = model.table.envelope(id)
-    if message.kind == .appendResponse && !message.reject { model.judgeAcknowledgement(message, state) }
+    if message.kind == .appendResponse && !message.reject { model.checkAcknowledgement(message, state) }
     let fingerprint = model.table.deliveryFingerprint(id)
     let position = state.inFlight.firstIndex { model.table.deliveryFingerprint($0) >= fingerprint } ?? state.inFlight.count
     if position < state.inFlight.count && state.inFlight[position] == id { return }

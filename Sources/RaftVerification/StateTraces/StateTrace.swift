@@ -99,7 +99,7 @@ private struct StateTraceReplay {
     guard outline(record, run.cluster) == outline(twin, traced) else {
       throw .otherCourse(event: record.number, command: "\(Command(for: record.input))")
     }
-    write(withoutLostReadies(buffer.take(), twin))
+    write(removingLostReadies(buffer.take(), twin))
   }
 
   private mutating func write(_ events: [TraceEvent]) {
@@ -113,7 +113,7 @@ private struct StateTraceReplay {
 
   /// Removes the last `Ready` event of a node that crashed before writing. The event would claim that its writes were durable and its
   /// messages sent.
-  private func withoutLostReadies(_ events: [TraceEvent], _ record: EventRecord) -> [TraceEvent] {
+  private func removingLostReadies(_ events: [TraceEvent], _ record: EventRecord) -> [TraceEvent] {
     var events = events
     for case .crashed(let node, .beforeWrite) in record.facts {
       if let last = events.lastIndex(where: { $0.node == node && $0.name == .ready }) { events.remove(at: last) }

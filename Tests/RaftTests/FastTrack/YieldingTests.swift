@@ -76,7 +76,7 @@ import Testing
   }
 
   @Test("Each loss doubles the caution, each quiet fast commit lowers it by one") func caution() {
-    var watch = ContentionWatch()
+    var watch = ContentionDetector()
     #expect(watch.caution == 1)
     for _ in 0..<3 { watch.lose() }
     #expect(watch.caution == 8 && watch.quiet == 0)

@@ -39,9 +39,9 @@ struct StateEncodingTests {
     return states.reversed()
   }
 
-  /// A `ContentionWatch` with forwarded proposals outstanding, which is rare between events.
-  private static var passedProposals: ContentionWatch {
-    var watch = ContentionWatch()
+  /// A `ContentionDetector` with forwarded proposals outstanding, which is rare between events.
+  private static var passedProposals: ContentionDetector {
+    var watch = ContentionDetector()
     watch.pass(2)
     return watch
   }

@@ -5,7 +5,7 @@ extension BrokenRules {
   package var overwritesSlots: Bool { contains(.slotOverwritten) }
 
   /// Whether messages of this kind from an earlier term are processed.
-  package func hearsOlderTerm(of kind: MessageKind) -> Bool {
+  package func acceptsOlderTerm(of kind: MessageKind) -> Bool {
     switch kind {
     case .fastVote: contains(.votesOfOlderTermsCount)
     case .voteResponse: contains(.grantsOfOlderTermsCount)
@@ -18,9 +18,9 @@ extension BrokenRules {
 
   /// Whether messages of this kind are sent before the state they depend on is durable.
   @inline(__always)
-  package func leavesEarly(_ kind: MessageKind) -> Bool { !isEmpty && leavesEarlyWhenBroken(kind) }
+  package func sendsBeforeDurable(_ kind: MessageKind) -> Bool { !isEmpty && mutantSendsBeforeDurable(kind) }
 
-  private func leavesEarlyWhenBroken(_ kind: MessageKind) -> Bool {
+  private func mutantSendsBeforeDurable(_ kind: MessageKind) -> Bool {
     switch kind {
     case .vote: contains(.voteRequestBeforeDurable)
     case .fastVote: contains(.voteBeforeDurable)

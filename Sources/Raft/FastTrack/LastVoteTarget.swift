@@ -1,18 +1,18 @@
 /// The term and leader for which a node last voted for all of its slots. This avoids resending the same votes; lost votes are recovered
 /// when the proposal is retransmitted.
-struct VotingOccasion: Hashable, Sendable {
+struct LastVoteTarget: Hashable, Sendable {
   var term: Term
   var leader: NodeID
 }
 
-extension VotingOccasion: StateEncodable {
+extension LastVoteTarget: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(term)
     encoder.encode(leader)
   }
 }
 
-extension VotingOccasion: StateArchivable {
+extension LastVoteTarget: StateArchivable {
   package mutating func pass(through archive: inout some StateArchive) {
     archive.pass(&term)
     archive.pass(&leader)

@@ -1,5 +1,5 @@
 /// How much of each ``OnwardBounds`` limit a schedule has used.
-struct OnwardSpent: Hashable, Sendable {
+struct OnwardBudgetUsed: Hashable, Sendable {
   private(set) var proposals = 0
   private(set) var crashes = 0
   private(set) var restarts = 0

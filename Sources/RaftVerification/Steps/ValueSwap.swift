@@ -14,12 +14,12 @@ import Raft
 ///
 /// The argument fails if the search only uses the core's tie-break (`triesBothTies` is false), so nothing is swapped then. Searches with
 /// three values do not swap either.
-struct ValueExchange: Hashable, Sendable {
+struct ValueSwap: Hashable, Sendable {
   /// One bit per index.
   let bits: UInt8
 
   /// Swaps nothing.
-  static let none = ValueExchange(bits: 0)
+  static let none = ValueSwap(bits: 0)
 
   /// The first index at which clients propose.
   private static let indexMin = 2
@@ -48,7 +48,7 @@ struct ValueExchange: Hashable, Sendable {
 }
 
 /// The competing values that occur in a state, with two bits per index: one for each of the first two values.
-struct ValuesHeld: Hashable, Sendable {
+struct ValueSet: Hashable, Sendable {
   private var bits: UInt32 = 0
 
   /// Records the value with this content code.
@@ -60,9 +60,9 @@ struct ValuesHeld: Hashable, Sendable {
   }
 
   @inline(__always)
-  mutating func formUnion(_ other: ValuesHeld) { bits |= other.bits }
+  mutating func formUnion(_ other: ValueSet) { bits |= other.bits }
 
-  /// Returns the swaps (``ValueExchange/init(number:)``) to try for the canonical fingerprint: `forced` combined with any subset of `open`.
+  /// Returns the swaps (``ValueSwap/init(number:)``) to try for the canonical fingerprint: `forced` combined with any subset of `open`.
   /// An index with only the second value is always swapped. An index with both values is tried both ways.
   @inline(__always)
   func exchanges(count: Int) -> (forced: Int, open: Int) {

@@ -4,7 +4,7 @@ typealias Way = [UInt32]
 
 extension Way {
   /// The length of the common prefix of two paths.
-  func sharedCount(with other: Way) -> Int {
+  func commonPrefixLength(with other: Way) -> Int {
     var shared = 0
     while shared < count && shared < other.count && self[shared] == other[shared] { shared += 1 }
     return shared
@@ -12,7 +12,7 @@ extension Way {
 }
 
 /// Replays paths through a model. It caches the states along the last path, so replaying a similar one takes only a step or two.
-struct Walker<Model: SearchModel>: Sendable {
+struct PathReplayer<Model: SearchModel>: Sendable {
   /// A choice is encoded as `position * endingsMax + ending`: the action's position in the list, and its variant.
   private static var endingsMax: UInt32 { 1 << 9 }
 
@@ -33,7 +33,7 @@ struct Walker<Model: SearchModel>: Sendable {
   ///
   /// - Returns: The final state, or nil if the path is not valid in this model.
   mutating func walk(_ target: Way) -> Model.State? {
-    let shared = way.sharedCount(with: target)
+    let shared = way.commonPrefixLength(with: target)
     way.removeLast(way.count - shared)
     states.removeLast(states.count - shared)
     steps.removeLast(steps.count - max(shared - 1, 0))
@@ -52,7 +52,7 @@ struct Walker<Model: SearchModel>: Sendable {
     guard let state = states.last, let first = actions[way.count - 1].dropFirst(Int(position)).first else { return nil }
     var (action, next) = (first, model.next(after: first, from: state))
     for _ in 0..<ending {
-      guard let other = model.otherWay(of: first) else { return nil }
+      guard let other = model.nextVariant(of: first) else { return nil }
       (action, next) = (other, model.next(after: other, from: state))
     }
     if let next { steps.append(model.step(to: next, by: action)) }

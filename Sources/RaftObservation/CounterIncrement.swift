@@ -1,7 +1,7 @@
 import Raft
 
 /// The counter increment for a decision.
-struct NodeCount {
+struct CounterIncrement {
   /// Identifies a counter by its name and an optional dimension.
   struct Metric: Hashable {
     let name: String

@@ -1,7 +1,7 @@
 import Raft
 
 /// A leader-approved log.
-struct KnownLog: Hashable, Sendable {
+struct LogView: Hashable, Sendable {
   /// The position before the first entry.
   var previous: EntryPosition
   var entries: [Entry]

@@ -1,6 +1,6 @@
 /// The progress of one shard. It is written after the files that it refers to, so it serves both as a checkpoint and as the signal to other
 /// shards that those files are complete.
-struct ShardLedger: Sendable {
+struct ShardCheckpoint: Sendable {
   /// The shard's states at one depth.
   struct Level: Sendable {
     var stateCount = 0
@@ -24,7 +24,7 @@ struct ShardLedger: Sendable {
   static func name(_ shard: Int) -> String { "shard-\(shard)" }
 }
 
-extension ShardLedger {
+extension ShardCheckpoint {
   /// Reads a shard's ledger, which is empty if the shard has not started. The ledger stores the search's title in full, so that a mismatch
   /// can be reported by name.
   init(of shard: Int, at place: ShardPlace) throws {

@@ -10,7 +10,7 @@
 /// A proposal is *quiet* if no other node's entry was appended between proposing it and learning that it committed. The node uses the fast
 /// track after ``caution`` consecutive quiet proposals, initially one. Each lost index doubles that threshold, and each quiet fast commit
 /// lowers it by one. The heuristic uses no clock and doesn't affect safety: a wrong guess only costs latency.
-package struct ContentionWatch: Hashable, Sendable {
+package struct ContentionDetector: Hashable, Sendable {
   /// A proposal that was forwarded to the leader.
   fileprivate struct Passed: Hashable, Sendable {
     /// The count of other nodes' entries at the time of the proposal.
@@ -81,7 +81,7 @@ package struct ContentionWatch: Hashable, Sendable {
   }
 
   /// Discards the proposals that were forwarded to a previous leader.
-  mutating func forgetPassed() {
+  mutating func discardForwarded() {
     passed = FrontTrimmedArray()
     placedCount = 0
   }
@@ -91,7 +91,7 @@ package struct ContentionWatch: Hashable, Sendable {
   }
 }
 
-extension ContentionWatch: StateEncodable {
+extension ContentionDetector: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(quiet)
     encoder.encode(caution)
@@ -105,7 +105,7 @@ extension ContentionWatch: StateEncodable {
   }
 }
 
-extension ContentionWatch: StateArchivable {
+extension ContentionDetector: StateArchivable {
   package mutating func pass(through archive: inout some StateArchive) {
     archive.pass(natural: &quiet)
     archive.pass(natural: &caution)
@@ -116,7 +116,7 @@ extension ContentionWatch: StateArchivable {
   }
 }
 
-extension ContentionWatch.Passed: StateArchivable {
+extension ContentionDetector.Passed: StateArchivable {
   package mutating func pass(through archive: inout some StateArchive) {
     archive.pass(counter: &strangersBefore)
     archive.pass(counter: &index)

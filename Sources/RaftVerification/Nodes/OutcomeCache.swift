@@ -1,7 +1,7 @@
 import Raft
 
 /// A direct-mapped cache of recent outcomes, keyed by node state and stimulus. It avoids most lookups in the full dictionary.
-struct RecentOutcomes: Sendable {
+struct OutcomeCache: Sendable {
   private struct Place {
     var node = NodeStateID.max
     var stimulus: UInt64 = 0

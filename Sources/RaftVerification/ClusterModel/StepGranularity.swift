@@ -1,7 +1,7 @@
 import Raft
 
 /// Defines how much happens in one step of a ``ClusterModel``, and how sent messages are routed.
-protocol StepGrain: Sendable {
+protocol StepGranularity: Sendable {
   static var grain: Grain { get }
   /// Lists the steps enabled for a node, other than proposals and faults, which are the same at every granularity.
   static func listActions(
