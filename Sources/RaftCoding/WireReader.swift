@@ -1,3 +1,5 @@
+import Raft
+
 /// Reads protobuf fields from untrusted bytes.
 ///
 /// It tracks offsets into a shared buffer, so only payloads are copied.
@@ -66,24 +68,15 @@ public struct WireReader {
   mutating func number() throws(CodingError) -> UInt64 {
     guard position < end else { throw .truncated }
     let first = buffer[position]
+    guard first < 0x80 else { return try longNumber() }
     position += 1
-    if first < 0x80 { return UInt64(first) }
-    return try longNumber(UInt64(first & 0x7f))
+    return UInt64(first)
   }
 
-  private mutating func longNumber(_ start: UInt64) throws(CodingError) -> UInt64 {
-    var result = start
-    var shift: UInt64 = 7
-    while shift < 64 {
-      guard position < end else { throw .truncated }
-      let byte = buffer[position]
-      position += 1
-      if shift == 63 && byte > 1 { break }
-      result |= UInt64(byte & 0x7f) << shift
-      if byte < 0x80 { return result }
-      shift += 7
+  private mutating func longNumber() throws(CodingError) -> UInt64 {
+    do { return try Varint.read(from: buffer, at: &position, end: end) } catch {
+      throw error == .truncated ? .truncated : .malformed("a number is longer than 64 bits")
     }
-    throw .malformed("a number is longer than 64 bits")
   }
 
   private mutating func take(_ count: UInt64) throws(CodingError) -> Range<Int> {

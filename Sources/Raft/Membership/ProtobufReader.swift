@@ -27,14 +27,11 @@ struct ProtobufReader {
   }
 
   private mutating func number() throws(RaftError) -> UInt64 {
-    var result: UInt64 = 0
-    for shift in stride(from: UInt64(0), to: 64, by: 7) {
-      guard let byte = rest.popFirst() else { throw .invalidConfChange("conf change: unexpected end") }
-      if shift == 63 && byte > 1 { break }
-      result |= UInt64(byte & 0x7f) << shift
-      if byte < 0x80 { return result }
+    var position: Int = rest.startIndex
+    defer { rest = rest[position...] }
+    do { return try Varint.read(from: rest, at: &position, end: rest.endIndex) } catch {
+      throw .invalidConfChange(error == .truncated ? "conf change: unexpected end" : "conf change: number too large")
     }
-    throw .invalidConfChange("conf change: number too large")
   }
 
   private mutating func take(_ count: UInt64) throws(RaftError) -> ArraySlice<UInt8> {

@@ -34,14 +34,7 @@ struct RecordReader: StateArchive {
 
   /// Reads a varint.
   mutating func number() -> UInt64 {
-    var (result, shift): (UInt64, UInt64) = (0, 0)
-    while position < bytes.endIndex && shift < 64 {
-      let byte = bytes[position]
-      position += 1
-      result |= UInt64(byte & 0x7f) << shift
-      if byte < 0x80 { return result }
-      shift += 7
-    }
+    if let number: UInt64 = try? Varint.read(from: bytes, at: &position, end: bytes.endIndex) { return number }
     refuse("it ends within a number")
     return 0
   }

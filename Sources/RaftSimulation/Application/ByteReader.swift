@@ -1,3 +1,5 @@
+import Raft
+
 /// Decodes the output of ``ByteWriter``. Returns nil on malformed input and never traps.
 package struct ByteReader {
   private let bytes: [UInt8]
@@ -15,16 +17,7 @@ package struct ByteReader {
     return bytes[position - 1]
   }
 
-  package mutating func readNumber() -> UInt64? {
-    var number: UInt64 = 0
-    for shift in stride(from: UInt64(0), through: 63, by: 7) {
-      guard let byte = readByte() else { return nil }
-      if shift == 63 && byte > 1 { return nil }
-      number |= UInt64(byte & 0x7f) << shift
-      if byte < 0x80 { return number }
-    }
-    return nil
-  }
+  package mutating func readNumber() -> UInt64? { try? Varint.read(from: bytes, at: &position, end: bytes.count) }
 
   package mutating func readBytes() -> [UInt8]? {
     guard let count = readNumber(), count <= UInt64(bytes.count - position) else { return nil }

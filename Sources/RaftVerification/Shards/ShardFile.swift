@@ -54,17 +54,9 @@ extension ShardFile {
   }
 
   mutating func next<Number: BinaryInteger>(_ type: Number.Type = Number.self) throws -> Number {
-    var (value, shift): (UInt64, Int) = (0, 0)
-    while position < bytes.count {
-      let byte = bytes[position]
-      position += 1
-      value |= UInt64(byte & 0x7F) << shift
-      shift += 7
-      if byte > 0x7F { continue }
-      guard let number = Number(exactly: value) else { break }
-      return number
-    }
-    throw damaged
+    guard let value: UInt64 = try? Varint.read(from: bytes, at: &position, end: bytes.count), let number: Number = Number(exactly: value)
+    else { throw damaged }
+    return number
   }
 
   /// Reads a list written by ``add(all:)`` and appends it to `numbers`.
