@@ -11,6 +11,11 @@ public struct FastStatus: Hashable, Sendable {
   }
 
   /// Why the fast track is closed, or nil if it is open. It is only ever open on the leader.
+  public var closedReason: FastTrackClosedReason? {
+    get { closure }
+    set { closure = newValue }
+  }
+  /// The original name of ``closedReason``.
   public var closure: FastTrackClosure?
   /// The fast frontier: the highest index known to be committed by a fast quorum (rule R15).
   public var fast: LogIndex

@@ -98,3 +98,7 @@ public struct ProposalFollower: Sendable {
     }
   }
 }
+
+/// Tracks proposals and determines their outcomes. This is the preferred name for ``ProposalFollower``, which is unrelated to the follower
+/// role.
+public typealias ProposalTracker = ProposalFollower

@@ -266,6 +266,14 @@ extension RawNode {
     return refusal
   }
 
+  /// Requests a leadership transfer, like ``transferLeader(to:)``, but throws if the request is rejected locally.
+  ///
+  /// - Throws: ``RaftError/transferRefused(_:)``, ``RaftError/halted(_:)``.
+  public mutating func requestLeaderTransfer(to id: NodeID) throws(RaftError) {
+    if let haltReason { throw .halted(haltReason) }
+    if let refusal: TransferRefusal = transferLeader(to: id) { throw .transferRefused(refusal) }
+  }
+
   /// Forgets the current leader, so that the node can vote for another candidate before the leader's lease expires.
   ///
   /// - Throws: ``RaftError/halted(_:)``.
@@ -287,6 +295,14 @@ extension RawNode {
     replica.checkInvariantsIfEnabled()
     noteInput(.readIndex(context: context))
     return replica.leader == noNode ? .noLeader : nil
+  }
+
+  /// Requests a linearizable read index, like ``readIndex(context:)``, but throws if the request is rejected locally.
+  ///
+  /// - Throws: ``RaftError/readRefused(_:)``, ``RaftError/halted(_:)``.
+  public mutating func requestReadIndex(context: [UInt8]) throws(RaftError) {
+    if let haltReason { throw .halted(haltReason) }
+    if let refusal: ReadRefusal = readIndex(context: context) { throw .readRefused(refusal) }
   }
 }
 

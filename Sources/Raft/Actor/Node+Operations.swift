@@ -45,9 +45,7 @@ extension Node {
   /// - Throws: ``RaftError/transferRefused(_:)`` if the request is rejected locally (the leader may still reject a forwarded request),
   ///   ``RaftError/halted(_:)``, or ``RaftError/stopped``.
   public func transferLeader(to id: NodeID) throws(RaftError) {
-    try attempt { node throws(RaftError) in
-      if let refusal = node.transferLeader(to: id) { throw .transferRefused(refusal) }
-    }
+    try attempt { node throws(RaftError) in try node.requestLeaderTransfer(to: id) }
   }
 
   /// Forgets the current leader, so that the node can vote for another candidate before the leader's lease expires.
@@ -60,9 +58,7 @@ extension Node {
   ///
   /// - Throws: ``RaftError/readRefused(_:)``, ``RaftError/halted(_:)``, ``RaftError/stopped``.
   public func readIndex(context: [UInt8]) throws(RaftError) {
-    try attempt { node throws(RaftError) in
-      if let refusal = node.readIndex(context: context) { throw .readRefused(refusal) }
-    }
+    try attempt { node throws(RaftError) in try node.requestReadIndex(context: context) }
   }
 
   /// Sets whether new proposals are forced onto the classic track. The node still takes part in the rest of the fast track (rule R17).

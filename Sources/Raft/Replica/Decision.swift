@@ -162,7 +162,7 @@ public enum FastVoteRefusal: Hashable, Sendable {
 public enum DecisionCause: Hashable, Sendable {
   /// A classic quorum had voted (rule R4).
   case quorum(Int)
-  /// The index timed out waiting for votes (rule L3).
+  /// The index timed out waiting for votes (rule L3). With zero ticks, the leader did not wait at all; see ``eager``.
   case overdue(ticks: Int)
   /// A classic entry is about to be appended after it (rule L3).
   case classicFollows
@@ -170,6 +170,10 @@ public enum DecisionCause: Hashable, Sendable {
   case fastTrackClosed
   /// A proposer that lost an index retried with the leader only (rule L1).
   case askedAlone
+
+  /// The leader did not wait for votes. Either it holds a proposal for the index (``Config/appendsEagerly``), or the index is a gap below one
+  /// (``Config/avoidsStalls``).
+  public static let eager: DecisionCause = .overdue(ticks: 0)
 }
 
 /// Why the fast track is closed on a node (rules R3, R14.2).
@@ -185,6 +189,9 @@ public enum FastTrackClosure: Hashable, Sendable {
   /// The barrier entry after the last configuration change is not classically committed yet.
   case barrierUncommitted(barrier: LogIndex, commit: LogIndex)
 }
+
+/// Why the fast track is closed on a node. This is the preferred name for ``FastTrackClosure``.
+public typealias FastTrackClosedReason = FastTrackClosure
 
 /// One voter's report for one index during recovery.
 public struct HintReport: Hashable, Sendable {
