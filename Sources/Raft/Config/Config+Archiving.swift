@@ -13,14 +13,22 @@ extension Config: StateArchivable {
     archive.pass(&disableConfChangeValidation)
     archive.pass(&stepDownOnRemoval)
     archive.pass(&takesTermlessMessages)
-    // Both flags share one field, so that archives written before the second flag existed remain readable.
-    var ways: UInt64 = (sendsOutgrownSnapshots ? 1 : 0) | (answersReadsOfLoneVoterAtOnce ? 2 : 0)
-    archive.pass(&ways)
-    (sendsOutgrownSnapshots, answersReadsOfLoneVoterAtOnce) = (ways & 1 != 0, ways & 2 != 0)
+    passFlags(through: &archive)
     archive.pass(&seed)
     archive.pass(&recordsDecisions)
     passLimits(through: &archive)
     passFastTrack(through: &archive)
+  }
+
+  /// These flags share one field, so an archive written before a flag existed reads it as false.
+  private mutating func passFlags(through archive: inout some StateArchive) {
+    let flags: [WritableKeyPath<Config, Bool>] = [
+      \.sendsOutgrownSnapshots, \.answersReadsOfLoneVoterAtOnce, \.appendsEagerly, \.avoidsStalls,
+    ]
+    var bits: UInt64 = 0
+    for (position, flag) in flags.enumerated() where self[keyPath: flag] { bits |= 1 << UInt64(position) }
+    archive.pass(&bits)
+    for (position, flag) in flags.enumerated() { self[keyPath: flag] = bits >> UInt64(position) & 1 == 1 }
   }
 
   private mutating func passLimits(through archive: inout some StateArchive) {

@@ -74,6 +74,15 @@ public struct Config: Hashable, Sendable {
   /// commits without contention, and a proposal that lost its index is retried with the leader only. If false, every proposal uses the fast
   /// track and losers retry after a backoff (``fastBackOffTicksMax``), which is meant for tests and lessons. See <doc:TheFastTrack>.
   public var yieldsUnderContention = true
+  /// Fast track: whether the leader appends and replicates a proposal as soon as it arrives, instead of waiting for a classic quorum of
+  /// votes (rule E1). Votes still count, so the entry commits on whichever track finishes first, and an uncontended proposal is never slower
+  /// than in classic Raft. Only the leader's setting matters, so nodes may differ. See <doc:TheFastTrack>.
+  public var appendsEagerly = false
+  /// Fast track: whether the node works around the faults that delay a fast proposal but not a classic one. A proposer that is lagging or
+  /// removed learns its outcomes from other nodes' rejections (rule E3) and sends new values through the leader, and a leader fills a gap
+  /// below a proposal immediately. Use it together with ``appendsEagerly``. Nodes may differ, but a proposer only learns from nodes that
+  /// have it enabled. See <doc:TheFastTrack>.
+  public var avoidsStalls = false
   /// Fast track: the maximum number of this node's fast proposals in flight. Further proposals use the classic track (rule L6).
   public var fastProposalsMax: Int = 256
   /// The random seed for election timeouts and backoff. Use a different seed for each node and each restart.

@@ -105,6 +105,11 @@ extension FastProposer {
     inFlight[position].entry.index = 0
   }
 
+  /// Makes a proposal due for retransmission on the next tick.
+  mutating func retransmitOnNextTick(_ position: Int, retransmitTicks: Int) {
+    inFlight[position].ticks = min(retransmitTicks, tickCountMax) - 1
+  }
+
   /// The `refusalMovesProposal` mutant: abandons a proposal's index even though nothing has committed there.
   mutating func moveProposal(at index: LogIndex) {
     guard let position = inFlight.indices.first(where: { inFlight[$0].entry.index == index && inFlight[$0].lostAt == nil }) else { return }

@@ -2,11 +2,7 @@ extension Replica {
   /// Handles a fast vote on the leader, or a rejection on a proposer whose index is occupied.
   mutating func handleFastVote(_ message: Message) {
     guard fastPath else { return }
-    if message.reject {
-      if broken.contains(.refusalMovesProposal) { proposer.moveProposal(at: message.index) }
-      noteTaken(before: message.rejectHint)
-      return
-    }
+    if message.reject { return handleFastRejection(message) }
     guard role == .leader else {
       record(.messageIgnored(kind: .fastVote, from: message.from, reason: "only the leader of term \(term) counts votes"))
       return
@@ -39,12 +35,6 @@ extension Replica {
       if haltReason != nil { return }
     }
     advanceFastTrack(&leadership)
-  }
-
-  /// Records the next free index suggested by a rejection (rule L5). The hint is untrusted, so it is clamped to the window.
-  private mutating func noteTaken(before free: LogIndex) {
-    guard free > 0 else { return }
-    proposer.taken = max(proposer.taken, min(free - 1, log.lastIndex + config.fastWindow))
   }
 
   /// Counts a voter's vote at one index (rules R2, R4, R14.6). Votes from other terms have already been filtered out.
@@ -80,7 +70,7 @@ extension Replica {
     let fastBefore = log.fast
     noteFastTrackState(&leadership)
     if closure(&leadership) == nil {
-      while decideByQuorum(&leadership) {}
+      while decideByQuorum(&leadership) || decideEagerly(&leadership) {}
       if broken.contains(.decisionReplaced) { while replaceDecided(&leadership) {} }
       while commitFast(&leadership) {}
     } else {
@@ -104,6 +94,19 @@ extension Replica {
     let quorum = decisionQuorum(voters: voters.count)
     guard leadership.fast.possibleEntries.voteCount(at: index, among: voters) >= quorum else { return false }
     return decide(at: index, cause: .quorum(quorum), &leadership)
+  }
+
+  /// Decides the next index without waiting for votes, if the leader holds a proposal for it (rule E1) or if it is a gap below one. Links
+  /// normally deliver in order, so whatever was proposed for the gap is probably lost.
+  ///
+  /// Both are safe because a leader may choose any value at any time (rule R4). A fast commit still needs a fast quorum for that value.
+  ///
+  /// - Returns: Whether an index was decided.
+  private mutating func decideEagerly(_ leadership: inout Leadership) -> Bool {
+    guard let first: LogIndex = slots.firstIndex else { return false }
+    let index: LogIndex = log.lastIndex + 1
+    guard first == index ? config.appendsEagerly : config.avoidsStalls else { return false }
+    return decide(at: index, cause: .eager, &leadership)
   }
 
   /// Rule L3: decides every index up to the highest one with a slot or a vote, without waiting for a quorum.
@@ -204,7 +207,8 @@ extension Replica {
   private mutating func holderCount(
     of content: ContentID, at index: LogIndex, among voters: NodeIDSet, _ leadership: inout Leadership
   ) -> Int {
-    let votes = leadership.fast.possibleEntries.voteCount(at: index, for: content, among: voters)
+    let countsAnyVote: Bool = broken.contains(.eagerLeaderCountsAnyVote) && config.appendsEagerly
+    let votes = leadership.fast.possibleEntries.voteCount(at: index, for: countsAnyVote ? nil : content, among: voters)
     if broken.contains(.acknowledgementsCountAsVotes) {
       return holdersOrAcknowledgers(of: content, at: index, among: voters, leadership.fast.possibleEntries)
     }

@@ -7,12 +7,10 @@ extension Replica {
   mutating func propose(_ entries: consuming [Entry]) throws(RaftError) -> ProposalReceipt {
     if let haltReason { throw .halted(haltReason) }
     if fastPath && role != .leader {
-      if let reason = reasonForClassic(count: entries.count) {
-        record(.classicProposed(leader: leader.ifAny, reason: reason))
-        if config.yieldsUnderContention && leader != noNode { proposer.contention.pass(entries.count) }
-      } else {
-        return .fast(proposeFast(entries))
-      }
+      let reason: ClassicReason? = reasonForClassic(count: entries.count)
+      if reason == nil && !(config.avoidsStalls && mayBeLagging()) { return .fast(proposeFast(entries)) }
+      if let reason { record(.classicProposed(leader: leader.ifAny, reason: reason)) }
+      if config.yieldsUnderContention && leader != noNode { proposer.contention.pass(entries.count) }
     }
     let count = entries.count
     guard var leadership = takeLeadership() else {
@@ -39,18 +37,26 @@ extension Replica {
       return .contention(quiet: proposer.contention.quiet, caution: proposer.contention.caution)
     }
     if proposer.inFlight.count + count > config.fastProposalsMax { return .proposalsFull(countMax: config.fastProposalsMax) }
-    if nextTargetIndex() + LogIndex(count) - 1 > log.lastIndex + config.fastWindow { return .windowFull }
+    if nextTargetIndex(after: log.lastIndex) + LogIndex(count) - 1 > log.lastIndex + config.fastWindow { return .windowFull }
     return nil
+  }
+
+  /// Whether the index after this node's log is probably taken: the node was removed, a rejection reported later entries, or it has missed
+  /// two heartbeats.
+  private mutating func mayBeLagging() -> Bool {
+    tracker.progress.position(of: id) == nil || proposer.taken > log.lastIndex || electionElapsed > 2 * config.heartbeatTicks
   }
 
   /// Returns the first index after everything this node holds, has in flight, or knows to be occupied (rule L6). It leaves room after the
   /// log for proposals already forwarded to the leader.
-  private mutating func nextTargetIndex() -> LogIndex {
-    let last = log.lastIndex + LogIndex(proposer.contention.unplacedCount)
-    return max(last, slots.lastIndex, proposer.lastIndex, min(proposer.taken, log.lastIndex + config.fastWindow)) + 1
+  ///
+  /// - Parameter base: The index after which the window starts. This is the end of the log, unless a later index is known to be committed.
+  private mutating func nextTargetIndex(after base: LogIndex) -> LogIndex {
+    let last = max(base, log.lastIndex + LogIndex(proposer.contention.unplacedCount))
+    return max(last, slots.lastIndex, proposer.lastIndex, min(proposer.taken, base + config.fastWindow)) + 1
   }
 
-  /// Chooses a new index for a proposal that lost its previous one, preferring ``nextTargetIndex()``.
+  /// Chooses a new index for a proposal that lost its previous one, preferring ``nextTargetIndex(after:)``.
   ///
   /// That index can stay outside the window indefinitely, because rejection hints are untrusted and demoted slots can lie beyond the window
   /// (rule L5). The first fallback ignores the hints. The second takes the last index in the window that none of this node's proposals
@@ -58,12 +64,12 @@ extension Replica {
   /// loses again.
   ///
   /// - Returns: Nil if this node's own proposals fill the window. They will make progress on their own.
-  private mutating func nextTargetIndexInWindow() -> LogIndex? {
-    let first = log.lastIndex + 1
-    let last = log.lastIndex + config.fastWindow
-    let told = nextTargetIndex()
-    if told <= last { return told }
-    let held = max(log.lastIndex, slots.lastIndex, proposer.lastIndex) + 1
+  private mutating func nextTargetIndexInWindow(after base: LogIndex) -> LogIndex? {
+    let first = base + 1
+    let last = base + config.fastWindow
+    let preferred = nextTargetIndex(after: base)
+    if preferred <= last { return preferred }
+    let held = max(base, slots.lastIndex, proposer.lastIndex) + 1
     if held <= last { return held }
     let live = Set(proposer.inFlight.indices.map { proposer.inFlight[$0].entry.index })
     let free = (first...last).reversed().filter { !live.contains($0) }
@@ -72,7 +78,7 @@ extension Replica {
 
   /// Broadcasts the entries on the fast track and returns the content ID of the first.
   private mutating func proposeFast(_ entries: consuming [Entry]) -> ContentID {
-    let first = nextTargetIndex()
+    let first = nextTargetIndex(after: log.lastIndex)
     for position in entries.indices {
       entries[position].index = first + LogIndex(position)
       entries[position].content = proposer.nextContent()
@@ -104,9 +110,10 @@ extension Replica {
       let entry = proposer.inFlight[position].entry
       if let lostAt = proposer.inFlight[position].lostAt {
         retryAtNewIndex(position, lostAt: lostAt)
-      } else if asksLeaderAlone && proposer.inFlight[position].attempt > 1 {
+      } else if asksLeaderAlone && proposer.inFlight[position].attempt > 1 && !config.avoidsStalls {
         ask(entry)
       } else {
+        // With rule E3, even a retried proposal is retransmitted to every node, since any of them may know the outcome.
         record(.fastProposalRepeated(index: entry.index, content: entry.content))
         broadcastProposal([entry])
       }
@@ -114,11 +121,16 @@ extension Replica {
   }
 
   /// Retries a proposal that lost its index at a new index, if the node is currently able to.
-  private mutating func retryAtNewIndex(_ position: Int, lostAt: LogIndex) {
-    guard role == .leader || leader != noNode, log.lastPosition.term == term, let aim = nextTargetIndexInWindow() else { return }
+  ///
+  /// - Parameter committed: The highest index that a rejection has just reported as committed, or 0.
+  private mutating func retryAtNewIndex(_ position: Int, lostAt: LogIndex, committed: LogIndex = 0) {
+    // Only voting needs an open gate (rule R2). The leader accepts a proposal from any node.
+    let mayPropose: Bool = log.lastPosition.term == term || config.avoidsStalls && asksLeaderAlone
+    let base: LogIndex = config.avoidsStalls ? max(log.lastIndex, lostAt, committed) : log.lastIndex
+    guard role == .leader || leader != noNode, mayPropose, let aim = nextTargetIndexInWindow(after: base) else { return }
     // The leader's log grows while the proposal is in transit, so target an index further ahead after each loss.
     let spare: LogIndex = asksLeaderAlone ? (1 << LogIndex(min(proposer.inFlight[position].attempt - 1, 8))) - 1 : 0
-    let index = min(aim + spare, max(aim, log.lastIndex + config.fastWindow))
+    let index = min(aim + spare, max(aim, base + config.fastWindow))
     proposer.aim(position, at: index)
     let pending = proposer.inFlight[position]
     let outcome = FastOutcome.reproposed(content: pending.entry.content, from: lostAt, to: index)
@@ -129,7 +141,9 @@ extension Replica {
   }
 
   /// Whether a proposal that lost its index is retried with the leader only.
-  private var asksLeaderAlone: Bool { config.yieldsUnderContention && role == .follower && leader != noNode }
+  private var asksLeaderAlone: Bool { retriesWithoutBackoff && role == .follower && leader != noNode }
+
+  private var retriesWithoutBackoff: Bool { config.yieldsUnderContention || config.avoidsStalls }
 
   /// Rule L1: sends a proposal only to the leader, which appends it at its target index immediately or not at all. It still targets only
   /// that index.
@@ -140,10 +154,10 @@ extension Replica {
   }
 
   /// Immediately retries proposals that just lost their index. No backoff is needed, because the leader arbitrates between contenders.
-  private mutating func retryLostProposals() {
+  private mutating func retryLostProposals(committed: LogIndex = 0) {
     guard asksLeaderAlone else { return }
     for position in proposer.inFlight.indices where proposer.inFlight[position].ticks == 0 {
-      if let lostAt = proposer.inFlight[position].lostAt { retryAtNewIndex(position, lostAt: lostAt) }
+      if let lostAt = proposer.inFlight[position].lostAt { retryAtNewIndex(position, lostAt: lostAt, committed: committed) }
     }
   }
 
@@ -161,25 +175,55 @@ extension Replica {
     retryLostProposals()
   }
 
-  /// Completes a proposal that committed or is covered by a snapshot, or backs off if it lost its index.
-  private mutating func settle(_ position: Int, first: LogIndex) {
-    let entry = proposer.inFlight[position].entry
-    let isHidden = entry.index < first
-    let winner = isHidden ? nil : log.entry(at: entry.index)
-    // The entry is temporarily unreadable. ``resumeReading()`` will retry.
-    if !isHidden && winner == nil { return }
-    if let winner, winner.content != entry.content {
-      if config.yieldsUnderContention {
-        proposer.contention.lose()
-        return proposer.backOff(position, ticks: 0)
+  /// Handles the rejection of a fast proposal. It suggests a free index (rule L5), and may show what was committed at the rejected one (rule
+  /// E3).
+  ///
+  /// A committed value never changes, so a rejection remains true however late it arrives, whichever node sent it and in whichever term.
+  mutating func handleFastRejection(_ message: Message) {
+    if broken.contains(.refusalMovesProposal) { proposer.moveProposal(at: message.index) }
+    let committed: LogIndex = config.avoidsStalls ? message.fastCommit : 0
+    if message.rejectHint > 0 {
+      // The hint is untrusted, so it is clamped to the window.
+      proposer.taken = max(proposer.taken, min(message.rejectHint - 1, max(log.lastIndex, committed) + config.fastWindow))
+    }
+    guard committed > 0, message.entries.allSatisfy({ $0.index == message.index }) else { return }
+    let winner: ContentID? = message.entries.first?.content
+    for position in proposer.inFlight.indices where proposer.inFlight[position].lostAt == nil {
+      guard proposer.inFlight[position].entry.index == message.index else { continue }
+      if message.index <= committed {
+        settle(position, winner: winner == nil && broken.contains(.compactedRejectionMovesProposal) ? ContentID.none : winner)
+      } else if winner != proposer.inFlight[position].entry.content {
+        // The index is about to be lost, and a lagging node only finds out by asking again.
+        proposer.retransmitOnNextTick(position, retransmitTicks: config.fastRetransmitTicks)
       }
+    }
+    proposer.removeSettled()
+    retryLostProposals(committed: committed)
+  }
+
+  /// Resolves a proposal whose index is committed in this node's own log or snapshot.
+  private mutating func settle(_ position: Int, first: LogIndex) {
+    let index: LogIndex = proposer.inFlight[position].entry.index
+    if index < first { return settle(position, winner: nil) }
+    // If the entry is temporarily unreadable, ``resumeReading()`` will retry.
+    if let winner: Entry = log.entry(at: index) { settle(position, winner: winner.content) }
+  }
+
+  /// Completes a proposal whose index has committed, or backs off if it lost the index.
+  ///
+  /// - Parameter winner: The committed value, or nil if it was compacted. The proposal may then have won, so retrying could commit it twice.
+  private mutating func settle(_ position: Int, winner: ContentID?) {
+    let entry = proposer.inFlight[position].entry
+    if let winner, winner != entry.content {
+      if config.yieldsUnderContention { proposer.contention.lose() }
+      if retriesWithoutBackoff { return proposer.backOff(position, ticks: 0) }
       // Use randomized exponential backoff so that contenders don't collide again.
       let doublings = min(proposer.inFlight[position].attempt, Int.bitWidth / 2)
       proposer.backOff(position, ticks: 1 + draw(below: min(1 << doublings, config.fastBackOffTicksMax)))
       return
     }
     let outcome: FastOutcome =
-      isHidden ? .unknown(content: entry.content, index: entry.index) : .committed(content: entry.content, index: entry.index)
+      winner == nil ? .unknown(content: entry.content, index: entry.index) : .committed(content: entry.content, index: entry.index)
     fastOutcomes.append(outcome)
     record(.proposalSettled(outcome))
     if config.yieldsUnderContention { proposer.contention.win(since: proposer.inFlight[position].strangersBefore) }

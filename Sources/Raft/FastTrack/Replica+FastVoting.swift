@@ -72,14 +72,19 @@ extension Replica {
     return .held
   }
 
-  /// Tells the proposer which entry occupies its index and which index is free (rule L5). This doesn't move the proposal; only a commit
-  /// does.
+  /// Tells the proposer which entry occupies its index and which index is free (rule L5). This moves the proposal only if it
+  /// also shows that the entry is committed (rule E3).
   private mutating func refuse(_ entry: Entry, from proposer: NodeID, reason: SlotRefusal) {
     record(.slotRefused(index: entry.index, content: entry.content, reason: reason))
     guard proposer != id, proposer != noNode else { return }
     let standing = log.entry(at: entry.index).map { [$0] } ?? []
     let free = max(log.lastIndex, slots.lastIndex) + 1
-    send(Message(kind: .fastVote, to: proposer, index: entry.index, entries: standing, reject: true, rejectHint: free))
+    var rejection: Message = Message(kind: .fastVote, to: proposer, index: entry.index, entries: standing, reject: true, rejectHint: free)
+    // Rule E3: a committed index without its entry means that it was compacted, so report no commit if the entry is merely unreadable.
+    if config.avoidsStalls && (!standing.isEmpty || entry.index < log.firstIndex) {
+      rejection.fastCommit = broken.contains(.rejectionOverstatesCommit) ? log.lastIndex : min(log.frontier, log.lastIndex)
+    }
+    send(rejection)
   }
 
   /// Sends the leader votes for the slots from `first` through `last`, and repeats the votes for the lowest earlier slots in case they were

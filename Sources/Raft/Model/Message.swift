@@ -20,7 +20,7 @@ public struct Message: Hashable, Sendable {
   public var index: LogIndex
   /// The sender's classic commit index.
   public var commit: LogIndex
-  /// The sender's fast frontier (rule R15).
+  /// The sender's fast frontier (rule R15). In a rejected fast proposal, the last index that the sender knows to be committed (rule E3).
   public var fastCommit: LogIndex
   /// In a rejection, the index that the sender suggests trying next.
   public var rejectHint: LogIndex

@@ -307,8 +307,9 @@ extension Replica: StateEncodable {
   }
 
   private func encodeClocks(into encoder: inout StateEncoder) {
-    // With CheckQuorum, the time since the last contact with the leader determines its lease, so it affects elections.
-    if !encoder.omits(.clocks) || config.checkQuorum || role == .leader { encoder.encode(electionElapsed) }
+    // With CheckQuorum, the time since the last contact with the leader determines its lease, so it affects elections. With
+    // `avoidsStalls`, it selects the track of a new proposal.
+    if !encoder.omits(.clocks) || config.checkQuorum || config.avoidsStalls || role == .leader { encoder.encode(electionElapsed) }
     if !encoder.omits(.clocks) {
       encoder.encode(randomizedElectionTimeout)
       encoder.encode(draws)

@@ -47,6 +47,8 @@ struct RecordedKind: Sendable {
     settings.hasSlowDisks = config.asyncStorageWrites
     settings.leadsWhenRemoved = !config.stepDownOnRemoval
     settings.yieldsUnderContention = config.yieldsUnderContention
+    settings.appendsEagerly = config.appendsEagerly
+    settings.avoidsStalls = config.avoidsStalls
     settings.messageBytesMax = config.sizePerMessageMax
     return settings
   }

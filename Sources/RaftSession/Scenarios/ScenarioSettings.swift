@@ -4,7 +4,7 @@ import RaftSimulation
 package enum ScenarioSettings {
   static let usage =
     "cluster [nodes=1…\(ClusterSettings.nodeCountMax)] [seed=N] [fast|classic] [prevote] [checkquorum] [volatile] [bootstrap] [slow-disks] "
-    + "[lease-reads] [leads-when-removed] [yields] [recorded] [election=TICKS] [heartbeat=TICKS] [tick=MICROSECONDS] [latency=MICROSECONDS] [jitter=MICROSECONDS] [learners=N] "
+    + "[lease-reads] [leads-when-removed] [yields] [eager] [avoid-stalls] [recorded] [election=TICKS] [heartbeat=TICKS] [tick=MICROSECONDS] [latency=MICROSECONDS] [jitter=MICROSECONDS] [learners=N] "
     + "[message=BYTES] \(LimitSetting.usage) [break=RULE,…]"
 
   /// Whether a line is the settings line.
@@ -69,6 +69,8 @@ package enum ScenarioSettings {
     case "lease-reads": settings.readsByLease = true
     case "leads-when-removed": settings.leadsWhenRemoved = true
     case "yields": settings.yieldsUnderContention = true
+    case "eager": settings.appendsEagerly = true
+    case "avoid-stalls": settings.avoidsStalls = true
     case "recorded": settings.isRecorded = true
     default:
       let parts = word.split(separator: "=", omittingEmptySubsequences: false).map(String.init)
@@ -127,6 +129,8 @@ package enum ScenarioSettings {
     if settings.readsByLease { words.append("lease-reads") }
     if settings.leadsWhenRemoved { words.append("leads-when-removed") }
     if settings.yieldsUnderContention { words.append("yields") }
+    if settings.appendsEagerly { words.append("eager") }
+    if settings.avoidsStalls { words.append("avoid-stalls") }
     if settings.isRecorded { words.append("recorded") }
     if settings.electionTicks != usual.electionTicks { words.append("election=\(settings.electionTicks)") }
     if settings.heartbeatTicks != usual.heartbeatTicks { words.append("heartbeat=\(settings.heartbeatTicks)") }

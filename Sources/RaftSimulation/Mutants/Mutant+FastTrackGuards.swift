@@ -63,6 +63,19 @@ extension Mutant {
       "a proposal whose messages were lost is never known to be lost"),
   ]
 
+  /// These have an effect only with the ``FastTrackOptions`` that they belong to.
+  static let extensionGuards: [Mutant] = [
+    Mutant(
+      rule: "R5", .eagerLeaderCountsAnyVote, nodes: 3, "an eager leader counts votes for other values",
+      "too few nodes hold a fast-committed value, so the next leader replaces it"),
+    Mutant(
+      rule: "L1", .rejectionOverstatesCommit, nodes: 3, "a rejection reports uncommitted entries as committed",
+      "a proposer reports a commit that is later undone, or its proposal commits at two indexes"),
+    Mutant(
+      rule: "L1", .compactedRejectionMovesProposal, nodes: 3, "a proposal is retried when its index turns out to be compacted",
+      "one proposal commits at two indexes"),
+  ]
+
   static let reportGuards = [
     Mutant(rule: "R9", .hintsCutAtGap, nodes: 4, "a report ends at the first gap", "the report of a part of a fast quorum is missing"),
     Mutant(

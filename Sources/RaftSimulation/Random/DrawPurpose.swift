@@ -16,4 +16,6 @@ public enum DrawPurpose: UInt64, Hashable, Sendable, CaseIterable {
   case raceLoss = 32
   /// Which messages a lossy link drops.
   case linkLoss = 33
+  /// The faults and proposals of a differential trial.
+  case differential = 34
 }

@@ -170,7 +170,7 @@ extension GuardOutcome {
     case .fastVoteIgnored(_, _, .repeated): self = .fastVoteRepeated
     case .fastVoteIgnored(_, _, .outOfRange): self = .fastVoteOutOfRange
     case .decided(_, _, _, _, _, _, .quorum): self = .decidedByQuorum
-    case .decided(_, _, _, _, _, _, .overdue): self = .decidedOverdue
+    case .decided(_, _, _, _, _, _, .overdue(let ticks)) where ticks > 0: self = .decidedOverdue
     case .decided(_, _, _, _, _, _, .classicFollows): self = .decidedForClassic
     case .decided(_, _, _, _, _, _, .fastTrackClosed): self = .decidedWhileClosed
     case .fastTrackOpened: self = .trackOpened

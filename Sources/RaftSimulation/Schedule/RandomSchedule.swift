@@ -29,11 +29,13 @@ public struct RandomSchedule: Sendable {
   /// Creates the schedule for a seed. The seed determines the settings, the mix of faults and, unless given, the number of nodes.
   ///
   /// - Parameters:
+  ///   - options: The extensions of the fast track to enable.
   ///   - mutants: The rules to disable.
   ///   - passedOver: The names of checkers whose violations do not end the schedule.
   ///   - bootstrap: How the initial members are added. See ``ClusterSettings/bootstrap``.
   public init(
-    seed: UInt64, nodeCount: Int? = nil, fastPath: Bool = true, mutants: [Mutant] = [], bootstrap: Bool = false,
+    seed: UInt64, nodeCount: Int? = nil, fastPath: Bool = true, options: FastTrackOptions = FastTrackOptions(), mutants: [Mutant] = [],
+    bootstrap: Bool = false,
     passingOver passedOver: [String] = []
   ) {
     self.passedOver = passedOver
@@ -42,6 +44,7 @@ public struct RandomSchedule: Sendable {
     let count = nodeCount ?? 3 + Int(randomness.draw(.settings, ordinal: SettingDraw.nodeCount.rawValue, below: 3))
     var settings = ClusterSettings(drawnFrom: randomness, nodeCount: count, fastPath: fastPath, bootstrap: bootstrap)
     settings.mutants = mutants
+    if fastPath { settings.options = options.including(mutants.broken) }
     cluster = Cluster(settings: settings)
     patience = SlotPatience(ticksMax: settings.limits.fastDecisionTicks)
   }
@@ -70,6 +73,7 @@ public struct RandomSchedule: Sendable {
     isFastCommitNews = record.milestones.contains(.commitFast) || hasToldOfFastCommit(record)
     if record.milestones.contains(.election) { readAfterElectionEnd = inputs.count + Self.readAfterElectionLength }
     if let overdue = patience.see(record, in: cluster) { failure = overdue }
+    if cluster.settings.avoidsStalls, let wrong: ScheduleFailure = cluster.wrongOutcome(in: record) { failure = wrong }
     if let violation = record.violations.first(where: { !passedOver.contains($0.checker) }) { failure = .violation(violation) }
   }
 }

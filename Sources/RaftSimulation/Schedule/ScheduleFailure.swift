@@ -11,12 +11,18 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
 
   /// A leader had a slot or a vote for an index for this many ticks without deciding it (rule L3).
   case overdue(node: NodeID, index: LogIndex, ticks: Int)
+  /// A proposer reported that its proposal won or lost an index, and the commit history disagrees (rules L1, E3).
+  case wrongOutcome(node: NodeID, index: LogIndex)
+  /// Classic Raft committed the value, but under the same faults the fast track had no outcome for it an election timeout later.
+  case stalled(value: String)
 
   public var description: String {
     switch self {
     case .violation(let violation): "\(violation) (event \(violation.event))"
     case .stuck(let ticks): "with all faults over, \(ticks) ticks went by and it has not come to rest"
     case .overdue(let node, let index, let ticks): "\(nodeName(node)) leads, and has not decided \(index) for \(ticks) ticks (L3)"
+    case .wrongOutcome(let node, let index): "\(nodeName(node)) reported an outcome for index \(index) that is not committed (L1)"
+    case .stalled(let value): "classic Raft committed \(value), but the fast track had no outcome for it an election timeout later"
     case .unresolved(let value): "with all faults over, \(value) was proposed and is not committed everywhere"
     }
   }

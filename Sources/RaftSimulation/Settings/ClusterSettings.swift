@@ -48,6 +48,10 @@ public struct ClusterSettings: Hashable, Sendable {
   /// Whether nodes yield to concurrent proposers (`Config.yieldsUnderContention`). The library enables this by default, but the simulation
   /// does not, so that every proposal demonstrates the fast track.
   public var yieldsUnderContention = false
+  /// Whether leaders append a fast proposal as soon as it arrives (`Config.appendsEagerly`, rule E1).
+  public var appendsEagerly = false
+  /// Whether nodes work around faults that stall fast proposals (`Config.avoidsStalls`, rule E3).
+  public var avoidsStalls = false
   /// Whether the cluster replays recordings. If so, each node's state is unknown until its recording begins.
   public var isRecorded = false
   /// Whether nodes record their decisions, from which explanations are generated. Soak runs turn this off.

@@ -87,6 +87,8 @@ extension ScheduleFailure {
     case .stuck: "no rest"
     case .unresolved: "not committed"
     case .overdue: "undecided"
+    case .wrongOutcome: "wrong outcome"
+    case .stalled: "stalled"
     }
   }
 }

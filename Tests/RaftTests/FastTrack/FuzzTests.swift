@@ -67,6 +67,8 @@ struct FuzzEpisode {
       config.fastWindow = UInt64(window)
       config.stepDownOnRemoval = stepsDown
       config.readOnlyOption = checkQuorum && stepsDown ? .leaseBased : .safe
+      config.appendsEagerly = seed % 2 == 0
+      config.avoidsStalls = seed % 3 == 0
       config.recordsDecisions = false
       config.seed = config.id.value &+ seed
     }

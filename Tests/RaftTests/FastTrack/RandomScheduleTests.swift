@@ -50,6 +50,8 @@ struct Chaos {
     stage = try Stage(count, learners: changesMembers ? 1 : 0) {
       $0.asyncStorageWrites = isAsync
       $0.yieldsUnderContention = seed % 2 == 0
+      $0.appendsEagerly = seed % 5 >= 3
+      $0.avoidsStalls = seed % 7 >= 5
       $0.sizePerMessageMax = sizeMax
     }
     stage.cluster.isForgiving = true

@@ -28,7 +28,7 @@ struct Stage {
     cluster = try Ensemble(count, learners: learners, start: .empty, mutants: mutants, configure: configure)
     try cluster[.a].campaign()
     try cluster.settle()
-    try #require(cluster[.a].fastStatus.closure == nil)
+    try #require(cluster[.a].fastStatus.closedReason == nil)
     try observe()
   }
 

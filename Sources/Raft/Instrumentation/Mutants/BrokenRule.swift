@@ -283,4 +283,13 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case payloadsNotCompared
   /// R17: a node starts with a fast-path setting that differs from the one its storage was written with.
   case otherFastPathAccepted
+
+  // MARK: Optional extensions
+
+  /// E1, R5: a leader that appends eagerly counts votes for any value toward a fast commit.
+  case eagerLeaderCountsAnyVote
+  /// E3: a rejection reports the sender's whole log as committed.
+  case rejectionOverstatesCommit
+  /// E3: a proposal moves to another index when a rejection shows that its index was compacted.
+  case compactedRejectionMovesProposal
 }
