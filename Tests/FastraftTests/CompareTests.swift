@@ -9,6 +9,8 @@ import Testing
     #expect(result.status == 0)
     #expect(result.output.hasPrefix("one datacenter: milliseconds and message delays, median/99th percentile\nproposer"))
     #expect(result.output.contains("until the proposer knows, median:\nfollower 0%"))
+    let followers = result.output.split(separator: "\n").filter { $0.hasPrefix("0% ") }.map { $0.split(separator: " ")[1] }
+    #expect(followers == ["S2", "S3", "S4", "S5", "mean"])
     #expect(try Fastraft.run(small).output == result.output)
   }
 
@@ -16,14 +18,16 @@ import Testing
     let result = try Fastraft.run(small + ["--json"])
     #expect(result.status == 0)
     let rows = try #require(try JSONSerialization.jsonObject(with: Data(result.output.utf8)) as? [[String: Any]])
-    #expect(rows.compactMap { $0["proposers"] as? String } == ["follower", "leader", "contended"])
-    #expect(rows.allSatisfy { ($0["fast"] as? [String: Any])?["committedCount"] as? Int ?? 0 > 0 })
+    #expect(rows.compactMap { $0["proposers"] as? String } == ["follower", "leader", "contended", "S2", "S3", "S4", "S5"])
+    for mode in ["classic", "fast", "eager"] {
+      #expect(rows.allSatisfy { ($0[mode] as? [String: Any])?["committedCount"] as? Int ?? 0 > 0 })
+    }
   }
 
   @Test("With a bare majority everything is committed") func degraded() throws {
     let result = try Fastraft.run(["compare", "--degraded", "--seeds", "1"])
     #expect(result.status == 0)
-    #expect(result.output.split(separator: "\n").count { $0.contains("64/64 64/64") } == 3)
+    #expect(result.output.split(separator: "\n").count { $0.contains("64/64 64/64 64/64") } == 3)
   }
 
   @Test(

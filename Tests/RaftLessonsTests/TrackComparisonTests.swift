@@ -11,44 +11,73 @@ import Testing
   @Test(
     "A follower's proposal is committed after two delays instead of three, known after three instead of four", arguments: NetworkPlan.all)
   func follower(plan: NetworkPlan) {
-    let row = compare(plan, .follower)
-    #expect(row.fast.committedCount == 12)
-    #expect(row.classic.committedCount == 12)
-    #expect(row.classic.delaysAtLeader?.median == 3)
-    #expect(row.classic.delaysAtProposer?.median == 4)
-    #expect(row.classic.fastCount == 0)
-    #expect(row.fast.delaysAtLeader?.median == 2)
-    #expect(row.fast.delaysAtProposer?.median == 3)
+    let row = compare(plan, .node(5))
+    #expect(row[.fast].committedCount == 12)
+    #expect(row[.classic].committedCount == 12)
+    #expect(row[.classic].delaysAtLeader?.median == 3)
+    #expect(row[.classic].delaysAtProposer?.median == 4)
+    #expect(row[.classic].fastCount == 0)
+    #expect(row[.fast].delaysAtLeader?.median == 2)
+    #expect(row[.fast].delaysAtProposer?.median == 3)
     // The first proposal goes through the leader, since nobody knows yet whether others propose too.
-    #expect(row.fast.fastCount == 10)
+    #expect(row[.fast].fastCount == 10)
     // It costs more messages: everybody hears the proposal, and everybody votes.
-    #expect(row.fast.messagesPerEntry > row.classic.messagesPerEntry)
-    #expect(row.fast.bytesPerEntry > row.classic.bytesPerEntry)
+    #expect(row[.fast].messagesPerEntry > row[.classic].messagesPerEntry)
+    #expect(row[.fast].bytesPerEntry > row[.classic].bytesPerEntry)
+  }
+
+  @Test("Eager append is never slower than classic Raft or the published rule, for any proposer", arguments: NetworkPlan.all)
+  func eagerNeverLoses(plan: NetworkPlan) throws {
+    // Jitter is drawn per message, and the modes send different messages, so only a network without it can be compared exactly.
+    var plan = plan
+    plan.jitterMicroseconds = 0
+    let workloads = plan.followers.map(TrackWorkload.node) + [.leader, .contended]
+    for row in TrackComparison.measure(workloads, plan: plan, lossPermille: 0, seeds: 1...1, rounds: 5) {
+      let eager = try #require(row[.eager].millisecondsAtProposer)
+      #expect(row[.eager].committedCount == row[.eager].proposalCount)
+      for mode in [TrackMode.classic, .fast] {
+        let other = try #require(row[mode].millisecondsAtProposer)
+        #expect(eager.mean <= other.mean && eager.median <= other.median && eager.p99 <= other.p99, "\(row.workload.name), \(mode)")
+      }
+    }
+  }
+
+  @Test("Across five regions, eager append keeps the gain of distant followers and removes the loss of nearby ones")
+  func regions() throws {
+    var plan = NetworkPlan.regions
+    plan.jitterMicroseconds = 0
+    let rows = TrackComparison.measure(
+      plan.followers.map(TrackWorkload.node) + [.follower], plan: plan, lossPermille: 0, seeds: 1...1, rounds: 3)
+    func medians(_ mode: TrackMode) -> [Double?] { rows.dropLast().map { $0[mode].millisecondsAtProposer?.median } }
+    #expect(medians(.classic) == [130, 140, 230, 270])
+    #expect(medians(.fast) == [160, 197, 220, 232])
+    #expect(medians(.eager) == [130, 140, 220, 232])
+    #expect(rows.last?[.classic].millisecondsAtProposer?.mean == 192.5)
   }
 
   @Test("A leader's proposal gains nothing") func leader() {
     let row = compare(.datacenter, .leader)
-    #expect(row.fast.delaysAtLeader?.median == 2)
-    #expect(row.classic.delaysAtLeader?.median == 2)
-    #expect(row.fast.fastCount == 0)
+    #expect(row[.fast].delaysAtLeader?.median == 2)
+    #expect(row[.classic].delaysAtLeader?.median == 2)
+    #expect(row[.fast].fastCount == 0)
   }
 
   @Test("Contenders yield, and lose next to nothing by the fast track", arguments: NetworkPlan.all, [0, 10])
   func contended(plan: NetworkPlan, loss: Int) throws {
     let row = compare(plan, .contended, loss: loss, rounds: 12)
-    #expect(row.fast.committedCount == row.fast.proposalCount)
-    let fast = try #require(row.fast.millisecondsAtProposer)
-    let classic = try #require(row.classic.millisecondsAtProposer)
+    #expect(row[.fast].committedCount == row[.fast].proposalCount)
+    let fast = try #require(row[.fast].millisecondsAtProposer)
+    let classic = try #require(row[.classic].millisecondsAtProposer)
     #expect(fast.median <= classic.median / 0.9)
     #expect(fast.p99 <= 1.5 * classic.p99)
-    #expect(row.fast.messagesPerEntry <= 1.1 * row.classic.messagesPerEntry)
+    #expect(row[.fast].messagesPerEntry <= 1.1 * row[.classic].messagesPerEntry)
   }
 
   @Test("With losses all is committed all the same, on either track") func losses() {
     for plan in NetworkPlan.all {
-      let row = compare(plan, .follower, loss: 100)
-      #expect(row.fast.committedCount == row.fast.proposalCount)
-      #expect(row.classic.committedCount == row.classic.proposalCount)
+      let row = compare(plan, .node(5), loss: 100)
+      #expect(row[.fast].committedCount == row[.fast].proposalCount)
+      #expect(row[.classic].committedCount == row[.classic].proposalCount)
     }
   }
 
@@ -62,12 +91,13 @@ import Testing
   func bareMajority(nodeCount: Int) {
     for window in DegradedComparison.windows {
       let row = DegradedComparison(nodeCount: nodeCount, downCount: (nodeCount - 1) / 2, window: window, seeds: 1...1)
-      #expect(row.fast.committedCount == window)
-      #expect(row.classic.committedCount == window)
-      #expect(row.fast.fastCount == 0)
-      print("\(nodeCount) nodes, window \(window): extra \(row.extraMilliseconds ?? -1) ms")
-      // No proposal waits for a quorum that is not there: what it costs is less than three ticks of 100 ms.
-      #expect((row.extraMilliseconds ?? .infinity) < 300)
+      #expect(row[.fast].committedCount == window)
+      #expect(row[.classic].committedCount == window)
+      #expect(row[.fast].fastCount == 0)
+      #expect(row[.eager].committedCount == window)
+      // The published rule costs one extra message delay of 10 to 12 ms. Eager append stays within the jitter.
+      #expect((row.extraMilliseconds(.fast) ?? .infinity) < 20)
+      #expect((row.extraMilliseconds(.eager) ?? .infinity) < 4)
     }
   }
 }

@@ -1,8 +1,7 @@
 /// Why a proposal did not commit on the fast track at its first index.
 public struct FallBack: Hashable, Sendable {
-  /// What it was.
   public enum Kind: Hashable, Sendable {
-    /// The leader proposed: its append is the broadcast already.
+    /// The leader proposed: its append is already a broadcast.
     case leaderProposed
     /// The proposer's fast track was closed.
     case notOpenToProposer
@@ -10,9 +9,9 @@ public struct FallBack: Hashable, Sendable {
     case lostIndex
     /// Votes went to several values, so that none had a fast quorum.
     case splitVote
-    /// Too few votes came: nodes are down, cut off, or messages were lost.
+    /// Too few votes arrived, because of crashes, partitions or message loss.
     case missingVotes
-    /// The acknowledgements of a classic quorum were there before the last vote.
+    /// A classic quorum acknowledged the entry before the last vote arrived.
     case acknowledgedFirst
     /// The leader decided without a quorum of votes.
     case decidedAlone
@@ -20,9 +19,8 @@ public struct FallBack: Hashable, Sendable {
     case recovered
   }
 
-  /// What it was.
   public var kind: Kind
-  /// The reason in words, with its numbers.
+  /// A description of the reason.
   public var text: String
   /// The event that shows it.
   public var event: Int

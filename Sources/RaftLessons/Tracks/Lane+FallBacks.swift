@@ -66,7 +66,8 @@ extension Lane {
   ) {
     guard let position = position(of: content) else { return }
     switch cause {
-    case .quorum: break
+    // An eager decision does not prevent a fast commit.
+    case .quorum, .overdue(ticks: 0): break
     case .overdue(let ticks):
       add(
         .decidedAlone, "\(counted(votes, "vote")) had come after \(counted(ticks, "tick")), so the leader decided alone", to: position,
@@ -79,7 +80,7 @@ extension Lane {
 }
 
 extension Lane {
-  /// Why an index that was voted on was committed on the classic track first.
+  /// Explains why the classic track committed a fast proposal first.
   func reason(for record: CommitRecord) -> FallBack {
     let voters = cluster.running(record.committedBy)?.replica.tracker.config.voters.incoming.voters.ids ?? []
     let quorum = QuorumSize.fast(voters: voters.count)

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// A row of proposals, timed from outside.
+/// Drives a series of proposals for measurement.
 extension Lane where Ground == Cluster {
   /// Elects S1 without losses.
   init(ledByFirst settings: ClusterSettings, lossPermille: Int) {
@@ -11,14 +11,14 @@ extension Lane where Ground == Cluster {
     meter.forgetTraffic()
   }
 
-  /// Takes nodes down, and waits until that has no consequences any more.
+  /// Crashes nodes and lets the cluster adjust.
   mutating func crash(_ nodes: [NodeID]) {
     for node in nodes { act(.crash(node, .now)) }
     run(ticksMax: 3) { _ in false }
     meter.forgetTraffic()
   }
 
-  /// Proposes at each of the nodes at once, so many times each, and runs until all of it is known everywhere.
+  /// Proposes `count` values at each node simultaneously, and runs until every live node knows that they are committed.
   mutating func propose(at nodes: [NodeID], count: Int = 1) {
     for number in 0..<count {
       for node in nodes { act(.propose(node: node, value: "v\(meter.proposals.count).\(number)")) }
@@ -26,7 +26,7 @@ extension Lane where Ground == Cluster {
     run { trial in trial.meter.proposals.allSatisfy { $0.result.microsecondsEverywhere != nil } }
   }
 
-  /// Lets happen what is due, until something holds or so many ticks are over.
+  /// Plays until the condition holds or `ticksMax` ticks have passed.
   private mutating func run(ticksMax: Int = 400, isLossy: Bool = true, until isOver: (Self) -> Bool) {
     var ticks = 0
     while !isOver(self) && ticks < ticksMax {
@@ -34,18 +34,18 @@ extension Lane where Ground == Cluster {
       playForward(isLossy: isLossy)
       guard isTick else { continue }
       ticks += 1
-      askAgain()
+      retryOverdueRequests()
     }
   }
 
-  /// A client that has waited for an election timeout asks again; the state machine makes one effect of both (rule L2). Without that a classic
-  /// proposal that is lost on its way to the leader would be lost for good.
-  private mutating func askAgain() {
+  /// Clients retry after an election timeout, since nothing else retransmits a lost classic proposal. The state machine removes duplicates
+  /// (rule L2).
+  private mutating func retryOverdueRequests() {
     let patience = UInt64(cluster.settings.electionTicks) * cluster.settings.tickMicroseconds
     for (position, proposal) in meter.proposals.enumerated()
     where !proposal.result.isCommitted && cluster.time >= proposal.askedAt + patience {
       meter.proposals[position].askedAt = cluster.time
-      // Nothing but texts is proposed here, and their tags are whole.
+      // Only short strings are proposed here, so the tag is the whole value.
       let command = ApplicationCommand(request: proposal.request, operation: .record(proposal.tag))
       ground.proposeAgain(command.encoded, at: proposal.request.client)
       meter.note(ground)

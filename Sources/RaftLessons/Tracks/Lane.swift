@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// One side of a race or of a comparison: a cluster on a lossy network, what became of each proposal in it, and why one fell back.
+/// One side of a race or comparison: a cluster on a lossy network, with the result of each proposal.
 struct Lane<Ground: LaneGround>: Sendable {
   struct Vote: Hashable, Sendable {
     let voter: NodeID
@@ -11,10 +11,10 @@ struct Lane<Ground: LaneGround>: Sendable {
   var ground: Ground
   var meter = ProposalMeter()
   var losses: MessageLosses
-  /// What the core calls the value of each proposal, by the proposal's position.
+  /// The content ID of each proposal, by position.
   var contents: [Int: ContentID] = [:]
   var votes: [LogIndex: [Vote]] = [:]
-  /// How many messages the network has lost.
+  /// The number of messages lost so far.
   private(set) var lostCount = 0
 
   init(_ ground: Ground, lossPermille: Int) {
@@ -24,16 +24,16 @@ struct Lane<Ground: LaneGround>: Sendable {
 
   var cluster: Cluster { ground.cluster }
 
-  /// By request, in the order of proposing.
+  /// The proposals, oldest first.
   var proposals: [ProposalMeter.Proposal] { meter.proposals }
 
-  /// When something is due next, in microseconds.
+  /// The time of the next delivery or tick, in microseconds.
   var nextDue: UInt64 {
     guard let next = cluster.network.nextDeliverable else { return cluster.nextTickAt }
     return min(next.dueAt, cluster.nextTickAt)
   }
 
-  /// Carries out what is due next: a delivery, the loss of a message, or a tick.
+  /// Applies the next delivery, message loss or tick.
   mutating func playForward(isLossy: Bool = true) {
     let input = cluster.nextDueInput
     if isLossy, case .deliver(let number) = input, losses.contains(number) {
@@ -44,7 +44,7 @@ struct Lane<Ground: LaneGround>: Sendable {
     }
   }
 
-  /// Carries out an input.
+  /// Applies an input and records its effects.
   mutating func act(_ input: Input) {
     let record = ground.act(input)
     meter.noteProposals(cluster)

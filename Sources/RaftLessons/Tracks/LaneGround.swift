@@ -1,7 +1,7 @@
 import RaftSession
 import RaftSimulation
 
-/// What a ``Lane`` runs on: a run where people go back in its time, a bare cluster where only figures are wanted.
+/// The simulation behind a ``Lane``: a `Run` if the user can rewind it, or a bare `Cluster` for measurements.
 protocol LaneGround: Sendable {
   var cluster: Cluster { get }
   mutating func act(_ input: Input) -> EventRecord

@@ -1,8 +1,7 @@
 import Raft
 
 extension Message {
-  /// How many bytes the message takes in protobuf's encoding with etcd/raft's fields: numbers of variable length behind a byte for the field,
-  /// zeros left out. What the fast track adds is counted the same way.
+  /// The size of the message in etcd/raft's protobuf encoding, plus the fast-track fields. Each nonzero number takes a tag byte and a varint.
   var encodedByteCount: Int {
     var count = 2
     for number in [to.value, from.value, term.value, logTerm.value, index, commit, fastCommit, rejectHint] where number > 0 {

@@ -1,21 +1,21 @@
 import Raft
 import RaftSimulation
 
-/// Which messages a lossy network loses: drawn by link and by their position on it, so that two clusters on the same seed lose alike, though
-/// they send different messages.
+/// Chooses the messages that a lossy network drops. Draws are keyed by link and position, so two clusters with the same seed see similar
+/// losses even though they send different messages.
 struct MessageLosses: Sendable {
   private let permille: UInt64
   private var lost: Set<MessageNumber> = []
   private var carried = LinkTable<UInt64>(repeating: 0)
   private var lastSeen: MessageNumber = 0
 
-  /// - Parameter permille: of a thousand messages on each link so many are lost.
+  /// - Parameter permille: The number of messages lost per thousand on each link.
   init(permille: Int) { self.permille = UInt64(max(0, permille)) }
 
-  /// Whether the message is lost instead of arriving.
+  /// Whether the message will be dropped.
   func contains(_ message: MessageNumber) -> Bool { lost.contains(message) }
 
-  /// Draws for what was sent since the last time.
+  /// Decides the fate of the messages sent since the last call.
   mutating func draw(_ cluster: Cluster) {
     guard cluster.network.sentCount > lastSeen else { return }
     defer { lastSeen = cluster.network.sentCount }

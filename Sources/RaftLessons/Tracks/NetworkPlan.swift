@@ -1,24 +1,24 @@
 import Raft
 import RaftSimulation
 
-/// A network of five nodes for comparing the tracks: who is how far from whom.
+/// The latencies between the nodes of a comparison.
 public struct NetworkPlan: Hashable, Sendable {
-  /// Its name on the command line.
+  /// The name used on the command line.
   public let name: String
-  /// What it stands for.
+  /// The heading used in reports.
   public let title: String
-  /// How long a message travels from one node to another, in microseconds; row and column 0 are S1.
+  /// The one-way latency by sender and receiver, starting at S1.
   public let microseconds: [[UInt64]]
-  /// The most that is added to it, in microseconds, by the seed's draw for link and message.
-  public let jitterMicroseconds: UInt64
-  /// How long a tick is, in microseconds: longer than the longest way there and back takes, as an operator would set it.
+  /// The maximum random latency added per link and message.
+  public var jitterMicroseconds: UInt64
+  /// The length of a tick. It exceeds the longest round trip, as it would in production.
   public let tickMicroseconds: UInt64
 
-  /// One datacenter: a quarter of a millisecond between any two.
+  /// One datacenter: 0.25 ms between any two nodes.
   public static let datacenter = NetworkPlan(
     name: "datacenter", title: "one datacenter", microseconds: even(5, 250), jitterMicroseconds: 100, tickMicroseconds: 10_000)
 
-  /// Five regions around the world, one node in each; half of the usual ways there and back between them.
+  /// Five regions around the world, with one node in each. Each latency is half a typical round trip.
   public static let regions = NetworkPlan(
     name: "regions", title: "five regions",
     microseconds: [
@@ -27,23 +27,26 @@ public struct NetworkPlan: Hashable, Sendable {
     ],
     jitterMicroseconds: 4_000, tickMicroseconds: 300_000)
 
-  /// Four nodes next to each other, and S5, where the clients are, far away.
+  /// Four nodes close together, and S5 far away.
   public static let farProposer = NetworkPlan(
     name: "far", title: "one far proposer",
     microseconds: (0..<5).map { from in (0..<5).map { to in from == to ? 0 : from == 4 || to == 4 ? 75_000 : 1_000 } },
     jitterMicroseconds: 1_000, tickMicroseconds: 200_000)
 
-  /// All of them.
   public static let all = [datacenter, regions, farProposer]
 
-  /// So many nodes that are equally far from each other.
+  /// Returns the latencies of `count` equidistant nodes.
   static func even(_ count: Int, _ microseconds: UInt64) -> [[UInt64]] {
     (0..<count).map { from in (0..<count).map { $0 == from ? 0 : microseconds } }
   }
 
-  /// Settings for a cluster on this network.
-  func settings(seed: UInt64, fastPath: Bool) -> ClusterSettings {
-    var settings = ClusterSettings(nodeCount: microseconds.count, seed: seed, fastPath: fastPath)
+  /// The nodes other than the leader, S1.
+  public var followers: [NodeID] { microseconds.indices.dropFirst().map { NodeID($0 + 1) } }
+
+  /// Returns the settings of a cluster on this network.
+  func settings(seed: UInt64, mode: TrackMode) -> ClusterSettings {
+    var settings = ClusterSettings(nodeCount: microseconds.count, seed: seed, fastPath: mode != .classic)
+    settings.appendsEagerly = mode == .eager
     settings.latencyMatrix = microseconds
     settings.jitterMicroseconds = jitterMicroseconds
     settings.tickMicroseconds = tickMicroseconds

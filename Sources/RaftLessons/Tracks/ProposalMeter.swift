@@ -1,28 +1,28 @@
 import Raft
 import RaftSimulation
 
-/// Measures what becomes of the proposals of one cluster, by looking at it after each event.
+/// Measures a cluster's proposals by inspecting it after each event.
 struct ProposalMeter: Sendable {
-  /// A proposal and what became of it so far.
+  /// A proposal and its result so far.
   struct Proposal: Hashable, Sendable {
     let request: RequestID
     let tag: String
     let proposedAt: UInt64
-    /// When its client asked for it last.
+    /// The time of the client's latest attempt.
     var askedAt: UInt64
     var result: ProposalResult
   }
 
-  /// In the order of proposing.
+  /// The proposals, oldest first.
   var proposals: [Proposal] = []
-  /// How many messages were sent, heartbeats aside: these go on without any proposal.
+  /// The number of messages sent, excluding heartbeats.
   private(set) var messageCount = 0
-  /// How many bytes these have.
+  /// The total size of those messages.
   private(set) var byteCount = 0
   private var notedCommits = 0
   private var lastSeen: MessageNumber = 0
 
-  /// Takes in the proposals that are new.
+  /// Records new proposals.
   mutating func noteProposals(_ cluster: Cluster) {
     for request in cluster.requests.dropFirst(proposals.count) {
       let result = ProposalResult(proposedByEvent: cluster.eventCount)
@@ -31,9 +31,9 @@ struct ProposalMeter: Sendable {
     }
   }
 
-  /// Takes in what an event did.
+  /// Records the effects of the last event.
   ///
-  /// - Returns: the commits of proposals that are new, each with the proposal's position.
+  /// - Returns: The newly committed proposals, by position.
   @discardableResult
   mutating func note(_ cluster: Cluster) -> [(position: Int, record: CommitRecord)] {
     noteProposals(cluster)
@@ -44,7 +44,7 @@ struct ProposalMeter: Sendable {
     return commits
   }
 
-  /// Forgets what was sent so far.
+  /// Resets the message and byte counts.
   mutating func forgetTraffic() { (messageCount, byteCount) = (0, 0) }
 
   private mutating func countSent(_ cluster: Cluster) {
@@ -66,7 +66,7 @@ struct ProposalMeter: Sendable {
     return (position, record)
   }
 
-  /// Looks who knows of the commits by now.
+  /// Records which nodes have learned of each commit.
   private mutating func noteKnowledge(_ cluster: Cluster) {
     let live = cluster.nodes.filter(\.isAlive)
     let known = live.map(\.observed.frontier).min() ?? 0

@@ -2,35 +2,34 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// What became of a proposal in one cluster.
+/// The result of a proposal in one cluster.
 public struct ProposalResult: Hashable, Sendable {
   /// The event in which it was proposed.
   public var proposedByEvent: Int
-  /// The index at which it was committed first, if it is.
+  /// The index at which it first committed, if any.
   public var index: LogIndex?
-  /// On which track.
+  /// The track that committed it.
   public var track: CommitTrack?
-  /// The event in which the first node knew the commit.
+  /// The event in which the leader committed it.
   public var committedByEvent: Int?
-  /// The message delays from the proposal until the first node, the leader, knew the commit; nil when a tick or another request caused it.
+  /// The message delays until the leader committed it, or nil if a tick or another request caused the commit.
   public var delaysToCommit: Int?
-  /// The message delays until the proposer knew it, likewise.
+  /// The message delays until the proposer learned of the commit, or nil likewise.
   public var delaysAtProposer: Int?
-  /// The message delays until every live node knew it; nil while one does not, or when one was told by another cause.
+  /// The message delays until every live node learned of the commit, or nil likewise.
   public var delaysEverywhere: Int?
-  /// The time from the proposal until the first node knew the commit, in microseconds.
+  /// The time until the leader committed it, in microseconds.
   public var microseconds: UInt64?
-  /// The time until the proposer knew it, in microseconds.
+  /// The time until the proposer learned of the commit, in microseconds.
   public var microsecondsAtProposer: UInt64?
-  /// The time until every live node knew it, in microseconds.
+  /// The time until every live node learned of the commit, in microseconds.
   public var microsecondsEverywhere: UInt64?
-  /// Why it did not go the straight fast way: each reason with the event that shows it. Empty in a classic cluster.
+  /// The reasons why it did not commit directly on the fast track. Empty in a classic cluster.
   public var fallBacks: [FallBack] = []
 
-  /// Whether it is committed.
   public var isCommitted: Bool { index != nil }
 
-  /// The result in words.
+  /// A one-line description.
   public var text: String {
     guard let index, let track else { return "waits" + reasons }
     let delays = delaysToCommit.map { counted($0, "message delay") } ?? "no single path of messages"

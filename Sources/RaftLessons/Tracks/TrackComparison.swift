@@ -1,75 +1,104 @@
 import Raft
+import RaftSimulation
 
-/// The same seeds, network, losses and proposals with the fast track and without.
+/// The protocols that are compared.
+public enum TrackMode: String, Hashable, Sendable, CaseIterable {
+  /// Raft without the fast track.
+  case classic
+  /// Fast Raft as published: the leader waits for a classic quorum of votes before it appends.
+  case fast
+  /// Fast Raft with eager append (rule E1).
+  case eager
+}
+
+/// The results of each ``TrackMode`` with the same seeds, network, losses and proposals.
 public struct TrackComparison: Hashable, Sendable {
-  /// The network.
   public let plan: NetworkPlan
-  /// Who proposes.
   public let workload: TrackWorkload
-  /// How many messages in a thousand are lost.
+  /// The number of messages lost per thousand.
   public let lossPermille: Int
-  /// With the fast track.
-  public let fast: TrackFigures
-  /// Without.
-  public let classic: TrackFigures
+  public let figures: [TrackMode: TrackFigures]
 
-  /// Measures: for each seed a cluster, and in it so many rounds of proposals, each when the one before is known to all.
+  /// Measures one cluster per seed, mode and group of proposers. Each round starts when every node knows that the previous one committed.
   public init(plan: NetworkPlan, workload: TrackWorkload, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int) {
+    self = Self.measure([workload], plan: plan, lossPermille: lossPermille, seeds: seeds, rounds: rounds)[0]
+  }
+
+  private init(plan: NetworkPlan, workload: TrackWorkload, lossPermille: Int, figures: [TrackMode: TrackFigures]) {
     self.plan = plan
     self.workload = workload
     self.lossPermille = lossPermille
-    func figures(_ fastPath: Bool) -> TrackFigures {
-      TrackFigures(seeds: seeds) { seed in
-        var trial = Lane(ledByFirst: plan.settings(seed: seed, fastPath: fastPath), lossPermille: lossPermille)
-        for _ in 0..<rounds { trial.propose(at: workload.proposers(of: plan.microseconds.count)) }
-        return trial
-      }
-    }
-    fast = figures(true)
-    classic = figures(false)
+    self.figures = figures
   }
+
+  /// Measures several workloads, running the clusters that they share only once.
+  public static func measure(
+    _ workloads: [TrackWorkload], plan: NetworkPlan, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int
+  ) -> [TrackComparison] {
+    var meters: [TrackMode: [[NodeID]: [ProposalMeter]]] = [:]
+    return workloads.map { workload in
+      var figures: [TrackMode: TrackFigures] = [:]
+      for mode in TrackMode.allCases {
+        let groups: [[NodeID]] = workload.groups(nodeCount: plan.microseconds.count)
+        for group in groups where meters[mode]?[group] == nil {
+          meters[mode, default: [:]][group] = seeds.map { seed in
+            var lane: Lane<Cluster> = Lane(ledByFirst: plan.settings(seed: seed, mode: mode), lossPermille: lossPermille)
+            for _ in 0..<rounds { lane.propose(at: group) }
+            return lane.meter
+          }
+        }
+        figures[mode] = TrackFigures(groups.flatMap { meters[mode]?[$0] ?? [] })
+      }
+      return TrackComparison(plan: plan, workload: workload, lossPermille: lossPermille, figures: figures)
+    }
+  }
+
+  /// The results of one mode.
+  public subscript(mode: TrackMode) -> TrackFigures { figures[mode] ?? TrackFigures([]) }
 }
 
-/// The tracks when so many nodes are down that a classic quorum is left and a fast one is not.
+/// The results of each ``TrackMode`` when only a classic quorum of nodes is alive.
 public struct DegradedComparison: Hashable, Sendable {
-  /// How many nodes the cluster has.
-  public let nodeCount: Int
-  /// How many of them are down.
-  public let downCount: Int
-  /// How many proposals are outstanding at once.
-  public let window: Int
-  /// With the fast track.
-  public let fast: TrackFigures
-  /// Without.
-  public let classic: TrackFigures
-
-  /// The clusters that are looked at: all but a bare majority of three, five and seven nodes down.
+  /// Clusters of three, five and seven nodes with a bare majority alive.
   public static let clusters: [(nodeCount: Int, downCount: Int)] = [(3, 1), (5, 2), (7, 3)]
-  /// How many proposals are outstanding.
-  public static let windows = [1, 4, 64]
+  /// The numbers of outstanding proposals to measure.
+  public static let windows: [Int] = [1, 4, 64]
 
-  /// Measures, all nodes being ten milliseconds apart, with proposals of a follower.
+  public let nodeCount: Int
+  public let downCount: Int
+  /// The number of outstanding proposals.
+  public let window: Int
+  public let figures: [TrackMode: TrackFigures]
+
+  /// Measures a follower's proposals, with all nodes 10 ms apart.
   public init(nodeCount: Int, downCount: Int, window: Int, seeds: ClosedRange<UInt64>) {
     self.nodeCount = nodeCount
     self.downCount = downCount
     self.window = window
-    let plan = NetworkPlan(
+    let plan: NetworkPlan = NetworkPlan(
       name: "even", title: "even", microseconds: NetworkPlan.even(nodeCount, 10_000), jitterMicroseconds: 2_000, tickMicroseconds: 100_000)
-    func figures(_ fastPath: Bool) -> TrackFigures {
-      TrackFigures(seeds: seeds) { seed in
-        var trial = Lane(ledByFirst: plan.settings(seed: seed, fastPath: fastPath), lossPermille: 0)
-        trial.crash((0..<downCount).map { NodeID(nodeCount - $0) })
-        trial.propose(at: [2], count: window)
-        return trial
+    var figures: [TrackMode: TrackFigures] = [:]
+    for mode in TrackMode.allCases {
+      let meters: [ProposalMeter] = seeds.map { seed in
+        var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
+        // A node that yields would send its first proposals through the leader, and there are no later ones here.
+        settings.yieldsUnderContention = false
+        var lane: Lane<Cluster> = Lane(ledByFirst: settings, lossPermille: 0)
+        lane.crash((0..<downCount).map { NodeID(nodeCount - $0) })
+        lane.propose(at: [2], count: window)
+        return lane.meter
       }
+      figures[mode] = TrackFigures(meters)
     }
-    fast = figures(true)
-    classic = figures(false)
+    self.figures = figures
   }
 
-  /// How many milliseconds later the proposer knows with the fast track, in the median; less than 0 when earlier.
-  public var extraMilliseconds: Double? {
-    guard let fast = fast.millisecondsAtProposer, let classic = classic.millisecondsAtProposer else { return nil }
-    return fast.median - classic.median
+  /// The results of one mode.
+  public subscript(mode: TrackMode) -> TrackFigures { figures[mode] ?? TrackFigures([]) }
+
+  /// How much longer the proposer's median wait is than in classic Raft, in milliseconds. Negative if it is shorter.
+  public func extraMilliseconds(_ mode: TrackMode) -> Double? {
+    guard let own = self[mode].millisecondsAtProposer, let classic = self[.classic].millisecondsAtProposer else { return nil }
+    return own.median - classic.median
   }
 }

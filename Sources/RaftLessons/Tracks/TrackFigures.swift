@@ -1,51 +1,50 @@
 import RaftSimulation
 
-/// The figures of one track under one condition.
+/// The measurements of one protocol under one condition. A distribution is nil if it has no samples.
 public struct TrackFigures: Hashable, Sendable, Codable {
-  /// The median and the 99th percentile of something; nil when nothing was measured.
+  /// A summary of a distribution.
   public struct Spread: Hashable, Sendable, Codable {
-    /// Half of all are no higher.
+    public var mean: Double
     public var median: Double
-    /// Of a hundred, 99 are no higher.
+    /// The 99th percentile.
     public var p99: Double
 
     init?(_ values: [Double]) {
       let sorted = values.sorted()
       guard !sorted.isEmpty else { return nil }
+      mean = sorted.reduce(0, +) / Double(sorted.count)
       median = sorted[(sorted.count - 1) / 2]
       p99 = sorted[min(sorted.count - 1, (sorted.count * 99 + 99) / 100 - 1)]
     }
   }
 
-  /// How many proposals there were.
   public var proposalCount: Int
-  /// How many of them were committed and known to all.
+  /// The number of proposals that every live node knows to be committed.
   public var committedCount: Int
-  /// How many the fast track committed first.
+  /// The number of proposals that the fast track committed first.
   public var fastCount: Int
-  /// Milliseconds to the commit at the leader.
+  /// The time until the leader commits.
   public var millisecondsAtLeader: Spread?
-  /// Milliseconds until the proposer knew.
+  /// The time until the proposer learns of the commit.
   public var millisecondsAtProposer: Spread?
-  /// Milliseconds until all nodes knew.
+  /// The time until every live node has learned of the commit.
   public var millisecondsEverywhere: Spread?
-  /// Message delays to the commit at the leader.
+  /// The message delays until the leader commits.
   public var delaysAtLeader: Spread?
-  /// Message delays until the proposer knew.
+  /// The message delays until the proposer learns of the commit.
   public var delaysAtProposer: Spread?
-  /// Message delays until all nodes knew.
+  /// The message delays until every live node has learned of the commit.
   public var delaysEverywhere: Spread?
-  /// Messages for each proposal, heartbeats aside.
+  /// Messages per proposal, excluding heartbeats.
   public var messagesPerEntry: Double
-  /// Bytes for each proposal, heartbeats aside.
+  /// Bytes per proposal, excluding heartbeats.
   public var bytesPerEntry: Double
 
-  /// Sums up the trials of some seeds.
-  init(seeds: ClosedRange<UInt64>, trial: (UInt64) -> Lane<Cluster>) {
-    let trials = seeds.map(trial)
-    let results = trials.flatMap(\.proposals).map(\.result)
-    let messageCount = trials.reduce(0) { $0 + $1.meter.messageCount }
-    let byteCount = trials.reduce(0) { $0 + $1.meter.byteCount }
+  /// Pools the measurements of several clusters.
+  init(_ meters: [ProposalMeter]) {
+    let results = meters.flatMap(\.proposals).map(\.result)
+    let messageCount = meters.reduce(0) { $0 + $1.messageCount }
+    let byteCount = meters.reduce(0) { $0 + $1.byteCount }
     proposalCount = results.count
     committedCount = results.count { $0.microsecondsEverywhere != nil }
     fastCount = results.count { $0.track == .fast }

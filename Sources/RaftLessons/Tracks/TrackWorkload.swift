@@ -1,20 +1,34 @@
 import Raft
 
-/// Who proposes while the tracks are compared.
-public enum TrackWorkload: String, Hashable, Sendable, CaseIterable {
-  /// S5, which follows: what the fast track is made for.
+/// The nodes that propose in a comparison. S1 is the leader.
+public enum TrackWorkload: Hashable, Sendable {
+  /// One follower proposes alone.
+  case node(NodeID)
+  /// The pooled results of every follower proposing alone.
   case follower
-  /// S1, which leads: it appends right away, on either track.
+  /// The leader proposes. It appends immediately on either track.
   case leader
-  /// S2 to S5 at the same moment, for the same indexes.
+  /// All followers propose at the same moment.
   case contended
 
-  /// The nodes that propose, of so many.
-  func proposers(of count: Int) -> [NodeID] {
+  /// The name used in reports.
+  public var name: String {
     switch self {
-    case .follower: [NodeID(count)]
-    case .leader: [1]
-    case .contended: (2...NodeID(max(count, 2))).map { $0 }
+    case .node(let id): "S\(id)"
+    case .follower: "follower"
+    case .leader: "leader"
+    case .contended: "contended"
+    }
+  }
+
+  /// The groups of simultaneous proposers. Each group is measured in its own cluster.
+  func groups(nodeCount: Int) -> [[NodeID]] {
+    let followers: [NodeID] = (2...NodeID(max(nodeCount, 2))).map { $0 }
+    return switch self {
+    case .node(let id): [[id]]
+    case .follower: followers.map { [$0] }
+    case .leader: [[1]]
+    case .contended: [followers]
     }
   }
 }

@@ -3,24 +3,26 @@ import Platform
 import RaftLessons
 import RaftSimulation
 
-/// `fastraft compare`: the fast track against the classic one, in numbers.
+/// `fastraft compare`: measures classic Raft, Fast Raft and Fast Raft with eager append.
 struct Compare: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "compare",
-    abstract: "Measure the fast track against the classic one on the same seeds, networks and losses.",
+    abstract: "Compare classic Raft, the fast track and eager append on the same seeds, networks and losses.",
     discussion: """
-      The cluster has five nodes, and S1 leads. The program measures how long it takes until the leader knows that a proposal is committed, \
-      until the proposer knows, and until all nodes know. It measures in milliseconds of the simulation, and in message delays along one \
-      causal path. Clients ask again after an election timeout. It counts messages and bytes for each proposal, without heartbeats. Bytes \
-      are those of etcd/raft's encoding, with the fields of the fast track added.
+      Simulates five nodes with S1 as the leader. Each follower proposes alone, then the leader, then all followers at once. The row \
+      "follower" pools the results of the four followers.
 
-      The same seeds give the same output. Exit status: 0 all went well; 1 a proposal was not committed; 64 a bad argument.
+      Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has. It is reported in \
+      simulated milliseconds and in message delays. Clients retry after an election timeout. Messages and bytes are per proposal and \
+      exclude heartbeats. Bytes use etcd/raft's encoding plus the fast-track fields.
+
+      The same seeds give the same output. Exit status: 0 success; 1 a proposal was not committed; 64 a bad argument.
       """)
 
-  @Option(name: .long, help: ArgumentHelp("How many seeds.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of seeds.", valueName: "count"))
   var seeds = 5
 
-  @Option(name: .long, help: ArgumentHelp("How many rounds of proposals each seed has.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of proposal rounds per seed.", valueName: "count"))
   var rounds = 40
 
   @Option(name: .long, help: ArgumentHelp("Percentages of lost messages, separated by commas. (default: 0,1,5,10)", valueName: "percents"))
@@ -60,18 +62,18 @@ struct Compare: ParsableCommand {
         }
       }
       try CompareReport.write(rows, json: json)
-      figures = rows.flatMap { [$0.fast, $0.classic] }
+      figures = rows.flatMap(\.figures.values)
     } else {
       let plans = NetworkPlan.all.filter { network == nil || $0.name == network }
-      let rows = plans.flatMap { plan in
-        TrackWorkload.allCases.flatMap { workload in
-          (losses ?? []).map {
-            TrackComparison(plan: plan, workload: workload, lossPermille: $0 * 10, seeds: range, rounds: rounds)
-          }
+      let rows: [TrackComparison] = plans.flatMap { plan -> [TrackComparison] in
+        let workloads: [TrackWorkload] = [.follower, .leader, .contended] + plan.followers.map(TrackWorkload.node)
+        let byLoss: [[TrackComparison]] = (losses ?? []).map {
+          TrackComparison.measure(workloads, plan: plan, lossPermille: $0 * 10, seeds: range, rounds: rounds)
         }
+        return workloads.indices.flatMap { position in byLoss.map { $0[position] } }
       }
       try CompareReport.write(rows, json: json)
-      figures = rows.flatMap { [$0.fast, $0.classic] }
+      figures = rows.flatMap(\.figures.values)
     }
     if figures.contains(where: { $0.committedCount < $0.proposalCount }) { throw ExitCode(1) }
   }

@@ -3,9 +3,9 @@ import RaftExplanation
 import RaftLessons
 import RaftSimulation
 
-/// What `fastraft compare` prints: a table and a chart, or JSON.
+/// Prints the results of `fastraft compare` as tables and charts, or as JSON.
 enum CompareReport {
-  /// A row of JSON.
+  /// One element of the JSON output.
   private struct Row: Encodable {
     var network: String?
     var proposers: String?
@@ -15,46 +15,74 @@ enum CompareReport {
     var window: Int?
     var fast: TrackFigures
     var classic: TrackFigures
+    var eager: TrackFigures
   }
 
-  /// Prints the comparison on networks.
+  /// Prints the results for each network.
   static func write(_ rows: [TrackComparison], json: Bool) throws {
     if json {
       return try write(
         rows.map {
           Row(
-            network: $0.plan.name, proposers: $0.workload.rawValue, lossPercent: Double($0.lossPermille) / 10, fast: $0.fast,
-            classic: $0.classic)
+            network: $0.plan.name, proposers: $0.workload.name, lossPercent: Double($0.lossPermille) / 10, fast: $0[.fast],
+            classic: $0[.classic], eager: $0[.eager])
         })
     }
     for plan in NetworkPlan.all where rows.contains(where: { $0.plan == plan }) {
+      let own: [TrackComparison] = rows.filter { $0.plan == plan }
+      let (single, summary): ([TrackComparison], [TrackComparison]) = (own.filter(isOneNode), own.filter { !isOneNode($0) })
       try Output.line("\(plan.title): milliseconds and message delays, median/99th percentile")
       var table = [["proposer", "loss", "track", "leader", "proposer", "everywhere", "delays", "fast", "msgs", "bytes"]]
-      for row in rows where row.plan == plan {
-        let loss = "\(row.lossPermille / 10)%"
-        table.append([row.workload.rawValue, loss, "fast"] + cells(row.fast))
-        table.append(["", "", "classic"] + cells(row.classic))
+      for row in summary {
+        for mode in TrackMode.allCases {
+          let condition: [String] = mode == .classic ? [row.workload.name, loss(row)] : ["", ""]
+          table.append(condition + [mode.rawValue] + cells(row[mode]))
+        }
       }
       try writeTable(table)
-      try writeChart(rows.filter { $0.plan == plan })
+      try writeFollowers(single, pooled: summary.filter { $0.workload == .follower })
+      try writeChart(summary)
     }
   }
 
-  /// Prints the comparison with nodes down.
+  private static func isOneNode(_ row: TrackComparison) -> Bool {
+    if case .node = row.workload { true } else { false }
+  }
+
+  private static func loss(_ row: TrackComparison) -> String { "\(row.lossPermille / 10)%" }
+
+  /// Prints the mean latency of each follower and of all of them together.
+  private static func writeFollowers(_ single: [TrackComparison], pooled: [TrackComparison]) throws {
+    try Output.line("each follower alone: mean milliseconds until it learns of the commit")
+    var table: [[String]] = [["loss", "proposer"] + TrackMode.allCases.map(\.rawValue)]
+    for all in pooled {
+      for row in single.filter({ $0.lossPermille == all.lossPermille }) + [all] {
+        let means: [String] = TrackMode.allCases.map { mode in row[mode].millisecondsAtProposer.map { number($0.mean) } ?? "-" }
+        table.append([loss(row), isOneNode(row) ? row.workload.name : "mean"] + means)
+      }
+    }
+    try writeTable(table)
+  }
+
+  /// Prints the results with nodes down.
   static func write(_ rows: [DegradedComparison], json: Bool) throws {
     if json {
       return try write(
-        rows.map { Row(nodes: $0.nodeCount, down: $0.downCount, window: $0.window, fast: $0.fast, classic: $0.classic) })
+        rows.map {
+          Row(nodes: $0.nodeCount, down: $0.downCount, window: $0.window, fast: $0[.fast], classic: $0[.classic], eager: $0[.eager])
+        })
     }
-    try Output.line("a bare majority alive, all 10 ms apart, a follower proposes: milliseconds until it knows, median/99th percentile")
-    var table = [["nodes", "down", "window", "committed", "fast", "classic", "extra"]]
+    try Output.line("a bare majority alive, 10 ms apart: milliseconds until a follower learns of its commit, median/99th percentile")
+    var table: [[String]] = [
+      ["nodes", "down", "window", "committed"] + TrackMode.allCases.map(\.rawValue) + ["fast extra", "eager extra"]
+    ]
     for row in rows {
-      table.append([
-        "\(row.nodeCount)", "\(row.downCount)", "\(row.window)",
-        "\(row.fast.committedCount)/\(row.fast.proposalCount) \(row.classic.committedCount)/\(row.classic.proposalCount)",
-        pair(row.fast.millisecondsAtProposer), pair(row.classic.millisecondsAtProposer),
-        row.extraMilliseconds.map { ($0 > 0 ? "+" : "") + number($0) } ?? "-",
-      ])
+      let committed: String = TrackMode.allCases.map { "\(row[$0].committedCount)/\(row[$0].proposalCount)" }.joined(separator: " ")
+      let latencies: [String] = TrackMode.allCases.map { pair(row[$0].millisecondsAtProposer) }
+      let extras: [String] = [TrackMode.fast, .eager].map { mode in
+        row.extraMilliseconds(mode).map { ($0 > 0 ? "+" : "") + number($0) } ?? "-"
+      }
+      table.append(["\(row.nodeCount)", "\(row.downCount)", "\(row.window)", committed] + latencies + extras)
     }
     try writeTable(table)
   }
@@ -78,7 +106,7 @@ enum CompareReport {
     spread.map { "\(number($0.median))/\(number($0.p99))" } ?? "-"
   }
 
-  /// One digit behind the point up to a hundred, none beyond.
+  /// Formats with one decimal below 100, and none from there on.
   private static func number(_ value: Double) -> String {
     abs(value) >= 100 ? "\(Int(value.rounded()))" : "\((value * 10).rounded() / 10)"
   }
@@ -94,25 +122,20 @@ enum CompareReport {
     try Output.line("")
   }
 
-  /// Bars for the time until the proposer knows, in the median.
+  /// Draws a bar chart of the proposer's median latency.
   private static func writeChart(_ rows: [TrackComparison]) throws {
-    let width = 50
-    let bars = rows.flatMap { row in
-      [("fast", row.fast), ("classic", row.classic)].map { track, figures in
-        (label: "\(row.workload.rawValue) \(row.lossPermille / 10)%", track: track, value: figures.millisecondsAtProposer?.median ?? 0)
+    let width: Double = 50
+    let marks: [TrackMode: String] = [.classic: "=", .fast: "#", .eager: "*"]
+    let longest: Double = rows.flatMap(\.figures.values).compactMap(\.millisecondsAtProposer?.median).max() ?? 0
+    try Output.line("until the proposer knows, median:")
+    var table: [[String]] = []
+    for row in rows {
+      for mode in TrackMode.allCases {
+        let value: Double = row[mode].millisecondsAtProposer?.median ?? 0
+        let bar: String = String(repeating: marks[mode] ?? "#", count: max(1, Int((value / max(longest, 0.001) * width).rounded())))
+        table.append([mode == .classic ? "\(row.workload.name) \(loss(row))" : "", mode.rawValue, "\(bar) \(number(value)) ms"])
       }
     }
-    let most = max(bars.map(\.value).max() ?? 0, 0.001)
-    let labelWidth = bars.map(\.label.count).max() ?? 0
-    try Output.line("until the proposer knows, median:")
-    for bar in bars {
-      let label = bar.track == "fast" ? bar.label : ""
-      let length = max(1, Int((bar.value / most * Double(width)).rounded()))
-      let mark = bar.track == "fast" ? "#" : "="
-      try Output.line(
-        label + String(repeating: " ", count: labelWidth - label.count) + "  \(bar.track == "fast" ? "fast   " : "classic") "
-          + String(repeating: mark, count: length) + " \(number(bar.value)) ms")
-    }
-    try Output.line("")
+    try writeTable(table)
   }
 }
