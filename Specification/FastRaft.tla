@@ -31,7 +31,7 @@ CONSTANTS
   Server,        \* All servers, including non-voters.
   Founder,       \* The initial voters.
   FastPath,      \* R17. The servers that use the fast track: all or none. With none, this is classic Raft.
-  Proposal(_),   \* The values that may be proposed at an index. Each value belongs to one index (L1).
+  Proposal(_),   \* The values that may be proposed at an index. Each value targets one index at a time (L1).
   IsChange(_),   \* Whether a value is a membership change. Below, such a value is the server that joins or leaves.
   None,          \* No entry, or no vote.
   TermMax,       \* The highest term to explore.
@@ -124,6 +124,13 @@ SlotsAbove(n, last) ==
     ELSE IF MayBeKept(log[n][k].value) /\ ~Without("M4") THEN log[n][k].value
     ELSE None]
 
+\* E3. A server that rejects a proposal reports its log as committed up to this index.
+KnownCommitted(n) == IF Without("rejectionOverstatesCommit") THEN Last(n) ELSE Min(fast[n], Last(n))
+
+\* L1, E3. Server n can show that `value` has lost index k, so its proposer may try another index. A compacted entry shows nothing.
+HasLost(n, k, value) ==
+  k <= KnownCommitted(n) /\ IF k <= compacted[n] THEN Without("compactedRejectionMovesProposal") ELSE log[n][k].value # value
+
 \* R10. Candidate c has won with the votes of Q. It must adopt a value that a majority of Q reported at index k.
 Reported(c, Q, k) == {role[c].grants[v][k] : v \in Q} \ {None}
 Binding(c, Q, k) ==
@@ -170,9 +177,12 @@ LeaderGate(l, committed) ==
   /\ committed >= barrier[l] \/ Without("M18")
   /\ \A k \in applied[l] + 1..Len(log'[l]) : ~IsChange(log'[l][k].value)
 
+\* R5. A vote counts only for the value that it names. An eager leader (E1) often holds another value than the voters do.
+Supports(k, x, value) == Same(k, x, value) \/ (Without("eagerLeaderCountsAnyVote") /\ x # None)
+
 \* R5. The leader's entry at k is from its own term, and a fast quorum voted for its value. The leader's log counts as its vote.
 HasFastQuorum(l, k) ==
-  log'[l][k].term = term'[l] /\ FastQuorum({l} \cup {n \in Server : Same(k, Vote(l, n, k), log'[l][k].value)}, voters[l])
+  log'[l][k].term = term'[l] /\ FastQuorum({l} \cup {n \in Server : Supports(k, Vote(l, n, k), log'[l][k].value)}, voters[l])
 
 \* R5. Fast commits happen strictly in index order.
 FastCommit(l, committed) ==
@@ -226,7 +236,7 @@ Insert(n, k, value) ==
 
 \* R4. The leader decides the next index, once per term. It should wait for a classic quorum of votes and choose the most popular value,
 \* since only that one can be fast-committed. But it may choose any value at any time, such as a proposal that only it received. Classic
-\* proposals are modeled that way.
+\* proposals are modeled that way, and so is E1, where the leader appends a proposal as soon as it arrives.
 \* R14. It appends a membership change only after its no-op is committed, and only if its log has no unapplied change.
 Decide(l, value) ==
   /\ Leads(l)
@@ -394,6 +404,9 @@ Spec == Init /\ [][Next]_vars
 
 \* No index ever has two committed values.
 OneValue == \A r, s \in chosen : r.index = s.index => r.value = s.value
+
+\* L1. No value is committed at two indexes.
+CommittedOnce == \A r, s \in chosen : r.value = s.value => r.index = s.index
 
 \* As in Raft: if two logs have an entry with the same index and term, they are identical up to that entry.
 LogMatching ==

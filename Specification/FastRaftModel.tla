@@ -10,7 +10,9 @@ CONSTANTS
   x2, y2, x3, y3,              \* Values.
   Prefix                       \* The name of the schedule to run before the search starts. See `Schedule`.
 
-VARIABLE at                    \* The number of schedule steps taken so far.
+VARIABLES
+  at,                          \* The number of schedule steps taken so far.
+  moved                        \* Whether the proposer of x2 has given up index 2 for index 3. See `Moving`.
 
 -----------------------------------------------------------------------------
 (* The values that may be proposed at each index. *)
@@ -19,6 +21,7 @@ IsServer(value) == value \in Server
 
 OneIndex(k) == IF k = 2 THEN {x2, y2} ELSE {}
 TwoIndexes(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x3, y3} [] OTHER -> {}
+Moving(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x2} [] OTHER -> {}
 JoinThenOne(k) == CASE k = 2 -> {d} [] k = 3 -> {x3, y3} [] OTHER -> {}
 JoinThenTwo(k) == CASE k = 2 -> {d} [] k = 3 -> {x3} [] k = 4 -> {x2, y2} [] OTHER -> {}
 TwoChanges(k) == CASE k = 2 -> {x2} [] k = 3 -> {x3, a} [] k = 4 -> {d} [] k = 6 -> {y2} [] OTHER -> {}
@@ -28,6 +31,8 @@ TwoChanges(k) == CASE k = 2 -> {x2} [] k = 3 -> {x3, a} [] k = 4 -> {d} [] k = 6
 
 \* Servers are symmetric, and so are the values that compete for an index.
 Symmetry == Permutations(Server) \cup Permutations({x2, y2}) \cup Permutations({x3, y3})
+\* With `Moving`, only x2 is retried, so the values are not symmetric.
+ServerSymmetry == Permutations(Server)
 
 \* All matching appends produce the same log, so it is enough to try the one that starts at the commit index.
 OneStart(n, last) == {Min(commit[n], last)}
@@ -68,9 +73,18 @@ Perform(step) ==
     [] step[1] = "win" -> Win(step[2], step[3])
     [] step[1] = "accept" -> Accept(step[2], step[3], commit[step[2]], step[4])
 
-ModelInit == Init /\ at = 0 /\ (Prefix # "none" => Leads(a))
+\* L1, E3. The proposer of x2 learns from any server that it has lost index 2. Its messages for that index may still arrive afterwards.
+Move == x2 \in Proposal(3) /\ ~moved /\ (\E n \in Server : HasLost(n, 2, x2)) /\ moved' = TRUE /\ UNCHANGED <<vars, at>>
+
+\* Until then, x2 is not proposed at index 3.
+StaysPut == moved \/ \A n \in Server : slots'[n][3] # x2 /\ (Len(log'[n]) >= 3 => log'[n][3].value # x2)
+
+ModelInit == Init /\ at = 0 /\ moved = FALSE /\ (Prefix # "none" => Leads(a))
 ModelNext ==
-  IF at < Len(Schedule) THEN Perform(Schedule[at + 1]) /\ at' = at + 1 ELSE Next /\ UNCHANGED at
-ModelSpec == ModelInit /\ [][ModelNext]_<<vars, at>>
+  \/ /\ IF at < Len(Schedule) THEN Perform(Schedule[at + 1]) /\ at' = at + 1 ELSE Next /\ UNCHANGED at
+     /\ (x2 \in Proposal(3) => StaysPut) = TRUE
+     /\ UNCHANGED moved
+  \/ Move
+ModelSpec == ModelInit /\ [][ModelNext]_<<vars, at, moved>>
 
 =============================================================================

@@ -357,6 +357,10 @@ Insert ==
 Vote ==
   /\ Demand(m.reject \/ F!VoterGate(n), "R2: only a server whose last entry has its term votes")
   /\ Demand(m.reject \/ \A x \in Range(m.entries) : x.index > Last /\ me.slots[x.index] = x.value, "R2: a server votes for what it holds")
+  /\ Demand(m.reject => m.frontier <= F!KnownCommitted(n), "E3: a rejection reports only committed indexes")
+  /\ Demand(m.reject /\ m.index <= m.frontier =>
+              IF m.entries = <<>> THEN m.index <= e.state.compacted ELSE Pairs(m.entries) = {<<m.index, me.log[m.index].value>>},
+            "E3: a rejection carries the committed entry, unless it was compacted")
   /\ SendAfterWrite(me)
 
 -----------------------------------------------------------------------------
@@ -406,6 +410,10 @@ OnePayload ==
   LET named == {value \in UNION {{x.value : x \in Range(message.entries)} : message \in network} : value.node # Nobody}
   IN Cardinality({<<value.node, value.incarnation, value.sequence>> : value \in named}) = Cardinality(named)
 
+\* L1. No proposal is applied at two indexes. Membership changes and classic entries have no content ID, so they may repeat.
+CommittedOnce ==
+  LET named == {k \in DOMAIN chosen : chosen[k].value.node # Nobody} IN Cardinality({chosen[k].value : k \in named}) = Cardinality(named)
+
 \* Committed entries agree, including those that no server has applied yet.
 CommittedAgree == \A a, b \in Server : \A k \in 1..F!Min(node[a].commit, node[b].commit) : node[a].log[k] = node[b].log[k]
 
@@ -415,6 +423,7 @@ End ==
   /\ Demand(F!SlotsAreAboveTheLog, "SlotsAreAboveTheLog is violated")
   /\ Demand(CommittedAgree, "CommittedAgree is violated")
   /\ Demand(OnePayload, "OnePayload is violated")
+  /\ Demand(CommittedOnce, "CommittedOnce is violated")
   /\ PrintT("accepted " \o ToString(trace))
   /\ UNCHANGED <<node, network, led, chosen>>
 

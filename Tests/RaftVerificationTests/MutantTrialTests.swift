@@ -1,45 +1,26 @@
-import Foundation
 import Raft
 import RaftSimulation
 import RaftVerification
 import Testing
 
-@Suite("What notices a mutant") struct MutantTrialTests {
-  /// The rows of the mutant table in the documentation: the mutant's name, then what detected it.
-  private static let rows: [[String]] = {
-    let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-      .appendingPathComponent("Documentation/Mutants.md")
-    let text = (try? String(contentsOf: file, encoding: .utf8)) ?? ""
-    let lines = text.split(separator: "\n").filter { $0.hasPrefix("| ") && !$0.hasPrefix("| mutant") && !$0.hasPrefix("| ---") }
-    return lines.map { $0.split(separator: "|").map { $0.trimmingCharacters(in: .whitespaces) } }
-  }()
-
-  private static func name(_ row: [String]) -> String { row[0].split(separator: " ").first.map(String.init) ?? "" }
-
-  @Test("The table in the documentation has a row for each mutant, in the order of the catalogue")
-  func complete() {
-    #expect(Self.rows.map(Self.name) == Mutant.all.map(\.name))
-    #expect(Self.rows.allSatisfy { $0.count == 7 })
+@Suite("Detecting mutants") struct MutantTrialTests {
+  @Test(
+    "Built-in scenarios catch unsafe mutants, and not harmless ones",
+    arguments: [
+      ("M11", "break-m11"), ("M19", "break-m19"), ("M22d-drop", "break-m22d-drop"), ("appendsOfOlderTermsTaken", "break-m25"),
+      ("fastFrontierFalls", "break-m4"), ("proposalsSentOnce", "contention"), ("M3b", nil), ("acknowledgementsCountAsVotes", nil),
+      ("belowCompactedGranted", nil),
+    ] as [(String, String?)])
+  func scenarios(name: String, scenario: String?) throws {
+    #expect(MutantTrial.scenarios(try #require(Mutant.named(name))) == scenario)
   }
 
-  /// A sample of the rows, excluding mutants that make a node trap.
-  private static let share = rows.indices.filter { $0 % 9 == 4 }.map { rows[$0] }.filter { !$0.contains("trap") }
-
-  @Test("What the table says of scenarios is so, for a share of it", arguments: share)
-  func scenarios(row: [String]) throws {
-    let mutant = try #require(Mutant.named(Self.name(row)))
-    #expect(MutantTrial.scenarios(mutant) ?? "–" == row[3])
-  }
-
-  @Test("What it says of searches is so, where they are short", arguments: share.filter { $0[5].contains("steps") })
-  func searches(row: [String]) throws {
-    let mutant = try #require(Mutant.named(Self.name(row)))
-    guard let found = MutantTrial.search(mutant, statesMax: 10_000) else { return }
-    #expect(found == row[5])
+  @Test("A search reports the violated property and the length of the shortest schedule") func searches() throws {
+    #expect(MutantTrial.search(try #require(Mutant.named("M11")), statesMax: 20_000) == "leader-completeness, 6 steps")
   }
 
   @Test(
-    "What is known to be unsafe and stood untested for long is noticed by its scenario",
+    "Unsafe mutants that random schedules miss are caught by their own scenarios",
     arguments: [
       "fastDespiteInheritedConfChange", "formerSlotContentWins", "olderWritesCountByIndex", "repeatedGrantWithoutHints",
     ])

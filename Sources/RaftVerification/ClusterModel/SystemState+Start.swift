@@ -1,4 +1,5 @@
 import Raft
+import RaftSimulation
 
 extension SystemState {
   /// Returns the initial states: one for each choice of which nodes have a slow disk and which node has a slow application.
@@ -33,9 +34,11 @@ extension SystemState {
     let ids = (1...model.bounds.nodeCount).map(NodeID.init)
     let members = ConfState(
       voters: Array(ids.prefix(model.bounds.voterCount)), learners: Array(ids.dropFirst(model.bounds.voterCount)))
+    let options: FastTrackOptions = model.bounds.options.including(model.broken)
     var nodes = ids.map { id in
       var config = Config(id: id, electionTicks: 1_000_000)
       config.enableFastPath = !model.bounds.isClassic
+      (config.appendsEagerly, config.avoidsStalls) = (options.appendsEagerly, options.avoidsStalls)
       config.asyncStorageWrites = model.bounds.hasSlowDisks || model.bounds.hasSlowApplication
       // Send one entry per message, so that a follower can receive any prefix of the log.
       if model.table.grain == .singleMessages { config.sizePerMessageMax = 0 }

@@ -90,7 +90,7 @@ struct NodeRunner {
       return step(Message(kind: .propose, to: raft.replica.id, entries: [Entry(data: Content.data(value, index))]))
     }
     step(proposal(index, value))
-    decide()
+    if raft.replica.log.lastIndex < LogIndex(index) || !raft.replica.config.appendsEagerly { decide() }
   }
 
   private mutating func step(_ message: Message) {

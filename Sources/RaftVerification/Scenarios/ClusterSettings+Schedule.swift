@@ -10,6 +10,7 @@ extension ClusterSettings {
     messageBytesMax = 0
     leadsWhenRemoved = bounds.change?.parts(nodeCount: bounds.nodeCount).contains { $0.kind == .remove } == true
     self.mutants = mutants
+    options = bounds.options.including(mutants.broken)
   }
 
   /// The number of competing values in a schedule, and so the number of proposing learners.

@@ -64,6 +64,7 @@ public struct ScheduleReader {
   }
 
   private static func objection(to settings: ClusterSettings) -> String? {
+    if settings.options != FastTrackOptions() { return "macro steps cannot resume an eager or avoid-stalls scenario; use fastraft onward" }
     for mutant in settings.mutants {
       guard let reason = mutant.beyondSearch() else { continue }
       return "\(mutant.name) shows itself by \(reason); expected a rule whose absence a search can show"

@@ -14,6 +14,8 @@ public struct SoakSeed: Sendable {
 
   /// The schedule that was run.
   public let schedule: RandomSchedule
+  /// The comparison with classic Raft, which runs if all ``FastTrackOptions`` are enabled and the schedule passed.
+  public let differential: DifferentialTrial?
   private let passedOver: [String]
 
   /// The cluster sizes that consecutive seeds cycle through.
@@ -21,22 +23,28 @@ public struct SoakSeed: Sendable {
 
   /// Runs the schedule for a seed. Violations reported by the checkers in `passingOver` do not stop the run.
   public init(
-    seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, mutants: [Mutant] = [], passingOver: [String] = []
+    seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, options: FastTrackOptions = FastTrackOptions(),
+    mutants: [Mutant] = [], passingOver: [String] = []
   ) {
     self.seed = seed
     passedOver = passingOver
     let count = nodeCount ?? Self.nodeCounts[Int(seed % UInt64(Self.nodeCounts.count))]
-    var schedule = RandomSchedule(seed: seed, nodeCount: count, fastPath: fastPath, mutants: mutants, passingOver: passingOver)
+    var schedule = RandomSchedule(
+      seed: seed, nodeCount: count, fastPath: fastPath, options: options, mutants: mutants, passingOver: passingOver)
     schedule.run(eventCount: eventCount)
     self.schedule = schedule
     self.eventCount = schedule.inputs.count
     coverage = schedule.coverage
-    failure = schedule.failure
+    let compares: Bool = schedule.failure == nil && schedule.cluster.settings.options == .all && count > 1
+    differential = compares ? DifferentialTrial(seed: seed, nodeCount: count, mutants: mutants) : nil
+    failure = schedule.failure ?? differential?.failure
   }
 
   /// Returns the schedule as a scenario file. If it violates a safety property it is shrunk first, which replays it hundreds of times.
   public func scenarioText() -> String {
-    let text = schedule.scenarioText(title: "Seed \(seed): \(failure?.description ?? "nothing went wrong")")
+    let title: String = "Seed \(seed): \(failure?.description ?? "nothing went wrong")"
+    if let differential, differential.failure != nil { return differential.scenarioText(title: title) }
+    let text = schedule.scenarioText(title: title)
     guard case .violation(let violation) = failure, let scenario = try? Scenario.parse(text, file: "seed") else { return text }
     return ScenarioShrinker(scenario: scenario, checker: violation.checker, passesOthers: !passedOver.isEmpty).shrunk().text
   }

@@ -28,6 +28,8 @@ public struct ExplorationBounds: Hashable, Sendable {
 
   /// Whether the fast track is disabled.
   public var isClassic = false
+  /// The extensions of the fast track. Clients are outside the model, so only their effect on leaders is searched.
+  public var options = FastTrackOptions()
   /// Whether writes are asynchronous on the nodes that may crash. A crash loses the pending writes.
   public var hasSlowDisks = false
   /// Whether one node applies committed entries only in an explicit step.

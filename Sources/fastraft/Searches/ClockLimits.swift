@@ -27,6 +27,7 @@ struct ClockLimits: ParsableArguments {
   /// The cluster in which S1 leads term 1.
   func start(_ limits: ExploreLimits, mutants: [Mutant]) throws -> Run {
     var settings = ClusterSettings(nodeCount: limits.bounds.nodeCount, seed: 1, fastPath: !limits.classic)
+    settings.options = limits.fastTrack.options
     (settings.preVote, settings.checkQuorum) = (preVote, checkQuorum)
     (settings.electionTicks, settings.hasSlowDisks, settings.mutants) = (2, limits.slowDisks, mutants)
     return try Start(file: nil, settings: settings).run

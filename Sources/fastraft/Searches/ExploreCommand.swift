@@ -107,6 +107,9 @@ struct Explore: ParsableCommand {
     if fine && (from != nil || eachMutant) {
       throw ValidationError("--fine: expected without \(from != nil ? "--from" : "--each-mutant"), which is for macro steps")
     }
+    try limits.fastTrack.reject(if: limits.classic, with: "--classic")
+    try limits.fastTrack.reject(if: from != nil, with: "--from; use fastraft onward")
+    try limits.fastTrack.reject(if: eachMutant, with: "--each-mutant")
     if from != nil && (limits.classic || limits.slowDisks) {
       throw ValidationError(
         "--from: expected without \(limits.classic ? "--classic" : "--slow-disks"), which scenarios are not read back for")

@@ -45,6 +45,8 @@ struct ExploreLimits: ParsableArguments {
   @Flag(name: .long, help: "Search classic Raft, without the fast track.")
   var classic = false
 
+  @OptionGroup var fastTrack: FastTrackFlags
+
   @Flag(
     name: .long,
     help: """
@@ -74,6 +76,7 @@ struct ExploreLimits: ParsableArguments {
       nodeCount: nodes ?? 3, userIndexMax: userIndexes, indexMax: log ?? userIndexes &+ terms &- 1, termMax: terms, valuesPerIndex: values,
       crashesMax: crashes, compactionsMax: compactions, stepsMax: steps, change: change ?? (joining ? .promote : nil))
     bounds.isClassic = classic
+    bounds.options = fastTrack.options
     bounds.hasReads = reads
     bounds.hasSlowDisks = slowDisks
     bounds.hasSlowApplication = slowApplication

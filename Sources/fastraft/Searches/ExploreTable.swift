@@ -1,4 +1,5 @@
 import ArgumentParser
+import RaftSimulation
 import RaftVerification
 
 /// The result of a search as a row of a table in Markdown, as the documentation has them.
@@ -62,8 +63,11 @@ extension ExplorationBounds {
 
   /// What is unlike the usual: `, classic, slow disks`, or nothing.
   var modeText: String {
-    (isClassic ? ", classic" : "") + (hasReads ? ", reads" : "") + (hasSlowDisks ? ", slow disks" : "")
-      + (hasSlowApplication ? ", slow application" : "") + (repeatsRequests ? ", repeated requests" : "")
+    let modes: [(isOn: Bool, name: String)] = [
+      (isClassic, "classic"), (options.appendsEagerly, "eager"), (options.avoidsStalls, "avoiding stalls"), (hasReads, "reads"),
+      (hasSlowDisks, "slow disks"), (hasSlowApplication, "slow application"), (repeatsRequests, "repeated requests"),
+    ]
+    return modes.filter(\.isOn).map { ", \($0.name)" }.joined()
   }
 }
 

@@ -14,6 +14,9 @@ struct Soak: ParsableCommand {
       Each seed draws its own mixture of faults. At the end all faults stop, and every proposal must be committed. If something breaks, the \
       program shortens the schedule and writes it as a scenario file, which fastraft opens.
 
+      With both --eager and --avoid-stalls, each seed also runs the same faults with and without the fast track. Whatever classic Raft \
+      commits, the fast track must commit too, or report as unknown, within one more election timeout.
+
       Several machines can share the work with --shard: parallel fastraft soak --seeds 100000 --shard {}/8 ::: 1 2 3 4 5 6 7 8
 
       Exit status: 0 nothing found; 1 something failed; 2 a file cannot be written; 3 time limit reached first; 64 a bad argument.
@@ -36,6 +39,8 @@ struct Soak: ParsableCommand {
 
   @Flag(name: .long, help: "Fast Raft: the fast track is on. This is the default.")
   var fast = false
+
+  @OptionGroup var fastTrack: FastTrackFlags
 
   @Option(name: .long, help: ArgumentHelp("How many seeds run at the same time. (default: one for each core)", valueName: "count"))
   var jobs: Int?
@@ -65,6 +70,7 @@ struct Soak: ParsableCommand {
 
   func validate() throws {
     if fast && classic { throw ValidationError("--fast and --classic: expected one of them") }
+    try fastTrack.reject(if: classic, with: "--classic")
     if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number from 1 on") }
     if events < 1 { throw ValidationError("--events \(events): expected a number from 1 on") }
     if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number from 1 on") }
@@ -86,11 +92,14 @@ struct Soak: ParsableCommand {
     let mutants = `break`.compactMap(Mutant.named)
     let (first, events, nodes, fastPath) = (from, events, nodes, !classic)
     let passedOver = passOver
+    let options: FastTrackOptions = fastTrack.options
     DispatchQueue.concurrentPerform(iterations: min(jobs ?? ProcessInfo.processInfo.activeProcessorCount, count)) { _ in
       while let position = state.takeNext() {
         let seed = shard.seed(at: position, first: first)
         state.note(
-          SoakSeed(seed: seed, eventCount: events, nodeCount: nodes, fastPath: fastPath, mutants: mutants, passingOver: passedOver))
+          SoakSeed(
+            seed: seed, eventCount: events, nodeCount: nodes, fastPath: fastPath, options: options, mutants: mutants,
+            passingOver: passedOver))
       }
     }
     try finish(state.totals)

@@ -8,6 +8,8 @@ struct SoakTotals {
   let seedCount: Int
   var seedsDone = 0
   var eventCount = 0
+  /// The number of proposals that were compared with classic Raft.
+  var comparedCount: Int = 0
   var seconds = 0.0
   var coverage = Coverage()
   /// The failing seed with the lowest number.
@@ -21,7 +23,12 @@ struct SoakTotals {
       "happened:",
     ]
       + Self.list(Sometimes.allCases.map { (coverage[$0], $0.name) }) + ["guards decided:"]
-      + Self.list(GuardOutcome.allCases.map { (coverage[$0], $0.name) }) + [failed == nil ? "no violation" : "FAILED"]
+      + Self.list(GuardOutcome.allCases.map { (coverage[$0], $0.name) }) + verdict
+  }
+
+  private var verdict: [String] {
+    let compared: [String] = comparedCount > 0 ? ["\(comparedCount) proposals compared with classic Raft"] : []
+    return compared + [failed == nil ? "no violation" : "FAILED"]
   }
 
   /// Counts in a column, with what they count.
@@ -90,6 +97,7 @@ final class SoakState: Sendable {
     let bar: String? = shared.withLock { shared in
       shared.totals.seedsDone += 1
       shared.totals.eventCount += result.eventCount
+      shared.totals.comparedCount += result.differential?.comparedCount ?? 0
       shared.totals.seconds = seconds
       shared.totals.coverage.add(result.coverage)
       if result.failure != nil && result.seed < shared.totals.failed?.seed ?? .max { shared.totals.failed = result }

@@ -31,6 +31,8 @@ struct TracesCommand: ParsableCommand {
   @Flag(name: .long, help: "Random schedules of classic Raft.")
   var classic = false
 
+  @OptionGroup var fastTrack: FastTrackFlags
+
   @Option(name: .long, help: ArgumentHelp("Switch a rule off in the random schedules.", valueName: "rule"))
   var `break`: String?
 
@@ -41,6 +43,8 @@ struct TracesCommand: ParsableCommand {
     if seeds < 0 || files.isEmpty == (seeds == 0) { throw ValidationError("traces: expected files, or --seeds with a number from 1 on") }
     if !(1...100_000).contains(events) { throw ValidationError("--events \(events): expected a number from 1 to 100000") }
     if seeds == 0 && (classic || `break` != nil) { throw ValidationError("traces: --classic and --break go with --seeds") }
+    try fastTrack.reject(if: classic, with: "--classic")
+    try fastTrack.reject(if: seeds == 0, with: "files, which have their own settings")
     if let name = `break`, Mutant.named(name) == nil {
       throw ValidationError("--break \(name): expected one of the rules that fastraft explore --mutants lists")
     }
@@ -66,7 +70,7 @@ struct TracesCommand: ParsableCommand {
 
   private func trace(of seed: UInt64) -> (name: String, trace: FullTrace) {
     let mutants = `break`.flatMap(Mutant.named).map { [$0] } ?? []
-    let schedule = SoakSeed(seed: seed, eventCount: events, fastPath: !classic, mutants: mutants).schedule
+    let schedule = SoakSeed(seed: seed, eventCount: events, fastPath: !classic, options: fastTrack.options, mutants: mutants).schedule
     return ("seed \(seed)", FullTrace(settings: schedule.cluster.settings, inputs: schedule.inputs.prefix(events)))
   }
 }

@@ -1,0 +1,190 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// Runs the same random faults and proposals with and without the fast track, in simulated time. Whatever classic Raft commits, the fast
+/// track must commit too, or report as unknown, at most one election timeout later.
+///
+/// The faults happen first and then persist. Two cases are not judged:
+/// - The clusters have different leaders, so the same faults mean different things.
+/// - The link from the leader to the proposer is cut. A fast proposal may only move once its proposer learns that it lost its index (rule
+///   L1), whereas a classic proposal needs no reply.
+public struct DifferentialTrial: Sendable {
+  /// The first problem found, if any.
+  public private(set) var failure: ScheduleFailure?
+  /// The number of proposals that classic Raft committed and that were judged.
+  public private(set) var comparedCount: Int = 0
+
+  private var classic: TimedCluster
+  private var fast: TimedCluster
+  private let randomness: Randomness
+  private var drawCount: UInt64 = 0
+  private var valueCount: Int = 0
+
+  /// Runs the trial for a seed.
+  ///
+  /// - Precondition: `nodeCount` is at least 2.
+  public init(seed: UInt64, nodeCount: Int, options: FastTrackOptions = .all, mutants: [Mutant] = []) {
+    randomness = Randomness(seed: seed)
+    var settings: ClusterSettings = ClusterSettings(nodeCount: nodeCount, seed: seed, fastPath: false)
+    // These keep a node that is cut off from deposing the leader, which would make most trials incomparable.
+    (settings.preVote, settings.checkQuorum) = (true, true)
+    classic = TimedCluster(settings)
+    (settings.fastPath, settings.options, settings.mutants) = (true, options, mutants)
+    settings.yieldsUnderContention = randomness.happens(.differential, subject: 1, ordinal: 0, permille: 500)
+    if randomness.happens(.differential, subject: 1, ordinal: 1, permille: 250) { settings.limits.fastWindow = 2 }
+    fast = TimedCluster(settings)
+
+    let client: NodeID = follower()
+    act(.campaign(1))
+    wait(milliseconds: 100)
+    for _ in 0..<draw(below: 6) { disturb(around: client) }
+    compare(proposers: [client] + (0..<draw(below: 3)).map { _ in anyNode() })
+  }
+
+  /// Returns the run with the fast track as a scenario file.
+  public func scenarioText(title: String) -> String {
+    var run: Run = Run(settings: fast.cluster.settings)
+    for input in fast.inputs { run.act(input) }
+    return run.journalText(title: title)
+  }
+
+  private mutating func compare(proposers: [NodeID]) {
+    let leader: NodeID? = classic.cluster.leader
+    let terms: [Term] = [classic.leaderTerm, fast.leaderTerm]
+    var judged: [String] = []
+    for node in proposers {
+      let believed: NodeID? = classic.cluster.running(node)?.replica.leader
+      let hearsLeader: Bool = leader.map { !fast.cluster.network.isCut(Link(from: $0, to: node)) } ?? false
+      let isComparable: Bool = hearsLeader && leader == fast.cluster.leader && believed == fast.cluster.running(node)?.replica.leader
+      let value: String = propose(at: node)
+      if isComparable { judged.append(value) }
+    }
+    let timeout: UInt64 = UInt64(fast.cluster.settings.electionTicks) * fast.cluster.settings.tickMicroseconds
+    let values: [String] = judged
+    classic.play(for: timeout) { run in values.allSatisfy { run.resolvedAt[$0] != nil } }
+    let deadlines: [(value: String, time: UInt64)] = values.compactMap { value in classic.resolvedAt[value].map { (value, $0 + timeout) } }
+    // Keep going until the proposers know their outcomes, so that those are checked too.
+    fast.play(for: 2 * timeout) { run in !run.hasPendingProposals && deadlines.allSatisfy { run.resolvedAt[$0.value] != nil } }
+    failure = fast.failure ?? classic.failure
+    guard failure == nil, terms == [classic.leaderTerm, fast.leaderTerm] else { return }
+    comparedCount = deadlines.count
+    failure = deadlines.first { fast.resolvedAt[$0.value] ?? .max > $0.time }.map { .stalled(value: $0.value) }
+  }
+}
+
+extension DifferentialTrial {
+  /// Applies one random fault or workload. Most of them involve `client`, the node that proposes at the end.
+  private mutating func disturb(around client: NodeID) {
+    let node: NodeID = draw(below: 3) == 0 ? follower() : client
+    let leader: NodeID = classic.cluster.leader ?? 1
+    switch draw(below: 12) {
+    case 0: act(.cut([Link(from: anyNode(), to: anyNode())].filter { $0.from != $0.to }))
+    case 1: act(.cut(nodes.filter { $0 != node && $0 != leader }.flatMap { Link.both(node, $0) }))
+    case 2, 3:
+      if node == leader { return }
+      for kind in [MessageKind.append, .snapshot].prefix(1 + draw(below: 2)) { act(.block([Link(from: leader, to: node)], kind)) }
+      for _ in 0..<draw(below: 5) { propose(at: draw(below: 2) == 0 ? leader : node) }
+      wait(milliseconds: draw(below: 80))
+    case 4:
+      act(.member(MemberChange(kind: draw(below: 3) == 0 ? .learner : .remove, node: node)))
+      wait(milliseconds: 100)
+    case 5: for other in nodes where draw(below: 4) > 0 { act(.compact(other, nil)) }
+    case 6:
+      propose(at: node)
+      dropMessages(exceptTo: noNode)
+    case 7:
+      // The proposer dies, leaving its value in at most one other node's slot.
+      let doomed: NodeID = follower()
+      propose(at: doomed)
+      dropMessages(exceptTo: node)
+      act(.crash(doomed, .now))
+      wait(milliseconds: draw(below: 30))
+      if draw(below: 2) == 0 { dropMessages(exceptTo: noNode) }
+    case 8:
+      act(.transfer(to: follower()))
+      wait(milliseconds: 100)
+    case 9: wait(milliseconds: draw(below: 500))
+    default:
+      propose(at: node)
+      wait(milliseconds: draw(below: 100))
+    }
+  }
+
+  private var nodes: [NodeID] { (1...fast.cluster.settings.nodeCount).map { NodeID($0) } }
+
+  private mutating func draw(below bound: Int) -> Int {
+    drawCount += 1
+    return Int(randomness.draw(.differential, ordinal: drawCount, below: UInt64(bound)))
+  }
+
+  private mutating func anyNode() -> NodeID { NodeID(1 + draw(below: fast.cluster.settings.nodeCount)) }
+
+  /// Returns any node other than the first leader.
+  private mutating func follower() -> NodeID { NodeID(2 + draw(below: fast.cluster.settings.nodeCount - 1)) }
+
+  private mutating func act(_ input: Input) {
+    if case .cut(let links) = input, links.isEmpty { return }
+    classic.act(input)
+    fast.act(input)
+  }
+
+  @discardableResult
+  private mutating func propose(at node: NodeID) -> String {
+    valueCount += 1
+    let value: String = "v\(valueCount)"
+    act(.propose(node: node, value: value))
+    return value
+  }
+
+  private mutating func dropMessages(exceptTo node: NodeID) {
+    classic.dropMessages(exceptTo: node)
+    fast.dropMessages(exceptTo: node)
+  }
+
+  private mutating func wait(milliseconds: Int) {
+    classic.play(for: UInt64(milliseconds) * 1000)
+    fast.play(for: UInt64(milliseconds) * 1000)
+  }
+}
+
+/// A cluster that plays in simulated time and records when each proposal was committed or reported as unknown.
+private struct TimedCluster: Sendable {
+  private(set) var cluster: Cluster
+  private(set) var inputs: [Input] = []
+  private(set) var resolvedAt: [String: UInt64] = [:]
+  private(set) var failure: ScheduleFailure?
+  private var values: [ContentID: String] = [:]
+  /// The time up to which the cluster has been played. Its own clock stops at the last event.
+  private var horizon: UInt64 = 0
+
+  init(_ settings: ClusterSettings) { cluster = Cluster(settings: settings) }
+
+  var leaderTerm: Term { cluster.leader.flatMap { cluster.running($0)?.replica.term } ?? 0 }
+
+  var hasPendingProposals: Bool { cluster.nodes.contains { cluster.running($0.id)?.replica.proposer.pendingCount ?? 0 > 0 } }
+
+  mutating func act(_ input: Input) {
+    inputs.append(input)
+    let commitCount: Int = cluster.commits.records.count
+    let record: EventRecord = cluster.apply(input)
+    var resolved: [String] = cluster.commits.records.dropFirst(commitCount).map(\.tag)
+    for case .decision(_, let decision) in record.facts {
+      if case .fastProposed(_, let content, attempt: 1) = decision, case .propose(_, let value) = input { values[content] = value }
+      if case .proposalSettled(.unknown(let content, _)) = decision, let value: String = values[content] { resolved.append(value) }
+    }
+    for value in resolved where resolvedAt[value] == nil { resolvedAt[value] = cluster.time }
+    if failure == nil { failure = record.violations.first.map { .violation($0) } ?? cluster.wrongOutcome(in: record) }
+  }
+
+  mutating func dropMessages(exceptTo node: NodeID) {
+    for item in cluster.network.messages where item.message.to != node { act(.drop(item.number)) }
+  }
+
+  mutating func play(for microseconds: UInt64, until isDone: (TimedCluster) -> Bool = { _ in false }) {
+    horizon += microseconds
+    while failure == nil && !isDone(self) && min(cluster.network.nextDeliverable?.dueAt ?? .max, cluster.nextTickAt) <= horizon {
+      act(cluster.nextDueInput)
+    }
+  }
+}

@@ -1,0 +1,100 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import RaftVerification
+import Testing
+
+@Suite("Eager append and stall avoidance in the simulation") struct FastTrackOptionTests {
+  struct Stall: CustomTestStringConvertible {
+    let testDescription: String
+    var settings = ""
+    /// The commands that set up the stall and finally propose `x`.
+    let lines: String
+  }
+
+  static let stalls = [
+    Stall(testDescription: "removed", lines: "remove 3; settle; propose 3 x"),
+    Stall(testDescription: "removed without knowing", lines: "block 1>3 MsgApp; remove 3; settle; propose 3 x"),
+    Stall(testDescription: "lagging", lines: "block 1>3 MsgApp; propose 1 a; play until committed any a; propose 3 x"),
+    Stall(testDescription: "skips an index", settings: "yields", lines: "propose 2 lost; drop all; propose 2 w; settle; propose 2 x"),
+    Stall(testDescription: "reaches only the leader", lines: "cut 2-3; crash 3; block 2>1 MsgFastVote; propose 2 x"),
+    Stall(testDescription: "holds a dead node's slot", lines: "propose 2 d; deliver 2>3 MsgFastProp; crash 2; drop all; propose 3 x"),
+  ]
+
+  /// The simulated milliseconds until `x` commits, or nil if that takes more than an election timeout.
+  private func latency(_ stall: Stall, _ words: String) throws -> UInt64? {
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 fast \(stall.settings) \(words)"))
+    for line in "campaign 1; settle; \(stall.lines)".split(separator: "; ") { try run.perform(line: String(line)) }
+    let start = run.cluster.time
+    while run.cluster.time - start < 1_000_000 {
+      if run.cluster.commits.records.contains(where: { $0.tag == "x" }) { return (run.cluster.time - start) / 1000 }
+      run.act(run.cluster.nextDueInput)
+    }
+    return nil
+  }
+
+  @Test("A proposal that stalls under the published rules commits within five message delays", arguments: stalls)
+  func stall(_ stall: Stall) throws {
+    let (published, fixed) = (try latency(stall, ""), try latency(stall, "eager avoid-stalls"))
+    #expect(published ?? .max > 100)
+    #expect(fixed ?? .max <= 70)
+  }
+
+  @Test("The settings survive the cluster line") func clusterLine() throws {
+    for (words, options) in [("", FastTrackOptions()), (" eager", FastTrackOptions(appendsEagerly: true)), (" eager avoid-stalls", .all)] {
+      let line = "cluster nodes=3 seed=1 fast" + words
+      let settings = try ScenarioSettings.parse(line)
+      #expect(settings.options == options && ScenarioSettings.text(of: settings) == line)
+    }
+  }
+
+  @Test(
+    "Random schedules stay safe and live",
+    arguments: [FastTrackOptions(appendsEagerly: true), FastTrackOptions(avoidsStalls: true), .all])
+  func soak(options: FastTrackOptions) {
+    var fastCommits = 0
+    for seed in UInt64(1)...12 {
+      let result = SoakSeed(seed: seed, eventCount: 600, options: options)
+      #expect(result.failure == nil, "seed \(seed)")
+      #expect((result.differential != nil) == (options == .all))
+      fastCommits += result.coverage[.fastCommit]
+    }
+    #expect(fastCommits > 0)
+  }
+
+  @Test("The fast track commits whatever classic Raft commits") func differential() {
+    let trials = (UInt64(1)...60).map { DifferentialTrial(seed: $0, nodeCount: 3 + Int($0 % 3)) }
+    #expect(trials.compactMap(\.failure) == [])
+    #expect(trials.map(\.comparedCount).reduce(0, +) > 60)
+  }
+
+  @Test("Without stall avoidance the differential check fails, and its scenario can be read") func differentialFails() throws {
+    let trials = (UInt64(1)...60).lazy.map { DifferentialTrial(seed: $0, nodeCount: 3, options: FastTrackOptions(appendsEagerly: true)) }
+    let failed = try #require(trials.first { if case .stalled = $0.failure { true } else { false } })
+    var runner = ScenarioRunner(scenario: try Scenario.parse(failed.scenarioText(title: "Stalled"), file: "stalled"), file: "stalled")
+    guard case .passed = runner.runToEnd() else {
+      Issue.record("\(String(describing: runner.outcome))")
+      return
+    }
+  }
+
+  @Test("A bounded search finds no violation") func search() {
+    var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0)
+    bounds.options = .all
+    var explorer = Explorer(bounds: bounds)
+    explorer.explore(states: 100_000)
+    #expect(explorer.report.isExhausted && explorer.report.counterexample == nil && explorer.report.statesFastAhead > 0)
+  }
+
+  @Test("A search catches an eager leader that counts votes for other values") func eagerMutant() throws {
+    let mutant = try #require(Mutant.named("eagerLeaderCountsAnyVote"))
+    #expect(MutantTrial.search(mutant, statesMax: 20_000)?.hasPrefix("leader-completeness") == true)
+  }
+
+  @Test("Differential trials catch the mutants of rule E3", arguments: ["rejectionOverstatesCommit", "compactedRejectionMovesProposal"])
+  func rejectionMutants(name: String) throws {
+    let mutant = try #require(Mutant.named(name))
+    let seed = try #require((UInt64(1)...600).first { DifferentialTrial(seed: $0, nodeCount: 3, mutants: [mutant]).failure != nil })
+    #expect(DifferentialTrial(seed: seed, nodeCount: 3).failure == nil)
+  }
+}
