@@ -1,6 +1,6 @@
 extension RawNode {
-  /// Takes what there is to do. It has to be carried out before the next call, and then be confirmed by ``advance()``, unless storage
-  /// writes are asynchronous.
+  /// Returns the outstanding work. Unless storage writes are asynchronous, the application must process it and call ``advance()`` before
+  /// calling this method again.
   public mutating func ready() -> Ready {
     var ready = Ready()
     collect(into: &ready)
@@ -18,12 +18,12 @@ extension RawNode {
     let delaysSlots = replica.broken.contains(.slotsWrittenAfterEntries) && !ready.entries.isEmpty
     if !delaysSlots { ready.slotWrites = replica.slots.nextWrites }
     do { ready.committedEntries = try replica.log.nextCommittedEntries(allowUnstable: appliesUnstable) } catch {
-      replica.noteUnreadable("the entries to apply", error)
+      replica.handleReadFailure("the entries to apply", error)
     }
     if ready.committedEntries.isEmpty && hasEntriesToApply { replica.halt("storage has none of the entries to apply") }
     ready.snapshot = replica.log.unstable.nextSnapshot
     takeState(into: &ready)
-    takeAnswers(into: &ready)
+    takeResults(into: &ready)
     takeMessages(into: &ready)
     replica.log.unstable.acceptInProgress()
     if !delaysSlots { replica.slots.acceptWrites() }
@@ -37,13 +37,13 @@ extension RawNode {
     replica.haltReason == nil && replica.log.hasNextCommittedEntries(allowUnstable: appliesUnstable)
   }
 
-  /// Whether entries are applied before they are on this node's disk: only where the application writes before it applies.
+  /// Whether unstable entries may be delivered for application. This is safe only if the application persists before it applies.
   @inline(__always)
   private var appliesUnstable: Bool { !isAsync || replica.broken.contains(.unwrittenEntriesApplied) }
 
-  /// Messages that do not wait until what they promise is durable: none in a correct node (rules R11, R18).
+  /// Messages that are sent before the state they depend on is durable. Always empty in a correct node (rules R11, R18).
   package var messagesBeforeDurable: [Message] {
-    replica.broken.isEmpty ? [] : replica.messages.filter { replica.broken.leavesEarly($0.kind) && $0.to != replica.id }
+    replica.broken.isEmpty ? [] : replica.messages.filter { replica.broken.sendsBeforeDurable($0.kind) && $0.to != replica.id }
   }
 
   private mutating func takeState(into ready: inout Ready) {
@@ -53,7 +53,7 @@ extension RawNode {
       previousSoftState = softState
     }
     var hardState = replica.hardState
-    // Rule R14.4; the mutant writes the commit index with the next ready.
+    // This mutant violates rule R14.4 by deferring the commit index to the next `Ready`.
     if replica.broken.contains(.commitIndexStoredLate) && !ready.entries.isEmpty { hardState.commit = previousHardState.commit }
     ready.mustSyncBesideSnapshot =
       !ready.entries.isEmpty || hardState.voteOrNoNode != previousHardState.voteOrNoNode || hardState.term != previousHardState.term
@@ -63,13 +63,13 @@ extension RawNode {
     if !hardState.isEmpty { previousHardState = hardState }
   }
 
-  private mutating func takeAnswers(into ready: inout Ready) {
+  private mutating func takeResults(into ready: inout Ready) {
     if !replica.readStates.isEmpty { swap(&ready.readStates, &replica.readStates) }
     if !replica.fastOutcomes.isEmpty { swap(&ready.fastOutcomes, &replica.fastOutcomes) }
     if replica.snapshotRequest != nil { swap(&ready.snapshotRequest, &replica.snapshotRequest) }
   }
 
-  /// Moves the messages out, those that promise something behind the others.
+  /// Moves outgoing messages into `ready`. Those that depend on the write go last.
   private mutating func takeMessages(into ready: inout Ready) {
     replica.noteMessageCount()
     swap(&ready.messages, &replica.messages)
@@ -79,14 +79,14 @@ extension RawNode {
       return
     }
     precondition(stepsOnAdvance.isEmpty, "two readies were taken without advance() between them")
-    takePromises(into: &ready)
+    takeMessagesAfterAppend(into: &ready)
     if needsAppendResponse(snapshot: ready.snapshot) { stepsOnAdvance.append(appendResponse(snapshot: ready.snapshot)) }
     if !ready.committedEntries.isEmpty { stepsOnAdvance.append(applyResponse(to: ready.committedEntries)) }
   }
 
-  /// Sends what the node promises others once the ready is durable, and keeps what it promises itself until then. Mostly it is all of the one
-  /// or all of the other kind, at a follower or at a leader; then nothing is copied.
-  private mutating func takePromises(into ready: inout Ready) {
+  /// Routes the messages that depend on the write: those for peers go into `ready`, and self-addressed ones wait for `advance()`. Usually
+  /// they are all for peers (on a follower) or all self-addressed (on a leader), which needs no copying.
+  private mutating func takeMessagesAfterAppend(into ready: inout Ready) {
     let id = replica.id
     let count = replica.messagesAfterAppend.count
     if count == 0 { return }
@@ -105,17 +105,17 @@ extension RawNode {
     }
   }
 
-  /// Confirms that the last ready was carried out. Not with asynchronous storage writes.
+  /// Notifies the node that the last ``Ready`` has been processed. Must not be called with asynchronous storage writes.
   public mutating func advance() {
     precondition(!isAsync, "advance() must not be called with asynchronous storage writes")
     var steps: [Message] = []
     swap(&steps, &stepsOnAdvance)
-    // Taken from the back, each is moved and not copied.
+    // Popping from the end moves each message instead of copying it.
     if steps.count > 1 { steps.reverse() }
     while let step = steps.popLast() { try? replica.step(step) }
     swap(&steps, &stepsOnAdvance)
     if replica.snapshotOutgrown > 0 { replica.sendAwaitedSnapshot() }
-    replica.checkItself()
+    replica.checkInvariantsIfEnabled()
     noteInput(.advance)
   }
 }

@@ -1,25 +1,26 @@
 extension Node {
-  /// Somebody who waits for the outcome of a proposal.
+  /// A task waiting for the outcome of a proposal.
   struct WaitingOutcome {
-    /// The outcome, if it came before anybody asked for it.
+    /// The outcome, if it arrived before the task began waiting.
     var outcome: ProposalOutcome?
-    /// After how many ticks the outcome is unknown; 0 before anybody has asked.
+    /// Ticks until the wait times out with an unknown outcome, or 0 if the task isn't waiting yet.
     var ticksLeft = 0
     var continuation: CheckedContinuation<ProposalOutcome, any Error>?
   }
 
-  /// Proposes a payload, and waits until it is known how that ends. While there is no leader, or the node has left the membership, the call waits.
+  /// Proposes a payload and waits for its outcome. The call also waits while there is no leader or the node has been removed.
   ///
-  /// ``ProposalOutcome/committed(_:)`` comes with the ready that hands the entry out, a moment before it is applied. A proposal that was passed
-  /// on to another node, the leader, is told by its payload; see ``ProposalFollower``.
+  /// ``ProposalOutcome/committed(_:)`` is returned when the entry is delivered in a ``Ready``, just before it is applied. With
+  /// ``Config/avoidsStalls``, a lagging or removed node can learn of the commit before it has the entry. A proposal that was forwarded to the
+  /// leader is recognized by its payload; see ``ProposalTracker``.
   ///
   /// - Parameters:
-  ///   - data: the payload.
-  ///   - ticksMax: after how many ticks, counted from when it was proposed, the outcome is ``ProposalOutcome/unknown``; nil stands for ten
-  ///     election timeouts.
-  /// - Throws: what ``propose(_:)`` throws. When the task is cancelled or the node ends meanwhile, the outcome is unknown too.
+  ///   - data: The payload.
+  ///   - ticksMax: The number of ticks after proposing at which to give up and return ``ProposalOutcome/unknown``. Defaults to ten election
+  ///     timeouts.
+  /// - Throws: The same errors as ``propose(_:)``. If the task is cancelled or the node stops while waiting, the outcome is unknown.
   public func commit(_ data: [UInt8], ticksMax: Int? = nil) async throws -> ProposalOutcome {
-    let proposed = try await whenLed(following: data) { node throws(RaftError) in [try node.propose(data)] }
+    let proposed = try await proposeWhenLeaderKnown(following: data) { node throws(RaftError) in [try node.propose(data)] }
     let number = proposed.number
     return try await withTaskCancellationHandler {
       try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<ProposalOutcome, any Error>) in
@@ -37,8 +38,8 @@ extension Node {
     }
   }
 
-  /// Tells those who wait what a ready says of their proposals.
-  func tellOutcomes(in ready: Ready) {
+  /// Resumes the tasks whose proposals are resolved by `ready`.
+  func deliverOutcomes(in ready: Ready) {
     for (number, outcome) in follower.outcomes(in: ready) { tell(outcome, of: number) }
   }
 
@@ -58,8 +59,8 @@ extension Node {
     waiting.continuation?.resume(throwing: CancellationError())
   }
 
-  /// Lets a unit of time pass for those who wait for an answer.
-  func tickWaits() {
+  /// Advances the timeouts of pending reads and proposals by one tick.
+  func tickWaiters() {
     if !waitingReads.isEmpty { tickReads() }
     for number in waitingOutcomes.keys.sorted() {
       guard let ticks = waitingOutcomes[number]?.ticksLeft, ticks > 0 else { continue }
@@ -70,8 +71,8 @@ extension Node {
     }
   }
 
-  /// Tells those who wait that there will be no answer any more.
-  func endWaits(_ error: RaftError) {
+  /// Fails all pending reads and outcome waits with `error`.
+  func failWaiters(_ error: RaftError) {
     for number in waitingOutcomes.keys.sorted() {
       guard let continuation = waitingOutcomes[number]?.continuation else { continue }
       waitingOutcomes[number] = nil

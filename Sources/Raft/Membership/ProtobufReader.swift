@@ -1,6 +1,6 @@
-/// Reads the fields of a protobuf message from bytes that nobody vouches for.
+/// Reads the fields of a protobuf message from untrusted bytes.
 struct ProtobufReader {
-  /// A field's value in one of the encodings that configuration changes use.
+  /// A field value. Only the wire types used by configuration changes are decoded.
   enum Value {
     case number(UInt64)
     case bytes(ArraySlice<UInt8>)
@@ -11,7 +11,7 @@ struct ProtobufReader {
 
   init(_ bytes: ArraySlice<UInt8>) { rest = bytes }
 
-  /// The number and value of the next field, nil at the end.
+  /// Returns the next field's number and value, or nil at the end of the input.
   mutating func next() throws(RaftError) -> (field: UInt64, value: Value)? {
     if rest.isEmpty { return nil }
     let tag = try number()
@@ -27,14 +27,11 @@ struct ProtobufReader {
   }
 
   private mutating func number() throws(RaftError) -> UInt64 {
-    var result: UInt64 = 0
-    for shift in stride(from: UInt64(0), to: 64, by: 7) {
-      guard let byte = rest.popFirst() else { throw .invalidConfChange("conf change: unexpected end") }
-      if shift == 63 && byte > 1 { break }
-      result |= UInt64(byte & 0x7f) << shift
-      if byte < 0x80 { return result }
+    var position: Int = rest.startIndex
+    defer { rest = rest[position...] }
+    do { return try Varint.read(from: rest, at: &position, end: rest.endIndex) } catch {
+      throw .invalidConfChange(error == .truncated ? "conf change: unexpected end" : "conf change: number too large")
     }
-    throw .invalidConfChange("conf change: number too large")
   }
 
   private mutating func take(_ count: UInt64) throws(RaftError) -> ArraySlice<UInt8> {
@@ -50,13 +47,11 @@ struct ProtobufReader {
 }
 
 extension ProtobufReader.Value {
-  /// The number, where the schema wants one.
   func asNumber() throws(RaftError) -> UInt64 {
     guard case .number(let number) = self else { throw .invalidConfChange("conf change: wrong wire type") }
     return number
   }
 
-  /// The bytes, where the schema wants some.
   func asBytes() throws(RaftError) -> ArraySlice<UInt8> {
     guard case .bytes(let bytes) = self else { throw .invalidConfChange("conf change: wrong wire type") }
     return bytes

@@ -17,6 +17,8 @@ package enum ScenarioSettings {
     .flag("lease-reads", \.readsByLease, "Leaders serve reads under a lease. Needs `checkquorum`."),
     .flag("leads-when-removed", \.leadsWhenRemoved, "A removed leader does not step down."),
     .flag("yields", \.yieldsUnderContention, "Proposers back off to the classic track under contention."),
+    .flag("eager", \.appendsEagerly, "The leader appends a fast proposal at once, without waiting for votes."),
+    .flag("avoid-stalls", \.avoidsStalls, "A proposer that lags or was removed uses the classic track."),
     .flag("recorded", \.isRecorded, "The run comes from recordings of real nodes."),
     .number("election", 2...1000, \.electionTicks, units: ticks, "The election timeout, in ticks."),
     .number("heartbeat", 1...999, \.heartbeatTicks, units: ticks, "The heartbeat interval, in ticks."),

@@ -2,22 +2,27 @@ import Raft
 
 /// Why a random schedule failed.
 public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
-  /// A safety property was broken.
+  /// A safety property was violated.
   case violation(Violation)
-  /// After all faults had ended the cluster did not come to rest.
+  /// The cluster did not settle after all faults were removed.
   case stuck(ticks: Int)
-  /// After all faults had ended a value that was proposed then was not committed everywhere.
+  /// A value proposed after all faults were removed was not committed everywhere.
   case unresolved(value: String)
 
-  /// An index has had a slot or a vote at a leader for so many ticks of its clock, and is not decided (rule L3).
+  /// A leader had a slot or a vote for an index for this many ticks without deciding it (rule L3).
   case overdue(node: NodeID, index: LogIndex, ticks: Int)
+  /// A proposer reported that its proposal won or lost an index, and the commit history disagrees (rules L1, E3).
+  case wrongOutcome(node: NodeID, index: LogIndex)
+  /// Classic Raft committed the value, but under the same faults the fast track had no outcome for it an election timeout later.
+  case stalled(value: String)
 
-  /// What happened, in one line.
   public var description: String {
     switch self {
     case .violation(let violation): "\(violation) (event \(violation.event))"
     case .stuck(let ticks): "with all faults over, \(ticks) ticks went by and it has not come to rest"
     case .overdue(let node, let index, let ticks): "\(nodeName(node)) leads, and has not decided \(index) for \(ticks) ticks (L3)"
+    case .wrongOutcome(let node, let index): "\(nodeName(node)) reported an outcome for index \(index) that is not committed (L1)"
+    case .stalled(let value): "classic Raft committed \(value), but the fast track had no outcome for it an election timeout later"
     case .unresolved(let value): "with all faults over, \(value) was proposed and is not committed everywhere"
     }
   }

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension ClusterModel {
-  /// Takes note of what a node has become.
+  /// Checks the safety properties after the node at `column` has changed state.
   mutating func observe(_ column: Int, _ before: NodeStateID, _ state: inout SystemState) {
     let old = table[before]
     let new = table[state.nodes[column]]
@@ -10,17 +10,17 @@ extension ClusterModel {
       let reason = table.states[Int(state.nodes[column])].raft.haltReason ?? ""
       object(.noHalt, "\(nodeName(NodeID(column + 1))) stops itself: \(reason)")
     }
-    if new.frontier != old.frontier || new.log != old.log { judgeCommitted(column, old, new, &state) }
+    if new.frontier != old.frontier || new.log != old.log { checkCommittedValues(column, old, new, &state) }
     if new.role == .leader { noteLeader(column, isNew: old.role != .leader, new, &state) }
-    if new.log != old.log { judgeLogs(column, state) }
+    if new.log != old.log { checkLogMatching(column, state) }
   }
 
   func code(_ entry: Entry) -> UInt32 {
     entry.kind.isConfChange ? Content.changeCode : Content.code(of: entry, nodeCount: bounds.nodeCount)
   }
 
-  /// One value at an index, for ever.
-  private mutating func judgeCommitted(_ column: Int, _ old: NodeSummary, _ new: NodeSummary, _ state: inout SystemState) {
+  /// Checks that at most one value is ever committed at each index.
+  private mutating func checkCommittedValues(_ column: Int, _ old: NodeSummary, _ new: NodeSummary, _ state: inout SystemState) {
     let log = table.log(new.log)
     var index = new.firstIndex
     while index <= new.frontier {
@@ -30,7 +30,7 @@ extension ClusterModel {
       if state.committed[index] == 0 {
         state.committed[index] = code
         state.committedTerms[index] = UInt8(new.term)
-        judgeLaterLeaders(index, code, new.term, state)
+        checkLaterLeaders(index, code, new.term, state)
       } else if state.committed[index] == code {
         state.committedTerms[index] = min(state.committedTerms[index], UInt8(new.term))
       } else {
@@ -43,8 +43,8 @@ extension ClusterModel {
     }
   }
 
-  /// What is committed must be in the logs of all later leaders.
-  private mutating func judgeLaterLeaders(_ index: Int, _ code: UInt32, _ term: Int, _ state: SystemState) {
+  /// Checks that a newly committed value is in the log of every leader of a later term.
+  private mutating func checkLaterLeaders(_ index: Int, _ code: UInt32, _ term: Int, _ state: SystemState) {
     guard properties.contains(.leaderCompleteness), term < Int(state.termLast) else { return }
     for later in (term + 1)...Int(state.termLast) where state.logs[later] > 0 {
       let log = table.log(state.logs[later] - 1)
@@ -57,8 +57,8 @@ extension ClusterModel {
 
   private mutating func noteLeader(_ column: Int, isNew: Bool, _ summary: NodeSummary, _ state: inout SystemState) {
     let term = summary.term
-    if isNew { noteElection(column, term, &state) }
-    judgeLives(column, summary, state)
+    if isNew { recordElection(column, term, &state) }
+    checkLogAcrossRestarts(column, summary, state)
     state.logs[term] = wholeLog(summary, state) + 1
     state.commits[term] = UInt8(summary.commit)
     state.fasts[term] = UInt8(max(summary.fast, summary.commit))
@@ -72,8 +72,8 @@ extension ClusterModel {
     }
   }
 
-  /// One leader a term.
-  private mutating func noteElection(_ column: Int, _ term: Int, _ state: inout SystemState) {
+  /// Records an election and checks that the term has only one leader.
+  private mutating func recordElection(_ column: Int, _ term: Int, _ state: inout SystemState) {
     if state.ledTerms >> UInt8(term) & 1 == 1 && Int(state.owners[term]) != column {
       object(
         .oneLeader,
@@ -84,25 +84,25 @@ extension ClusterModel {
     state.owners[term] = UInt8(column)
   }
 
-  /// A leader's log with the entries that were sent before they were compacted.
+  /// Returns the leader's log, including entries that it sent and has since compacted.
   private mutating func wholeLog(_ summary: NodeSummary, _ state: SystemState) -> LogID {
     guard state.logs[summary.term] > 0 else { return summary.log }
     let sent = table.log(state.logs[summary.term] - 1)
     let log = table.log(summary.log)
     guard sent.first < log.first else { return summary.log }
-    return table.intern(KnownLog(previous: sent.previous, entries: sent.entries.filter { $0.index < log.first } + log.entries))
+    return table.intern(LogView(previous: sent.previous, entries: sent.entries.filter { $0.index < log.first } + log.entries))
   }
 
-  /// Entries of the same index and term hold the same value.
-  private mutating func judgeLogs(_ column: Int, _ state: SystemState) {
+  /// Checks that entries with the same index and term hold the same value.
+  private mutating func checkLogMatching(_ column: Int, _ state: SystemState) {
     guard properties.contains(.logMatching) else { return }
     let own = table.log(summary(state, column).log)
     for other in 0..<bounds.nodeCount where summary(state, other).log != summary(state, column).log {
-      judgeMatch(own, table.log(summary(state, other).log), column, other)
+      checkLogsMatch(own, table.log(summary(state, other).log), column, other)
     }
   }
 
-  private mutating func judgeMatch(_ own: KnownLog, _ other: KnownLog, _ column: Int, _ otherColumn: Int) {
+  private mutating func checkLogsMatch(_ own: LogView, _ other: LogView, _ column: Int, _ otherColumn: Int) {
     for entry in own.entries {
       guard let counterpart = other.entry(at: Int(entry.index)), counterpart.term == entry.term,
         counterpart.content != entry.content || counterpart.data != entry.data
@@ -115,8 +115,8 @@ extension ClusterModel {
     }
   }
 
-  /// Whoever acknowledges a term's log up to an index holds it.
-  mutating func judgeAcknowledgement(_ message: Envelope, _ state: SystemState) {
+  /// Checks that a node that acknowledges an index has durably stored the leader's log up to that index.
+  mutating func checkAcknowledgement(_ message: Envelope, _ state: SystemState) {
     guard properties.contains(.trueAcknowledgement), message.to != message.from, state.logs[Int(message.term.value)] > 0 else { return }
     let logs = (sent: state.logs[Int(message.term.value)] - 1, held: summary(state, Int(message.from) - 1).durableLog)
     if logs.sent == logs.held { return }
@@ -134,8 +134,8 @@ extension ClusterModel {
     }
   }
 
-  /// Whoever leads a term in two lives has the same log in both.
-  mutating func judgeLives(_ column: Int, _ summary: NodeSummary, _ state: SystemState) {
+  /// Checks that a node that leads the same term again after a restart still has the log it had before.
+  mutating func checkLogAcrossRestarts(_ column: Int, _ summary: NodeSummary, _ state: SystemState) {
     guard bounds.hasSlowDisks, properties.contains(.oneLeader), state.logs[summary.term] > 0 else { return }
     let (sent, held) = (table.log(state.logs[summary.term] - 1), table.log(summary.log))
     var index = max(sent.first, held.first)

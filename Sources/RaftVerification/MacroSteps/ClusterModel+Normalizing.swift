@@ -1,7 +1,7 @@
 import Raft
 
 extension ClusterModel where Grain == MacroSteps {
-  /// Drops what can have no effect any more, so that states that differ in nothing else are one.
+  /// Discards data that can no longer have any effect, so that equivalent states compare equal.
   func normalize(_ state: inout SystemState) {
     state.electing = electingTerms(state)
     for term in 1...Int(state.termLast) {
@@ -24,14 +24,15 @@ extension ClusterModel where Grain == MacroSteps {
     }
   }
 
-  /// The terms whose candidate may still win, as bits. It may not once everybody has answered or moved on and too few have granted.
+  /// Returns a bitmask of the terms whose candidate can still win. It cannot once it lacks a quorum and every voter has either answered or
+  /// moved to a later term.
   private func electingTerms(_ state: SystemState) -> UInt8 {
     var terms = forgettableTerms(state)
     for column in 0..<bounds.nodeCount {
       let candidate = table[state.nodes[column]]
       guard candidate.role == .candidate else { continue }
       if wins(NodeID(column + 1), candidate, with: state.granters(inTerm: candidate.term))
-        || isAnyoneToAnswer(candidate, column, state)
+        || canAnyVoterAnswer(candidate, column, state)
       {
         terms |= 1 << UInt8(candidate.term)
       }
@@ -39,14 +40,14 @@ extension ClusterModel where Grain == MacroSteps {
     return terms
   }
 
-  private func isAnyoneToAnswer(_ candidate: NodeSummary, _ column: Int, _ state: SystemState) -> Bool {
+  private func canAnyVoterAnswer(_ candidate: NodeSummary, _ column: Int, _ state: SystemState) -> Bool {
     for other in 0..<bounds.nodeCount where other != column && candidate.isVoter(NodeID(other + 1)) {
       if table[state.nodes[other]].mayAnswer(inTerm: candidate.term) { return true }
     }
     return false
   }
 
-  /// Whether anybody may still receive a term's log.
+  /// Whether any node can still accept entries from the leader of `term`.
   private func hasReceiver(_ term: Int, _ state: SystemState) -> Bool {
     for column in 0..<bounds.nodeCount where column != Int(state.owners[term]) {
       if table[state.nodes[column]].termAfterCrash <= term { return true }
@@ -54,7 +55,7 @@ extension ClusterModel where Grain == MacroSteps {
     return false
   }
 
-  /// When a value was committed is asked only when somebody wins an earlier election late.
+  /// Rounds a commit term down to the nearest open election. The term only matters if an earlier election is won late.
   private static func relevant(_ committedTerm: UInt8, _ electing: UInt8) -> UInt8 {
     var term = committedTerm
     while term > 0 && electing >> term & 1 == 0 { term -= 1 }

@@ -1,6 +1,6 @@
 import Raft
 
-/// Reads from a node what a search asks of it again and again.
+/// Computes the ``NodeSummary`` of a node.
 struct NodeSummarizer {
   let node: NodeState
   let nodeCount: Int
@@ -9,20 +9,20 @@ struct NodeSummarizer {
   private var replica: Replica { node.raft.replica }
 
   /// The leader-approved log.
-  var knownLog: KnownLog {
+  var knownLog: LogView {
     let index = replica.log.firstIndex - 1
     let previous = EntryPosition(term: replica.log.termOrZero(at: index), index: index)
-    return KnownLog(previous: previous, entries: KnownLog.alike(replica.log.allEntries))
+    return LogView(previous: previous, entries: LogView.alike(replica.log.allEntries))
   }
 
-  /// Whether it is a candidate without its own vote that has heard from others.
+  /// Whether the node is a candidate that has received responses from others before its own vote is durable.
   var isElectedByOthers: Bool {
     guard node.isDiskSlow, replica.role == .candidate, replica.campaignVote(of: replica.id) != true else { return false }
     return (1...NodeID(nodeCount)).contains { replica.campaignVote(of: $0) != nil }
   }
 
-  /// Adds the values on the disk and in the writes to those that the node holds.
-  private func noteWaiting(_ values: inout ValuesHeld) {
+  /// Adds the values on disk, in pending writes and in received hints to `values`.
+  private func addPendingValues(_ values: inout ValueSet) {
     var entries = node.diskEntries + node.raft.storage.slots
     for write in node.waitingWrites {
       entries += write.entries + write.responses.flatMap(\.entries)
@@ -37,10 +37,10 @@ struct NodeSummarizer {
   }
 
   /// The competing values that the node holds, or knows others to hold.
-  private var values: ValuesHeld {
-    var values = ValuesHeld()
+  private var values: ValueSet {
+    var values = ValueSet()
     for entry in replica.log.allEntries + replica.slots.entries { values.note(code: Content.code(of: entry, nodeCount: nodeCount)) }
-    if node.isDiskSlow { noteWaiting(&values) }
+    if node.isDiskSlow { addPendingValues(&values) }
     guard let leadership = replica.leadership else { return values }
     for tally in leadership.fast.possibleEntries.tallies {
       for column in 0..<nodeCount {
@@ -52,7 +52,6 @@ struct NodeSummarizer {
 
   private func bits(of half: MajorityConfig) -> UInt8 { half.voters.ids.reduce(0) { $0 | 1 << $1.value } }
 
-  /// The state with what a search asks of it.
   func summary(log: LogID, durableLog: LogID) -> NodeSummary {
     let replica = replica
     let disk = node.raft.storage.hardState

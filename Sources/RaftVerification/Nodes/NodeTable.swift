@@ -1,49 +1,48 @@
 import Raft
 
-/// Every node state, log and message that a search has met, each once, and what each stimulus makes of each state.
+/// Interns the node states, logs and messages of a search, and memoizes the outcome of each stimulus on each node state.
 ///
-/// The states of single nodes are few where those of the cluster are many, so the core itself computes each step of a node once only. Each
-/// outcome is the real core's.
+/// There are far fewer node states than cluster states, so memoizing saves most of the work. Every outcome is still computed by the real
+/// Raft core, but only once.
 struct NodeTable: Sendable {
   let nodeCount: Int
   let change: PlannedChange?
   let broken: BrokenRules
-  /// How much happens in a step.
   let grain: Grain
-  /// In how many ways competing values trade names; each fingerprint below stands there so many times, once for each way.
+  /// The number of value swaps (``ValueSwap``). The symmetric fingerprint arrays below have one element per item and swap.
   let exchangeCount: Int
   /// See ``ExplorationBounds/tellsEncodingsApart``.
   var tellsEncodingsApart = false
   private(set) var summaries: [NodeSummary] = []
-  /// The nodes themselves; their disks are inside.
+  /// The full node states, including their disks.
   private(set) var states: [NodeState] = []
-  /// The states with all names of nodes in them.
+  /// The node fingerprints including node IDs.
   private(set) var exactFingerprints: [Fingerprint] = []
-  /// The states whatever the nodes are called.
+  /// The node fingerprints without node IDs.
   private(set) var ownFingerprints: [Fingerprint] = []
-  /// The same while nobody may win an election in their term any more.
+  /// Like `ownFingerprints`, for when the election in the node's term can no longer be won.
   private(set) var ownFingerprintsAfterElection: [Fingerprint] = []
-  /// What leaders know of each node, by column.
+  /// Fingerprints of what each leader knows about each peer, by column.
   private(set) var peerFingerprints: [Fingerprint] = []
-  private(set) var logs: [KnownLog] = []
+  private(set) var logs: [LogView] = []
   private(set) var logFingerprints: [Fingerprint] = []
-  private(set) var logValues: [ValuesHeld] = []
+  private(set) var logValues: [ValueSet] = []
   private(set) var messages: [Message] = []
   private(set) var messageFingerprints: [Fingerprint] = []
-  /// Everything in the messages, the names of nodes included.
+  /// Fingerprints of whole messages, including node IDs.
   private(set) var exactMessageFingerprints: [Fingerprint] = []
-  private(set) var messageValues: [ValuesHeld] = []
-  /// The messages of all outcomes, one outcome behind the other.
+  private(set) var messageValues: [ValueSet] = []
+  /// The sent messages of all outcomes, concatenated.
   private(set) var sent: [MessageID] = []
 
   private var envelopes: [Envelope] = []
-  private var recent = RecentOutcomes()
+  private var recent = OutcomeCache()
   private var stateIDs: [Fingerprint: NodeStateID] = [:]
-  private var logIDs: [KnownLog: LogID] = [:]
+  private var logIDs: [LogView: LogID] = [:]
   private var messageIDs: [Message: MessageID] = [:]
   private var outcomes: [Transition: Outcomes] = [:]
 
-  /// How a stimulus ends when the lowest wins every tie, and when it does not, by the indexes at which it does not.
+  /// The outcome of a stimulus with the default tie-break (the lowest ID wins), and with each of the other tie-breaks.
   private struct Outcomes {
     var usual: Outcome
     var others: [TieWinners: Outcome] = [:]
@@ -66,13 +65,13 @@ struct NodeTable: Sendable {
     _read { yield summaries[Int(id)] }
   }
 
-  func log(_ id: LogID) -> KnownLog { logs[Int(id)] }
+  func log(_ id: LogID) -> LogView { logs[Int(id)] }
   func message(_ id: MessageID) -> Message { messages[Int(id)] }
   func envelope(_ id: MessageID) -> Envelope { envelopes[Int(id)] }
 }
 
 extension NodeTable {
-  /// What the stimulus makes of the node. Complexity: a lookup, where it is known.
+  /// Returns the outcome of applying a stimulus to a node, computing it only on first use.
   mutating func outcome(of node: NodeStateID, _ stimulus: Stimulus, ties: TieWinners) -> Outcome {
     guard ties.isEmpty, let code = stimulus.code else { return lookUp(node, stimulus, ties) }
     if let known = recent.outcome(of: node, code) { return known }
@@ -95,8 +94,8 @@ extension NodeTable {
     outcomes.usual.ties.isDisjoint(with: ties) ? outcomes.usual : outcomes.others[ties.intersection(outcomes.usual.ties)] ?? outcomes.usual
   }
 
-  /// Every other way to end the ties that there are. What wins at one index does not change what was reported or voted for at another, so
-  /// each index with a tie shows when the highest wins there alone.
+  /// Computes the outcome of every other tie-break. The winner at one index does not affect the hints or votes at another, so ties can be
+  /// detected by changing the tie-break at one index at a time.
   private mutating func computeOthers(_ node: NodeStateID, _ stimulus: Stimulus, _ outcomes: inout Outcomes) {
     let usual = outcomes.usual.node
     if compute(node, stimulus, ties: .everywhere).node == usual { return }
@@ -122,7 +121,6 @@ extension NodeTable {
 }
 
 extension NodeTable {
-  /// Takes a message into the collection.
   mutating func intern(_ message: Message) -> MessageID {
     if let known = messageIDs[message] { return known }
     let id = MessageID(messages.count)
@@ -130,12 +128,12 @@ extension NodeTable {
     envelopes.append(Envelope(message))
     exactMessageFingerprints.append(message.fingerprint())
     messageValues.append(values(of: message.entries))
-    for number in 0..<exchangeCount { messageFingerprints.append(fingerprint(message, ValueExchange(number: number))) }
+    for number in 0..<exchangeCount { messageFingerprints.append(fingerprint(message, ValueSwap(number: number))) }
     messageIDs[message] = id
     return id
   }
 
-  private func fingerprint(_ message: Message, _ exchange: ValueExchange) -> Fingerprint {
+  private func fingerprint(_ message: Message, _ exchange: ValueSwap) -> Fingerprint {
     var fingerprint = Fingerprint(3)
     for entry in message.entries {
       fingerprint.combine(entry.index)
@@ -145,22 +143,21 @@ extension NodeTable {
     return fingerprint
   }
 
-  private func values(of entries: [Entry]) -> ValuesHeld {
-    entries.reduce(into: ValuesHeld()) { $0.note(code: Content.code(of: $1, nodeCount: nodeCount)) }
+  private func values(of entries: [Entry]) -> ValueSet {
+    entries.reduce(into: ValueSet()) { $0.note(code: Content.code(of: $1, nodeCount: nodeCount)) }
   }
 
-  /// Takes a log into the collection.
-  mutating func intern(_ log: KnownLog) -> LogID {
+  mutating func intern(_ log: LogView) -> LogID {
     if let known = logIDs[log] { return known }
     let id = LogID(logs.count)
     logs.append(log)
     logValues.append(values(of: log.entries))
-    for number in 0..<exchangeCount { logFingerprints.append(fingerprint(log, ValueExchange(number: number))) }
+    for number in 0..<exchangeCount { logFingerprints.append(fingerprint(log, ValueSwap(number: number))) }
     logIDs[log] = id
     return id
   }
 
-  private func fingerprint(_ log: KnownLog, _ exchange: ValueExchange) -> Fingerprint {
+  private func fingerprint(_ log: LogView, _ exchange: ValueSwap) -> Fingerprint {
     var fingerprint = Fingerprint(5)
     fingerprint.combine(log.previous.index)
     fingerprint.combine(log.previous.term.value)
@@ -171,7 +168,6 @@ extension NodeTable {
     return fingerprint
   }
 
-  /// Takes a node's state into the collection.
   mutating func intern(_ node: NodeState) -> NodeStateID {
     let fingerprinter = fingerprinter(of: node)
     let exact = tellsEncodingsApart ? node.fingerprint() : fingerprinter.exact
@@ -182,7 +178,7 @@ extension NodeTable {
     var summary = summarizer.summary(log: log, durableLog: node.isDiskSlow ? intern(node.diskLog) : log)
     let knowsPeers = summary.role == .leader || summarizer.isElectedByOthers
     if knowsPeers { summary.peerFingerprintsStart = peerFingerprints.count }
-    if grain == .macroSteps { addNamelessFingerprints(fingerprinter, knowsPeers: knowsPeers) }
+    if grain == .macroSteps { addSymmetricFingerprints(fingerprinter, knowsPeers: knowsPeers) }
     summaries.append(summary)
     states.append(node)
     exactFingerprints.append(exact)
@@ -194,10 +190,10 @@ extension NodeTable {
     NodeFingerprinter(node, nodeCount: nodeCount, change: change, broken: broken, grain: grain)
   }
 
-  private mutating func addNamelessFingerprints(_ fingerprinter: NodeFingerprinter, knowsPeers: Bool) {
+  private mutating func addSymmetricFingerprints(_ fingerprinter: NodeFingerprinter, knowsPeers: Bool) {
     let afterElection = fingerprinter.afterElection
     for number in 0..<exchangeCount {
-      let exchange = ValueExchange(number: number)
+      let exchange = ValueSwap(number: number)
       ownFingerprints.append(fingerprinter.own(exchange))
       ownFingerprintsAfterElection.append(afterElection.own(exchange))
       if !knowsPeers { continue }

@@ -1,8 +1,9 @@
-/// Writes a shard's new states of one depth in pieces: their ways, which go when they were looked into, and their hashes, which stay.
+/// Writes a shard's new states at one depth, split into pieces. Each piece has a file of paths, which is deleted after expansion, and a
+/// file of hashes, which is kept.
 struct LevelWriter {
   private let place: ShardPlace
   private let depth: Int
-  private var level = ShardLedger.Level()
+  private var level = ShardCheckpoint.Level()
   private var states: FrontierFile
   private var hashes: ShardFile
 
@@ -17,7 +18,7 @@ struct LevelWriter {
     if states.count == place.statesPerPiece { try writePiece() }
   }
 
-  mutating func finish() throws -> ShardLedger.Level {
+  mutating func finish() throws -> ShardCheckpoint.Level {
     if states.count > 0 { try writePiece() }
     return level
   }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import RaftSimulation
 import RaftVerification
 
 /// Prints the result of a search as a Markdown table row.
@@ -56,8 +57,11 @@ extension ExplorationBounds {
 
   /// The non-default modes, such as `, classic, slow disks`.
   var modeText: String {
-    (isClassic ? ", classic" : "") + (hasReads ? ", reads" : "") + (hasSlowDisks ? ", slow disks" : "")
-      + (hasSlowApplication ? ", slow application" : "") + (repeatsRequests ? ", repeated requests" : "")
+    let modes: [(isOn: Bool, name: String)] = [
+      (isClassic, "classic"), (options.appendsEagerly, "eager"), (options.avoidsStalls, "avoiding stalls"), (hasReads, "reads"),
+      (hasSlowDisks, "slow disks"), (hasSlowApplication, "slow application"), (repeatsRequests, "repeated requests"),
+    ]
+    return modes.filter(\.isOn).map { ", \($0.name)" }.joined()
   }
 }
 

@@ -1,0 +1,82 @@
+import Raft
+
+/// The set of indexes at which the two competing values are swapped, used for symmetry reduction.
+///
+/// **Why this is sound.** Let π swap x and y at some indexes throughout a state: in logs, slots, tallies, hints and committed values. If a
+/// step takes s to t, then the same step with its value swapped takes π(s) to π(t):
+/// - The rules only compare contents for equality, which π preserves, and by order, to break a tie.
+/// - The search tries every tie-break independently at each index (``TieWinners``). If s reaches t by letting the highest ID win at k, then
+///   π(s) reaches π(t) by letting the lowest win there.
+/// - The safety properties also only compare contents for equality, so s violates one exactly when π(s) does.
+///
+/// A client value is only ever stored at the index that it was proposed for, so indexes can be swapped independently. Only one unused value
+/// is tried per index (``ClusterModel/listActions(in:into:)``), because swapping two unused values does not change the state.
+///
+/// The argument fails if the search only uses the core's tie-break (`triesBothTies` is false), so nothing is swapped then. Searches with
+/// three values do not swap either.
+struct ValueSwap: Hashable, Sendable {
+  /// One bit per index.
+  let bits: UInt8
+
+  /// Swaps nothing.
+  static let none = ValueSwap(bits: 0)
+
+  /// The first index at which clients propose.
+  private static let indexMin = 2
+  /// The maximum number of indexes to swap at, since each doubles the fingerprints stored per node state. Swapping at fewer indexes is
+  /// still sound.
+  private static let indexCountMax = 3
+
+  private init(bits: UInt8) {
+    self.bits = bits
+  }
+
+  /// Creates the swap with the given number, which must be less than ``count(userIndexMax:)``.
+  init(number: Int) {
+    self.init(bits: UInt8(number << Self.indexMin))
+  }
+
+  /// The number of possible swaps, including the identity, when clients propose up to `userIndexMax`.
+  static func count(userIndexMax: Int) -> Int { 1 << min(max(userIndexMax - indexMin + 1, 0), indexCountMax) }
+
+  /// Applies the swap to a content code (``Content/code(_:nodeCount:exchange:)``).
+  @inline(__always)
+  func applied(toCode code: UInt32) -> UInt32 {
+    guard code >> 31 == 0, bits >> UInt8(truncatingIfNeeded: code & 7) & 1 == 1 else { return code }
+    return (3 - code >> 16) << 16 | code & 0xFFFF
+  }
+}
+
+/// The competing values that occur in a state, with two bits per index: one for each of the first two values.
+struct ValueSet: Hashable, Sendable {
+  private var bits: UInt32 = 0
+
+  /// Records the value with this content code.
+  @inline(__always)
+  mutating func note(code: UInt32) {
+    // A third value is never swapped.
+    guard code != 0, code >> 31 == 0, code >> 16 <= 2 else { return }
+    bits |= 1 << ((code & 0xFFFF) * 2 + (code >> 16) - 1)
+  }
+
+  @inline(__always)
+  mutating func formUnion(_ other: ValueSet) { bits |= other.bits }
+
+  /// Returns the swaps (``ValueSwap/init(number:)``) to try for the canonical fingerprint: `forced` combined with any subset of `open`.
+  /// An index with only the second value is always swapped. An index with both values is tried both ways.
+  @inline(__always)
+  func exchanges(count: Int) -> (forced: Int, open: Int) {
+    let second = Int(bits >> 5)
+    let first = Int(bits >> 4)
+    var forced = 0
+    var open = 0
+    var bit = 1
+    var shift = 0
+    while bit < count {
+      if second >> shift & 1 == 1 { if first >> shift & 1 == 1 { open |= bit } else { forced |= bit } }
+      bit <<= 1
+      shift += 2
+    }
+    return (forced, open)
+  }
+}
