@@ -6,7 +6,7 @@
   import Glibc
 #endif
 
-/// Keeps other processes out of a directory. The system takes it back when the process ends, however that happens.
+/// An exclusive lock on a directory. The kernel releases it when the process exits.
 final class DirectoryLock {
   private var descriptor: Int32
 
@@ -23,7 +23,7 @@ final class DirectoryLock {
 
   func release() {
     guard descriptor >= 0 else { return }
-    // Not only closed: a child that is just being started has the same lock until it runs its own program.
+    // Closing is not enough: a forked child shares the lock until it calls exec.
     flock(descriptor, LOCK_UN)
     close(descriptor)
     descriptor = -1

@@ -6,21 +6,21 @@
   import Glibc
 #endif
 
-/// The calls by which a log changes files, so that tests can let them fail and see what was synced. Each answers as the system's call of that name.
+/// The system calls that modify a log, replaceable so that tests can inject failures. Each returns what its system call returns.
 package struct DiskCalls: Sendable {
   /// Writes at an offset.
   package var write: @Sendable (_ file: Int32, _ bytes: UnsafeRawBufferPointer, _ offset: Int) -> Int
-  /// Brings a file, or a directory, to the platter.
+  /// Flushes a file or directory to stable storage.
   package var sync: @Sendable (_ file: Int32) -> Int32
-  /// Cuts a file.
+  /// Truncates a file.
   package var truncate: @Sendable (_ file: Int32, _ byteCount: Int) -> Int32
 
-  /// Those of the system.
+  /// The real system calls.
   package static let system = DiskCalls(
     write: { pwrite($0, $1.baseAddress, $1.count, off_t($2)) },
     sync: { file in
       #if canImport(Darwin)
-        // Here `fsync` leaves the bytes in the drive's cache.
+        // On Darwin, `fsync` leaves the bytes in the drive's cache.
         fcntl(file, F_FULLFSYNC)
       #else
         fdatasync(file)
@@ -28,7 +28,6 @@ package struct DiskCalls: Sendable {
     },
     truncate: { ftruncate($0, off_t($1)) })
 
-  /// Calls of one's own.
   package init(
     write: @escaping @Sendable (Int32, UnsafeRawBufferPointer, Int) -> Int, sync: @escaping @Sendable (Int32) -> Int32,
     truncate: @escaping @Sendable (Int32, Int) -> Int32

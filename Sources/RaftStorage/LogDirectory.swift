@@ -8,83 +8,123 @@ import Raft
   import Glibc
 #endif
 
-/// The directory of a log: `log`, which grows, `log.new`, which is about to take its place, and `lock`, which keeps others away.
+/// A log's directory: `log`, its replacement `log.new` while that is being written, and `lock`.
 ///
-/// It belongs to one log, whose copies never write at the same time.
+/// It is shared by the copies of one log, which never write concurrently.
 final class LogDirectory: @unchecked Sendable {
   private let path: String
-  private let firstLine: [UInt8]
+  private let node: NodeID
   private let calls: DiskCalls
   private let lock: DirectoryLock
   private var file: LogFile
+  private var version: Int = 1
 
-  /// How long the log is.
   var byteCount: Int { file.byteCount }
-  /// Whether only opening it anew tells what the log holds.
   var isBroken: Bool { file.breakage != nil }
-  /// The log's file.
   var filePath: String { "\(path)/log" }
 
-  /// Opens a directory, and makes it if there is none.
   init(_ path: String, node: NodeID, calls: DiskCalls) throws {
     self.path = path
+    self.node = node
     self.calls = calls
-    firstLine = LogFormat.firstLine(of: node)
-    if mkdir(path, 0o700) != 0 && errno != EEXIST { throw SystemError("create", path) }
+    try Self.create(path, mode: 0o700)
     lock = try DirectoryLock(path)
-    let isThere = access("\(path)/log", F_OK) == 0
-    if !isThere { try Self.install(Self.makeFile(in: path, firstLine, [], calls), in: path, calls) }
+    if access("\(path)/log", F_OK) != 0 {
+      if errno != ENOENT { throw SystemError("open", "\(path)/log") }
+      try Self.syncAncestors(of: path, calls)
+      _ = try Self.writeImage([], after: LogFormat.firstLine(of: node, version: 1), in: path, calls)
+      if rename("\(path)/log.new", "\(path)/log") != 0 { throw SystemError("rename", "\(path)/log.new") }
+    }
     file = try LogFile("\(path)/log", isNew: false, calls: calls)
   }
 
-  /// Lets others open the directory.
   func release() { lock.release() }
 
-  /// What the log holds, for whoever reads it from its start.
   func contents() throws(SystemError) -> [UInt8] { try file.contents() }
 
-  /// Drops what a crash has left of a record. The rest is on the platter then, whoever wrote it.
-  func keep(to offset: Int) throws(SystemError) {
-    if offset < file.byteCount { try file.cut(to: offset) }
+  /// Removes what a crash left behind, and syncs the rest: the previous process may have died before a sync.
+  func recover(version: Int, byteCount: Int) throws(SystemError) {
+    self.version = version
+    unlink("\(path)/log.new")
+    if byteCount < file.byteCount { try file.truncate(to: byteCount) }
     try file.sync()
+    try Self.sync(directory: path, calls)
   }
 
-  /// Adds a record.
+  /// Raises the format version in the first line, in place.
+  func upgrade(to version: Int) throws(SystemError) {
+    if version <= self.version { return }
+    try file.overwrite(at: LogFormat.opening.utf8.count, with: UInt8(ascii: "0") + UInt8(version))
+    try file.sync()
+    self.version = version
+  }
+
   func append(_ payload: [UInt8], mustSync: Bool) throws(SystemError) {
     try file.append(LogFormat.record(payload, at: file.byteCount, synced: file.syncedByteCount))
     if mustSync { try file.sync() }
   }
 
-  /// Puts a log with other records in the place of this one, at once.
-  func replace(with payloads: [[UInt8]]) throws(SystemError) {
+  /// Atomically replaces the log by one that holds `records`.
+  func replace(with records: [LogRecord]) throws(SystemError) {
     if let breakage = file.breakage { throw breakage }
-    let next = try Self.makeFile(in: path, firstLine, payloads, calls)
-    do throws(SystemError) {
-      try Self.install(next, in: path, calls)
-      file = try LogFile(filePath, isNew: false, calls: calls)
-      file.markSynced()
-    } catch {
-      // Either log may be the one that is found after a crash.
-      file.breakage = error
-      throw error
+    // Opened first, so that running out of file descriptors cannot fail the replacement after the rename.
+    let directory: Int32 = open(path, O_RDONLY | O_CLOEXEC)
+    if directory < 0 { throw SystemError("open", path) }
+    defer { close(directory) }
+    let next: LogFile = try Self.writeImage(records, after: LogFormat.firstLine(of: node, version: version), in: path, calls)
+    var failure: SystemError?
+    if rename(next.path, filePath) != 0 {
+      failure = SystemError("rename", next.path)
+      unlink(next.path)
+    } else {
+      file = next
+      file.path = filePath
+      if calls.sync(directory) != 0 { failure = SystemError("sync", path) }
+    }
+    // After a failure, a crash could leave either file in place.
+    file.breakage = failure
+    if let failure { throw failure }
+  }
+
+  /// Writes and syncs `log.new`, and removes it again on failure.
+  private static func writeImage(
+    _ records: [LogRecord], after firstLine: [UInt8], in path: String, _ calls: DiskCalls
+  ) throws(SystemError) -> LogFile {
+    var isComplete: Bool = false
+    defer { if !isComplete { unlink("\(path)/log.new") } }
+    var file: LogFile = try LogFile("\(path)/log.new", isNew: true, calls: calls)
+    try file.append(firstLine)
+    for record in records { try file.append(LogFormat.record(record.encoded(), at: file.byteCount, synced: 0)) }
+    try file.sync()
+    isComplete = true
+    return file
+  }
+
+  /// Like `mkdir -p`.
+  private static func create(_ path: String, mode: mode_t) throws(SystemError) {
+    if mkdir(path, mode) == 0 || errno == EEXIST { return }
+    guard errno == ENOENT, let slash: String.Index = path.utf8.dropLast().lastIndex(of: UInt8(ascii: "/")), slash > path.startIndex else {
+      throw SystemError("create", path)
+    }
+    try create(String(decoding: path.utf8[..<slash], as: UTF8.self), mode: 0o777)
+    if mkdir(path, mode) != 0 && errno != EEXIST { throw SystemError("create", path) }
+  }
+
+  /// Makes the path to a new log durable. Any directory on it may be new, including those that the caller created.
+  private static func syncAncestors(of path: String, _ calls: DiskCalls) throws(SystemError) {
+    var current: stat = stat()
+    if stat(path, &current) != 0 { throw SystemError("stat", path) }
+    var parentPath: String = "\(path)/.."
+    var parent: stat = stat()
+    while stat(parentPath, &parent) == 0, parent.st_dev == current.st_dev, parent.st_ino != current.st_ino {
+      // This user cannot have created an entry in a directory that it cannot write to.
+      if access(parentPath, R_OK | W_OK) == 0 { try sync(directory: parentPath, calls) }
+      (current, parentPath) = (parent, "\(parentPath)/..")
     }
   }
 
-  private static func makeFile(
-    in path: String, _ firstLine: [UInt8], _ payloads: [[UInt8]], _ calls: DiskCalls
-  ) throws(SystemError) -> String {
-    let name = "\(path)/log.new"
-    var file = try LogFile(name, isNew: true, calls: calls)
-    try file.append(firstLine)
-    for payload in payloads { try file.append(LogFormat.record(payload, at: file.byteCount, synced: 0)) }
-    try file.sync()
-    return name
-  }
-
-  /// Gives a finished file its name, and makes that last.
-  private static func install(_ name: String, in path: String, _ calls: DiskCalls) throws(SystemError) {
-    if rename(name, "\(path)/log") != 0 { throw SystemError("rename", name) }
-    let directory = open(path, O_RDONLY | O_CLOEXEC)
+  private static func sync(directory path: String, _ calls: DiskCalls) throws(SystemError) {
+    let directory: Int32 = open(path, O_RDONLY | O_CLOEXEC)
     if directory < 0 { throw SystemError("open", path) }
     defer { close(directory) }
     if calls.sync(directory) != 0 { throw SystemError("sync", path) }

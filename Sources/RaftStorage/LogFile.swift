@@ -6,19 +6,18 @@
   import Glibc
 #endif
 
-/// A file that grows record by record, or not at all.
+/// An append-only file. An append either succeeds or leaves the file unchanged.
 struct LogFile: ~Copyable {
-  let path: String
+  var path: String
   private let descriptor: Int32
   private let calls: DiskCalls
-  /// How long the file is.
   private(set) var byteCount: Int
-  /// Up to where it is on the platter.
+  /// The length of the prefix that is known to be durable.
   private(set) var syncedByteCount: Int
-  /// Why nobody knows any more what is in the file. Only opening it anew tells.
+  /// The error after which the contents on disk are unknown. The file must be reopened.
   var breakage: SystemError?
 
-  /// Opens a file, an empty one if asked for.
+  /// Opens a file. With `isNew` it is created, or emptied if it exists.
   init(_ path: String, isNew: Bool, calls: DiskCalls) throws(SystemError) {
     self.path = path
     self.calls = calls
@@ -30,7 +29,6 @@ struct LogFile: ~Copyable {
 
   deinit { close(descriptor) }
 
-  /// The whole file.
   func contents() throws(SystemError) -> [UInt8] {
     var failure: SystemError?
     let bytes = [UInt8](unsafeUninitializedCapacity: byteCount) { buffer, count in
@@ -44,7 +42,6 @@ struct LogFile: ~Copyable {
     return bytes
   }
 
-  /// Adds bytes, all or none of them.
   mutating func append(_ bytes: [UInt8]) throws(SystemError) {
     if let breakage { throw breakage }
     var written = 0
@@ -57,13 +54,12 @@ struct LogFile: ~Copyable {
       return
     }
     let failure = SystemError("write", path)
-    // What has come into the file must not stand in front of the next record.
+    // A partial record must not precede the next one.
     if calls.truncate(descriptor, byteCount) != 0 { breakage = failure }
     throw failure
   }
 
-  /// Brings everything to the platter. If that fails, the system may have dropped what it could not write, and would say that all is well when asked
-  /// again: so nothing is written any more.
+  /// Makes the file durable. A failure is permanent: the kernel may have dropped the dirty pages, and a second sync would report success.
   mutating func sync() throws(SystemError) {
     if let breakage { throw breakage }
     if calls.sync(descriptor) != 0 {
@@ -74,11 +70,13 @@ struct LogFile: ~Copyable {
     syncedByteCount = byteCount
   }
 
-  /// Notes that somebody else has brought everything to the platter.
-  mutating func markSynced() { syncedByteCount = byteCount }
+  /// Overwrites one byte, which cannot be torn.
+  mutating func overwrite(at offset: Int, with byte: UInt8) throws(SystemError) {
+    if let breakage { throw breakage }
+    if [byte].withUnsafeBytes({ calls.write(descriptor, $0, offset) }) != 1 { throw SystemError("write", path) }
+  }
 
-  /// Drops everything behind an offset.
-  mutating func cut(to count: Int) throws(SystemError) {
+  mutating func truncate(to count: Int) throws(SystemError) {
     if calls.truncate(descriptor, count) != 0 { throw SystemError("truncate", path) }
     byteCount = count
   }

@@ -1,22 +1,26 @@
 import Raft
 import RaftCoding
 
-/// How records stand in a log file.
+/// The layout of a log file.
 ///
 /// ```
-/// fastraft log 1, node 3⏎      who wrote it, readable
-/// [count 8][synced 8][sum 4]   how long the payload is, up to where the file was on the platter when this was written, CRC-32C
-/// [payload]                    an encoded value of RaftCoding
+/// fastraft log 2, node 3⏎      the format version and the owner
+/// [count 8][synced 8][sum 4]   payload length, durable length of the file when the record was written, CRC-32C
+/// [payload]                    see LogRecord
 /// ```
 ///
-/// The sum covers the record's own offset too, so that bytes of a log that a client has stored in another one are never taken for records.
+/// Version 2 adds metadata records. A file is created as an image: records that are synced before the file gets its name. Their `synced`
+/// field is 0, which it never is in a record that was appended later.
+///
+/// The checksum also covers the record's offset, so a log that a client stored as a value is never mistaken for records.
 enum LogFormat {
   static let opening = "fastraft log "
-  static let headerByteCount = 20
+  static let headerByteCount: Int = 20
+  static let versions: ClosedRange<Int> = 1...2
 
-  static func firstLine(of node: NodeID) -> [UInt8] { Array("\(opening)1, node \(node)\n".utf8) }
+  static func firstLine(of node: NodeID, version: Int) -> [UInt8] { Array("\(opening)\(version), node \(node)\n".utf8) }
 
-  /// A record as it stands at an offset.
+  /// Frames a payload that will be written at `offset`.
   static func record(_ payload: [UInt8], at offset: Int, synced: Int) -> [UInt8] {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(headerByteCount + payload.count)
@@ -37,17 +41,26 @@ enum LogFormat {
     return CheckSum.sum(of: payload, after: withUnsafeBytes(of: place) { CheckSum.sum(of: $0) })
   }
 
-  /// The record at an offset, nil if no whole one stands there.
+  /// The record at `offset`, or nil if there is no intact one.
   static func read(_ file: UnsafeRawBufferPointer, at offset: Int) -> (payload: Range<Int>, synced: Int)? {
     let start = offset + headerByteCount
     guard start <= file.count else { return nil }
     let count = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
     let synced = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset + 8, as: UInt64.self))
-    // A hole that a power failure has left is all zeros, and no record.
+    // A hole left by a power failure reads as zeros.
     guard count > 0, count <= UInt64(file.count - start), synced <= UInt64(offset) else { return nil }
     let payload = start..<start + Int(count)
     let sum = checksum(offset: offset, count: Int(count), synced: Int(synced), UnsafeRawBufferPointer(rebasing: file[payload]))
     guard sum == UInt32(littleEndian: file.loadUnaligned(fromByteOffset: offset + 16, as: UInt32.self)) else { return nil }
     return (payload, Int(synced))
+  }
+
+  /// Whether the broken record at `offset` was part of an image: its `synced` field is 0, or its checksum shows that it was 0.
+  static func isDamagedImageRecord(_ file: UnsafeRawBufferPointer, at offset: Int) -> Bool {
+    let start: Int = offset + headerByteCount
+    guard start <= file.count else { return false }
+    if file.loadUnaligned(fromByteOffset: offset + 8, as: UInt64.self) == 0 { return file[(offset + 16)...].contains { $0 != 0 } }
+    let sum: UInt32 = checksum(offset: offset, count: file.count - start, synced: 0, UnsafeRawBufferPointer(rebasing: file[start...]))
+    return sum == UInt32(littleEndian: file.loadUnaligned(fromByteOffset: offset + 16, as: UInt32.self))
   }
 }

@@ -1,49 +1,63 @@
 import Raft
 import RaftCoding
 
-/// Goes through the records of a log file, up to the last one that was written whole.
+/// Reads the records of a log file, and tells a torn tail from corruption.
 struct LogReader {
   private let bytes: [UInt8]
   private let file: String
-  /// Up to where the file was read.
+  private let firstRecordOffset: Int
+  /// Whether all records so far belong to the file's image. See ``LogFormat``.
+  private var isInImage: Bool = true
+  let version: Int
+  /// The end of the last record that was read.
   private(set) var offset: Int
 
   init(_ bytes: [UInt8], file: String, node: NodeID) throws(LogFileError) {
     self.bytes = bytes
     self.file = file
-    let line = bytes.prefix(100).prefix { $0 != UInt8(ascii: "\n") }
-    offset = line.count + 1
-    if Array(bytes.prefix(offset)) == LogFormat.firstLine(of: node) { return }
-    let text = quotedText(Array(line))
-    let other = String(decoding: line, as: UTF8.self).split(separator: " ").last.flatMap { NodeID($0) }
-    if let other, Array(bytes.prefix(offset)) == LogFormat.firstLine(of: other) {
-      throw .otherNode(file: file, found: other, expected: node)
-    }
-    throw .unknownFormat(file: file, firstLine: text)
+    let line: [UInt8] = Array(bytes.prefix(100).prefix { $0 != UInt8(ascii: "\n") })
+    let lastWord: ArraySlice<UInt8> = line.split(separator: UInt8(ascii: " ")).last ?? []
+    guard let owner: NodeID = NodeID(String(decoding: lastWord, as: UTF8.self)),
+      let version: Int = LogFormat.versions.first(where: { bytes.starts(with: LogFormat.firstLine(of: owner, version: $0)) })
+    else { throw .unknownFormat(file: file, firstLine: quotedText(line)) }
+    if owner != node { throw .otherNode(file: file, found: owner, expected: node) }
+    self.version = version
+    firstRecordOffset = line.count + 1
+    offset = firstRecordOffset
   }
 
-  /// The next record, nil behind the last one.
-  mutating func next() throws -> LogRecord? {
-    let found = bytes.withUnsafeBytes { LogFormat.read($0, at: offset) }
-    guard let found else {
-      if let reason = damage() { throw LogFileError.damaged(file: file, offset: offset, reason: reason) }
-      return nil
+  /// The next record, or nil at the end of the file or at a torn tail.
+  mutating func next() throws(LogFileError) -> LogRecord? {
+    guard let found: (payload: Range<Int>, synced: Int) = bytes.withUnsafeBytes({ LogFormat.read($0, at: offset) }) else {
+      if offset == bytes.count || bytes.withUnsafeBytes(isTornTail) { return nil }
+      throw .damaged(file: file, offset: offset, reason: "its checksum is wrong")
     }
-    do {
-      let record = try LogRecord(decoding: Array(bytes[found.payload]))
-      offset = found.payload.upperBound
-      return record
-    } catch { throw LogFileError.damaged(file: file, offset: offset, reason: "\(error)") }
+    let record: LogRecord
+    do { record = try LogRecord(decoding: Array(bytes[found.payload])) } catch {
+      throw .damaged(file: file, offset: offset, reason: "\(error)")
+    }
+    offset = found.payload.upperBound
+    if found.synced > 0 { isInImage = false }
+    return record
   }
 
-  /// What stands here is no record. It is what a crash has left, unless a later record says that the file was on the platter beyond this place when it
-  /// was written.
-  private func damage() -> String? {
-    bytes.withUnsafeBytes { file in
-      for place in offset..<max(file.count, offset) {
-        if let record = LogFormat.read(file, at: place), record.synced > offset { return "its checksum is wrong" }
-      }
-      return nil
+  /// Whether an interrupted append can explain the broken record at `offset`.
+  private func isTornTail(_ file: UnsafeRawBufferPointer) -> Bool {
+    if isInImage && LogFormat.isDamagedImageRecord(file, at: offset) { return false }
+    if offset == firstRecordOffset && !mayBeFirstAppend(file) { return false }
+    // After a power failure, unsynced records may survive beyond a page that was never written. That page reads as zeros.
+    let isHole: Bool = file[offset...].prefix(LogFormat.headerByteCount).allSatisfy { $0 == 0 }
+    for place in offset..<file.count {
+      guard let synced: Int = LogFormat.read(file, at: place)?.synced else { continue }
+      if !isHole || synced == 0 || synced > offset { return false }
     }
+    return true
+  }
+
+  /// Truncating the first record empties the log, so its header must be the one that an append to an empty log writes, or be unwritten.
+  private func mayBeFirstAppend(_ file: UnsafeRawBufferPointer) -> Bool {
+    guard offset + 16 <= file.count else { return true }
+    let synced: UInt64 = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset + 8, as: UInt64.self))
+    return synced == UInt64(offset) || synced == 0
   }
 }

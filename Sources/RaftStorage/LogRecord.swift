@@ -1,14 +1,15 @@
 import Raft
 import RaftCoding
 
-/// What a record of a log says.
+/// The payload of a record.
 enum LogRecord {
-  /// A write of the node.
   case write(StorageWrite)
-  /// A snapshot of the application's state, kept beside the entries that led to it.
+  /// A local snapshot. Unlike one in a write, it leaves the entries in place.
   case snapshot(Snapshot)
+  /// See ``WriteAheadLog/metadata``. It starts with a zero byte, where the other two have RaftCoding's version.
+  case metadata([UInt8])
 
-  /// Own files may hold whatever was written.
+  /// No limits: whatever was written must be readable.
   private static let limits = {
     var limits = CodingLimits()
     limits.payloadBytesMax = .max
@@ -21,16 +22,21 @@ enum LogRecord {
     switch self {
     case .write(let write): write.encoded()
     case .snapshot(let snapshot): snapshot.encoded()
+    case .metadata(let bytes): [0] + bytes
     }
   }
 
   init(decoding bytes: [UInt8]) throws(CodingError) {
+    if bytes.first == 0 {
+      self = .metadata(Array(bytes.dropFirst()))
+      return
+    }
     do throws(CodingError) { self = .write(try StorageWrite(decoding: bytes, limits: Self.limits)) } catch .otherKind {
       self = .snapshot(try Snapshot(decoding: bytes, limits: Self.limits))
     }
   }
 
-  /// The records that a new file begins with, which add up to this state.
+  /// The records that recreate `state`.
   static func image(of state: MemoryStorage) throws(StorageError) -> [LogRecord] {
     let latest = state.snapshot()
     let base = state.firstIndex() - 1
@@ -48,15 +54,5 @@ enum LogRecord {
     }
     if latest.index > base { records.append(.snapshot(latest)) }
     return records
-  }
-}
-
-extension MemoryStorage {
-  /// Does what a record says.
-  mutating func take(_ record: LogRecord) throws(StorageError) {
-    switch record {
-    case .write(let write): try self.write(write)
-    case .snapshot(let snapshot): try createSnapshot(at: snapshot.index, confState: snapshot.confState, data: snapshot.data)
-    }
   }
 }

@@ -6,16 +6,15 @@
   import Glibc
 #endif
 
-/// A call of the operating system that failed: which, on what, and why.
+/// A failed system call.
 public struct SystemError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// What was to be done, such as `write`.
+  /// The operation, such as `write`.
   public var call: String
   /// The file or directory.
   public var path: String
-  /// The system's number for the reason.
+  /// The value of `errno`.
   public var number: Int32
 
-  /// Takes the reason from `errno`, unless another is given.
   init(_ call: String, _ path: String, number: Int32 = errno) {
     self.call = call
     self.path = path

@@ -3,50 +3,61 @@ import RaftCoding
 
 /// A node's durable log in a directory: a storage for `RawNode`, `Node` and `ReplicatedNode`.
 ///
-/// Each write is one record with a checksum, at the end of one file, and the file is synced when the node says so. What a node reads comes from memory,
-/// where everything behind the last compaction is. A snapshot begins a new file, which takes the place of the old one at once.
+/// Each write appends one checksummed record to one file, and syncs it if the node asks for that. Reads are served from memory, which holds
+/// everything since the last compaction. A snapshot writes a new file that atomically replaces the old one.
 ///
 /// ```swift
 /// var log = try WriteAheadLog(directory: "data", node: 1)
 /// let node = try RawNode(config: Config(id: 1), storage: log)
 /// ```
 ///
-/// What a crash has left of the last record is dropped, since nobody was told of it. A record that is damaged although it had been synced is an error
-/// (``LogFileError/damaged(file:offset:reason:)``), if others stand behind it: the last one cannot be told from one that was never finished.
+/// A broken last record cannot be told from a write that a crash interrupted, so it is truncated; log ``truncatedByteCount`` when it is not
+/// 0. Any other damage throws ``LogFileError/damaged(file:offset:reason:)`` and leaves the file untouched.
 ///
-/// A write that fails changes nothing and may be tried again. After a failed sync the log takes no writes any more: open it anew, and start the node
-/// from that. Copies share the directory, and only one of them may write.
+/// A failed write changes nothing and may be retried. After a failed sync the log rejects all writes: reopen it and restart the node. Copies
+/// share the directory, and only one of them may write.
 public struct WriteAheadLog: DurableStorage {
   private var memory = MemoryStorage()
   private let directory: LogDirectory
 
-  /// Opens a node's log, an empty one if the directory has none.
+  /// How many bytes of an incomplete last record were removed when the log was opened.
+  public let truncatedByteCount: Int
+  /// The bytes last passed to ``saveMetadata(_:mustSync:)``. They are stored in the log file, so they are copied and lost with it.
+  public private(set) var metadata: [UInt8] = []
+
+  /// Opens a node's log. Creates the directory, its parents and an empty log if they are missing.
   ///
   /// - Throws: ``LogFileError`` or ``SystemError``.
   public init(directory path: String, node: NodeID) throws { try self.init(directory: path, node: node, calls: .system) }
 
-  /// Opens a log on a disk that tests provide.
+  /// Opens a log with injected system calls, for tests.
   package init(directory path: String, node: NodeID, calls: DiskCalls) throws {
     directory = try LogDirectory(path, node: node, calls: calls)
     var reader = try LogReader(directory.contents(), file: directory.filePath, node: node)
-    while let record = try reader.next() { try memory.take(record) }
-    try directory.keep(to: reader.offset)
+    while let record: LogRecord = try reader.next() {
+      switch record {
+      case .write(let write): try memory.write(write)
+      case .snapshot(let snapshot): try memory.createSnapshot(at: snapshot.index, confState: snapshot.confState, data: snapshot.data)
+      case .metadata(let bytes): metadata = bytes
+      }
+    }
+    truncatedByteCount = directory.byteCount - reader.offset
+    try directory.recover(version: reader.version, byteCount: reader.offset)
   }
 
-  /// How many bytes the log takes on the disk. It grows with each write, and shrinks when a snapshot is kept.
+  /// The size of the log file. It grows with each write and shrinks with each snapshot.
   public var byteCount: Int { directory.byteCount }
 
-  /// Whether a sync has failed, so that nobody knows what is on the platter. Only opening the log anew tells; until then it takes no writes.
+  /// Whether a sync has failed. The log then rejects writes until it is reopened.
   public var isBroken: Bool { directory.isBroken }
 
-  /// Lets another process, or another log of this one, open the directory. Nothing may be written afterwards.
+  /// Unlocks the directory. Do not write afterwards.
   public func close() { directory.release() }
 
   /// Writes a record. See <doc:/Raft/DurableStorage>.
   ///
-  /// - Throws: ``Raft/StorageError``; nothing is changed then.
+  /// - Throws: ``Raft/StorageError``; the log is unchanged.
   public mutating func write(_ write: StorageWrite, mustSync: Bool) throws(StorageError) {
-    // In memory first, where a write that does not fit is refused; a file that does not take it leaves the former state.
     if write.snapshot != nil {
       var next = memory
       try next.write(write)
@@ -57,10 +68,20 @@ public struct WriteAheadLog: DurableStorage {
     try memory.write(write)
   }
 
-  /// Keeps a snapshot of the application's state, and drops the log before it but for the last entries: a follower that was away for a moment gets those
-  /// instead of the whole state.
+  /// Replaces ``metadata``. The first call upgrades the file to log format 2, which releases that know only format 1 refuse to open.
   ///
-  /// - Throws: ``Raft/StorageError``; nothing is changed then.
+  /// - Throws: ``Raft/StorageError``; the metadata is unchanged.
+  public mutating func saveMetadata(_ bytes: [UInt8], mustSync: Bool) throws(StorageError) {
+    do {
+      try directory.upgrade(to: 2)
+      try directory.append(LogRecord.metadata(bytes).encoded(), mustSync: mustSync)
+    } catch { throw .failed(error) }
+    metadata = bytes
+  }
+
+  /// Saves a snapshot and compacts the log, retaining `leadingEntries` entries before the snapshot for followers that lag slightly.
+  ///
+  /// - Throws: ``Raft/StorageError``; the log is unchanged.
   public mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) {
     var next = memory
     try next.createSnapshot(at: snapshot.index, confState: snapshot.confState, data: snapshot.data)
@@ -70,7 +91,7 @@ public struct WriteAheadLog: DurableStorage {
   }
 
   private mutating func replace(with next: MemoryStorage) throws(StorageError) {
-    let image = try LogRecord.image(of: next).map { $0.encoded() }
+    let image: [LogRecord] = try LogRecord.image(of: next) + (metadata.isEmpty ? [] : [.metadata(metadata)])
     do { try directory.replace(with: image) } catch { throw .failed(error) }
     memory = next
   }
@@ -86,7 +107,7 @@ public struct WriteAheadLog: DurableStorage {
   /// The term of the entry at an index.
   public func term(at index: LogIndex) throws(StorageError) -> Term { try memory.term(at: index) }
 
-  /// The index of the first entry that is still there.
+  /// The index of the first entry that has not been compacted.
   public func firstIndex() -> LogIndex { memory.firstIndex() }
 
   /// The index of the last entry.

@@ -9,7 +9,7 @@ final class FaultyDisk: Sendable {
     var isFull = false
     /// How many bytes still reach the disk before the process is dead.
     var bytesLeft: Int?
-    /// Up to where each file is on the platter, by the file's own number.
+    /// The durable length of each file, by inode.
     var synced: [UInt64: Int] = [:]
     var failsToSync = false
   }
@@ -38,6 +38,11 @@ final class FaultyDisk: Sendable {
     return state.withLock { $0.synced[UInt64(number ?? 0)] ?? 0 }
   }
 
+  func hasSynced(_ path: String) throws -> Bool {
+    let number = try FileManager.default.attributesOfItem(atPath: path)[.systemFileNumber] as? Int
+    return state.withLock { $0.synced[UInt64(number ?? 0)] != nil }
+  }
+
   private var isDead: Bool { state.withLock { $0.bytesLeft == 0 } }
 
   private static func failure(_ number: Int32) -> Int32 {
@@ -46,10 +51,10 @@ final class FaultyDisk: Sendable {
   }
 
   private func write(_ file: Int32, _ bytes: UnsafeRawBufferPointer, _ offset: Int) -> Int {
-    // A new file may have the number of one that is gone.
+    // Inode numbers are reused.
     if offset == 0, let number = Self.number(of: file) { state.withLock { $0.synced[number] = 0 } }
     let (isFull, left) = state.withLock { ($0.isFull, $0.bytesLeft) }
-    // A full disk takes a part, and then nothing.
+    // A full disk accepts a partial write.
     if isFull || left == 0 {
       if isFull && bytes.count > 1 {
         _ = DiskCalls.system.write(file, UnsafeRawBufferPointer(rebasing: bytes[..<(bytes.count / 2)]), offset)

@@ -57,7 +57,7 @@ extension LogUnderTest: StorageUnderTest {
     return true
   }
 
-  /// Of what was not synced the half is there, and behind it a hole where the file had grown already.
+  /// Keeps half of the unsynced bytes and zeroes the rest.
   private func losePower() throws {
     let path = "\(directory.path)/log"
     let file = try FileHandle(forUpdating: URL(filePath: path))

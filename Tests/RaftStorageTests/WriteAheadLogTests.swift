@@ -5,7 +5,7 @@ import Testing
 
 @testable import RaftStorage
 
-@Suite("A node's log on a disk") struct WriteAheadLogTests {
+@Suite("Write-ahead log") struct WriteAheadLogTests {
   /// Adds up numbers, so that each entry counts once.
   private struct Sum: StateMachineUnderTest {
     private var sum = 0
@@ -28,7 +28,7 @@ import Testing
     return log
   }
 
-  /// Changes a byte of the file, so many bytes behind the first place where a text stands.
+  /// Flips a bit at the first occurrence of `text`.
   private func damage(_ log: LogUnderTest, at text: String) throws {
     log.log.close()
     let url = URL(filePath: "\(log.directory.path)/log")
@@ -66,16 +66,16 @@ import Testing
     }
   }
 
-  @Test("drops a last record that is not whole, and goes on behind the one before") func torn() throws {
+  @Test("truncates a torn last record and appends after the previous one") func torn() throws {
     let log = try logWithEntries(9)
     try damage(log, at: "value 9")
     var found = try log.reopened()
-    #expect(found.lastIndex() == 8)
+    #expect(found.lastIndex() == 8 && found.log.truncatedByteCount > 0)
     try found.write(StorageWrite(entries: entries(9...9)), mustSync: true)
     #expect(try found.reopened().lastIndex() == 9)
   }
 
-  @Test("takes nothing any more after a failed sync, until it is opened anew") func failedSync() throws {
+  @Test("rejects writes after a failed sync until it is reopened") func failedSync() throws {
     var log = try logWithEntries(3)
     log.disk.failSyncs(true)
     #expect(throws: StorageError.self) { try log.write(StorageWrite(entries: entries(4...4)), mustSync: true) }
@@ -88,7 +88,37 @@ import Testing
     #expect(found.lastIndex() == 5)
   }
 
-  @Test("is one process's, and one node's") func owners() throws {
+  @Test("removes log.new after a failed snapshot and after a crash") func failedSnapshot() throws {
+    var log = try logWithEntries(9)
+    let leftover = "\(log.directory.path)/log.new"
+    log.disk.fill(true)
+    #expect(throws: StorageError.self) { try log.log.keep(Snapshot(data: [1], index: 9, term: 1), leadingEntries: 0) }
+    #expect(!FileManager.default.fileExists(atPath: leftover) && !log.log.isBroken)
+    try Data("half a snapshot".utf8).write(to: URL(filePath: leftover))
+    #expect(try log.reopened().lastIndex() == 9)
+    #expect(!FileManager.default.fileExists(atPath: leftover))
+  }
+
+  @Test("creates missing parents and syncs them") func parents() throws {
+    let (directory, disk) = (try TemporaryDirectory(), FaultyDisk())
+    _ = try WriteAheadLog(directory: "\(directory.path)/data/cluster/1/", node: 1, calls: disk.calls)
+    for path in ["", "/data", "/data/cluster", "/data/cluster/1"] { #expect(try disk.hasSynced(directory.path + path), "\(path)") }
+  }
+
+  @Test("keeps metadata across snapshots, and marks the file as format 2") func metadata() throws {
+    var log = try logWithEntries(9)
+    let url = URL(filePath: "\(log.directory.path)/log")
+    #expect(try Data(contentsOf: url).starts(with: "fastraft log 1, node 1\n".utf8))
+    try log.log.saveMetadata([1, 2], mustSync: true)
+    log = try log.reopened()
+    #expect(log.log.metadata == [1, 2])
+    try log.log.saveMetadata([3], mustSync: false)
+    try log.log.keep(Snapshot(data: [1], index: 9, term: 1), leadingEntries: 0)
+    #expect(try log.reopened().log.metadata == [3])
+    #expect(try Data(contentsOf: url).starts(with: "fastraft log 2, node 1\n".utf8))
+  }
+
+  @Test("belongs to one process and one node") func owners() throws {
     let log = try logWithEntries(1)
     let path = log.directory.path
     #expect(throws: LogFileError.inUse(directory: path)) { try WriteAheadLog(directory: path, node: 1) }
@@ -96,15 +126,15 @@ import Testing
     #expect(throws: LogFileError.otherNode(file: "\(path)/log", found: 1, expected: 2)) { try WriteAheadLog(directory: path, node: 2) }
     try Data("a letter\n".utf8).write(to: URL(filePath: "\(path)/log"))
     #expect { try WriteAheadLog(directory: path, node: 1) } throws: { error in
-      "\(error)" == "\(path)/log:1: expected \"fastraft log 1, node …\", found \"a letter\""
+      "\(error)" == "\(path)/log:1: expected \"fastraft log 1, node …\" or format 2, found \"a letter\""
     }
   }
 
-  @Test("does not take for a record what a client has stored") func nested() throws {
+  @Test("does not mistake a stored value for a record") func nested() throws {
     var log = try logWithEntries(3)
     let inner = try Data(contentsOf: URL(filePath: "\(log.directory.path)/log"))
     try log.write(StorageWrite(entries: [Entry(term: 1, index: 4, data: Array(inner))]), mustSync: false)
-    // The record of the entry is torn: what stands in it is not.
+    // Tear the outer record and leave the nested ones intact.
     let path = URL(filePath: "\(log.directory.path)/log")
     var bytes = try Data(contentsOf: path)
     bytes[log.log.byteCount - 1] ^= 1
