@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// With what an observer shows that it may observe nodes on other machines.
+/// The TLS files with which `attach` authenticates to nodes.
 struct CertificateOptions: ParsableArguments {
   @Option(help: ArgumentHelp("Your certificate in PEM, for nodes that ask for one.", valueName: "path"), completion: .file())
   var certificate: String?
@@ -17,7 +17,7 @@ struct CertificateOptions: ParsableArguments {
     }
   }
 
-  /// The same options for `fastraft-node`; nil where none was given.
+  /// The same options for `fastraft-node`; nil if none was given.
   var arguments: [String]? {
     guard let certificate, let key, let authority else { return nil }
     return ["--certificate", certificate, "--key", key, "--authority", authority]

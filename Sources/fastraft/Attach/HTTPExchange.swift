@@ -1,70 +1,72 @@
 import Platform
 
-/// A short request to a node, and its answer. It never makes anybody wait, so that one thread can have many.
+/// One non-blocking HTTP request with a small body. One thread can poll many of them.
 final class HTTPExchange {
-  /// What has come of it.
   enum Outcome {
+    /// The text is the body without its final newline.
     case answered(status: Int, text: String)
-    /// There is no answer, for this reason. The node may have got the request all the same.
+    /// There was no response. The node may still have received the request.
     case failed(String)
   }
 
-  private static let answerByteCountMax = 64 << 20
+  private static let responseByteCountMax: Int = 64 << 20
 
+  /// The response's `ETag`, once it has arrived.
+  private(set) var etag: String?
   private var socket: StreamSocket?
   private var places: ArraySlice<HostAddress.Place>
   private var request: [UInt8]?
-  private var answer: [UInt8] = []
+  private var response: [UInt8] = []
   private let deadline: ContinuousClock.Instant
 
-  init(_ method: String, _ address: HostAddress, _ path: String, body: String = "", token: String? = nil, patience: Duration) {
-    let headers = ["Host: \(address.text)", "Content-Length: \(body.utf8.count)"] + (token.map { ["Authorization: Bearer \($0)"] } ?? [])
-    request = Array((["\(method) \(path) HTTP/1.1"] + headers + ["", body]).joined(separator: "\r\n").utf8)
-    (places, deadline) = (address.places[...], .now + patience)
+  init(_ method: String, _ address: HostAddress, _ path: String, body: String = "", headers: [String] = [], timeout: Duration) {
+    let head: [String] = ["\(method) \(path) HTTP/1.1", "Host: \(address.text)", "Content-Length: \(body.utf8.count)"] + headers
+    request = Array((head + ["", body]).joined(separator: "\r\n").utf8)
+    (places, deadline) = (address.places[...], .now + timeout)
   }
 
   deinit { socket?.hangUp() }
 
-  /// Waits for the outcome.
   func wait() -> Outcome {
     while true {
-      if let outcome = look() { return outcome }
+      if let outcome: Outcome = poll() { return outcome }
       usleep(1000)
     }
   }
 
-  /// Looks what there is; nil while it is too early to say.
-  func look() -> Outcome? {
+  /// The outcome, or nil while the request is pending.
+  func poll() -> Outcome? {
     do { try sendRequest() } catch {
       socket?.hangUp()
       socket = nil
       return places.isEmpty ? .failed("\(error)") : nil
     }
     switch request == nil ? socket?.receive(countMax: 1 << 16) : nil {
-    case .bytes(let bytes): answer += bytes
-    case .ended(let reason): return .failed(reason ?? "hangs up without an answer")
+    case .bytes(let bytes): response += bytes
+    case .ended(let reason): return .failed(reason ?? "closed the connection without a response")
     case .nothing, nil: break
     }
-    return whole ?? (ContinuousClock.now > deadline || answer.count > Self.answerByteCountMax ? .failed("does not answer in time") : nil)
+    return parse() ?? (ContinuousClock.now > deadline || response.count > Self.responseByteCountMax ? .failed("timed out") : nil)
   }
 
   private func sendRequest() throws {
-    guard let bytes = request else { return }
-    if socket == nil, let place = places.popFirst() { socket = try StreamSocket(to: place) }
+    guard let bytes: [UInt8] = request else { return }
+    if socket == nil, let place: HostAddress.Place = places.popFirst() { socket = try StreamSocket(to: place) }
     guard let socket, try socket.isConnected else { return }
     socket.send(bytes)
     request = nil
   }
 
-  /// The answer, once all of it has come.
-  private var whole: Outcome? {
-    guard let gap = answer.firstRange(of: Array("\r\n\r\n".utf8)) else { return nil }
-    let words = String(decoding: answer[..<gap.lowerBound], as: UTF8.self).lowercased().split(whereSeparator: \.isWhitespace)
-    guard let status = words.dropFirst().first.flatMap({ Int($0) }),
-      let length = words.drop(while: { $0 != "content-length:" }).dropFirst().first.flatMap({ Int($0) })
+  /// Returns nil until the response is complete.
+  private func parse() -> Outcome? {
+    guard let gap: Range<Int> = response.firstRange(of: Array("\r\n\r\n".utf8)) else { return nil }
+    let words: [Substring] = String(decoding: response[..<gap.lowerBound], as: UTF8.self).lowercased().split(whereSeparator: \.isWhitespace)
+    func header(_ name: String) -> String? { words.drop { $0 != "\(name):" }.dropFirst().first.map(String.init) }
+    guard let status: Int = words.dropFirst().first.flatMap({ Int($0) }), let length: Int = header("content-length").flatMap({ Int($0) })
     else { return .failed("does not answer as a node does") }
-    let body = answer[gap.upperBound...]
+    let body: ArraySlice<UInt8> = response[gap.upperBound...]
     if body.count < length { return nil }
+    etag = header("etag")
     return .answered(status: status, text: String(decoding: body.dropLast(body.last == UInt8(ascii: "\n") ? 1 : 0), as: UTF8.self))
   }
 }

@@ -1,20 +1,20 @@
 import ArgumentParser
 import Platform
 
-/// A host and a port, with what the system makes of them.
+/// A resolved host and port.
 struct HostAddress {
-  /// As it was written.
+  /// The original text.
   let text: String
-  /// Where the host may be reached, in the order in which it is to be tried.
+  /// The host's socket addresses, in the order to try them.
   let places: [Place]
 
-  /// An address as the system wants it.
+  /// A socket address.
   struct Place {
     var family: Int32
     var bytes: [UInt8]
   }
 
-  /// - Throws: ``Failure`` for what is no host and port, or no host that the system knows.
+  /// - Throws: ``Failure`` for a malformed address or an unknown host.
   init(_ text: String) throws {
     self.text = text
     guard let colon = text.lastIndex(of: ":"), colon > text.startIndex, let port = UInt16(text[text.index(after: colon)...]), port > 0

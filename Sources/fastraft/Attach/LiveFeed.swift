@@ -21,7 +21,7 @@ struct LiveFeed {
   ///   - certificates: options of `fastraft-node`, where the nodes ask for certificates.
   /// - Throws: ``Failure`` for an address that is none.
   init(addresses: [String], certificates: [String]? = nil) throws {
-    let relay = try certificates.map { (program: try NeighbourProgram.path(for: "attach with certificates"), options: $0) }
+    let relay = try certificates.map { (program: try NodeExecutable.path(for: "attach with certificates"), options: $0) }
     connections = try addresses.map { NodeConnection(to: try HostAddress($0), through: relay) }
     session = LiveSession(names: addresses)
   }

@@ -1,9 +1,9 @@
 import Platform
 import RaftRecording
 
-/// The way to a node that is observed: a connection, which is opened anew whenever it ends.
+/// The connection to an observed node, which is reopened whenever it closes.
 struct NodeConnection {
-  /// What has come of it since the last look.
+  /// What has happened since the last poll.
   enum News {
     case nothing
     case bytes([UInt8])
@@ -13,25 +13,24 @@ struct NodeConnection {
   private enum State {
     case waiting(until: UInt64)
     case connecting(StreamSocket)
-    /// The node has said nothing yet.
+    /// The handshake was sent, and nothing has arrived yet.
     case greeted(StreamSocket)
     case streaming(StreamSocket)
   }
 
-  /// How long a connection that has ended is left alone, in microseconds.
+  /// The delay before reconnecting, in microseconds.
   private static let pause: UInt64 = 300_000
-  /// How much is taken at a time: what is more than that waits in the system, and then at the node.
+  /// The most that one poll reads. The rest waits in the socket, and then at the node.
   private static let byteCountMax = 1 << 20
 
   let address: HostAddress
-  /// The program that makes the connection where certificates are asked for.
+  /// The program that makes the connection if TLS is required.
   private let relay: (program: String, options: [String])?
   private var state = State.waiting(until: 0)
   private var attemptCount = 0
 
   init(to address: HostAddress, through relay: (program: String, options: [String])?) { (self.address, self.relay) = (address, relay) }
 
-  /// Looks what there is.
   mutating func look(at now: UInt64) -> News {
     switch state {
     case .waiting(let time):
@@ -58,7 +57,7 @@ struct NodeConnection {
     return try StreamSocket(to: address.places[attemptCount % address.places.count])
   }
 
-  /// Hangs up, and tries again after a while.
+  /// Closes the connection, and reconnects after a delay.
   mutating func restart(at now: UInt64) { _ = end(because: "", at: now) }
 
   private mutating func take(from socket: StreamSocket, isFirst: Bool, at now: UInt64) -> News {
@@ -74,7 +73,7 @@ struct NodeConnection {
     }
   }
 
-  /// What somebody says who is no node, or refuses.
+  /// Describes a reply that is not a recording.
   private static func refusal(_ bytes: [UInt8]) -> String {
     let line = String(decoding: bytes.prefix { $0 != 10 && $0 != 13 }.prefix(200), as: UTF8.self)
     return line.hasPrefix("refused: ") ? line : "is no port for observers: it says \"\(line)\""

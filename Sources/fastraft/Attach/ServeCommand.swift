@@ -1,7 +1,7 @@
 import ArgumentParser
 import Platform
 
-/// `fastraft serve`: a replicated store of real processes. It hands over to a program of its own, so that this one is built without a network.
+/// `fastraft serve`: runs `fastraft-node`, which is a separate program so that this one needs no networking library.
 struct ServeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "serve",
@@ -12,7 +12,7 @@ struct ServeCommand: ParsableCommand {
       --nodes starts a whole cluster on this machine, keeps its nodes running, and shows them on the screen. They end with the screen. With \
       --no-screen, or without a terminal, it prints where they are instead. --id starts one node. Clients use HTTP, for example with curl. \
       With --allow-faults the keys of the screen kill real processes and cut real links. \
-      The program fastraft-node does the work, and has to be built once: \(NeighbourProgram.buildCommand). \
+      The program fastraft-node does the work. Packaging/install and the Debian package include it. \
       fastraft-node --help lists all options.
       """)
 
@@ -22,7 +22,7 @@ struct ServeCommand: ParsableCommand {
   var options: [String] = []
 
   func run() throws {
-    let program = try NeighbourProgram.path(for: "serve")
+    let program = try NodeExecutable.path(for: "serve")
     let options = options.filter { $0 != Self.noScreen }
     if wantsScreen { return try show(program, options) }
     var arguments = (["fastraft-node"] + options).map { strdup($0) } + [nil]
@@ -30,14 +30,14 @@ struct ServeCommand: ParsableCommand {
     throw Failure.unusable("\(program): \(String(cString: strerror(errno)))")
   }
 
-  /// Whether a whole cluster is to be started, by a person who can see it.
+  /// Whether a whole cluster is being started from a terminal.
   private var wantsScreen: Bool {
     let isCluster = options.contains { $0 == "--nodes" || $0.hasPrefix("--nodes=") }
     return isCluster && !options.contains { [Self.noScreen, "--help", "-h"].contains($0) }
       && isatty(STDIN_FILENO) + isatty(STDOUT_FILENO) == 2
   }
 
-  /// Shows the cluster on the screen, and ends it afterwards.
+  /// Shows the cluster on the screen, and stops it afterwards.
   private func show(_ program: String, _ options: [String]) throws {
     let setting = try ScreenSetting(LookOptions.parse([]))
     let cluster = try ServedCluster(program: program, options: options)

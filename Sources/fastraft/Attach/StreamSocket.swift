@@ -1,13 +1,12 @@
 import Platform
 
-/// A TCP connection that never makes anybody wait.
+/// A non-blocking TCP socket.
 struct StreamSocket {
-  /// What came of an attempt.
   enum Outcome {
-    /// There is nothing yet.
+    /// No data has arrived yet.
     case nothing
     case bytes([UInt8])
-    /// The connection has ended, for this reason if the system has one.
+    /// The connection was closed, with the system's reason if there is one.
     case ended(String?)
   }
 
@@ -15,8 +14,8 @@ struct StreamSocket {
     static let kind = SOCK_STREAM
     private static let flags: Int32 = 0
 
-    /// Whoever sends to somebody who has gone gets an error, no signal.
-    private static func silence(_ descriptor: Int32) {
+    /// Suppresses SIGPIPE.
+    private static func suppressSIGPIPE(_ descriptor: Int32) {
       var isOn: Int32 = 1
       setsockopt(descriptor, SOL_SOCKET, SO_NOSIGPIPE, &isOn, socklen_t(MemoryLayout<Int32>.size))
     }
@@ -28,15 +27,15 @@ struct StreamSocket {
     #endif
     private static let flags = Int32(MSG_NOSIGNAL)
 
-    /// The flags do that here.
-    private static func silence(_ descriptor: Int32) {}
+    /// `MSG_NOSIGNAL` suppresses SIGPIPE here.
+    private static func suppressSIGPIPE(_ descriptor: Int32) {}
   #endif
 
   private let descriptor: Int32
-  /// The program at the other end, if it is one of ours.
+  /// The relay process, if there is one.
   private let relay: pid_t?
 
-  /// Begins to connect.
+  /// Starts connecting.
   ///
   /// - Throws: ``Failure`` with the system's reason.
   init(to place: HostAddress.Place) throws {
@@ -45,7 +44,7 @@ struct StreamSocket {
     guard descriptor >= 0 else { throw Failure.unusable(Self.reason(errno)) }
     _ = fcntl(descriptor, F_SETFL, fcntl(descriptor, F_GETFL) | O_NONBLOCK)
     _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC)
-    Self.silence(descriptor)
+    Self.suppressSIGPIPE(descriptor)
     let descriptor = descriptor
     let status = place.bytes.withUnsafeBytes { bytes in
       connect(descriptor, bytes.assumingMemoryBound(to: sockaddr.self).baseAddress, socklen_t(bytes.count))
@@ -57,25 +56,25 @@ struct StreamSocket {
     }
   }
 
-  /// Begins to connect by another program, which passes on what it gets.
+  /// Starts connecting through a relay process.
   ///
   /// - Throws: ``Failure`` with the system's reason.
   init(through program: String, _ options: [String]) throws {
     var ends: [Int32] = [0, 0]
     guard socketpair(AF_UNIX, Self.kind, 0, &ends) == 0 else { throw Failure.unusable(Self.reason(errno)) }
-    // What it says beside that would stand in the middle of the screen.
+    // Its standard error would corrupt the screen.
     let nowhere = Platform.open("/dev/null", O_WRONLY)
     defer { for file in [ends[1], nowhere] { close(file) } }
     for file in ends + [nowhere] { _ = fcntl(file, F_SETFD, FD_CLOEXEC) }
     _ = fcntl(ends[0], F_SETFL, O_NONBLOCK)
-    Self.silence(ends[0])
+    Self.suppressSIGPIPE(ends[0])
     descriptor = ends[0]
-    relay = try NeighbourProgram.start(program, options, files: [ends[1], ends[1], nowhere])
+    relay = try NodeExecutable.start(program, options, files: [ends[1], ends[1], nowhere])
   }
 
-  /// Whether the connection is there.
+  /// Whether the connection is established.
   ///
-  /// - Throws: ``Failure`` with the system's reason why there will be none.
+  /// - Throws: ``Failure`` if connecting has failed.
   var isConnected: Bool {
     get throws {
       var state = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
@@ -87,10 +86,10 @@ struct StreamSocket {
     }
   }
 
-  /// Sends a few bytes, for which there is room in a new connection.
+  /// Sends a few bytes, which must fit in the socket's buffer.
   func send(_ bytes: [UInt8]) { _ = Platform.send(descriptor, bytes, bytes.count, Self.flags) }
 
-  /// Takes what has come, up to so many bytes.
+  /// Reads up to `countMax` available bytes.
   func receive(countMax: Int) -> Outcome {
     var (count, error) = (0, Int32(0))
     let descriptor = descriptor

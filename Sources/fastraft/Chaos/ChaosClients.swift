@@ -1,75 +1,110 @@
 import RaftSimulation
 
-/// Clients that write and read at all nodes at once, and note when each request began and ended.
+/// Concurrent clients that write and read at all nodes, and record when each request starts and ends.
 ///
-/// They share a few keys and move on to new ones, so that requests meet each other, and the history of a key stays short enough to be judged.
+/// They share a few keys at a time, so that requests conflict but each key's history stays short enough to check.
 struct ChaosClients {
   private struct Request {
     var operation: ClientOperation
-    let exchange: HTTPExchange
+    let number: Int
+    var node: Int
+    var exchange: HTTPExchange
+    var retryCount: Int = 0
   }
 
-  private static let requestsForKey = 40
-  /// Requests that overlap may have taken effect in any order, and the checker tries them.
-  private static let waitingForKeyMax = 8
+  private static let requestsPerKey: Int = 40
+  /// The checker tries every order of concurrent requests.
+  private static let concurrencyPerKeyMax: Int = 8
+  private static let retryCountMax: Int = 2
+  /// Percent-encoded: both spellings of é, combining and prepending marks, the delimiters of commands, a byte order mark, and NUL.
+  private static let keyAffixes: [String] = [
+    "", "%C3%A9", "e%CC%81", "%CC%81", "%D8%80", "%3D", "-", "%25(", "%7B", "%EF%BB%BF", "%00", "%3F/",
+  ]
+  private static let valuePrefixes: [String] = ["", "\u{301}x=", "\u{1F3FD}", "\u{E33}", "=", "\u{FEFF}", "\r\n"]
 
-  /// What was done with each key. Reads are in it once they are answered.
+  /// The operations on each percent-encoded key. Reads are included only if they were answered.
   private(set) var history: [String: [ClientOperation]] = [:]
   private let nodes: [HostAddress]
   private let randomness: Randomness
-  private let waitingCountMax: Int
-  private var waiting: [Request] = []
-  private var requestCount = 0
-  /// Counts beginnings and ends. One thread sees them all, so this is their order in time.
-  private var moment = 0
+  private let concurrencyMax: Int
+  private var pending: [Request] = []
+  private var requestCount: Int = 0
+  /// A logical clock. One thread sees every start and end, so it reflects their real order.
+  private var clock: Int = 0
 
-  init(count: Int, nodes: [HostAddress], seed: UInt64) {
-    (waitingCountMax, self.nodes, randomness) = (count, nodes, Randomness(seed: seed))
+  init(count: Int, nodes: [HostAddress], seed: UInt64) { (concurrencyMax, self.nodes, randomness) = (count, nodes, Randomness(seed: seed)) }
+
+  var isIdle: Bool { pending.isEmpty }
+
+  private static func key(_ number: Int) -> String {
+    let affix: String = keyAffixes[number % keyAffixes.count]
+    return "\(affix)k\(number / keyAffixes.count)\(affix)"
   }
 
-  var isIdle: Bool { waiting.isEmpty }
-
-  /// Lets a client ask for something, if one is free.
-  mutating func ask() {
-    guard waiting.count < waitingCountMax else { return }
+  /// Starts a request, if a client is free.
+  mutating func startRequest() {
+    guard pending.count < concurrencyMax else { return }
     requestCount += 1
-    moment += 1
-    let draw = Int(randomness.draw(.target, ordinal: UInt64(requestCount), below: UInt64(4 * nodes.count)))
-    var number = requestCount / Self.requestsForKey + draw % 2
-    while waiting.count(where: { $0.operation.key == "k\(number)" }) >= Self.waitingForKeyMax { number += 1 }
-    let key = "k\(number)"
-    let value = draw / 2 % 2 == 0 ? "v\(requestCount)" : nil
-    let operation = ClientOperation(key: key, action: value.map { .write($0) } ?? .read(nil), invoked: moment, answered: nil)
-    let exchange = HTTPExchange(value == nil ? "GET" : "PUT", nodes[draw / 4], "/keys/\(key)", body: value ?? "", patience: .seconds(3))
-    waiting.append(Request(operation: operation, exchange: exchange))
+    clock += 1
+    let draw: Int = Int(randomness.draw(.target, ordinal: UInt64(requestCount), below: UInt64(4 * nodes.count)))
+    var number: Int = requestCount / Self.requestsPerKey + draw % 2
+    while pending.count(where: { $0.operation.key == Self.key(number) }) >= Self.concurrencyPerKeyMax { number += 1 }
+    let value: String = "\(Self.valuePrefixes[requestCount % Self.valuePrefixes.count])v\(requestCount)"
+    let operation: ClientOperation = ClientOperation(
+      key: Self.key(number), action: draw / 2 % 2 == 0 ? .write(value) : .read(nil), invoked: clock, answered: nil)
+    pending.append(
+      Request(operation: operation, number: requestCount, node: draw / 4, exchange: send(operation, requestCount, to: draw / 4)))
   }
 
-  /// Takes the answers that have come.
-  mutating func listen() {
-    let requests = waiting
-    waiting = []
-    for request in requests {
-      if let outcome = request.exchange.look() { end(request.operation, outcome) } else { waiting.append(request) }
+  /// Every second write has an idempotency key, and is retried.
+  private func send(_ operation: ClientOperation, _ number: Int, to node: Int) -> HTTPExchange {
+    guard case .write(let value) = operation.action else {
+      return HTTPExchange("GET", nodes[node], "/keys/\(operation.key)", timeout: .seconds(3))
+    }
+    let headers: [String] = number % 2 == 0 ? ["Idempotency-Key: write-\(number)"] : []
+    return HTTPExchange("PUT", nodes[node], "/keys/\(operation.key)", body: value, headers: headers, timeout: .seconds(3))
+  }
+
+  /// Collects the responses that have arrived.
+  mutating func poll() {
+    let requests: [Request] = pending
+    pending = []
+    for var request in requests {
+      if let outcome: HTTPExchange.Outcome = request.exchange.poll() {
+        let isRetried: Bool = request.operation.action.isWrite && request.number % 2 == 0 && request.retryCount < Self.retryCountMax
+        guard isRetried, !outcome.isOK else {
+          record(request.operation, outcome)
+          continue
+        }
+        request.retryCount += 1
+        request.node = (request.node + 1) % nodes.count
+        request.exchange = send(request.operation, request.number, to: request.node)
+      }
+      pending.append(request)
     }
   }
 
-  private mutating func end(_ operation: ClientOperation, _ outcome: HTTPExchange.Outcome) {
-    var operation = operation
-    moment += 1
+  private mutating func record(_ operation: ClientOperation, _ outcome: HTTPExchange.Outcome) {
+    var operation: ClientOperation = operation
+    clock += 1
     switch (operation.action, outcome) {
-    case (.write, .answered(200, _)), (.read, .answered(404, _)): operation.answered = moment
-    case (.read, .answered(200, let value)): (operation.action, operation.answered) = (.read(value), moment)
+    case (.write, .answered(200, _)), (.read, .answered(404, _)): operation.answered = clock
+    case (.read, .answered(200, let value)): (operation.action, operation.answered) = (.read(value), clock)
     case (.write, _): break
     case (.read, _): return
     }
     history[operation.key, default: []].append(operation)
   }
 
-  /// Notes what the store holds in the end, as a last read of each key. So a write that was acknowledged and lost breaks linearizability.
-  mutating func finish(with values: [String: String]) {
-    for key in Set(history.keys).union(values.keys) {
-      history[key, default: []].append(ClientOperation(key: key, action: .read(values[key]), invoked: moment + 1, answered: moment + 2))
+  /// Ends each key's history with a read, so that a lost acknowledged write breaks linearizability.
+  mutating func finish(reading read: (_ key: String) throws -> String?) rethrows {
+    for key in history.keys.sorted() {
+      history[key]?.append(ClientOperation(key: key, action: .read(try read(key)), invoked: clock + 1, answered: clock + 2))
       history[key]?.sort { $0.invoked < $1.invoked }
     }
   }
+}
+
+extension HTTPExchange.Outcome {
+  var isOK: Bool { if case .answered(200, _) = self { true } else { false } }
 }

@@ -1,38 +1,41 @@
 import Raft
 import RaftRecording
 
-/// Something that goes wrong with real nodes for a while.
+/// A temporary fault of real nodes.
 enum ChaosFault: String, CaseIterable {
   case crash = "a process is killed"
   case isolation = "a node is cut off"
   case pause = "a process is paused"
-  case deafness = "a node hears nobody"
-  case transfer = "the leadership is handed over"
+  case deafness = "a node receives no messages"
+  case transfer = "leadership is transferred"
   case stall = "a disk stalls"
   case loss = "links lose and delay messages"
   case failure = "a disk fails"
   case hold = "messages are held, and arrive late"
-  case blockedAppends = "appends do not pass, and then their sender is killed"
+  case blockedAppends = "appends are blocked, and then their sender is killed"
   case blackout = "all processes are killed"
+  case lostDirectory = "a node starts with an empty directory"
+  case damagedLog = "a node starts with a damaged log"
+  case unreachableMember = "an unreachable member is added while a node is down"
 
-  /// The orders that begin it at a node, and those that end it.
-  func orders(at node: NodeID, of all: [NodeID]) -> (beginning: [ClusterOrder], end: [ClusterOrder]) {
+  /// The commands that start it at a node, and those that end it.
+  func orders(at node: NodeID, of all: [NodeID]) -> (start: [ClusterOrder], end: [ClusterOrder]) {
     let others = all.filter { $0 != node }
     let outgoing = others.map { ClusterOrder.Direction(from: node, to: $0) }
     let incoming = others.map { ClusterOrder.Direction(from: $0, to: node) }
-    let anew: [ClusterOrder] = [.node(node, .crash), .node(node, .restart)]
+    let restart: [ClusterOrder] = [.node(node, .crash), .node(node, .restart)]
     return switch self {
-    case .crash: ([.node(node, .crash)], [.node(node, .restart)])
+    case .crash, .lostDirectory, .damagedLog, .unreachableMember: ([.node(node, .crash)], [.node(node, .restart)])
     case .isolation: ([.links(outgoing + incoming, .cut(true))], [.heal])
     case .pause: ([.node(node, .pause)], [.node(node, .resume)])
     case .deafness: ([.links(incoming, .cut(true))], [.heal])
     case .transfer: ([.node(others[0], .transfer)], [])
     case .stall: ([.node(node, .stall(true))], [.node(node, .stall(false))])
     case .loss: ([.links(outgoing + incoming, .loss(percent: 30)), .links(outgoing, .latency(milliseconds: 80))], [.heal])
-    case .failure: ([.node(node, .fail)], anew)
+    case .failure: ([.node(node, .fail)], restart)
     case .hold: ([.links(outgoing, .hold(true))], [.heal])
-    // A leader still commits on the fast track then, and nobody hears of it: the next one has to recover that.
-    case .blockedAppends: ([.links(outgoing, .block(.append, true))], anew + [.heal])
+    // The leader still commits on the fast track, but no follower learns it, so the next leader must recover those entries.
+    case .blockedAppends: ([.links(outgoing, .block(.append, true))], restart + [.heal])
     case .blackout: (all.map { .node($0, .crash) }, all.map { .node($0, .restart) })
     }
   }

@@ -3,80 +3,171 @@ import Raft
 import RaftRecording
 import RaftSimulation
 
-/// One fault after the other on real nodes, while clients work.
+/// Injects one fault after another into real nodes while clients work.
 struct ChaosRun {
-  private struct Status: Decodable { var leader: UInt64 }
+  private struct Status: Decodable {
+    var leader: UInt64
+    var voters: [UInt64]
+  }
 
-  /// How long a fault lasts, and the calm behind it: longer than an election timeout.
-  private static let phase = Duration.milliseconds(1500)
+  /// How long a fault lasts, and the calm after it. Longer than an election timeout.
+  private static let phase: Duration = .milliseconds(1500)
+  /// How long anything that must happen may take.
+  private static let timeout: Duration = .seconds(60)
 
-  /// Where the clients ask, node by node.
-  let doors: [HostAddress]
+  /// The client address of each node.
+  let addresses: [HostAddress]
+  /// A loopback address in the cluster's port range where nothing listens.
+  let unusedAddress: String
+  let directory: String
   let orders: OrderSender
-  let requestsInSecond: Int
+  let requestsPerSecond: Int
   let seed: UInt64
   var clients: ChaosClients
+  var counter: ChaosCounter
   var faultCounts: [ChaosFault: Int] = [:]
 
-  /// Takes the kinds of faults in turn. Two of three go to the leader.
-  mutating func disturb(for duration: Duration) throws {
-    let (end, nodes) = (ContinuousClock.now + duration, Array(1...NodeID(doors.count)))
-    var round = 0
+  /// Goes through the kinds of faults in turn. Two in three hit the leader.
+  mutating func run(for duration: Duration) throws {
+    let (end, nodes): (ContinuousClock.Instant, [NodeID]) = (.now + duration, Array(1...NodeID(addresses.count)))
+    var round: Int = 0
     while ContinuousClock.now < end {
-      let fault = ChaosFault.allCases[round % ChaosFault.allCases.count]
-      let draw = Int(Randomness(seed: seed).draw(.target, subject: 1, ordinal: UInt64(round), below: UInt64(3 * nodes.count)))
-      work()
-      let plan = fault.orders(at: (draw % 3 == 0 ? nil : leader(askingAt: draw / 3)) ?? nodes[draw / 3], of: nodes)
-      for order in plan.beginning { try orders.send(order) }
-      work()
+      let fault: ChaosFault = ChaosFault.allCases[round % ChaosFault.allCases.count]
+      let draw: Int = Int(Randomness(seed: seed).draw(.target, subject: 1, ordinal: UInt64(round), below: UInt64(3 * nodes.count)))
+      try work()
+      let node: NodeID = (draw % 3 == 0 ? nil : status(at: draw / 3).flatMap { NodeID($0.leader).ifAny }) ?? nodes[draw / 3]
+      let plan: (start: [ClusterOrder], end: [ClusterOrder]) = fault.orders(at: node, of: nodes)
+      for order in plan.start { try orders.send(order) }
+      switch fault {
+      case .lostDirectory: try startWithoutDirectory(node)
+      case .damagedLog: try startWithDamagedLog(node, round: round)
+      case .unreachableMember: try addUnreachableMember(besides: node)
+      default: try work()
+      }
       for order in plan.end {
         // A node whose disk has failed may be down already.
         if case .node(_, .crash) = order { try? orders.send(order) } else { try orders.send(order) }
       }
+      if fault == .unreachableMember { try removeUnreachableMember() }
       faultCounts[fault, default: 0] += 1
       round += 1
     }
-    while !clients.isIdle { listen() }
-  }
-
-  private mutating func work() {
-    let start = ContinuousClock.now
-    var count = 0
-    while ContinuousClock.now - start < Self.phase {
-      // Two at a time, so that they contend.
-      while .seconds(count / 2 * 2) / requestsInSecond <= ContinuousClock.now - start {
-        clients.ask()
-        count += 1
-      }
-      listen()
+    let deadline: ContinuousClock.Instant = .now + Self.timeout
+    while !clients.isIdle || !counter.isIdle {
+      if .now > deadline { throw Failure.failed("a write got no answer for a minute without faults") }
+      try poll(startsWrites: false)
     }
   }
 
-  private mutating func listen() {
-    clients.listen()
+  private mutating func work() throws {
+    let start: ContinuousClock.Instant = .now
+    var count: Int = 0
+    while ContinuousClock.now - start < Self.phase {
+      // Two at a time, so that they contend.
+      while .seconds(count / 2 * 2) / requestsPerSecond <= ContinuousClock.now - start {
+        clients.startRequest()
+        count += 1
+      }
+      try poll(startsWrites: true)
+    }
+  }
+
+  private mutating func work(until isDone: () -> Bool, orFail problem: String) throws {
+    let deadline: ContinuousClock.Instant = .now + Self.timeout
+    repeat {
+      if .now > deadline { throw Failure.failed(problem) }
+      try work()
+    } while !isDone()
+  }
+
+  private mutating func poll(startsWrites: Bool) throws {
+    clients.poll()
+    try counter.poll(startsWrites: startsWrites)
     usleep(3000)
   }
 
-  private func leader(askingAt position: Int) -> NodeID? {
-    get(Status.self, "/status", at: doors[position]).flatMap { NodeID($0.leader).ifAny }
+  private func status(at position: Int) -> Status? {
+    guard case .answered(200, let text) = HTTPExchange("GET", addresses[position], "/status", timeout: .seconds(6)).wait() else {
+      return nil
+    }
+    return try? JSONDecoder().decode(Status.self, from: Data(text.utf8))
   }
 
-  /// What each node holds, as soon as it answers.
-  ///
-  /// - Throws: ``Failure`` for a node that does not within a minute.
-  func states() throws -> [[String: String]] {
-    let deadline = ContinuousClock.now + .seconds(60)
-    return try doors.map { door in
-      while ContinuousClock.now < deadline {
-        if let values = get([String: String].self, "/keys", at: door) { return values }
-        usleep(100_000)
+  /// The bytes of `GET /keys` at each node.
+  func states() throws -> [[UInt8]] { try addresses.map { Array(try get("/keys", at: $0)?.utf8 ?? "".utf8) } }
+
+  /// Retries a read until it is answered. Returns nil for 404.
+  func get(_ path: String, at address: HostAddress) throws -> String? {
+    let deadline: ContinuousClock.Instant = .now + Self.timeout
+    while ContinuousClock.now < deadline {
+      switch HTTPExchange("GET", address, path, timeout: .seconds(6)).wait() {
+      case .answered(200, let text): return text
+      case .answered(404, _): return nil
+      default: usleep(100_000)
       }
-      throw Failure.failed("\(door.text) answers no read for a minute without faults")
+    }
+    throw Failure.failed("\(address.text) answered no read for a minute without faults")
+  }
+}
+
+/// The faults that a node or the cluster must refuse. Each begins with one node killed.
+extension ChaosRun {
+  private mutating func startWithoutDirectory(_ node: NodeID) throws {
+    let (path, aside): (String, String) = ("\(directory)/\(node)", "\(directory)/\(node).aside")
+    try FileManager.default.moveItem(atPath: path, toPath: aside)
+    try expectExit(of: node, printing: "has lost acknowledged state", after: "an empty directory")
+    try FileManager.default.removeItem(atPath: path)
+    try FileManager.default.moveItem(atPath: aside, toPath: path)
+  }
+
+  private mutating func startWithDamagedLog(_ node: NodeID, round: Int) throws {
+    let log: URL = URL(filePath: "\(directory)/\(node)/log")
+    let intact: Data = try Data(contentsOf: log)
+    // After the first line, and well before the last record, which may be truncated.
+    let start: Int = intact.prefix { $0 != UInt8(ascii: "\n") }.count + 1
+    let bit: Int = Int(
+      Randomness(seed: seed).draw(.target, subject: 2, ordinal: UInt64(round), below: UInt64((intact.count - start) / 3 * 8)))
+    var damaged: Data = intact
+    damaged[start + bit / 8] ^= 1 << (bit % 8)
+    try damaged.write(to: log)
+    try expectExit(of: node, printing: "is damaged", after: "a damaged log")
+    if try Data(contentsOf: log) != damaged { throw Failure.failed("node \(node) changed its damaged log") }
+    try intact.write(to: log)
+  }
+
+  private mutating func expectExit(of node: NodeID, printing words: String, after cause: String) throws {
+    let path: String = "\(directory)/\(node)/messages.txt"
+    let known: Int = SystemFile.bytes(of: path, countMax: .max)?.count ?? 0
+    try orders.send(.node(node, .restart))
+    try work(
+      until: {
+        let output: String = String(decoding: (SystemFile.bytes(of: path, countMax: .max) ?? []).dropFirst(known), as: UTF8.self)
+        return output.split(separator: "\n").contains { $0.hasPrefix("Error: ") && $0.contains(words) }
+      }, orFail: "node \(node) did not exit after starting with \(cause)")
+    try? orders.send(.node(node, .crash))
+  }
+
+  private var unreachableMember: String { "/members/\(addresses.count + 1)" }
+
+  private mutating func addUnreachableMember(besides dead: NodeID) throws {
+    let position: Int = Int(dead) % addresses.count
+    let exchange: HTTPExchange = HTTPExchange("PUT", addresses[position], unreachableMember, body: unusedAddress, timeout: .seconds(20))
+    // The request is sent by the poll that finds the connection established.
+    var outcome: HTTPExchange.Outcome? = exchange.poll()
+    try work(
+      until: {
+        outcome = outcome ?? exchange.poll()
+        return outcome != nil
+      }, orFail: "adding a member got no answer")
+    if outcome?.isOK == true || status(at: position)?.voters.contains(UInt64(addresses.count + 1)) == true {
+      throw Failure.failed("an unreachable node was made a voter")
     }
   }
 
-  private func get<Value: Decodable>(_ type: Value.Type, _ path: String, at door: HostAddress) -> Value? {
-    guard case .answered(200, let text) = HTTPExchange("GET", door, path, patience: .seconds(6)).wait() else { return nil }
-    return try? JSONDecoder().decode(type, from: Data(text.utf8))
+  private mutating func removeUnreachableMember() throws {
+    let (address, path): (HostAddress, String) = (addresses[0], unreachableMember)
+    try work(
+      until: { HTTPExchange("DELETE", address, path, timeout: .seconds(6)).wait().isOK }, orFail: "the unreachable member cannot be removed"
+    )
   }
 }
