@@ -114,7 +114,7 @@ let libraries: [Target] = [
   module(
     "RaftTLS",
     [
-      "RaftServer", product("NIOCore", of: "swift-nio", traits: ["RealNodes"]),
+      "Raft", "RaftServer", product("NIOCore", of: "swift-nio", traits: ["RealNodes"]),
       product("NIOSSL", of: "swift-nio-ssl", traits: ["RealNodes"]),
     ]),
 ]

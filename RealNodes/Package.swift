@@ -5,26 +5,32 @@ import PackageDescription
 let strict: [SwiftSetting] = [.treatAllWarnings(as: .error)]
 let server: [Target.Dependency] = ["Raft", "RaftRecording", "RaftServer", "RaftStorage"].map { .product(name: $0, package: "fastraft") }
 
-/// What needs real nodes: examples, and the tests that run them as processes. A package of its own, so that whoever builds the program or the
-/// core fetches and builds none of what these need.
-let package = Package(
+/// The programs and tests that need swift-nio. They are a separate package, so that building `fastraft` or the core does not fetch it.
+let package: Package = Package(
   name: "real-nodes",
   platforms: [.macOS(.v15)],
   products: [.executable(name: "fastraft-node", targets: ["fastraft-node"])],
+  traits: [
+    .trait(
+      name: "TLS", description: "Certificates for fastraft-node. Without it, BoringSSL is not built and nodes listen only on loopback."),
+    .default(enabledTraits: ["TLS"]),
+  ],
   dependencies: [
     .package(name: "fastraft", path: "..", traits: ["RealNodes"]),
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
-    .package(url: "https://github.com/apple/swift-log", from: "1.6.0"),
+    .package(url: "https://github.com/apple/swift-log", from: "1.7.0"),
+    .package(url: "https://github.com/apple/swift-metrics", from: "2.7.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.8.0"),
   ],
   targets: [
-    // The program `fastraft serve` runs. It is none of the main package: that would fetch and build swift-nio for everybody, or, behind a second trait,
-    // build everything anew each time.
+    // The program that `fastraft serve` runs.
     .executableTarget(
       name: "fastraft-node",
       dependencies: server + [
-        .product(name: "ArgumentParser", package: "swift-argument-parser"), .product(name: "RaftTLS", package: "fastraft"),
-        .product(name: "Logging", package: "swift-log"), .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        .product(name: "RaftTLS", package: "fastraft", condition: .when(traits: ["TLS"])),
+        .product(name: "Logging", package: "swift-log"), .product(name: "CoreMetrics", package: "swift-metrics"),
+        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
       ],
       swiftSettings: strict),
     .executableTarget(name: "key-value-server", dependencies: server, swiftSettings: strict),

@@ -2,9 +2,9 @@
   import Logging
   import ServiceLifecycle
 
-  /// Runs a node, and what goes with it, until the process is asked to end (SIGTERM, or Control-C): then a leader hands its leadership over first.
+  /// Runs services until the process receives SIGTERM or SIGINT. A leader transfers leadership before it stops.
   ///
-  /// - Throws: why one of them cannot go on; the others have ended too.
+  /// - Throws: the error of the first service that fails, after all have stopped.
   public func serve(_ services: any Service..., logger: Logger = Logger(label: "raft.server")) async throws {
     try await serve(services, logger: logger)
   }

@@ -2,105 +2,121 @@ import ArgumentParser
 import Foundation
 import Raft
 import RaftServer
-import RaftTLS
+import RaftStorage
 
-/// Where `fastraft-node` starts.
+#if TLS
+  import RaftTLS
+#endif
+
 @main struct NodeProgram: AsyncParsableCommand {
-  static let configuration = CommandConfiguration(
+  static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "fastraft-node",
-    abstract: "Runs a replicated key-value store: one node of it, or a whole cluster on this machine.",
+    abstract: "Run a replicated key-value store: one node, or a whole cluster on this machine.",
     discussion: """
-      A cluster to play with: fastraft-node --nodes 3
-      One node of three, on a machine of its own: fastraft-node --id 1 --members 1=10.0.0.1:7000,2=10.0.0.2:7000,3=10.0.0.3:7000 --data /var/lib/fastraft
+      A local cluster: fastraft-node --nodes 3
+      One node of three: fastraft-node --id 1 --members 1=10.0.0.1:7000,2=10.0.0.2:7000,3=10.0.0.3:7000 --data /var/lib/fastraft
+
+      Exit status 65 means that data is damaged or lost, so that a restart does not help.
       """)
 
-  @Option(help: "Start this many nodes on this machine, each a process, and keep them running.") var nodes: Int?
-  @Option(help: "Start one node, with this number.", transform: node) var id: NodeID?
-  @Option(help: "The first members of a new cluster, the same list for each: 1=HOST:PORT,2=HOST:PORT.") var members: String?
-  @Option(help: "Join a cluster that runs: listen at HOST:PORT, and wait to be added.") var join: String?
-  @Option(help: "Where clients ask, as HOST:PORT. (default: 127.0.0.1, at the node's port plus 100)") var clients: String?
-  @Option(help: "Let fastraft attach HOST:PORT observe this node. (default: nobody may)") var observers: String?
-  @Option(help: "The directory for the data.") var data = "fastraft-data"
-  @Option(help: "With --nodes: the nodes' ports are behind this one, those for clients 100 further on, and those for observers 200.")
-  var port = 7000
-  @Option(help: "This node's certificate, a file in PEM. With it and the two below, connections are protected.") var certificate: String?
-  @Option(help: "The key of the certificate, a file in PEM.") var key: String?
-  @Option(help: "The certificate of the authority that has signed those of all nodes and clients, a file in PEM.") var authority: String?
-  @Flag(help: "Classic Raft, without the fast track: for the life of the cluster.") var classic = false
-  @Option(help: "What recordings keep for fastraft open: all, hashes instead of keys and values, or nothing at all.")
-  var record = Recorded.all
-  @Option(help: "Write what the node at this port for observers records, for fastraft open, until you end it.") var observe: String?
-  @Option(help: "From how many bytes on a snapshot shortens the log. (default: 64 MB)") var logBytes: Int?
-  @Flag(help: "Take orders for faults from whoever is on this machine and has the token, at the port plus 300.") var allowFaults = false
-  @Option(help: "The file with the token for orders. It is made if it is missing. (default: token, in the directory for the data)")
-  var tokenFile: String?
-  @Flag(help: .hidden) var endWithInput = false
+  @Option(help: "Start this many nodes on this machine, each as a process, and keep them running.") var nodes: Int?
+  @Option(help: "Start one node with this id.", transform: node) var id: NodeID?
+  @Option(help: "The founding members, the same list on each: 1=HOST:PORT,2=HOST:PORT.") var members: String?
+  @Option(help: "Join a running cluster: listen at HOST:PORT and wait to be added.") var join: String?
+  @Option(help: "The client address, as HOST:PORT. (default: 127.0.0.1, at the node's port plus 100)") var clients: String?
+  @Option(help: "Let fastraft attach observe this node at HOST:PORT. (default: off)") var observers: String?
+  @Option(help: "The data directory.") var data: String = "fastraft-data"
+  @Option(help: "With --nodes: node N listens at this port plus N, its clients 100 higher, and its observers 200 higher.")
+  var port: Int = 7000
+  @Option(help: "This node's certificate, as a PEM file. With --key and --authority, it turns on TLS.") var certificate: String?
+  @Option(help: "The certificate's private key, as a PEM file.") var key: String?
+  @Option(help: "The certificate authority of all nodes and clients, as a PEM file.") var authority: String?
+  @Option(help: "Without TLS: also accept this name in the Host header, for example behind a proxy. Repeatable.")
+  var allowHost: [String] = []
+  @Flag(help: "Use classic Raft without the fast track. This is fixed for the life of the cluster.") var classic: Bool = false
+  @Option(help: "What to record for fastraft open: everything, hashes instead of keys and values, or nothing.")
+  var record: RecordingMode = .all
+  @Option(help: "Write the recording of the node at this observer address to standard output.") var observe: String?
+  @Option(help: "The log size that triggers a snapshot. (default: 64 MiB)") var logBytes: Int?
+  @Option(help: "Refuse writes that would grow the keys and values beyond this size.") var quotaBytes: Int = 1_000_000_000
+  @Option(help: "With --id: write a backup of the stopped node's directory to this new file, and exit.") var backup: String?
+  @Option(help: "With --id and --members: restore this backup into an empty directory, for a new cluster, and exit.") var restore: String?
+  @Flag(help: "Accept fault commands on loopback, at the port plus 300, from clients that have the token.") var allowFaults: Bool = false
+  @Option(help: "The token file for fault commands, created if missing. (default: token, in the data directory)") var tokenFile: String?
+  @Flag(help: .hidden) var endWithInput: Bool = false
 
   func validate() throws {
     if [nodes != nil, id != nil, observe != nil].count(where: \.self) != 1 {
       throw ValidationError("expected --nodes N for a cluster on this machine, --id N for one node, or --observe HOST:PORT")
     }
     if let nodes, !(1...9).contains(nodes) { throw ValidationError("expected --nodes from 1 to 9, found \(nodes)") }
-    if id != nil && (members == nil) == (join == nil) {
+    if backup != nil && (id == nil || restore != nil) { throw ValidationError("with --backup, expected --id and no --restore") }
+    if restore != nil && (id == nil || members == nil) { throw ValidationError("with --restore, expected --id and --members") }
+    if id != nil && backup == nil && (members == nil) == (join == nil) {
       throw ValidationError("with --id, expected --members for a new cluster, or --join")
     }
     if !(1...65_000).contains(port) { throw ValidationError("expected --port from 1 to 65000, found \(port)") }
-    if nodes != nil && observers != nil {
-      throw ValidationError("--observers is for one node; those of --nodes can be observed in any case")
-    }
+    if nodes != nil && observers != nil { throw ValidationError("--observers is for one node; --nodes always opens observer ports") }
     if Set([certificate, key, authority].map { $0 == nil }).count > 1 {
       throw ValidationError("expected --certificate, --key and --authority together, or none of them")
     }
-    if tokenFile != nil && !allowFaults { throw ValidationError("--token-file is for orders; expected --allow-faults too") }
-    if let logBytes, logBytes < 1024 { throw ValidationError("expected --log-bytes from 1024 on, found \(logBytes)") }
+    if tokenFile != nil && !allowFaults { throw ValidationError("--token-file is for fault commands; expected --allow-faults too") }
+    if let logBytes, logBytes < 1024 { throw ValidationError("expected --log-bytes of at least 1024, found \(logBytes)") }
+    if quotaBytes < 1 { throw ValidationError("expected a positive --quota-bytes, found \(quotaBytes)") }
     _ = try memberList()
   }
 
   @Sendable private static func node(_ text: String) throws -> NodeID {
-    guard let node = NodeID(text), node > 0 else { throw ValidationError("expected a number from 1 on") }
+    guard let node: NodeID = NodeID(text), node > 0 else { throw ValidationError("expected a positive number") }
     return node
   }
 
-  /// The members by their numbers.
   private func memberList() throws -> [NodeID: String] {
     var list: [NodeID: String] = [:]
-    for part in (members ?? "").split(separator: ",", omittingEmptySubsequences: false) where members != nil {
-      let words = part.split(separator: "=", maxSplits: 1)
-      guard words.count == 2, let id = NodeID(words[0]), id > 0, list.updateValue(String(words[1]), forKey: id) == nil else {
-        throw ValidationError("expected --members as 1=HOST:PORT,2=HOST:PORT, each number once; found \"\(part)\"")
+    for part in members?.utf8.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false) ?? [] {
+      let words: [String] = part.split(separator: UInt8(ascii: "="), maxSplits: 1).map { String(decoding: $0, as: UTF8.self) }
+      guard words.count == 2, let id: NodeID = NodeID(words[0]), id > 0, list.updateValue(words[1], forKey: id) == nil else {
+        throw ValidationError("expected --members as 1=HOST:PORT,2=HOST:PORT, each id once; found \(quotedText(Array(part)))")
       }
     }
-    if let id, members != nil, list[id] == nil { throw ValidationError("expected node \(id) among --members, since it is this one") }
+    if let id, members != nil, list[id] == nil { throw ValidationError("expected this node's id \(id) in --members") }
     return list
   }
 
   func run() async throws {
     if endWithInput && id == nil { ParentInput.follow() }
     if let observe { return try await ObserverRelay(address: observe, security: security()).run() }
+    if let id, let backup { return try OfflineBackup(id: id, directory: data).write(to: backup) }
+    if let id, let restore { return try OfflineBackup(id: id, directory: data).restore(from: restore, members: memberList()) }
     do { try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true) } catch {
-      throw Refusal("\(data): cannot be made; expected a directory for --data")
+      throw NodeError("\(data): cannot be created; expected a directory for --data")
     }
     if let nodes {
-      let options = ["--record", record.rawValue] + (classic ? ["--classic"] : []) + (logBytes.map { ["--log-bytes", "\($0)"] } ?? [])
-      return try await Supervisor(nodeCount: nodes, port: port, directory: data, options: options, door: door(beside: ":\(port)")).run()
+      var options: [String] = ["--record", record.rawValue, "--quota-bytes", "\(quotaBytes)"] + allowHost.map { "--allow-host=\($0)" }
+      if classic { options.append("--classic") }
+      if let logBytes { options += ["--log-bytes", "\(logBytes)"] }
+      let faults: FaultAPI? = try faultAPI(beside: ":\(port)")
+      return try await Supervisor(nodeCount: nodes, port: port, directory: data, options: options, faults: faults).run()
     }
     guard let id else { return }
-    let members = try memberList()
-    let address = join ?? members[id] ?? ""
-    let task = NodeTask(
-      id: id, members: members, address: address, clients: clients, directory: data, isClassic: classic, recorded: record,
-      observers: observers, security: try security(), allowsFaults: allowFaults, door: endWithInput ? nil : try door(beside: address),
-      isSupervised: endWithInput, logByteCountMax: logBytes)
-    try await task.run()
+    do { try await NodeTask(options: self, id: id, members: memberList()).run() } catch {
+      if case LogFileError.damaged = error {} else if !(error is DataLossError) { throw error }
+      FileHandle.standardError.write(Data("Error: \(error)\n".utf8))
+      throw ExitCode(NodeError.dataLossStatus)
+    }
   }
 
-  private func door(beside address: String) throws -> OrderDoor? {
-    allowFaults
-      ? OrderDoor(address: NodeTask.address(beside: address, by: 300), token: try OrderSecret(path: tokenFile ?? "\(data)/token")) : nil
+  func faultAPI(beside address: String) throws -> FaultAPI? {
+    guard allowFaults else { return nil }
+    return FaultAPI(address: NodeTask.loopbackAddress(portOf: address, plus: 300), token: try AuthToken(path: tokenFile ?? "\(data)/token"))
   }
 
-  private func security() throws -> TLSFiles? {
+  func security() throws -> (any ConnectionSecurity)? {
     guard let certificate, let key, let authority else { return nil }
-    return try TLSFiles(certificate: certificate, key: key, authority: authority)
+    #if TLS
+      return try TLSFiles(certificate: certificate, key: key, authority: authority)
+    #else
+      throw NodeError("cannot use \(certificate), \(key) and \(authority): this program was built without TLS; install it with --tls")
+    #endif
   }
 }

@@ -1,71 +1,67 @@
+import CoreMetrics
 import Logging
 import Raft
 import RaftRecording
 import RaftServer
 import RaftStorage
-import RaftTLS
 import ServiceLifecycle
 
-/// One node of the store, as its arguments say it.
+/// Runs one node of the store.
 struct NodeTask {
-  var id: NodeID
-  /// The first members; none for a node that joins.
-  var members: [NodeID: String]
-  var address: String
-  var clients: String?
-  var directory: String
-  var isClassic: Bool
-  var recorded: Recorded
-  /// Where others may observe the node; nil where nobody may.
-  var observers: String?
-  var security: TLSFiles?
-  var allowsFaults: Bool
-  /// Where it takes orders. The nodes of a supervisor take them from their input instead.
-  var door: OrderDoor?
-  var isSupervised: Bool
-  /// From how many bytes on the log is shortened by a snapshot.
-  var logByteCountMax: Int?
+  let options: NodeProgram
+  let id: NodeID
+  /// The founding members. Empty for a node that joins.
+  let members: [NodeID: String]
 
   func run() async throws {
-    var options = TCPTransport.Options()
-    options.security = security
-    let transport = try TCPTransport(node: id, address: address, options: options)
-    let (links, disk) = (allowsFaults ? FaultyTransport(transport) : nil, DiskFaults())
-    let recorder = try recorded.recorder(for: id, in: directory) ?? observers.map { _ in FlightRecorder() }
-    let node = try StoreNode(
-      config: config, transport: links ?? transport, storage: FaultyStorage(WriteAheadLog(directory: directory, node: id), faults: disk),
-      stateMachine: KeyValueMachine(), recorder: recorder)
-    let obedient = links.map { ObedientNode(id: id, node: node, links: $0, disk: disk) }
-    if isSupervised { ParentInput.follow(awaitingFirstOrders: allowsFaults) { try? obedient?.obey($0) } }
-    let clientDoor = ClientDoor(node: node)
-    var services: [any Service] = [
-      node, HTTPListener(address: clients ?? Self.address(beside: address, by: 100), security: security) { await clientDoor.answer($0) },
-    ]
-    if let door, let obedient {
-      Logger(label: "raft.orders").notice("takes orders at \(door.address), from whoever has the token in \(door.token.path)")
-      services.append(door.listener(for: [id]) { try obedient.obey($0) })
+    let metrics: PrometheusMetrics = PrometheusMetrics()
+    MetricsSystem.bootstrap(metrics)
+    let address: String = options.join ?? members[id] ?? ""
+    var network: TCPTransport.Options = TCPTransport.Options()
+    network.security = try options.security()
+    let transport: TCPTransport = try TCPTransport(node: id, address: address, options: network)
+    let links: FaultyTransport? = options.allowFaults ? FaultyTransport(transport) : nil
+    let disk: DiskFaults = DiskFaults()
+    let log: WriteAheadLog = try WriteAheadLog(directory: options.data, node: id)
+    let recorder: FlightRecorder? =
+      try options.record.recorder(for: id, in: options.data) ?? options.observers.map { _ in FlightRecorder() }
+    let node: StoreNode = try StoreNode(
+      config: config, transport: links ?? transport, storage: FaultyStorage(consume log, faults: disk), stateMachine: KeyValueMachine(),
+      recorder: recorder)
+    let keys: KeysAPI = KeysAPI(node: node, quota: options.quotaBytes)
+    let api: ClientAPI = ClientAPI(keys: keys, metrics: metrics)
+    var http: HTTPListener.Options = HTTPListener.Options()
+    (http.security, http.allowedHosts) = (network.security, options.allowHost)
+    let clients: String = options.clients ?? Self.loopbackAddress(portOf: address, plus: 100)
+    var services: [any Service] = [node, HTTPListener(address: clients, options: http) { await api.respond(to: $0) }]
+
+    let faulty: FaultInjectableNode? = links.map { FaultInjectableNode(id: id, keys: keys, links: $0, disk: disk) }
+    if options.endWithInput {
+      ParentInput.follow(awaitingInitialFaults: options.allowFaults) { try? faulty?.execute($0) }
+    } else if let faulty, let faults: FaultAPI = try options.faultAPI(beside: address) {
+      Logger(label: "raft.orders").notice("accepting fault commands at \(faults.address), with the token in \(faults.token.path)")
+      services.append(faults.listener(for: [id]) { try faulty.execute($0) })
     }
-    if let observers, let recorder {
-      var observation = ObservationPort.Options()
-      observation.security = security
+    if let observers: String = options.observers, let recorder {
+      var observation: ObservationPort.Options = ObservationPort.Options()
+      observation.security = network.security
       services.append(try ObservationPort(address: observers, recorder: recorder, options: observation))
     }
     try await serve(services)
   }
 
   private var config: ServerConfig {
-    var config = ServerConfig(id: id, members: members)
-    config.raft.enableFastPath = !isClassic
-    if let logByteCountMax {
-      config.logByteCountMax = logByteCountMax
-      // What stays in front of a snapshot must not fill the log by itself.
-      config.leadingEntries = min(config.leadingEntries, logByteCountMax >> 10)
+    var config: ServerConfig = ServerConfig(id: id, members: members)
+    config.raft.enableFastPath = !options.classic
+    config.stateMachineVersion = KeyValueMachine.latestVersion
+    if let logBytes: Int = options.logBytes {
+      config.snapshotThresholdBytes = logBytes
+      config.trailingEntries = min(config.trailingEntries, logBytes >> 10)
     }
     return config
   }
 
-  /// On this machine only, so many ports further on.
-  static func address(beside address: String, by distance: Int) -> String {
-    "127.0.0.1:\((address.split(separator: ":").last.flatMap { UInt16($0) }.map(Int.init) ?? 0) + distance)"
+  static func loopbackAddress(portOf address: String, plus offset: Int) -> String {
+    "127.0.0.1:\((address.split(separator: ":").last.flatMap { UInt16($0) }.map(Int.init) ?? 0) + offset)"
   }
 }

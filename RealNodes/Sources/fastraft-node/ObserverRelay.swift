@@ -1,13 +1,12 @@
 import Foundation
 import RaftServer
-import RaftTLS
 
-/// Passes on what a node tells its observers, to whoever has started this process: so `fastraft attach` needs no network library for certificates.
+/// Relays a node's recording to the parent process, so that `fastraft attach` needs no TLS library.
 struct ObserverRelay {
   var address: String
-  var security: TLSFiles?
+  var security: (any ConnectionSecurity)?
 
-  /// Writes to standard output until the node or the reader is gone. Where nothing has come, the reason goes the same way.
+  /// Writes to standard output until the node or the reader disconnects. If nothing was received, it writes the error instead.
   func run() async throws {
     var hasBegun = false
     do {

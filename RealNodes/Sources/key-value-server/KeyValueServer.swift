@@ -3,7 +3,7 @@ import Raft
 import RaftServer
 import RaftStorage
 
-/// Values under their keys. A command is a key, a line break and a value.
+/// Values by key. A command is a key, a newline and a value.
 struct KeyValueStore: StateMachine {
   var values: [String: String] = [:]
 
@@ -12,8 +12,9 @@ struct KeyValueStore: StateMachine {
   init(restoring data: [UInt8]) throws { values = try JSONDecoder().decode([String: String].self, from: Data(data)) }
 
   mutating func apply(_ command: [UInt8]) -> String? {
-    let parts = String(decoding: command, as: UTF8.self).split(separator: "\n", maxSplits: 1, omittingEmptySubsequences: false)
-    return parts.count == 2 ? values.updateValue(String(parts[1]), forKey: String(parts[0])) : nil
+    let parts = command.split(separator: UInt8(ascii: "\n"), maxSplits: 1, omittingEmptySubsequences: false)
+    guard parts.count == 2 else { return nil }
+    return values.updateValue(String(decoding: parts[1], as: UTF8.self), forKey: String(decoding: parts[0], as: UTF8.self))
   }
 
   var snapshot: [UInt8] {
@@ -23,7 +24,7 @@ struct KeyValueStore: StateMachine {
   }
 }
 
-/// `key-value-server 1 7000 data/1` is node 1 of three: it speaks to the others at port 7001, and to clients at port 7101.
+/// `key-value-server 1 7000 data/1` is node 1 of three, with peers on port 7001 and clients on port 7101.
 @main struct KeyValueServer {
   static func main() async throws {
     let arguments = CommandLine.arguments
@@ -34,10 +35,14 @@ struct KeyValueStore: StateMachine {
     let node = try ReplicatedNode(
       config: ServerConfig(id: id, members: members), transport: TCPTransport(node: id, address: members[id] ?? ""),
       storage: WriteAheadLog(directory: arguments[3], node: id), stateMachine: KeyValueStore())
-    let door = HTTPListener(address: "127.0.0.1:\(port + 100 + id.value)") { request in
+    let listener = HTTPListener(address: "127.0.0.1:\(port + 100 + id.value)") { request in
       let key = String(request.path.dropFirst())
       do {
         if request.method == "PUT" {
+          // Strings merge equivalent spellings and replace invalid UTF-8, so accept only what they store exactly.
+          guard key.utf8.allSatisfy({ $0 < 0x80 }), String(validating: request.body, as: UTF8.self) != nil else {
+            return .init(status: 400, text: "expected a percent-encoded key and a UTF-8 value")
+          }
           _ = try await node.propose(Array("\(key)\n".utf8) + request.body)
           return .init(text: "ok")
         }
@@ -47,6 +52,6 @@ struct KeyValueStore: StateMachine {
         return .init(text: value)
       } catch { return .init(status: 503, text: "\(error)") }
     }
-    try await serve(node, door)
+    try await serve(node, listener)
   }
 }

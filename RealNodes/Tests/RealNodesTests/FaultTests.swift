@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test("A node obeys only if it was started so, only who has the token, and ends no process", .timeLimit(.minutes(2)))
-  func door() async throws {
+  func faultPort() async throws {
     let servers = try ServerProcesses(.node)
     do {
       try await servers.start(2)
@@ -83,7 +83,8 @@ import Testing
   func chaos() async throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "chaos-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: directory) }
-    let result = try await Shell.run([fastraft.path, "chaos", "--time", "66", "--port", "\(PortBlock.take())", "--data", directory.path])
+    let result = try await Shell.run([fastraft.path, "chaos", "--time", "60", "--port", "\(PortBlock.take())", "--data", directory.path])
     #expect(result.status == 0 && result.output.contains("linearizable") && result.output.contains("arrived as sent"), "\(result.output)")
+    #expect(!result.output.contains(" 0 × "), "every kind of fault is drawn: \(result.output)")
   }
 }

@@ -4,16 +4,6 @@ import RaftCoding
 import RaftServer
 import Testing
 
-/// The same numbers each time.
-private struct SeededNumbers: RandomNumberGenerator {
-  var state: UInt64
-
-  mutating func next() -> UInt64 {
-    state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-    return state ^ state >> 29
-  }
-}
-
 @Suite("A node among strangers", .serialized, .timeLimit(.minutes(2))) struct HostilityTests {
   private let greeting = Array("fastraft 1 fastraft 2 1 127.0.0.1:9".utf8)
 

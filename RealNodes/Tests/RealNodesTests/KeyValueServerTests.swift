@@ -59,7 +59,7 @@ import Testing
     try await withServers { servers in
       _ = try await servers.insist(1, "key", put: "value")
       let leader = try #require(Int(try await servers.insist(1, "?leader")))
-      #expect(await servers.stop(leader) == 0)
+      #expect(try await servers.stop(leader) == 0)
       let others = (1...3).filter { $0 != leader }
       // At once, without an election timeout: a follower knows its new leader already.
       let successor = try await servers.insist(others[0], "?leader")

@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test("brings in new members by a snapshot, two at once, and lets others go") func membership() async throws {
-    let servers = try ServerNodes { ($0.logByteCountMax, $0.leadingEntries) = (2_000, 5) }
+    let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.trailingEntries, $0.requestTimeoutTicks) = (2_000, 5, 1000) }
     let first = try await servers.start(1)
     for id: NodeID in 2...3 { try await servers.start(id) }
     for number in 1...80 { _ = try await first.propose(command(number)) }

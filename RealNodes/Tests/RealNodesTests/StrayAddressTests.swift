@@ -13,7 +13,7 @@ import Testing
 
   @Test("refuses it, also after a restart, and when it has joined later", .timeLimit(.minutes(1))) func refusal() async throws {
     let (stray, reason) = ("0123456789abcdef", "it belongs to another cluster, which was founded with other members or addresses")
-    let servers = try ServerNodes()
+    let servers = try ServerNodes { $0.requestTimeoutTicks = 1000 }
     for count in 1...2 {
       #expect(try await servers.start(1, members: 1...1).propose(Array("\(count)".utf8)) == count)
       #expect(try answer(to: stray, from: 1, of: servers) == reason)

@@ -6,7 +6,7 @@ import Testing
 @Suite("Connections with certificates", .timeLimit(.minutes(2))) struct TLSTests {
   @Test("let in whoever has one of the authority, and nobody else", .enabled(if: Certificates.openssl != nil, "there is no openssl"))
   func certificates() async throws {
-    let servers = try ServerNodes { $0.answerTicksMax = 300 }
+    let servers = try ServerNodes { $0.requestTimeoutTicks = 300 }
     let directory = servers.directory
     let first = try await servers.start(1, security: try Certificates.files(of: 1, authority: "own", in: directory))
     // Two of three are enough, so the third one shows whether it gets in.
@@ -24,6 +24,43 @@ import Testing
     #expect(peer.lastWords()?.contains("node") == false)
     peer.hangUp()
     try await servers.end()
+  }
+
+  @Test(
+    "grant only the roles that a certificate names",
+    .enabled(if: Certificates.openssl != nil && Shell.has("curl"), "needs openssl and curl"))
+  func roles() async throws {
+    try await ServerProcesses.with(founderCount: 2) { servers in
+      func options(_ number: Int, _ uri: String?) throws -> [String] {
+        try Certificates.options(of: number, authority: "own", uri: uri, in: servers.directory)
+      }
+      func get(_ path: String, _ files: [String]) async throws -> String {
+        let url = "https://\(servers.address(of: 101))/\(path)"
+        return try await Shell.run(["curl", "-sk", "--noproxy", "*", "--cert", files[1], "--key", files[3], url]).output
+      }
+      let (observer, client) = (try options(7, "fastraft:observer"), try options(8, "fastraft:client"))
+      await servers.use(try options(1, "fastraft:node:1"))
+      try await servers.start(1)
+      try await eventually("a client is served") { try await get("status", client).contains("voters") }
+      for files in [observer, try options(9, "fastraft:typo")] {
+        try #require(try await get("status", files).contains("not valid for clients"))
+      }
+      let watched = try await Shell.run([ServerProcesses.Program.node.path, "--observe", servers.observersAddress(of: 1)] + client)
+      #expect(watched.output.contains("not valid for observers"))
+      for files in [observer, client, try options(3, "fastraft:node:3")] {
+        let known = servers.log(of: 1).count
+        await servers.use(files)
+        try await servers.start(2)
+        try await eventually("refusal") { servers.log(of: 1).dropFirst(known).contains("its certificate is not valid for node 2") }
+        await servers.kill(2)
+      }
+      #expect(!servers.log(of: 1).contains("connected"))
+      // A certificate without a role keeps all rights.
+      let unrestricted = try options(2, nil)
+      await servers.use(unrestricted)
+      try await servers.start(2)
+      try await eventually("a quorum") { try await get("keys", unrestricted) == "{}\n" }
+    }
   }
 
   @Test("name the file that cannot be used") func badFiles() throws {

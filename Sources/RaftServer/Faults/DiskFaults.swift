@@ -2,7 +2,7 @@
   import Raft
   import Synchronization
 
-  /// What is wrong with the disk below a ``FaultyStorage``. It may be changed from any thread.
+  /// Controls the faults of a ``FaultyStorage``. It is thread-safe.
   public final class DiskFaults: Sendable {
     private struct Fault: Error, CustomStringConvertible {
       let description: String
@@ -11,16 +11,16 @@
     private let stalled = Atomic(false)
     private let failed = Atomic(false)
 
-    /// A disk that works.
+    /// A healthy disk.
     public init() {}
 
-    /// Whether the disk takes nothing for now. The node stands still from its next write on, and continues afterwards.
+    /// Whether the disk temporarily rejects writes. The node pauses at its next write, and resumes when this is cleared.
     public var isStalled: Bool {
       get { stalled.load(ordering: .relaxed) }
       set { stalled.store(newValue, ordering: .relaxed) }
     }
 
-    /// Lets the disk fail for good. The node ends at its next write.
+    /// Fails the disk permanently. The node stops at its next write.
     public func fail() { failed.store(true, ordering: .relaxed) }
 
     var hasFailed: Bool { failed.load(ordering: .relaxed) }

@@ -1,12 +1,12 @@
 #if RealNodes
   import Raft
 
-  /// A storage whose disk can stall or fail on purpose, for tests and demonstrations. What it has written stays readable.
+  /// A storage with injectable disk faults, for tests and demonstrations. Reads always succeed.
   public struct FaultyStorage<Base: ServerStorage>: ServerStorage {
     private var base: Base
     private let faults: DiskFaults
 
-    /// Puts faults in front of a storage.
+    /// Wraps a storage.
     public init(_ base: Base, faults: DiskFaults) { (self.base, self.faults) = (base, faults) }
 
     /// Writes, unless the disk is stalled or has failed.
@@ -15,32 +15,43 @@
       try base.write(write, mustSync: mustSync)
     }
 
-    /// Keeps a snapshot, unless the disk is stalled or has failed.
+    /// Saves a snapshot, unless the disk is stalled or has failed.
     public mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) {
       try faults.requireWorking()
       try base.keep(snapshot, leadingEntries: leadingEntries)
     }
 
+    /// Saves metadata, unless the disk is stalled or has failed.
+    public mutating func saveMetadata(_ bytes: [UInt8], mustSync: Bool) throws(StorageError) {
+      try faults.requireWorking()
+      try base.saveMetadata(bytes, mustSync: mustSync)
+    }
+
+    /// The metadata of the wrapped storage.
+    public var metadata: [UInt8] { base.metadata }
+    /// What the wrapped storage truncated when it was opened.
+    public var truncatedByteCount: Int { base.truncatedByteCount }
+
     /// Whether the disk has failed, on purpose or not.
     public var isBroken: Bool { faults.hasFailed || base.isBroken }
 
-    /// How many bytes the storage behind the faults takes.
+    /// The size of the wrapped storage.
     public var byteCount: Int { base.byteCount }
-    /// Closes that storage.
+    /// Closes the wrapped storage.
     public func close() { base.close() }
-    /// What that storage holds at a start.
+    /// The state to start from.
     public func initialState() throws(StorageError) -> InitialState { try base.initialState() }
-    /// Entries of that storage.
+    /// The entries from `first` up to, not including, `end`.
     public func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
       try base.entries(from: first, to: end, sizeInBytesMax: sizeInBytesMax)
     }
-    /// The term of an entry there.
+    /// The term of the entry at an index.
     public func term(at index: LogIndex) throws(StorageError) -> Term { try base.term(at: index) }
-    /// Where its log begins.
+    /// The index of the first entry.
     public func firstIndex() -> LogIndex { base.firstIndex() }
-    /// Where its log ends.
+    /// The index of the last entry.
     public func lastIndex() -> LogIndex { base.lastIndex() }
-    /// Its latest snapshot.
+    /// The latest snapshot.
     public func snapshot() throws(StorageError) -> Snapshot { try base.snapshot() }
   }
 #endif

@@ -4,12 +4,12 @@
   import RaftRecording
   import Synchronization
 
-  /// A transport whose outgoing messages can be lost, delayed and held on purpose, for tests and demonstrations. A link keeps their order.
+  /// A transport that can drop, delay and hold outgoing messages, for tests and demonstrations. Each link preserves order.
   public final class FaultyTransport: Transport {
     private struct Link {
       var faults = LinkFaults()
       var waiting: [(due: DispatchTime, message: Message)] = []
-      /// The payloads of what waits, and a little for each message.
+      /// The approximate size of the queued messages.
       var byteCount = 0
     }
 
@@ -18,8 +18,8 @@
       var deliver: (@Sendable (TransportEvent) -> Void)?
     }
 
-    /// Tells the node something on its own executor.
-    private actor Messenger {
+    /// Runs closures on the node's executor.
+    private actor Dispatcher {
       let executor: any SerialExecutor
       nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
@@ -28,26 +28,26 @@
       func run(_ body: @Sendable () -> Void) { body() }
     }
 
-    /// So much may wait on a link. What comes then is lost.
+    /// A link drops messages once this much is queued.
     private static let waitingByteCountMax = 16 << 20
 
     private let base: any Transport
-    private let messenger: Messenger
+    private let dispatcher: Dispatcher
     private let state = Mutex(State())
 
-    /// Puts links without faults in front of a transport.
+    /// Wraps a transport. Initially there are no faults.
     public init(_ base: any Transport) {
       self.base = base
-      messenger = Messenger(on: base.executor)
+      dispatcher = Dispatcher(on: base.executor)
     }
 
-    /// Changes what becomes of the messages to a node.
+    /// Changes the faults of the link to a node.
     public func change(linkTo node: NodeID, _ change: ClusterOrder.LinkChange) {
       state.withLock { $0.links[node, default: Link()].faults.apply(change) }
       sendDue(at: .now())
     }
 
-    /// Ends all faults. What waits leaves.
+    /// Removes all faults and sends the queued messages.
     public func heal() {
       state.withLock { state in
         for node in state.links.keys {
@@ -58,7 +58,7 @@
       sendDue(at: .now())
     }
 
-    /// Sends what the links let pass, when they do.
+    /// Sends messages, subject to the faults of their links.
     public func send(_ messages: [Message]) {
       let now = DispatchTime.now()
       var latencies: Set<Int> = []
@@ -79,7 +79,7 @@
     }
 
     private func sendDue(at time: DispatchTime) {
-      DispatchQueue.global().asyncAfter(deadline: time) { Task { await self.messenger.run { self.sendDue() } } }
+      DispatchQueue.global().asyncAfter(deadline: time) { Task { await self.dispatcher.run { self.sendDue() } } }
     }
 
     private func sendDue() {
@@ -100,10 +100,10 @@
       if !passing.isEmpty { base.send(passing) }
     }
 
-    /// A network tells nobody of what it loses. But a leader sends a node nothing until it has heard what became of a snapshot.
+    /// Drops are silent, except for snapshots: a leader pauses replication until it learns the outcome of one.
     private func lose(_ message: Message, _ state: State) {
       guard message.kind == .snapshot, let deliver = state.deliver else { return }
-      Task { await messenger.run { deliver(.snapshotSent(message.to, succeeded: false)) } }
+      Task { await dispatcher.run { deliver(.snapshotSent(message.to, succeeded: false)) } }
     }
 
     private static func byteCount(of message: Message) -> Int {
@@ -112,22 +112,25 @@
   }
 
   extension FaultyTransport {
-    /// That of the transport behind the links.
+    /// The executor of the wrapped transport.
     public var executor: any SerialExecutor { base.executor }
 
-    /// Starts the transport behind the links. What arrives is handed over as it comes.
+    /// Starts the wrapped transport. Incoming messages are not affected by faults.
     public func start(_ deliver: @escaping @Sendable (TransportEvent) -> Void) async throws {
       state.withLock { $0.deliver = deliver }
       try await base.start(deliver)
     }
 
-    /// Tells the transport behind the links.
+    /// Forwards to the wrapped transport.
     public func setAddress(_ address: String?, of node: NodeID) { base.setAddress(address, of: node) }
 
-    /// Tells the transport behind the links.
+    /// Forwards to the wrapped transport.
     public func setFounders(_ founders: String) { base.setFounders(founders) }
 
-    /// Drops what waits, and ends all connections.
+    /// Forwards to the wrapped transport.
+    public func setVerifier(_ verifier: any PeerVerifier) { base.setVerifier(verifier) }
+
+    /// Drops the queued messages and closes all connections.
     public func stop() async {
       state.withLock { $0 = State() }
       await base.stop()

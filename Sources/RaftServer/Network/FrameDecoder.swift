@@ -1,32 +1,30 @@
 #if RealNodes
   import NIOCore
 
-  /// Cuts a stream into frames: four bytes that say how long one is, and its bytes. A length beyond the limit ends the connection before anything of
-  /// that size is made.
+  /// Splits a stream into frames with a four-byte length prefix. The length is checked before the frame is buffered.
   struct FrameDecoder: ByteToMessageDecoder {
     typealias InboundOut = ByteBuffer
 
-    /// A frame that is too long.
     struct FrameTooLong: Error, CustomStringConvertible {
       var byteCount: Int
       var byteCountMax: Int
-      var description: String { "a frame of \(byteCount) bytes, where at most \(byteCountMax) are taken" }
+      var description: String { "a frame of \(byteCount) bytes, but the limit is \(byteCountMax)" }
     }
 
-    /// Whoever has not said who they are gets little.
-    private var isGreeted = false
+    /// The first frame is the handshake, which has a much lower limit.
+    private var hasHandshake = false
     private let byteCountMax: Int
 
     init(byteCountMax: Int) { self.byteCountMax = byteCountMax }
 
     mutating func decode(context: ChannelHandlerContext, buffer: inout ByteBuffer) throws -> DecodingState {
       guard let count = buffer.getInteger(at: buffer.readerIndex, as: UInt32.self) else { return .needMoreData }
-      let limit = isGreeted ? byteCountMax : Greeting.byteCountMax
+      let limit = hasHandshake ? byteCountMax : Handshake.byteCountMax
       if count > limit { throw FrameTooLong(byteCount: Int(count), byteCountMax: limit) }
       guard buffer.readableBytes >= 4 + Int(count) else { return .needMoreData }
       buffer.moveReaderIndex(forwardBy: 4)
       guard let frame = buffer.readSlice(length: Int(count)) else { return .needMoreData }
-      isGreeted = true
+      hasHandshake = true
       context.fireChannelRead(wrapInboundOut(frame))
       return .continue
     }
@@ -37,10 +35,17 @@
   }
 
   extension ByteBuffer {
-    /// Writes a frame.
     mutating func writeFrame(_ bytes: [UInt8]) {
       writeInteger(UInt32(bytes.count))
       writeBytes(bytes)
+    }
+  }
+
+  extension Channel {
+    func sendFrame(_ bytes: [UInt8]) {
+      var buffer: ByteBuffer = allocator.buffer(capacity: bytes.count + 4)
+      buffer.writeFrame(bytes)
+      writeAndFlush(buffer, promise: nil)
     }
   }
 #endif

@@ -1,121 +1,170 @@
 #if RealNodes
   import Logging
   import NIOCore
+  import NIOPosix
   import Raft
   import RaftCoding
 
-  /// The way to another node: a connection, which is opened anew whenever it ends. Everything happens on its event loop.
+  /// The outgoing connection to a peer, which is reopened whenever it closes. Confined to its event loop.
   final class PeerLink {
-    /// What a link needs of its transport.
-    struct Setting {
-      var eventLoop: any EventLoop
-      var greeting: Greeting
-      /// How many bytes may wait for the network.
-      var waitingByteCountMax: Int
-      /// The longest frame that the others take.
-      var frameByteCountMax: Int
-      var logger: Logger
-      var connect: (NetworkAddress) -> EventLoopFuture<any Channel>
-      var deliver: @Sendable (TransportEvent) -> Void
+    private enum State {
+      case waiting
+      case connecting
+      case handshaking(any Channel)
+      case open(any Channel, isLegacy: Bool)
+      case closed
     }
 
-    private static let firstDelay = TimeAmount.milliseconds(20)
-    private static let longestDelay = TimeAmount.seconds(2)
+    private static let firstDelay: TimeAmount = .milliseconds(20)
+    private static let longestDelay: TimeAmount = .seconds(2)
 
-    private let setting: Setting
-    private(set) var address: String
-    private var channel: (any Channel)?
-    private var isOpening = false
-    private var isClosed = false
-    private var delay = PeerLink.firstDelay
-    private var waitingByteCount = 0
-    private var peer: NodeID { setting.greeting.to }
+    private let peer: NodeID
+    private let shared: PeerContext
+    private let eventLoop: any EventLoop
+    private let deliver: @Sendable (TransportEvent) -> Void
+    private var address: String
+    private var state: State = .waiting
+    private var retry: Scheduled<Void>?
+    private var delay: TimeAmount = PeerLink.firstDelay
+    /// Set for one attempt only, since the peer may be upgraded at any time.
+    private var isNextAttemptLegacy: Bool = false
+    private var queuedByteCount: Int = 0
 
-    init(_ setting: Setting, address: String) {
-      self.setting = setting
-      self.address = address
-      open()
+    private var bound: NIOLoopBound<PeerLink> { NIOLoopBound(self, eventLoop: eventLoop) }
+
+    private var channel: (any Channel)? {
+      switch state {
+      case .handshaking(let channel), .open(let channel, _): channel
+      case .waiting, .connecting, .closed: nil
+      }
     }
 
-    /// Goes on at another address.
+    init(
+      to peer: NodeID, at address: String, shared: PeerContext, eventLoop: any EventLoop,
+      deliver: @escaping @Sendable (TransportEvent) -> Void
+    ) {
+      (self.peer, self.address, self.shared, self.eventLoop) = (peer, address, shared, eventLoop)
+      // Always deferred, so that a send that fails immediately does not re-enter the node.
+      self.deliver = { event in eventLoop.execute { deliver(event) } }
+      connect()
+    }
+
     func move(to address: String) {
       if address == self.address { return }
       self.address = address
       delay = Self.firstDelay
-      if let channel { channel.close(promise: nil) }
+      if let channel { channel.close(promise: nil) } else { connect() }
     }
 
     func close() {
-      isClosed = true
+      let channel: (any Channel)? = self.channel
+      state = .closed
+      retry?.cancel()
       channel?.close(promise: nil)
     }
 
-    /// Sends messages, or drops them where there is no connection or too much waits already.
+    /// Sends messages, or drops them if there is no connection or its queue is full.
     func send(_ messages: [Message]) {
-      guard let channel, waitingByteCount < setting.waitingByteCountMax else { return drop(messages) }
-      let encoded = messages.map { $0.encoded() }
-      if let longest = encoded.map(\.count).max(), longest > setting.frameByteCountMax {
-        setting.logger.error("a message of \(longest) bytes is not sent: a frame has at most \(setting.frameByteCountMax)")
+      guard case .open(let channel, let isLegacy) = state, queuedByteCount < shared.options.waitingByteCountMax else {
         return drop(messages)
       }
-      let count = encoded.reduce(0) { $0 + $1.count + 4 }
-      var buffer = channel.allocator.buffer(capacity: count)
+      if isLegacy {
+        do { try shared.verifier?.check(nil, of: peer) } catch {
+          channel.close(promise: nil)
+          return drop(messages)
+        }
+      }
+      let encoded: [[UInt8]] = messages.map { $0.encoded() }
+      if let longest: Int = encoded.map(\.count).max(), longest > shared.options.frameByteCountMax {
+        shared.logger.error("dropped a message of \(longest) bytes: the frame limit is \(shared.options.frameByteCountMax)")
+        return drop(messages)
+      }
+      let count: Int = encoded.reduce(0) { $0 + $1.count + 4 }
+      var buffer: ByteBuffer = channel.allocator.buffer(capacity: count)
       for bytes in encoded { buffer.writeFrame(bytes) }
-      waitingByteCount += count
-      let hasSnapshot = messages.contains { $0.kind == .snapshot }
-      let (deliver, peer) = (setting.deliver, peer)
-      let bound = NIOLoopBound(self, eventLoop: setting.eventLoop)
-      channel.writeAndFlush(buffer).whenComplete { result in
-        bound.value.waitingByteCount -= count
-        let succeeded = (try? result.get()) != nil
+      queuedByteCount += count
+      let hasSnapshot: Bool = messages.contains { $0.kind == .snapshot }
+      channel.writeAndFlush(buffer).whenComplete { [bound, deliver, peer] result in
+        bound.value.queuedByteCount -= count
+        let succeeded: Bool = (try? result.get()) != nil
         if hasSnapshot { deliver(.snapshotSent(peer, succeeded: succeeded)) }
         if !succeeded { deliver(.unreachable(peer)) }
       }
     }
 
     private func drop(_ messages: [Message]) {
-      if messages.contains(where: { $0.kind == .snapshot }) { setting.deliver(.snapshotSent(peer, succeeded: false)) }
-      setting.deliver(.unreachable(peer))
+      if messages.contains(where: { $0.kind == .snapshot }) { deliver(.snapshotSent(peer, succeeded: false)) }
+      deliver(.unreachable(peer))
     }
 
-    private func open() {
-      if isClosed || isOpening || channel != nil { return }
-      guard let target = try? NetworkAddress(address) else { return }
-      isOpening = true
-      let bound = NIOLoopBound(self, eventLoop: setting.eventLoop)
-      setting.connect(target).whenComplete { result in
-        let link = bound.value
-        link.isOpening = false
-        switch result {
-        case .success(let channel): link.opened(channel)
-        case .failure(let error): link.openLater(because: "\(error)")
+    /// Connects now, unless there is a connection or an attempt is in progress.
+    func connect() {
+      guard case .waiting = state, let target: NetworkAddress = try? NetworkAddress(address) else { return }
+      state = .connecting
+      retry?.cancel()
+      let isLegacy: Bool = isNextAttemptLegacy || shared.verifier == nil
+      isNextAttemptLegacy = false
+      ClientBootstrap(group: eventLoop).connectTimeout(.seconds(2)).channelOption(.tcpOption(.tcp_nodelay), value: 1)
+        .channelOption(.tcpOption(SocketLimits.timeoutOption), value: SocketLimits.timeout)
+        .channelInitializer { [bound] channel in
+          channel.eventLoop.makeCompletedFuture { try bound.value.configure(channel, isLegacy: isLegacy) }
         }
+        .connect(host: target.host, port: target.port)
+        .whenComplete { [bound, address] result in
+          switch result {
+          case .success(let channel): bound.value.startHandshake(on: channel, to: address, isLegacy: isLegacy)
+          case .failure(let error): bound.value.reconnectLater(because: "\(error)")
+          }
+        }
+    }
+
+    private func configure(_ channel: any Channel, isLegacy: Bool) throws {
+      try shared.options.security?.protect(channel, isServer: false)
+      let onReply: (PeerDialer.Reply) -> Void = { [weak self] in self?.handle($0) }
+      try channel.pipeline.syncOperations.addHandler(ByteToMessageHandler(FrameDecoder(byteCountMax: Handshake.byteCountMax)))
+      try channel.pipeline.syncOperations.addHandler(PeerDialer(peer: peer, shared: shared, onReply: isLegacy ? nil : onReply))
+    }
+
+    private func startHandshake(on channel: any Channel, to address: String, isLegacy: Bool) {
+      if case .closed = state { return channel.close(promise: nil) }
+      state = .handshaking(channel)
+      channel.sendFrame(shared.handshake(to: peer, isLegacy: isLegacy).encoded)
+      if isLegacy { open(channel, isLegacy: true) }
+      let start: NIODeadline = .now()
+      let timeout: Scheduled<Void> = eventLoop.scheduleTask(in: .seconds(Handshake.timeoutSeconds)) { [bound] in
+        if case .handshaking = bound.value.state { channel.close(promise: nil) }
+      }
+      channel.closeFuture.whenComplete { [bound] _ in
+        timeout.cancel()
+        // Keep backing off from a peer that closes every connection immediately.
+        if NIODeadline.now() - start > PeerLink.longestDelay { bound.value.delay = PeerLink.firstDelay }
+        bound.value.reconnectLater(because: "the connection was closed")
+      }
+      if address != self.address { channel.close(promise: nil) }
+    }
+
+    private func handle(_ reply: PeerDialer.Reply) {
+      guard case .handshaking(let channel) = state else { return }
+      switch reply {
+      case .legacy: isNextAttemptLegacy = true
+      case .accepted:
+        channel.sendFrame([])
+        open(channel, isLegacy: false)
       }
     }
 
-    private func opened(_ channel: any Channel) {
-      if isClosed { return channel.close(promise: nil) }
-      self.channel = channel
-      var buffer = channel.allocator.buffer(capacity: Greeting.byteCountMax)
-      buffer.writeFrame(setting.greeting.encoded)
-      channel.writeAndFlush(buffer, promise: nil)
-      setting.logger.info("connected", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)"])
-      let bound = NIOLoopBound(self, eventLoop: setting.eventLoop)
-      let start = NIODeadline.now()
-      channel.closeFuture.whenComplete { _ in
-        let link = bound.value
-        link.channel = nil
-        // Who hangs up at once is not asked again at once.
-        if NIODeadline.now() - start > Self.longestDelay { link.delay = Self.firstDelay }
-        link.openLater(because: "the connection has ended")
-      }
+    private func open(_ channel: any Channel, isLegacy: Bool) {
+      state = .open(channel, isLegacy: isLegacy)
+      shared.logger.info(
+        "connected", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)", "raft.protocol": isLegacy ? "1" : "2"])
     }
 
-    private func openLater(because reason: String) {
-      if isClosed { return }
-      setting.logger.debug("no connection: \(reason)", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)"])
-      let bound = NIOLoopBound(self, eventLoop: setting.eventLoop)
-      setting.eventLoop.scheduleTask(in: delay) { bound.value.open() }
+    private func reconnectLater(because reason: String) {
+      if case .closed = state { return }
+      state = .waiting
+      if isNextAttemptLegacy { return connect() }
+      shared.logger.debug("not connected: \(reason)", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)"])
+      retry = eventLoop.scheduleTask(in: delay) { [bound] in bound.value.connect() }
       delay = min(delay + delay, Self.longestDelay)
     }
   }

@@ -4,94 +4,99 @@
   import Raft
   import RaftCoding
 
-  /// Takes what another node sends over a connection that it has opened. Whatever it should not say ends the connection.
+  /// Receives messages on a connection that a peer opened. Any protocol violation closes the connection.
   final class PeerReceiver: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
-    typealias OutboundOut = ByteBuffer
 
-    /// Whoever connects has to say who they are within this time.
-    private static let greetingTimeMax = TimeAmount.seconds(5)
-
-    /// What a peer must not say.
-    struct Misbehaviour: Error, CustomStringConvertible {
-      var description: String
+    private enum State {
+      case awaitingHandshake
+      case awaitingConfirmation(Handshake, credentials: String)
+      case open(isLegacy: Bool)
+      case closed
     }
 
-    private let node: NodeID
-    private let cluster: ClusterMark
-    private let logger: Logger
-    private let greeted: (Greeting) -> Void
+    private let shared: PeerContext
+    private let onOpen: (Handshake) -> Void
     private let deliver: @Sendable (TransportEvent) -> Void
-    private var peer: NodeID?
-    private var patience: Scheduled<Void>?
-    /// The messages since the last time that the network had no more.
+    private var state: State = .awaitingHandshake
+    private var peer: NodeID = noNode
+    private var timeout: Scheduled<Void>?
+    /// The messages of the current read burst, which are delivered as one batch.
     private var messages: [Message] = []
 
-    init(
-      node: NodeID, cluster: ClusterMark, logger: Logger, greeted: @escaping (Greeting) -> Void,
-      deliver: @escaping @Sendable (TransportEvent) -> Void
-    ) {
-      self.node = node
-      self.cluster = cluster
-      self.logger = logger
-      self.greeted = greeted
-      self.deliver = deliver
+    init(shared: PeerContext, onOpen: @escaping (Handshake) -> Void, deliver: @escaping @Sendable (TransportEvent) -> Void) {
+      (self.shared, self.onOpen, self.deliver) = (shared, onOpen, deliver)
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
-      let channel = context.channel
-      patience = context.eventLoop.scheduleTask(in: Self.greetingTimeMax) { channel.close(promise: nil) }
+      let channel: any Channel = context.channel
+      timeout = context.eventLoop.scheduleTask(in: .seconds(Handshake.timeoutSeconds)) { channel.close(promise: nil) }
     }
 
-    func handlerRemoved(context: ChannelHandlerContext) { patience?.cancel() }
+    func handlerRemoved(context: ChannelHandlerContext) { timeout?.cancel() }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-      let frame = unwrapInboundIn(data)
+      let bytes: [UInt8] = Array(unwrapInboundIn(data).readableBytesView)
       do {
-        let bytes = Array(frame.readableBytesView)
-        if let peer { messages.append(try message(decoding: bytes, from: peer)) } else { try greet(bytes) }
-      } catch { end(context, error) }
+        switch state {
+        case .awaitingHandshake: try answerHandshake(bytes, on: context.channel)
+        case .awaitingConfirmation(let handshake, let credentials):
+          if !bytes.isEmpty { throw PeerRejection("expected an empty frame to complete the handshake") }
+          try shared.verifier?.accept(credentials, of: peer)
+          open(handshake)
+        case .open: messages.append(try message(decoding: bytes))
+        case .closed: break
+        }
+      } catch { close(context, because: error) }
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {
+      if case .open(isLegacy: true) = state {
+        do { try shared.verifier?.check(nil, of: peer) } catch { close(context, because: error) }
+      }
       if !messages.isEmpty { deliver(.messages(messages)) }
       messages = []
       context.fireChannelReadComplete()
     }
 
-    func errorCaught(context: ChannelHandlerContext, error: any Error) { end(context, error) }
+    func errorCaught(context: ChannelHandlerContext, error: any Error) { close(context, because: error) }
 
-    private func greet(_ bytes: [UInt8]) throws {
-      guard let greeting = Greeting(decoding: bytes) else { throw Misbehaviour(description: "it does not greet as a node does") }
-      if let objection = cluster.objection(to: ClusterMark(greeting.cluster)) { throw Misbehaviour(description: objection) }
-      if greeting.to != node { throw Misbehaviour(description: "it looks for node \(greeting.to); this is node \(node)") }
-      if greeting.from == node { throw Misbehaviour(description: "it says that it is node \(node), as this one") }
-      peer = greeting.from
-      patience?.cancel()
-      greeted(greeting)
+    private func answerHandshake(_ bytes: [UInt8], on channel: any Channel) throws {
+      guard let handshake: Handshake = Handshake(decoding: bytes), handshake.credentials == nil || shared.verifier != nil else {
+        throw PeerRejection(Handshake.unknownVersionReply)
+      }
+      peer = handshake.from
+      try shared.check(handshake, on: channel)
+      guard let credentials: String = handshake.credentials else { return open(handshake) }
+      state = .awaitingConfirmation(handshake, credentials: credentials)
+      channel.sendFrame(shared.handshake(to: peer, isLegacy: false).encoded)
     }
 
-    private func message(decoding bytes: [UInt8], from peer: NodeID) throws -> Message {
-      let message = try Message(decoding: bytes)
-      // What is passed on to a leader keeps the name of who asked first, and a transfer has that of the successor.
-      let isPassedOn = [.propose, .readIndex, .transferLeader].contains(message.kind)
-      let isTrue = message.from == peer || (isPassedOn && message.from != .localAppendThread && message.from != .localApplyThread)
-      guard message.to == node, isTrue, !message.kind.isLocal, message.kind != .forgetLeader else {
-        throw Misbehaviour(description: "node \(peer) sends \(message.kind) from \(message.from) to \(message.to)")
+    private func open(_ handshake: Handshake) {
+      state = .open(isLegacy: handshake.credentials == nil)
+      timeout?.cancel()
+      onOpen(handshake)
+    }
+
+    private func message(decoding bytes: [UInt8]) throws -> Message {
+      let message: Message = try Message(decoding: bytes)
+      // A forwarded request keeps its original sender, and a transfer names the successor as its sender.
+      let isForwarded: Bool = message.kind == .propose || message.kind == .readIndex || message.kind == .transferLeader
+      let isSenderValid: Bool = message.from == peer || (isForwarded && !message.from.isLocalThread)
+      guard message.to == shared.node, isSenderValid, !message.kind.isLocal, message.kind != .forgetLeader else {
+        throw PeerRejection("node \(peer) sends \(message.kind) from \(message.from) to \(message.to)")
       }
       return message
     }
 
-    private func end(_ context: ChannelHandlerContext, _ error: any Error) {
-      let address = context.channel.remoteAddress.map { "\($0)" } ?? "unknown"
-      logger.warning("connection refused: \(error)", metadata: ["raft.peer": "\(peer ?? noNode)", "raft.address": "\(address)"])
+    private func close(_ context: ChannelHandlerContext, because error: any Error) {
+      if case .closed = state { return }
+      state = .closed
       messages = []
-      // So that the other side's log says it too. Nothing is told to who did not greet as a node does.
-      if peer != nil || error is Misbehaviour {
-        var buffer = context.channel.allocator.buffer(capacity: Greeting.byteCountMax)
-        buffer.writeFrame(Array("\(error)".utf8.prefix(Greeting.byteCountMax)))
-        context.writeAndFlush(wrapOutboundOut(buffer), promise: nil)
-      }
+      let address: String = context.channel.remoteAddress.map { "\($0)" } ?? "unknown"
+      shared.logger.warning("connection refused: \(error)", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)"])
+      // Send the reason, so that it appears in the peer's log too.
+      if peer != noNode || error is PeerRejection { context.channel.sendFrame(Array("\(error)".utf8.prefix(Handshake.byteCountMax))) }
       context.close(promise: nil)
     }
   }

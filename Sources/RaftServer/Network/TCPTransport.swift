@@ -4,76 +4,65 @@
   import NIOPosix
   import Raft
 
-  /// Connections to the other nodes over TCP: one to each of them for what this node sends, and one from each for what it receives.
+  /// A transport over TCP, with one outgoing and one incoming connection for each peer.
   ///
-  /// Frames are RaftCoding's messages behind their lengths. A connection that ends is opened anew, after a while that grows up to two seconds. What has no
-  /// room in a node's queue is dropped, and the node told.
+  /// Messages are encoded by `RaftCoding` and prefixed with their length. A closed connection is reopened with a backoff of up to two seconds.
+  /// Messages that do not fit in a peer's queue are dropped and reported as unreachable.
   public final class TCPTransport: Transport, @unchecked Sendable {
-    /// What may be chosen.
+    /// The settings of a transport.
     public struct Options: Sendable {
-      /// Connections from clusters of another name are refused.
-      public var cluster = "fastraft"
-      /// What protects the connections. Without it, this node can only listen where nobody but this machine reaches it.
+      /// The cluster's name. Peers with another name are refused.
+      public var cluster: String = "fastraft"
+      /// Encrypts and authenticates connections. Without it, the address must be a loopback address.
       public var security: (any ConnectionSecurity)?
-      /// How many connections are taken at a time. Each other node has one.
-      public var connectionsMax = 256
-      /// The most bytes of a frame. A snapshot has to fit into one.
-      public var frameByteCountMax = 1 << 30
-      /// The most bytes that wait for the network, for each node. One frame may go beyond.
-      public var waitingByteCountMax = 64 << 20
+      /// The maximum number of incoming connections. Each peer needs one.
+      public var connectionsMax: Int = 256
+      /// The maximum size of a frame. A snapshot must fit in one.
+      public var frameByteCountMax: Int = 1 << 30
+      /// The maximum number of bytes queued for one peer. One batch may exceed it.
+      public var waitingByteCountMax: Int = 64 << 20
 
-      /// The usual ones.
+      /// The default settings.
       public init() {}
     }
 
-    private let node: NodeID
-    private let address: NetworkAddress
-    private let options: Options
-    private let logger: Logger
-    private let eventLoop: any EventLoop
     private let group: MultiThreadedEventLoopGroup
-    // All of these belong to the event loop.
+    private let eventLoop: any EventLoop
+    // The rest is confined to the event loop.
+    private let shared: PeerContext
     private var links: [NodeID: PeerLink] = [:]
     private var addresses: [NodeID: String] = [:]
     private var deliver: (@Sendable (TransportEvent) -> Void)?
-    private var founders = ""
     private var listener: (any Channel)?
-    /// By which connection each node speaks.
-    private var speakers: [NodeID: any Channel] = [:]
-    /// Nodes whose address nobody but they themselves has told.
-    private var guests: Set<NodeID> = []
-    /// The connections that others have opened.
     private var incoming: [ObjectIdentifier: any Channel] = [:]
+    /// The incoming connections that have completed the handshake.
+    private var incomingByPeer: [NodeID: any Channel] = [:]
+    /// Peers whose address is known only from their handshake.
+    private var guests: Set<NodeID> = []
 
-    /// The thread of the connections.
+    /// The event loop of the connections.
     public var executor: any SerialExecutor { eventLoop.executor }
 
     /// - Parameters:
-    ///   - node: whose transport it is.
-    ///   - address: where it listens, and where the others reach it.
-    ///   - options: what may be chosen.
-    ///   - logger: where connections and refusals are told.
+    ///   - node: the local node.
+    ///   - address: the address to listen on, which is also advertised to peers.
+    ///   - options: the settings.
+    ///   - logger: logs connections and refusals.
     /// - Throws: ``ServerError``.
     public init(node: NodeID, address: String, options: Options = Options(), logger: Logger = Logger(label: "raft.transport")) throws {
-      self.node = node
-      self.address = try NetworkAddress(address)
-      self.options = options
-      self.logger = logger
-      if options.security == nil && !self.address.isLoopback { throw ServerError.unprotectedAddress(address) }
+      shared = PeerContext(node: node, address: try NetworkAddress(address), options: options, logger: logger)
+      if options.security == nil && !shared.address.isLoopback { throw ServerError.unprotectedAddress(address) }
       group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
       eventLoop = group.next()
     }
 
     deinit { group.shutdownGracefully { _ in } }
 
-    /// Listens, and connects to every node whose address is known.
+    /// Listens, and connects to every peer whose address is known.
     public func start(_ deliver: @escaping @Sendable (TransportEvent) -> Void) async throws {
-      let receive: @Sendable (any Channel) -> EventLoopFuture<Void> = { channel in
-        channel.eventLoop.makeCompletedFuture { try self.receive(on: channel, deliver) }
-      }
-      let bootstrap = ServerBootstrap(group: group).serverChannelOption(.socketOption(.so_reuseaddr), value: 1).childChannelInitializer(
-        receive)
-      let listener = try await bootstrap.bind(host: address.host, port: address.port).get()
+      let listener: any Channel = try await ServerBootstrap(group: group).serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+        .childChannelInitializer { channel in channel.eventLoop.makeCompletedFuture { try self.receive(on: channel, deliver) } }
+        .bind(host: shared.address.host, port: shared.address.port).get()
       try await eventLoop.submit {
         self.listener = listener
         self.deliver = deliver
@@ -82,39 +71,40 @@
     }
 
     private func receive(on channel: any Channel, _ deliver: @escaping @Sendable (TransportEvent) -> Void) throws {
-      if incoming.count >= options.connectionsMax { throw ServerError.tooManyConnections(options.connectionsMax) }
+      if incoming.count >= shared.options.connectionsMax { throw ServerError.tooManyConnections(shared.options.connectionsMax) }
       incoming[ObjectIdentifier(channel)] = channel
       channel.closeFuture.whenComplete { _ in self.incoming[ObjectIdentifier(channel)] = nil }
-      try options.security?.protect(channel, isServer: true)
-      let receiver = PeerReceiver(
-        node: node, cluster: cluster, logger: logger, greeted: { self.meet($0, on: channel) }, deliver: deliver)
-      let decoder = ByteToMessageHandler(FrameDecoder(byteCountMax: options.frameByteCountMax))
-      try channel.pipeline.syncOperations.addHandlers([decoder, receiver])
+      try shared.options.security?.protect(channel, isServer: true)
+      let receiver: PeerReceiver = PeerReceiver(shared: shared, onOpen: { self.register($0, on: channel) }, deliver: deliver)
+      try channel.pipeline.syncOperations.addHandler(ByteToMessageHandler(FrameDecoder(byteCountMax: shared.options.frameByteCountMax)))
+      try channel.pipeline.syncOperations.addHandler(receiver)
     }
 
-    /// Takes a node's greeting. A former connection of its own is dead: it has gone without a word, as a machine without power does.
+    /// Registers a peer's connection and closes its previous one, which may be left over from before a power failure.
     ///
-    /// A node that is about to join hears of the others from themselves. Who is no member is forgotten when the connection ends, so that there are never
-    /// more of them than connections.
-    private func meet(_ greeting: Greeting, on channel: any Channel) {
-      let peer = greeting.from
-      speakers.updateValue(channel, forKey: peer)?.close(promise: nil)
+    /// A joining node learns its peers' addresses from their handshakes. Guests are forgotten when they disconnect, which bounds their number.
+    private func register(_ handshake: Handshake, on channel: any Channel) {
+      let peer: NodeID = handshake.from
+      incomingByPeer.updateValue(channel, forKey: peer)?.close(promise: nil)
       if addresses[peer] == nil {
         guests.insert(peer)
-        addresses[peer] = greeting.address
-        open(peer, greeting.address)
+        addresses[peer] = handshake.address
+        open(peer, handshake.address)
       }
+      // The peer is up, so skip the backoff.
+      links[peer]?.connect()
       channel.closeFuture.whenComplete { _ in
-        guard self.speakers[peer] === channel else { return }
-        self.speakers[peer] = nil
+        guard self.incomingByPeer[peer] === channel else { return }
+        self.incomingByPeer[peer] = nil
         if self.guests.contains(peer) { self.forget(peer) }
       }
     }
 
-    private var cluster: ClusterMark { ClusterMark(name: options.cluster, founders: founders) }
+    /// Sets the cluster ID, which is used to reject foreign peers.
+    public func setFounders(_ founders: String) { onEventLoop { self.shared.founders = founders } }
 
-    /// Says what stands for the members that have founded the node's cluster.
-    public func setFounders(_ founders: String) { onEventLoop { self.founders = founders } }
+    /// Checks every new connection with `verifier`.
+    public func setVerifier(_ verifier: any PeerVerifier) { onEventLoop { self.shared.verifier = verifier } }
 
     private func forget(_ peer: NodeID) {
       guests.remove(peer)
@@ -123,44 +113,25 @@
     }
 
     private func open(_ peer: NodeID, _ address: String) {
-      guard let deliver, peer != node else { return }
-      if let link = links[peer] { return link.move(to: address) }
-      let greeting = Greeting(cluster: cluster.text, from: node, to: peer, address: self.address.description)
-      links[peer] = PeerLink(
-        PeerLink.Setting(
-          eventLoop: eventLoop, greeting: greeting, waitingByteCountMax: options.waitingByteCountMax,
-          frameByteCountMax: options.frameByteCountMax, logger: logger,
-          connect: { self.connect(to: $0, of: peer) },
-          // What fails at once would be told from within the node's own work.
-          deliver: { [eventLoop] event in eventLoop.execute { deliver(event) } }), address: address)
-    }
-
-    private func connect(to address: NetworkAddress, of peer: NodeID) -> EventLoopFuture<any Channel> {
-      ClientBootstrap(group: group).connectTimeout(.seconds(2)).channelOption(.tcpOption(.tcp_nodelay), value: 1)
-        .channelOption(.tcpOption(SilentPeer.option), value: SilentPeer.value)
-        .channelInitializer { [options, logger] channel in
-          channel.eventLoop.makeCompletedFuture {
-            try options.security?.protect(channel, isServer: false)
-            let decoder = ByteToMessageHandler(FrameDecoder(byteCountMax: Greeting.byteCountMax))
-            try channel.pipeline.syncOperations.addHandlers([decoder, RefusalReader(peer: peer, logger: logger)])
-          }
-        }.connect(host: address.host, port: address.port)
+      guard let deliver, peer != shared.node else { return }
+      if let link: PeerLink = links[peer] { return link.move(to: address) }
+      links[peer] = PeerLink(to: peer, at: address, shared: shared, eventLoop: eventLoop, deliver: deliver)
     }
 
     private func onEventLoop(_ body: @escaping @Sendable () -> Void) {
       if eventLoop.inEventLoop { body() } else { eventLoop.execute(body) }
     }
 
-    /// Sends messages, each to the node that it names.
+    /// Sends each message to its receiver.
     public func send(_ messages: [Message]) {
       onEventLoop { [self] in
-        // Most go to a few nodes: one write for each of these.
-        var start = 0
+        // One write for each run of messages to the same peer.
+        var start: Int = 0
         while start < messages.count {
-          let peer = messages[start].to
-          var end = start + 1
+          let peer: NodeID = messages[start].to
+          var end: Int = start + 1
           while end < messages.count && messages[end].to == peer { end += 1 }
-          if let link = links[peer] {
+          if let link: PeerLink = links[peer] {
             link.send(Array(messages[start..<end]))
           } else if let deliver {
             eventLoop.execute { deliver(.unreachable(peer)) }
@@ -170,7 +141,7 @@
       }
     }
 
-    /// Says where a node is reached; nil for one that has left.
+    /// Sets a peer's address, or removes the peer if it is nil.
     public func setAddress(_ address: String?, of node: NodeID) {
       onEventLoop { [self] in
         guard let address else { return forget(node) }
@@ -180,9 +151,9 @@
       }
     }
 
-    /// Ends all connections.
+    /// Closes all connections.
     public func stop() async {
-      let listener = try? await eventLoop.submit {
+      let listener: (any Channel)? = try? await eventLoop.submit {
         for link in self.links.values { link.close() }
         for channel in self.incoming.values { channel.close(promise: nil) }
         self.links = [:]

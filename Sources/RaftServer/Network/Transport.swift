@@ -1,40 +1,45 @@
 #if RealNodes
   import Raft
 
-  /// How a node reaches the others. Messages may be lost, doubled and reordered.
+  /// Carries messages between nodes. Messages may be lost, duplicated and reordered.
   public protocol Transport: Sendable {
-    /// Where the node runs. On the thread of its connections it needs no switches of threads.
+    /// The executor that the node runs on. Using the thread of the connections avoids thread hops.
     var executor: any SerialExecutor { get }
 
-    /// Begins to receive. What comes is handed over on the ``executor``, and never from within ``send(_:)``.
+    /// Starts receiving. Events are delivered on ``executor``, and never from within ``send(_:)``.
     func start(_ deliver: @escaping @Sendable (TransportEvent) -> Void) async throws
 
-    /// Sends messages, each to the node that it names, and waits for nothing. What cannot be sent soon is dropped, and the node told.
+    /// Sends each message to its receiver, without blocking. A message that cannot be sent soon is dropped and reported as unreachable.
     func send(_ messages: [Message])
 
-    /// Says where a node is reached; nil for one that has left the membership.
+    /// Sets a peer's address, or removes the peer if it is nil.
     func setAddress(_ address: String?, of node: NodeID)
 
-    /// Says what stands for the members that have founded the node's cluster. It tells a node of another cluster, whose address somebody has mistaken for
-    /// one of this.
+    /// Sets the cluster ID, which is used to reject foreign peers.
     func setFounders(_ founders: String)
 
-    /// Ends all connections.
+    /// Checks every new connection with `verifier`. Called before ``start(_:)``. A transport that wraps another must forward this.
+    func setVerifier(_ verifier: any PeerVerifier)
+
+    /// Closes all connections.
     func stop() async
   }
 
   extension Transport {
-    /// Does nothing: not every transport can reach the wrong cluster.
+    /// Does nothing: not every transport can reach a foreign cluster.
     public func setFounders(_ founders: String) {}
+
+    /// Does nothing. Only a leader's heartbeat then reveals a lost directory, and the state machine is never upgraded.
+    public func setVerifier(_ verifier: any PeerVerifier) {}
   }
 
-  /// What a transport tells its node.
+  /// What a transport reports to its node.
   public enum TransportEvent: Sendable {
     /// Messages for this node.
     case messages([Message])
-    /// A message to this node was dropped.
+    /// A message to this peer was dropped.
     case unreachable(NodeID)
-    /// How the delivery of a snapshot to this node ended.
+    /// Sending a snapshot to this peer has finished.
     case snapshotSent(NodeID, succeeded: Bool)
   }
 #endif

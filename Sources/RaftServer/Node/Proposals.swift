@@ -1,109 +1,118 @@
 #if RealNodes
   import Raft
 
-  /// The commands that somebody waits for, from when they come until their answers are there.
+  /// The commands that local callers are waiting for, from their arrival until they are applied or time out.
   struct Proposals<Answer: Sendable> {
     typealias Waiter = CheckedContinuation<Answer, any Error>
 
     private struct Proposal {
       let payload: [UInt8]
       let waiter: Waiter
-      var isMade = false
+      var isInFlight: Bool = false
+      /// The term in which it was handed to a leader. Nil on the fast track, where Raft follows it across leader changes.
+      var term: Term?
     }
 
     private var proposals: [UInt64: Proposal] = [:]
-    /// Those that have to be proposed, for the first time or again.
-    private var due: [UInt64] = []
-    /// When each ends without an answer, the oldest first.
+    /// The proposals to submit, for the first time or again.
+    private var queue: [UInt64] = []
+    /// In ascending order.
     private var deadlines: ArraySlice<(tick: Int, number: UInt64)> = []
-    private var follower = ProposalFollower()
-    /// The numbers behind those of the follower.
-    private var followed: [UInt64: UInt64] = [:]
-    /// How many are on their way.
-    private(set) var madeCount = 0
-    /// Why the last one was not taken.
-    private var refusal = "there is no leader"
+    private var tracker: ProposalFollower = ProposalFollower()
+    /// Maps the tracker's numbers to request numbers.
+    private var tracked: [UInt64: UInt64] = [:]
+    private var inFlightCount: Int = 0
+    private var lastRefusal: String = "there is no leader"
+    /// When to give up on the proposals that were handed to the leaders before `term`.
+    private var abandonment: (term: Term, tick: Int)?
 
     var isEmpty: Bool { proposals.isEmpty }
-    var hasDue: Bool { !due.isEmpty }
+    var hasQueued: Bool { !queue.isEmpty }
 
     mutating func add(_ number: UInt64, _ payload: [UInt8], _ waiter: Waiter, deadline: Int) {
       proposals[number] = Proposal(payload: payload, waiter: waiter)
-      due.append(number)
+      queue.append(number)
       deadlines.append((deadline, number))
     }
 
-    /// Proposes what is due, as far as there is room, in one batch.
-    mutating func make(max: Int, byteCountMax: Int, _ propose: ([[UInt8]]) throws(RaftError) -> [ProposalReceipt]) throws(RaftError) {
-      due.removeAll { proposals[$0] == nil }
-      while !due.isEmpty && madeCount < max {
+    /// Submits queued proposals in batches of `byteCountMax`, until `countMax` are in flight.
+    mutating func submit(
+      in term: Term, countMax: Int, byteCountMax: Int, _ propose: ([[UInt8]]) throws(RaftError) -> [ProposalReceipt]
+    ) throws(RaftError) {
+      queue.removeAll { proposals[$0] == nil }
+      while !queue.isEmpty && inFlightCount < countMax {
         var (payloads, count): ([[UInt8]], Int) = ([], 0)
-        for number in due.prefix(max - madeCount) {
-          guard let payload = proposals[number]?.payload, payloads.isEmpty || count + payload.count <= byteCountMax else { break }
+        for number in queue.prefix(countMax - inFlightCount) {
+          guard let payload: [UInt8] = proposals[number]?.payload, payloads.isEmpty || count + payload.count <= byteCountMax else { break }
           payloads.append(payload)
           count += payload.count
         }
         let receipts: [ProposalReceipt]
         do throws(RaftError) { receipts = try propose(payloads) } catch {
           guard case .proposalDropped(let reason) = error else { throw error }
-          refusal = reason.description
+          lastRefusal = reason.description
           return
         }
-        for (number, receipt) in zip(due, receipts) { note(number, receipt) }
-        due.removeFirst(receipts.count)
+        for (number, receipt) in zip(queue, receipts) { track(number, receipt, in: term) }
+        queue.removeFirst(receipts.count)
       }
     }
 
-    private mutating func note(_ number: UInt64, _ receipt: ProposalReceipt) {
-      proposals[number]?.isMade = true
-      madeCount += 1
-      // What was passed on is told by its label, when it is applied.
+    private mutating func track(_ number: UInt64, _ receipt: ProposalReceipt, in term: Term) {
+      proposals[number]?.isInFlight = true
+      inFlightCount += 1
+      if case .fast = receipt { proposals[number]?.term = nil } else { proposals[number]?.term = term }
+      // A forwarded proposal is recognized by its request ID when it is applied.
       if case .forwarded = receipt { return }
-      followed[follower.follow(receipt, payload: proposals[number]?.payload ?? [])] = number
+      tracked[tracker.follow(receipt, payload: proposals[number]?.payload ?? [])] = number
     }
 
-    /// Takes from a ready which proposals have lost their place, and proposes them again: they will never be applied as they are.
-    mutating func take(_ ready: Ready) {
-      if followed.isEmpty { return }
-      for (key, outcome) in follower.outcomes(in: ready) {
-        guard let number = followed.removeValue(forKey: key), proposals[number] != nil else { continue }
+    /// Requeues the proposals that `ready` shows to be lost. They can never be applied, so retrying is safe.
+    mutating func update(from ready: Ready) {
+      if tracked.isEmpty { return }
+      for (key, outcome) in tracker.outcomes(in: ready) {
+        guard let number: UInt64 = tracked.removeValue(forKey: key), proposals[number] != nil else { continue }
         switch outcome {
         case .committed: break
         case .lost:
-          proposals[number]?.isMade = false
-          madeCount -= 1
-          due.append(number)
+          proposals[number]?.isInFlight = false
+          inFlightCount -= 1
+          queue.append(number)
         case .unknown: remove(number)?.resume(throwing: ServerError.outcomeUnknown)
         }
       }
     }
 
-    /// Gives the answer of a command that was applied.
     mutating func answer(_ number: UInt64, _ answer: Answer) { remove(number)?.resume(returning: answer) }
 
-    /// Ends the wait of a task that was cancelled.
     mutating func cancel(_ number: UInt64) { remove(number)?.resume(throwing: CancellationError()) }
 
-    /// Ends the waits that have taken too long.
+    /// An entry of `term` has been applied. Proposals that earlier leaders still have are very likely lost, and fail at `tick`.
+    mutating func abandon(before term: Term, at tick: Int) { abandonment = (term, tick) }
+
     mutating func expire(at tick: Int) {
-      while let first = deadlines.first, first.tick <= tick {
+      if let (term, due) = abandonment, due <= tick {
+        abandonment = nil
+        for (number, proposal) in proposals where proposal.isInFlight && proposal.term.map({ $0 < term }) == true {
+          remove(number)?.resume(throwing: ServerError.outcomeUnknown)
+        }
+      }
+      while let first: (tick: Int, number: UInt64) = deadlines.first, first.tick <= tick {
         deadlines.removeFirst()
-        let isMade = proposals[first.number]?.isMade ?? false
-        remove(first.number)?.resume(throwing: isMade ? ServerError.outcomeUnknown : ServerError.notProposed(refusal))
+        fail(first.number, ifNeverSubmitted: .notProposed(lastRefusal))
       }
     }
 
-    /// Ends all waits.
-    mutating func end() {
-      for number in proposals.keys.sorted() {
-        let isMade = proposals[number]?.isMade ?? false
-        remove(number)?.resume(throwing: isMade ? ServerError.outcomeUnknown : ServerError.notRunning)
-      }
+    mutating func failAll() { for number in proposals.keys.sorted() { fail(number, ifNeverSubmitted: .notRunning) } }
+
+    private mutating func fail(_ number: UInt64, ifNeverSubmitted error: ServerError) {
+      let isInFlight: Bool = proposals[number]?.isInFlight ?? false
+      remove(number)?.resume(throwing: isInFlight ? ServerError.outcomeUnknown : error)
     }
 
     private mutating func remove(_ number: UInt64) -> Waiter? {
-      guard let proposal = proposals.removeValue(forKey: number) else { return nil }
-      if proposal.isMade { madeCount -= 1 }
+      guard let proposal: Proposal = proposals.removeValue(forKey: number) else { return nil }
+      if proposal.isInFlight { inFlightCount -= 1 }
       return proposal.waiter
     }
   }

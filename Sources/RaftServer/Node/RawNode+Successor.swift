@@ -2,7 +2,7 @@
   import Raft
 
   extension RawNode {
-    /// Who can take the leadership over soonest: the voter that has acknowledged the most.
+    /// The best target for a leadership transfer: the active voter with the longest log.
     var successor: NodeID? {
       let id = basicStatus.id
       var best: (node: NodeID, match: LogIndex)?

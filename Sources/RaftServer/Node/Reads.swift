@@ -1,7 +1,7 @@
 #if RealNodes
   import Raft
 
-  /// The reads that wait until the state has all that was written before them. One question to the leader is for all that came before it was asked.
+  /// Linearizable reads that wait for their read index to be applied. One ReadIndex request serves all reads that arrived before it.
   struct Reads {
     typealias Waiter = CheckedContinuation<Void, any Error>
 
@@ -10,56 +10,56 @@
       let deadline: Int
     }
 
-    private struct Question {
+    private struct Batch {
       var reads: [Read]
-      let askedAt: Int
+      let requestedAt: Int
+      /// Nil until the leader has answered.
+      var index: LogIndex?
     }
 
-    /// Those for whom nobody was asked yet.
-    private var new: [Read] = []
-    private var questions: [UInt64: Question] = [:]
-    /// Those whose index is known, and not applied yet.
-    private var confirmed: [(index: LogIndex, reads: [Read])] = []
+    private var unrequested: [Read] = []
+    private var batches: [UInt64: Batch] = [:]
 
-    var isEmpty: Bool { new.isEmpty && questions.isEmpty && confirmed.isEmpty }
-    var hasNew: Bool { !new.isEmpty }
+    var hasUnrequested: Bool { !unrequested.isEmpty }
 
-    mutating func add(_ waiter: Waiter, deadline: Int) { new.append(Read(waiter: waiter, deadline: deadline)) }
+    mutating func add(_ waiter: Waiter, deadline: Int) { unrequested.append(Read(waiter: waiter, deadline: deadline)) }
 
-    /// Notes that the leader was asked, with this number, for all that are new.
-    mutating func ask(_ number: UInt64, at tick: Int) {
-      questions[number] = Question(reads: new, askedAt: tick)
-      new = []
+    /// Records that request `number` covers all reads so far.
+    mutating func requested(_ number: UInt64, at tick: Int) {
+      batches[number] = Batch(reads: unrequested, requestedAt: tick)
+      unrequested = []
     }
 
-    /// Takes an answer of the leader.
-    mutating func confirm(_ number: UInt64, _ index: LogIndex) {
-      if let question = questions.removeValue(forKey: number) { confirmed.append((index, question.reads)) }
-    }
+    mutating func confirm(_ number: UInt64, _ index: LogIndex) { batches[number]?.index = index }
 
-    /// Lets those go on whose index is applied.
-    mutating func answer(upTo applied: LogIndex) {
-      if confirmed.isEmpty { return }
-      for (index, reads) in confirmed where index <= applied { for read in reads { read.waiter.resume() } }
-      confirmed.removeAll { $0.index <= applied }
-    }
-
-    /// Asks anew where no answer has come for a while, and ends the waits that have taken too long.
-    mutating func expire(at tick: Int, patience: Int) {
-      if isEmpty { return }
-      for (number, question) in questions.sorted(by: { $0.key < $1.key }) where tick - question.askedAt >= patience {
-        questions[number] = nil
-        new += question.reads
+    mutating func resume(upTo applied: LogIndex) {
+      if batches.isEmpty { return }
+      for (number, batch) in batches where batch.index.map({ $0 <= applied }) == true {
+        batches[number] = nil
+        for read in batch.reads { read.waiter.resume() }
       }
-      for read in new where read.deadline <= tick { read.waiter.resume(throwing: ServerError.readUnconfirmed) }
-      new.removeAll { $0.deadline <= tick }
     }
 
-    /// Ends all waits.
-    mutating func end() {
-      let reads = new + questions.sorted { $0.key < $1.key }.flatMap(\.value.reads) + confirmed.flatMap(\.reads)
-      for read in reads { read.waiter.resume(throwing: ServerError.notRunning) }
-      (new, questions, confirmed) = ([], [:], [])
+    /// Repeats the unanswered requests that were made at or before `tick`.
+    mutating func retry(requestedBy tick: Int) {
+      for (number, batch) in batches where batch.index == nil && batch.requestedAt <= tick {
+        batches[number] = nil
+        unrequested += batch.reads
+      }
+    }
+
+    /// Fails the reads whose deadline has passed, including confirmed ones: their entries may never arrive.
+    mutating func expire(at tick: Int) { fail(with: .readUnconfirmed) { $0.deadline <= tick } }
+
+    mutating func failAll() { fail(with: .notRunning) { _ in true } }
+
+    private mutating func fail(with error: ServerError, where isDue: (Read) -> Bool) {
+      for read in unrequested + batches.values.flatMap(\.reads) where isDue(read) { read.waiter.resume(throwing: error) }
+      unrequested.removeAll(where: isDue)
+      for (number, var batch) in batches {
+        batch.reads.removeAll(where: isDue)
+        batches[number] = batch.reads.isEmpty ? nil : batch
+      }
     }
   }
 #endif

@@ -5,7 +5,7 @@
   import RaftRecording
   import ServiceLifecycle
 
-  /// A server's node: it runs a ``StateMachine`` that is the same on all members of a cluster, keeps its log on a disk, and speaks to the others.
+  /// A server node: it replicates a ``StateMachine`` with a log on disk and a transport to its peers.
   ///
   /// ```swift
   /// let members: [NodeID: String] = [1: "127.0.0.1:7001", 2: "127.0.0.1:7002", 3: "127.0.0.1:7003"]
@@ -14,184 +14,258 @@
   ///   storage: WriteAheadLog(directory: "data", node: 1), stateMachine: Counter())
   /// async let end: Void = node.run()
   /// let sum = try await node.propose([1])           // committed, and applied here
-  /// let same = try await node.read { $0.sum }       // sees every write that ended before it began
+  /// let same = try await node.read { $0.sum }       // linearizable
   /// ```
   ///
-  /// It runs on the thread of its transport, the syncs of its disk included. What comes while it works is taken together afterwards: the more there is to do,
-  /// the more goes into one write and one message.
+  /// It runs on its transport's thread, including disk syncs. Requests that arrive meanwhile are batched into the next write and message.
   public actor ReplicatedNode<Machine: StateMachine, Store: ServerStorage>: Service {
+    enum Phase { case new, running, leaving, ended }
+
     let config: ServerConfig
     let transport: any Transport
     let logger: Logger
-    /// What the labels of this server's requests begin with.
+    /// The first half of this server's request IDs.
     let session: UInt64
+    /// Whether the storage keeps metadata.
+    let hasIdentity: Bool
 
     var node: RawNode<Store>
     var state: ReplicatedState<Machine>
-    var proposals = Proposals<Machine.Answer>()
-    var reads = Reads()
-    var changes = MembershipChanges()
-    var drafts = SnapshotDrafts()
+    var proposals: Proposals<Machine.Answer> = Proposals()
+    var heldProposals: HeldProposals = HeldProposals()
+    var reads: Reads = Reads()
+    var changes: MembershipChanges = MembershipChanges()
+    var gate: MembershipGate
+    var snapshots: SnapshotSchedule
     var metrics: NodeMetrics
-    /// How many bytes the log had after the last snapshot.
-    var shortenedByteCount = 0
-    /// A ready whose write has failed, and is tried again.
-    var stalled: Ready?
+    var identity: StorageIdentity
+    /// True at first, so that the record of this run is soon no longer the last in the log, where damage would truncate it.
+    var hasUnsavedWatermarks: Bool = true
+    /// The peers that have connected with version 1 of the handshake.
+    var legacyPeers: Set<NodeID> = []
+    var nextUpgradeAt: Int = 0
+    var storedCommit: LogIndex
+    var appliedTerm: Term = 0
+    var stalled: StalledWrite?
     /// Ticks since the start.
-    var now = 0
-    /// Why the server cannot go on.
-    var failure: (any Error)?
-    private(set) var phase = Phase.new
-    private var isWorkDue = false
-    private var labelCount: UInt64 = 0
+    private(set) var now: Int = 0
+    private(set) var failure: (any Error)?
+    private(set) var phase: Phase = .new
+    private var addressTrials: [NodeID: (address: String, tick: Int)] = [:]
+    private var isWorkScheduled: Bool = false
+    private var requestCount: UInt64 = 0
 
-    enum Phase { case new, running, leaving, ended }
-
-    /// The thread of the transport.
+    /// The transport's executor.
     public nonisolated var unownedExecutor: UnownedSerialExecutor { transport.executor.asUnownedSerialExecutor() }
 
-    /// Makes a node from what its storage holds. ``run()`` lets it take part.
+    /// Creates a node from its storage. Call ``run()`` to start it.
     ///
     /// - Parameters:
-    ///   - config: how it is to behave.
-    ///   - transport: how it reaches the others.
-    ///   - storage: the node's log, an empty one for a new node.
-    ///   - stateMachine: the state before anything was applied; a snapshot in storage takes its place.
-    ///   - logger: where it tells what happens.
-    ///   - recorder: notes all that reaches the node, from its start on. `fastraft open` shows it again.
-    /// - Throws: `ConfigError`, `RaftError` when storage does not fit, and what the state machine throws when it is restored.
+    ///   - config: the settings.
+    ///   - transport: the connection to the peers.
+    ///   - storage: the node's log, empty for a new node.
+    ///   - stateMachine: the initial state. A snapshot in storage replaces it.
+    ///   - logger: the logger.
+    ///   - recorder: records every input of the node, for `fastraft open`.
+    /// - Throws: `ConfigError`; `RaftError` or `StorageError` if the storage is unusable; ``DataLossError`` if an earlier run found it
+    ///   outdated; what the state machine throws when it is restored.
     public init(
       config: ServerConfig, transport: any Transport, storage: Store, stateMachine: Machine, logger: Logger = Logger(label: "raft"),
       recorder: FlightRecorder? = nil
     ) throws {
-      var config = config
+      var config: ServerConfig = config
       if config.raft.seed == 0 { config.raft.seed = .random(in: 1 ... .max) }
       self.transport = transport
-      var logger = logger
+      var logger: Logger = logger
       logger[metadataKey: "raft.node"] = "\(config.raft.id)"
       self.logger = logger
-      session = config.raft.seed
-      let latest = try storage.snapshot()
-      // The log may begin before the snapshot, whose state has all of that.
-      config.raft.applied = latest.index
-      state = try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest)
-      self.config = config
-      // Who crashed before it had written anything has promised nothing, and begins anew.
-      let members = storage.lastIndex() == 0 ? config.members.sorted { $0.key < $1.key } : []
-      let founders = members.isEmpty ? try storage.founders(state.book) : AddressBook(config.members).mark
-      transport.setFounders(founders)
-      let peers = members.map {
-        Peer(id: $0.key, context: MembershipNote(addresses: AddressBook([$0.key: $0.value], founders: founders)).encoded)
+      if storage.truncatedByteCount > 0 {
+        logger.warning("truncated \(storage.truncatedByteCount) bytes at the end of the log: the last record is incomplete or damaged")
       }
-      node = try RawNode(config: config.raft, storage: storage, logger: LogBridge(logger))
+      let identity: StorageIdentity = try Self.beginRun(on: storage, config: config)
+      let latest: Snapshot = try storage.snapshot()
+      // The log may start before the snapshot, which already includes those entries.
+      config.raft.applied = latest.index
+      let state: ReplicatedState<Machine> = try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest)
+      try config.requireSupport(for: state.cluster.stateMachineVersion)
+      // A node that crashed before its first entry was written has promised nothing, and bootstraps again.
+      let members: [NodeID: String] = storage.lastIndex() == 0 ? config.members : [:]
+      let founders: String = members.isEmpty ? try storage.founders(state.cluster) : ClusterInfo.founders(members)
+      transport.setFounders(founders)
+      let peers: [Peer] = members.sorted { $0.key < $1.key }.map {
+        Peer(id: $0.key, context: MembershipNote(cluster: ClusterInfo([$0.key: $0.value], founders: founders)).encoded)
+      }
+      storedCommit = try storage.initialState().hardState.commit
+      var node: RawNode<Store> = try RawNode(config: config.raft, storage: storage, logger: LogBridge(logger))
+      try node.storage.saveMetadata(identity.encoded, mustSync: true)
+      hasIdentity = !node.storage.metadata.isEmpty
       node.record(to: recorder)
       if !peers.isEmpty { try node.bootstrap(peers: peers) }
+      self.node = node
+      self.config = config
+      self.state = state
+      self.identity = identity
+      session = config.raft.seed
+      gate = MembershipGate(electionTicks: config.raft.electionTicks)
+      snapshots = SnapshotSchedule(index: latest.index, logByteCount: latest.data.count)
       metrics = NodeMetrics(node: config.raft.id)
-      shortenedByteCount = storage.byteCount
     }
 
-    /// Takes part in the cluster, until the task is cancelled, its service group shuts down, or the node cannot go on. A leader hands its leadership over
-    /// before it goes.
+    /// Runs the node until the task is cancelled, its service group shuts down, or it fails. A leader transfers leadership before it stops.
     ///
-    /// - Throws: why the node cannot go on: its disk has failed, or it has seen what must never be. Start it anew from its storage.
+    /// - Throws: ``DataLossError``, after which a restart does not help; or a disk failure or a halt, after which the node can be recreated
+    ///   from its storage.
     public func run() async throws {
       guard phase == .new else { throw ServerError.notRunning }
       phase = .running
-      for (node, address) in config.members.merging(state.book.addresses, uniquingKeysWith: { $1 }) {
+      if hasIdentity { transport.setVerifier(Verifier(node: self)) }
+      // Applying the stored entries first gives the current addresses and state machine version before any peer connects.
+      for (node, address) in state.members.voters.isEmpty ? config.members : state.cluster.addresses {
         transport.setAddress(address, of: node)
       }
+      work()
       do {
-        try await transport.start { [weak self] event in self?.assumeIsolated { $0.take(event) } }
-        workSoon()
-        while !Task.isCancelled && !Task.isShuttingDownGracefully { try await passTick() }
+        try await transport.start { [weak self] event in self?.assumeIsolated { $0.handle(event) } }
+        while !Task.isCancelled && !Task.isShuttingDownGracefully { try await awaitTick() }
       } catch is CancellationError {} catch { failure = error }
-      // A task of its own: this one may be cancelled.
+      // In a new task, since this one may be cancelled.
       await Task { await self.leave() }.value
       if let failure { throw failure }
     }
 
-    /// Waits for the next tick, and lets it pass.
-    private func passTick() async throws {
-      // Whoever was held up does not make up for it: a node that has slept for a while must not think that its leader has.
+    /// Alternates between a peer's address in the log and a different configured one, so that a cluster survives moving to new addresses.
+    private func tryOtherAddress(of peer: NodeID) {
+      guard let configured: String = config.members[peer], let stored: String = state.cluster.addresses[peer], configured != stored else {
+        return
+      }
+      let last: (address: String, tick: Int)? = addressTrials[peer]
+      if let last, now - last.tick < 4 * config.raft.electionTicks { return }
+      let address: String = last?.address == configured ? stored : configured
+      addressTrials[peer] = (address, now)
+      logger.warning("node \(peer) has the address \(stored) in the log, but \(configured) in the configuration; trying \(address)")
+      transport.setAddress(address, of: peer)
+    }
+
+    private func awaitTick() async throws {
+      // Missed ticks are not made up, so a node that was paused does not conclude that its leader is dead.
       try await Task.sleep(for: config.tick)
       if let failure { throw failure }
       tick()
     }
 
-    /// Hands the leadership over, waits for what is on its way, and ends.
+    /// Transfers leadership, waits briefly for proposals in flight, and stops.
     private func leave() async {
       phase = .leaving
-      if failure == nil, node.basicStatus.softState.role == .leader, let successor = node.successor {
-        logger.info("handing the leadership over", metadata: ["raft.successor": "\(successor)"])
-        _ = node.transferLeader(to: successor)
+      var isTransferring: Bool = false
+      if failure == nil, node.basicStatus.softState.role == .leader, let successor: NodeID = node.successor {
+        logger.info("transferring leadership", metadata: ["raft.successor": "\(successor)"])
+        isTransferring = node.transferLeader(to: successor) == nil
       }
-      workSoon()
-      for _ in 0..<2 * config.raft.electionTicks {
-        if failure != nil || (proposals.isEmpty && node.basicStatus.softState.role != .leader) || node.successor == nil { break }
-        try? await passTick()
+      scheduleWork()
+      for _ in 0..<2 * config.raft.electionTicks where failure == nil {
+        let isHandedOver: Bool = !isTransferring || node.basicStatus.softState.leader.map { $0 != config.raft.id } == true
+        if isHandedOver && proposals.isEmpty && heldProposals.isEmpty { break }
+        try? await awaitTick()
       }
+      saveWatermarks()
       phase = .ended
       await transport.stop()
       node.storage.close()
-      proposals.end()
-      reads.end()
-      changes.end()
+      proposals.failAll()
+      reads.failAll()
+      changes.failAll()
     }
 
-    /// Lets a unit of time pass.
     private func tick() {
       now += 1
       proposals.expire(at: now)
-      reads.expire(at: now, patience: config.raft.electionTicks)
+      heldProposals.expire(at: now)
+      reads.expire(at: now)
+      reads.retry(requestedBy: now - config.raft.electionTicks)
       changes.expire(at: now)
-      // While the disk takes nothing, the node is as good as dead, and the others go on without it.
+      gate.tick(commit: storedCommit, isLeader: node.basicStatus.softState.role == .leader)
+      // A stalled node behaves as if it were down, so the others continue without it.
       if stalled == nil { node.tick() }
-      if now % 50 == 0 { measure() }
-      workSoon()
+      if now % 10 == 1 { metrics.measure(node.basicStatus, config.raft.enableFastPath ? node.fastStatus : nil) }
+      if now % 20 == 1 { saveWatermarks() }
+      scheduleWork()
     }
 
-    private func measure() {
-      if config.raft.recordsDecisions { metrics.count(node.takeDecisions()) }
-      metrics.measure(node.basicStatus, config.raft.enableFastPath ? node.fastStatus : nil)
-    }
-
-    /// Takes what the transport tells.
-    private func take(_ event: TransportEvent) {
+    private func handle(_ event: TransportEvent) {
       if phase == .ended || failure != nil || stalled != nil { return }
       switch event {
-      case .messages(let messages):
-        for (position, error) in node.step(batch: messages) {
-          logger.debug("message refused: \(error)", metadata: ["raft.peer": "\(messages[position].from)"])
-        }
-      case .unreachable(let peer): node.reportUnreachable(peer)
+      case .messages(let messages): for message in messages where failure == nil { receive(message) }
+      case .unreachable(let peer):
+        node.reportUnreachable(peer)
+        tryOtherAddress(of: peer)
       case .snapshotSent(let peer, let succeeded): node.reportSnapshot(peer, succeeded: succeeded)
       }
-      workSoon()
+      scheduleWork()
     }
 
-    /// Works as soon as everything is taken that waits already.
-    func workSoon() {
-      if isWorkDue || phase == .ended { return }
-      isWorkDue = true
+    private func receive(_ message: Message) {
+      checkForDataLoss(message)
+      if failure != nil || interceptMembershipMessage(message) { return }
+      if identity.observe(message) { hasUnsavedWatermarks = true }
+      if message.kind == .heartbeatResponse && state.members.names(message.from) { gate.heard(from: message.from, at: now) }
+      if message.kind == .propose && (node.basicStatus.softState.leader == nil || node.basicStatus.leadTransferee != nil) {
+        return heldProposals.hold(message, until: now + 2 * config.raft.electionTicks)
+      }
+      do { try node.step(message) } catch { logger.debug("message rejected: \(error)", metadata: ["raft.peer": "\(message.from)"]) }
+    }
+
+    /// Stops the node. ``run()`` throws the error at the next tick.
+    func fail(_ error: any Error) {
+      if failure != nil { return }
+      logger.critical("the node must stop: \(error)")
+      failure = error
+    }
+
+    /// Schedules ``work()`` after the jobs that are already queued, so that they are batched.
+    func scheduleWork() {
+      if isWorkScheduled || phase == .ended { return }
+      isWorkScheduled = true
       Task {
-        self.isWorkDue = false
+        self.isWorkScheduled = false
         self.work()
       }
     }
 
-    /// A label for a request that no other one has.
-    func nextLabel() -> Label {
-      labelCount += 1
-      return Label(session: session, number: labelCount)
+    func nextRequestID() -> RequestID {
+      requestCount += 1
+      return RequestID(session: session, number: requestCount)
     }
   }
 
   extension ReplicatedNode {
-    /// Where the node stands.
-    public var status: BasicStatus { node.basicStatus }
-    /// The members, as of the last entry that this node has applied.
+    /// The Raft status. A node that is stalled or stopped reports itself as a follower without a leader, since it no longer takes part.
+    public var status: BasicStatus {
+      var status: BasicStatus = node.basicStatus
+      if stalled != nil || failure != nil || phase == .ended { (status.softState, status.leadTransferee) = (SoftState(), nil) }
+      return status
+    }
+
+    /// Why the node cannot serve requests now, or nil if it knows no reason.
+    public var problem: String? {
+      if let failure { return "\(failure)" }
+      if phase != .running { return ServerError.notRunning.description }
+      if let stalled { return "the disk rejects writes: \(stalled.error)" }
+      return node.basicStatus.softState.leader == nil ? "there is no leader" : nil
+    }
+
+    /// The membership as of the last applied entry.
     public var members: ConfState { state.members }
-    /// Where the members are reached.
-    public var addresses: [NodeID: String] { state.book.addresses }
+
+    /// The members' addresses.
+    public var addresses: [NodeID: String] { state.cluster.addresses }
+
+    /// The highest state machine version that each member is known to support. It is 0 for one that this node has not met.
+    public var memberVersions: [NodeID: UInt16] {
+      var versions: [NodeID: UInt16] = [:]
+      for member in state.members.all {
+        versions[member] = member == config.raft.id ? config.stateMachineVersion : identity.peers[member]?.identity.stateMachineVersion ?? 0
+      }
+      return versions
+    }
   }
 #endif

@@ -1,35 +1,65 @@
 #if RealNodes
   import Raft
 
-  /// How a server is to behave.
+  /// The settings of a ``ReplicatedNode``.
   public struct ServerConfig: Sendable {
-    /// The node's own settings. Its seed is drawn when the server is made, unless there is one.
+    /// The settings of the Raft node. If its seed is 0, the server draws one.
     public var raft: Config
-    /// The first members of a new cluster, and where each is reached: the same list at all of them. Empty for a node that joins a cluster later.
+    /// The founding members and their addresses, identical on all of them. Empty for a node that joins later.
     ///
-    /// It is for the first start. Afterwards the log says who the members are. **Do not start a member with its list and an empty directory again:** it has
-    /// forgotten whom it voted for. Remove it from the cluster, and add a new node.
+    /// It bootstraps empty storage. After that, the membership comes from the log, and an address here is only tried when the log's fails.
     public var members: [NodeID: String]
-    /// How long a tick is. An election takes ten to twenty of them, so a sync of the disk has to take clearly less than ten.
-    public var tick = Duration.milliseconds(50)
-    /// From how many bytes on the log is shortened by a snapshot. It also waits until the log is twice as large as after the last time, so that a large state
-    /// is not written again and again.
-    public var logByteCountMax = 64 << 20
-    /// How many entries stay in front of a snapshot, for followers that were away for a moment.
-    public var leadingEntries = 10_000
-    /// How many proposals may be on their way. More of them wait.
-    public var proposalsMax = 4_096
-    /// After how many ticks a proposal, a read or a change of the membership ends without an answer.
-    public var answerTicksMax = 100
+    /// The length of a tick. The election timeout is 10 to 20 ticks, so a disk sync must take well under 10.
+    public var tick: Duration = .milliseconds(50)
+    /// The log size that triggers a snapshot. The log must also have doubled since the last one, so a large state is not rewritten constantly.
+    public var snapshotThresholdBytes: Int = 64 << 20
+    /// How many entries are retained before a snapshot, for followers that lag slightly. They are also limited to a quarter of
+    /// ``snapshotThresholdBytes``.
+    public var trailingEntries: Int = 10_000
+    /// How many proposals may be in flight. Further ones wait.
+    public var proposalsMax: Int = 4_096
+    /// The timeout of proposals, reads and membership changes.
+    public var requestTimeoutTicks: Int = 100
+    /// The highest version of the state machine that this program supports. See ``StateMachine/upgrade(to:)``. A node refuses to start with a
+    /// lower version than it has run with before.
+    public var stateMachineVersion: UInt16 = 0
 
-    /// A server with the usual settings: the fast track, pre-votes, and a leader that steps down when it hears from no quorum.
+    /// The default settings: the fast track, pre-vote, a leader that steps down when it loses its quorum or is removed, and decision records
+    /// for the metrics.
     public init(id: NodeID, members: [NodeID: String]) {
       raft = Config(id: id)
       raft.enableFastPath = true
       raft.checkQuorum = true
       raft.preVote = true
+      raft.stepDownOnRemoval = true
+      raft.recordsDecisions = true
       raft.uncommittedEntriesSizeMax = 64 << 20
       self.members = members
+    }
+  }
+
+  extension ServerConfig {
+    func requireSupport(for version: UInt16) throws {
+      if version <= stateMachineVersion { return }
+      throw StartupError("the cluster uses state machine version \(version), but this program supports only \(stateMachineVersion)")
+    }
+
+    /// The former name of ``snapshotThresholdBytes``.
+    public var logByteCountMax: Int {
+      get { snapshotThresholdBytes }
+      set { snapshotThresholdBytes = newValue }
+    }
+
+    /// The former name of ``trailingEntries``.
+    public var leadingEntries: Int {
+      get { trailingEntries }
+      set { trailingEntries = newValue }
+    }
+
+    /// The former name of ``requestTimeoutTicks``.
+    public var answerTicksMax: Int {
+      get { requestTimeoutTicks }
+      set { requestTimeoutTicks = newValue }
     }
   }
 #endif

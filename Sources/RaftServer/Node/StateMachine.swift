@@ -1,5 +1,5 @@
 #if RealNodes
-  /// What is replicated: each node has one, and gives it the same commands in the same order.
+  /// The replicated application. Every node applies the same commands to its copy, in the same order.
   ///
   /// ```swift
   /// struct Counter: StateMachine {
@@ -11,18 +11,27 @@
   /// }
   /// ```
   ///
-  /// `StateMachineConformance` of the product `RaftTesting` tells whether one can be relied on.
+  /// `StateMachineConformance` in `RaftTesting` tests an implementation.
   public protocol StateMachine: Sendable {
-    /// What whoever has proposed a command gets back.
+    /// The result of a command, which is returned to its proposer.
     associatedtype Answer: Sendable
 
-    /// The state that a snapshot holds.
+    /// Restores the state from a ``snapshot``.
     init(restoring data: [UInt8]) throws
 
-    /// Applies a committed command. What comes of it may depend on the state and the command only: no clock, no random number, no order of a `Set`.
+    /// Applies a committed command. It must be deterministic: no clock, no random numbers, no iteration over a `Set`.
     mutating func apply(_ command: [UInt8]) -> Answer
 
-    /// The state as bytes.
+    /// Switches to the commands and snapshot format of `version`. It is called at the same log index on every node, once all members support
+    /// that version (``ServerConfig/stateMachineVersion``). Versions may be skipped. Include the version in ``snapshot``.
+    mutating func upgrade(to version: UInt16)
+
+    /// The serialized state.
     var snapshot: [UInt8] { get }
+  }
+
+  extension StateMachine {
+    /// Does nothing.
+    public mutating func upgrade(to version: UInt16) {}
   }
 #endif

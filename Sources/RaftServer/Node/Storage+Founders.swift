@@ -2,13 +2,12 @@
   import Raft
 
   extension Storage {
-    /// What stands for the members that have founded a node's cluster: the latest snapshot knows it, or the first entry of the log does.
-    func founders(_ book: AddressBook) throws -> String {
-      guard book.founders.isEmpty, firstIndex() == 1, lastIndex() >= 1,
-        let first = try entries(from: 1, to: 2, sizeInBytesMax: .max).first,
-        let change = try first.confChange()
-      else { return book.founders }
-      return MembershipNote(decoding: change.asV2.context).addresses.founders
+    /// The hash of the cluster's founding members, from the snapshot's `cluster` or else from the first log entry.
+    func founders(_ cluster: ClusterInfo) throws -> String {
+      guard cluster.founders.isEmpty, firstIndex() == 1, lastIndex() >= 1,
+        let change: AnyConfChange = try entries(from: 1, to: 2, sizeInBytesMax: .max).first?.confChange()
+      else { return cluster.founders }
+      return MembershipNote(decoding: change.asV2.context).cluster.founders
     }
   }
 #endif

@@ -4,15 +4,15 @@
   import RaftRecording
 
   extension ObservationPort {
-    /// Observes a node through its port, until the node hangs up or the task is cancelled.
+    /// Streams a node's recording until the node closes the connection or the task is cancelled.
     ///
-    /// What comes is a recording in the format of the files, so that a file with all of it can be opened by `fastraft open`.
+    /// The stream has the format of a recording file, so `fastraft open` can open a copy of it.
     ///
     /// - Parameters:
-    ///   - address: where the node's port is.
-    ///   - security: what protects the connection; the node's port has to have the same authority.
-    ///   - take: takes the next bytes. The node's port waits for it, within limits.
-    /// - Throws: what the system says where there is no connection; ``ServerError`` for the address; what `take` throws.
+    ///   - address: the node's observation port.
+    ///   - security: encrypts the connection. The port must trust the same authority.
+    ///   - take: receives the next bytes. The port buffers a limited amount while it runs.
+    /// - Throws: ``ServerError`` for an invalid address, the system's error if the connection fails, and what `take` throws.
     public static func observe(
       _ address: String, security: (any ConnectionSecurity)? = nil, _ take: ([UInt8]) async throws -> Void
     ) async throws {

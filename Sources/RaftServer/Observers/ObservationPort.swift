@@ -5,7 +5,7 @@
   import RaftRecording
   import ServiceLifecycle
 
-  /// Lets others observe a node while it runs: `fastraft attach` shows it on its screen.
+  /// Streams a running node's recording to observers such as `fastraft attach`.
   ///
   /// ```swift
   /// let recorder = FlightRecorder(directory: "recordings")    // or FlightRecorder(), without files
@@ -13,19 +13,19 @@
   /// try await serve(node, port)                               // the node has the same recorder
   /// ```
   ///
-  /// Whoever reaches the port sees everything that the recorder notes, and can change nothing. An observer gets the node's state, and then everything that
-  /// reaches the node. One that is too slow is cut off, and may begin anew.
+  /// The port is read-only. An observer receives the node's state and then every input, including keys and values. A slow observer is
+  /// disconnected, and may reconnect.
   public struct ObservationPort: Service {
-    /// What may be chosen.
+    /// The settings of a port.
     public struct Options: Sendable {
-      /// What protects the connections: observers then need a certificate, as the nodes do. Without it, only this machine can reach the port.
+      /// Encrypts connections and requires a certificate. Without it, the address must be a loopback address.
       public var security: (any ConnectionSecurity)?
-      /// How many may observe at a time.
+      /// The maximum number of concurrent observers.
       public var observersMax = 8
-      /// The most bytes that wait for one of them, beside the node's state.
+      /// The maximum number of bytes queued for one observer, not counting the node's state.
       public var waitingByteCountMax = 16 << 20
 
-      /// The usual ones.
+      /// The default settings.
       public init() {}
     }
 
@@ -35,11 +35,11 @@
     private let logger: Logger
 
     /// - Parameters:
-    ///   - address: where it listens.
+    ///   - address: the address to listen on.
     ///   - recorder: the node's recorder.
-    ///   - options: what may be chosen.
-    ///   - logger: where refusals are told.
-    /// - Throws: ``ServerError`` for the address.
+    ///   - options: the settings.
+    ///   - logger: logs refusals.
+    /// - Throws: ``ServerError`` for an unusable address.
     public init(
       address: String, recorder: FlightRecorder, options: Options = Options(), logger: Logger = Logger(label: "raft.observation")
     ) throws {
@@ -50,15 +50,15 @@
 
     /// Listens until the task is cancelled or its service group shuts down.
     ///
-    /// - Throws: what the system says when it cannot listen there.
+    /// - Throws: the system's error if the address cannot be bound.
     public func run() async throws {
-      // A thread of its own: to write down a large state takes a while.
+      // A separate thread, since serializing a large state is slow.
       let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-      let desk = ObserverDesk(eventLoop: group.next(), recorder: recorder, options: options, logger: logger)
+      let queue = ObserverQueue(eventLoop: group.next(), recorder: recorder, options: options, logger: logger)
       do {
         let listener = try await ServerBootstrap(group: group).serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-          .childChannelOption(.tcpOption(SilentPeer.option), value: SilentPeer.value)
-          .childChannelInitializer { channel in channel.eventLoop.makeCompletedFuture { try desk.receive(on: channel) } }
+          .childChannelOption(.tcpOption(SocketLimits.timeoutOption), value: SocketLimits.timeout)
+          .childChannelInitializer { channel in channel.eventLoop.makeCompletedFuture { try queue.receive(on: channel) } }
           .bind(host: address.host, port: address.port).get()
         try? await gracefulShutdown()
         try? await listener.close()

@@ -2,37 +2,34 @@
   import NIOCore
   import RaftRecording
 
-  /// One observer: says a line, and gets the node's recording from then on.
+  /// Serves one observer, which sends a handshake line and then receives the node's recording.
   final class ObserverHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// Whoever connects has to say what they want within this time.
-    private static let greetingTimeMax = TimeAmount.seconds(5)
-
-    private let desk: ObserverDesk
+    private let queue: ObserverQueue
     private let isRefused: Bool
     private var context: ChannelHandlerContext?
-    private var patience: Scheduled<Void>?
-    /// What is still expected of the greeting.
+    private var timeout: Scheduled<Void>?
+    /// The part of the handshake that has not arrived yet.
     private var expected = ObserverGreeting.line[...]
     private var stream: RecordingStream?
-    /// Whether the node's state is on its way, or was sent.
+    /// Whether sending the node's state has started.
     private var hasBegun = false
 
-    init(desk: ObserverDesk, isRefused: Bool) { (self.desk, self.isRefused) = (desk, isRefused) }
+    init(queue: ObserverQueue, isRefused: Bool) { (self.queue, self.isRefused) = (queue, isRefused) }
 
     func handlerAdded(context: ChannelHandlerContext) {
       self.context = context
       let channel = context.channel
-      patience = context.eventLoop.scheduleTask(in: Self.greetingTimeMax) { channel.close(promise: nil) }
+      timeout = context.eventLoop.scheduleTask(in: .seconds(Handshake.timeoutSeconds)) { channel.close(promise: nil) }
     }
 
     func handlerRemoved(context: ChannelHandlerContext) {
       self.context = nil
-      patience?.cancel()
+      timeout?.cancel()
       stream?.end()
-      desk.leave(self)
+      queue.leave(self)
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
@@ -42,32 +39,35 @@
       }
       expected = expected.dropFirst(bytes.count)
       guard expected.isEmpty else { return }
-      patience?.cancel()
-      if isRefused { return refuse("\(desk.options.observersMax) observers are there already", context) }
-      desk.enqueue(self)
+      timeout?.cancel()
+      if queue.options.security?.permits(.observer, on: context.channel) == false {
+        return refuse("this certificate is not valid for observers", context)
+      }
+      if isRefused { return refuse("\(queue.options.observersMax) observers are there already", context) }
+      queue.enqueue(self)
     }
 
     func channelWritabilityChanged(context: ChannelHandlerContext) { send() }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-      desk.logger.debug("an observer is gone: \(error)")
+      queue.logger.debug("observer disconnected: \(error)")
       context.close(promise: nil)
     }
 
-    /// Asks the node for its state, and for all that follows.
+    /// Subscribes to the node's state and all later inputs.
     func begin() {
-      guard let context else { return desk.leave(self) }
+      guard let context else { return queue.leave(self) }
       let (eventLoop, bound) = (context.eventLoop, NIOLoopBound(self, eventLoop: context.eventLoop))
-      let stream = RecordingStream(byteCountMax: desk.options.waitingByteCountMax) { eventLoop.execute { bound.value.send() } }
+      let stream = RecordingStream(byteCountMax: queue.options.waitingByteCountMax) { eventLoop.execute { bound.value.send() } }
       self.stream = stream
-      desk.recorder.add(stream)
+      queue.recorder.add(stream)
     }
 
-    /// Sends what waits, as far as the network takes it.
+    /// Sends what is queued, if the channel is writable.
     private func send() {
       guard let context, let stream, context.channel.isWritable else { return }
       guard let bytes = stream.next() else {
-        desk.logger.info("an observer is cut off, since it is too slow, or the node has begun anew")
+        queue.logger.info("disconnecting an observer: it is too slow, or the recording has restarted")
         return context.close(promise: nil)
       }
       if bytes.isEmpty { return }
@@ -75,11 +75,11 @@
       if hasBegun { return }
       hasBegun = true
       let bound = NIOLoopBound(self, eventLoop: context.eventLoop)
-      sent.whenComplete { _ in bound.value.desk.leave(bound.value) }
+      sent.whenComplete { _ in bound.value.queue.leave(bound.value) }
     }
 
     private func refuse(_ reason: String, _ context: ChannelHandlerContext) {
-      desk.logger.warning("observer refused: \(reason)")
+      queue.logger.warning("observer refused: \(reason)")
       let line = context.channel.allocator.buffer(string: "refused: \(reason)\n")
       context.writeAndFlush(wrapOutboundOut(line), promise: nil)
       context.close(promise: nil)

@@ -1,0 +1,115 @@
+import Raft
+import RaftServer
+
+/// The routes of the client port. `Documentation/RealNodes.md` lists them.
+struct ClientAPI {
+  typealias Response = HTTPListener.Response
+
+  private struct Status: Encodable {
+    var node: UInt64
+    var role: String
+    var leader: UInt64
+    var term: UInt64
+    var commitIndex: UInt64
+    var appliedIndex: UInt64
+    var voters: [UInt64]
+    var learners: [UInt64]
+    var addresses: [String: String]
+    var storeVersion: UInt16
+    var problem: String?
+  }
+
+  let keys: KeysAPI
+  let metrics: PrometheusMetrics
+
+  private var node: StoreNode { keys.node }
+
+  func respond(to request: HTTPListener.Request) async -> Response {
+    do { return try await route(request) } catch { return HTTPError(error).response }
+  }
+
+  private func route(_ request: HTTPListener.Request) async throws -> Response {
+    let segments: [[UInt8]] = try Self.segments(of: request.path)
+    let name: String = String(decoding: segments.first ?? [], as: UTF8.self)
+    let isRead: Bool = request.method == "GET" || request.method == "HEAD"
+    switch (name, segments.dropFirst().first) {
+    case ("keys", let key?): return try await keys.respond(to: request, key: key)
+    case ("leader", let id?):
+      guard request.method == "PUT" else { return .methodNotAllowed("PUT") }
+      try await node.transferLeadership(to: Self.node(id, in: name))
+      return Response(text: "ok")
+    case ("members", let id?): return try await changeMember(Self.node(id, in: name), request)
+    case (_, nil) where ["keys", "status", "health", "metrics", "backup"].contains(name) && !isRead: return .methodNotAllowed("GET, HEAD")
+    case ("keys", nil): return try await keys.list()
+    case ("status", nil): return Response(json: JSON.encode(await status()))
+    case ("health", nil):
+      if let problem: String = await node.problem { return Response(status: 503, text: problem) }
+      try await node.read { _ in }
+      return Response(text: "ok")
+    case ("metrics", nil): return await exposition()
+    case ("backup", nil): return Response(status: 200, body: try await node.backup().encoded)
+    case ("orders", nil): throw HTTPError(403, "orders have a port of their own, which --allow-faults opens")
+    default: throw HTTPError(404, "there are /keys, /keys/KEY, /status, /health, /metrics, /backup, /leader/ID and /members/ID")
+    }
+  }
+
+  /// The first segment of a path and the rest, percent-decoded and without the query string.
+  static func segments(of path: String) throws -> [[UInt8]] {
+    // The HTTP parser has replaced bytes that are not UTF-8, so different paths would name the same key.
+    if path.unicodeScalars.contains("\u{FFFD}") { throw HTTPError(400, "a path has to be percent-encoded UTF-8") }
+    return try Array(path.utf8).prefix { $0 != UInt8(ascii: "?") }.split(separator: UInt8(ascii: "/"), maxSplits: 1).map { segment in
+      // A stray percent sign, as in `50%`, has always been taken literally.
+      let bytes: [UInt8] = PercentEncoding.decode(segment) ?? Array(segment)
+      if String(validating: bytes, as: UTF8.self) == nil { throw HTTPError(400, "a path has to be percent-encoded UTF-8") }
+      return bytes
+    }
+  }
+
+  private static func node(_ segment: [UInt8], in route: String) throws -> NodeID {
+    guard let id: NodeID = NodeID(String(decoding: segment, as: UTF8.self)), id > 0, !id.isLocalThread else {
+      throw HTTPError(400, "expected /\(route)/ID, found \(quotedText(segment)) for the ID")
+    }
+    return id
+  }
+
+  private func changeMember(_ id: NodeID, _ request: HTTPListener.Request) async throws -> Response {
+    let step: MembershipStep
+    switch request.method {
+    case "PUT": step = .add(id, at: String(decoding: request.body, as: UTF8.self))
+    case "DELETE": step = .remove(id)
+    default: return .methodNotAllowed("PUT, DELETE")
+    }
+    do { try await node.changeMembership([step]) } catch ServerError.notRunning {
+      // The node may have stopped after it had submitted the change.
+      throw HTTPError(503, "\(ServerError.notRunning)", outcome: "unknown")
+    }
+    return Response(text: "ok")
+  }
+
+  private func status() async -> Status {
+    let (status, members): (BasicStatus, ConfState) = (await node.status, await node.members)
+    return Status(
+      node: status.id.value, role: Self.name(of: status.softState.role), leader: status.softState.leader?.value ?? 0,
+      term: status.hardState.term.value, commitIndex: status.hardState.commit, appliedIndex: status.applied,
+      voters: members.voters.map(\.value), learners: members.learners.map(\.value),
+      addresses: Dictionary(uniqueKeysWithValues: await node.addresses.map { ("\($0.key)", $0.value) }),
+      storeVersion: await node.readLocally { $0.version }, problem: await node.problem)
+  }
+
+  private func exposition() async -> Response {
+    let status: BasicStatus = await node.status
+    for (name, isSet) in [("raft_is_leader", status.softState.role == .leader), ("raft_has_leader", status.softState.leader != nil)] {
+      metrics.makeMeter(label: name, dimensions: [("node", "\(status.id)")]).set(Int64(isSet ? 1 : 0))
+    }
+    return Response(text: metrics.exposition).with("content-type", "text/plain; version=0.0.4; charset=utf-8")
+  }
+
+  private static func name(of role: Role) -> String {
+    switch role {
+    case .follower: "follower"
+    case .preCandidate: "pre-candidate"
+    case .candidate: "candidate"
+    case .leader: "leader"
+    }
+  }
+}

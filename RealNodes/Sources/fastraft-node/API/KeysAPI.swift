@@ -1,0 +1,97 @@
+import Raft
+import RaftServer
+
+/// The routes under `/keys`.
+struct KeysAPI {
+  typealias Response = HTTPListener.Response
+
+  private static let idempotencyKeyByteCountMax: Int = 255
+
+  let node: StoreNode
+  let quota: Int
+
+  func list() async throws -> Response {
+    // Serialized here rather than in the closure, which runs on the node's thread.
+    let machine: KeyValueMachine = try await node.read { $0 }
+    return Response(json: machine.json)
+  }
+
+  func respond(to request: HTTPListener.Request, key: [UInt8]) async throws -> Response {
+    var command: KeyValueCommand = KeyValueCommand(key: key)
+    command.ifMatch = try request.headers["if-match"].map { try Self.revisions(in: $0, allowingWeak: false) }
+    command.ifNoneMatch = try request.headers["if-none-match"].map { try Self.revisions(in: $0, allowingWeak: true) }
+    switch request.method {
+    case "GET", "HEAD": return try await read(command)
+    case "PUT":
+      guard String(validating: request.body, as: UTF8.self) != nil else { throw HTTPError(400, "a value has to be UTF-8 text") }
+      command.value = request.body
+    case "DELETE": break
+    default: return .methodNotAllowed("GET, HEAD, PUT, DELETE")
+    }
+    if let id: String = request.headers["idempotency-key"] {
+      guard (1...Self.idempotencyKeyByteCountMax).contains(id.utf8.count), id.utf8.allSatisfy({ (0x20...0x7E).contains($0) }) else {
+        throw HTTPError(400, "expected 1 to \(Self.idempotencyKeyByteCountMax) ASCII characters in Idempotency-Key")
+      }
+      command.idempotencyKey = Array(id.utf8)
+    }
+    return try await write(command)
+  }
+
+  private func read(_ query: KeyValueCommand) async throws -> Response {
+    guard let (value, revision) = try await node.read({ $0.lookUp(query.key) }) else {
+      return Response(status: 404, text: "there is no value under \"\(String(decoding: query.key, as: UTF8.self))\"")
+    }
+    // Version 0 has no revisions, and 0 is never an ETag.
+    if query.ifMatch?.contains(revision ?? 0) == false { throw HTTPError(412, "the value has another ETag") }
+    var response: Response = Response(status: query.ifNoneMatch?.contains(revision ?? 0) == true ? 304 : 200, text: "")
+    response.body = value + [UInt8(ascii: "\n")]
+    return response.with("etag", revision.map { "\"\($0)\"" })
+  }
+
+  func write(_ command: KeyValueCommand) async throws -> Response {
+    try await requireSupport(for: command)
+    if await node.readLocally({ [quota] in $0.exceeds(quota, with: command) }) {
+      throw HTTPError(507, "the store has reached its quota of \(quota) bytes; delete keys or raise --quota-bytes")
+    }
+    switch try await node.propose(command.bytes) {
+    case .applied(let revision): return Response(text: "ok").with("etag", command.value == nil ? nil : revision.map { "\"\($0)\"" })
+    case .conditionFailed: throw HTTPError(412, "the condition does not hold")
+    case .idempotencyKeyReused: throw HTTPError(422, "this Idempotency-Key was used for a different request")
+    case .undecodable: throw HTTPError(500, "the state machine could not decode the command")
+    }
+  }
+
+  /// Refuses a command that version 0 would misread. A cluster that has just started gets a second to upgrade.
+  private func requireSupport(for command: KeyValueCommand) async throws {
+    let isPlainKey: Bool = command.key.allSatisfy { $0 < 0x80 }
+    // Whether a non-ASCII key collides with another spelling depends on the latest state.
+    if await node.readLocally({ $0.version > 0 || (isPlainKey && $0.supports(command)) }) { return }
+    for _ in 0..<20 {
+      if try await node.read({ $0.supports(command) }) { return }
+      try await Task.sleep(for: .milliseconds(50))
+    }
+    let outdated: [String] = await node.memberVersions.filter { $0.value == 0 }.keys.sorted().map { "node \($0)" }
+    throw HTTPError(
+      409,
+      "this key, value or header needs every member to have joined with a release after f82a46a"
+        + (outdated.isEmpty ? "" : "; waiting for \(outdated.joined(separator: ", "))"))
+  }
+
+  /// Parses `*` or a list of entity tags. Tags that this server never issues match nothing.
+  private static func revisions(in header: String, allowingWeak: Bool) throws -> KeyValueCommand.Revisions {
+    if header == "*" { return .any }
+    var revisions: [UInt64] = []
+    var rest: ArraySlice<UInt8> = Array(header.utf8)[...]
+    repeat {
+      let isWeak: Bool = rest.starts(with: "W/".utf8)
+      rest = rest.dropFirst(isWeak ? 2 : 0)
+      guard rest.popFirst() == UInt8(ascii: "\""), let end: Int = rest.firstIndex(of: UInt8(ascii: "\"")) else {
+        throw HTTPError(400, "expected * or quoted ETags in If-Match and If-None-Match")
+      }
+      let tag: String = String(decoding: rest[..<end], as: UTF8.self)
+      if allowingWeak || !isWeak, let revision: UInt64 = UInt64(tag), revision > 0, "\(revision)" == tag { revisions.append(revision) }
+      rest = rest[(end + 1)...].drop { ", \t".utf8.contains($0) }
+    } while !rest.isEmpty
+    return .oneOf(revisions)
+  }
+}

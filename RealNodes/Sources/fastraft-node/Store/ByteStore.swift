@@ -1,0 +1,112 @@
+/// Version 1 of the state machine: keys and values are bytes, each value has a revision, and retries are deduplicated.
+struct ByteStore {
+  struct Item: Hashable {
+    var value: [UInt8]
+    var revision: UInt64
+  }
+
+  /// The result of a command with an idempotency key.
+  private struct Receipt {
+    var commandHash: UInt64
+    /// The revision that it created, or 0 if its condition failed.
+    var revision: UInt64
+  }
+
+  /// How many idempotency keys are remembered. Changing this needs a new version.
+  static let receiptCountMax: Int = 100_000
+  static let magic: [UInt8] = Array("fastraft store 1\n".utf8)
+
+  private(set) var items: [[UInt8]: Item] = [:]
+  /// The size of all keys and values.
+  private(set) var byteCount: Int = 0
+  private var revision: UInt64 = 1
+  private var receipts: [[UInt8]: Receipt] = [:]
+  /// The keys of `receipts`, oldest first.
+  private var receiptOrder: ArraySlice<[UInt8]> = []
+
+  init(_ legacy: LegacyStore) {
+    for (key, value) in legacy.values { set(Array(key.utf8), to: Item(value: Array(value.utf8), revision: 1)) }
+  }
+
+  var sortedItems: [(key: [UInt8], value: Item)] { items.sorted { $0.key.lexicographicallyPrecedes($1.key) } }
+
+  func hasReceipt(for command: KeyValueCommand) -> Bool { command.idempotencyKey.flatMap { receipts[$0] } != nil }
+
+  mutating func apply(_ bytes: [UInt8]) -> WriteResult {
+    guard let command: KeyValueCommand = KeyValueCommand(decoding: bytes) else { return .undecodable }
+    guard let id: [UInt8] = command.idempotencyKey else { return execute(command).map { .applied(revision: $0) } ?? .conditionFailed }
+    // FNV-1a.
+    let hash: UInt64 = bytes.reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
+    let receipt: Receipt = receipts[id] ?? remember(Receipt(commandHash: hash, revision: execute(command) ?? 0), as: id)
+    if receipt.commandHash != hash { return .idempotencyKeyReused }
+    return receipt.revision == 0 ? .conditionFailed : .applied(revision: receipt.revision)
+  }
+
+  /// Returns the new revision, or nil if a condition fails.
+  private mutating func execute(_ command: KeyValueCommand) -> UInt64? {
+    let current: UInt64? = items[command.key]?.revision
+    if command.ifMatch?.contains(current) == false || command.ifNoneMatch?.contains(current) == true { return nil }
+    revision += 1
+    set(command.key, to: command.value.map { Item(value: $0, revision: revision) })
+    return revision
+  }
+
+  private mutating func set(_ key: [UInt8], to item: Item?) {
+    if let old: Item = items[key] { byteCount -= key.count + old.value.count }
+    if let item { byteCount += key.count + item.value.count }
+    items[key] = item
+  }
+
+  @discardableResult
+  private mutating func remember(_ receipt: Receipt, as id: [UInt8]) -> Receipt {
+    receipts[id] = receipt
+    receiptOrder.append(id)
+    if receiptOrder.count > Self.receiptCountMax { receipts[receiptOrder.removeFirst()] = nil }
+    return receipt
+  }
+}
+
+extension ByteStore {
+  /// ``magic``, the revision, the items in key order, and the receipts from oldest to newest. Numbers are 64 bits, little-endian, and each
+  /// list and byte string is prefixed with its length.
+  var snapshot: [UInt8] {
+    var data: [UInt8] = Self.magic
+    data.reserveCapacity(byteCount + 24 * items.count + 64 * receipts.count + 64)
+    func write(_ number: UInt64) { withUnsafeBytes(of: number.littleEndian) { data.append(contentsOf: $0) } }
+    func write(bytes: [UInt8]) {
+      write(UInt64(bytes.count))
+      data += bytes
+    }
+    write(revision)
+    write(UInt64(items.count))
+    for (key, item) in sortedItems {
+      write(bytes: key)
+      write(bytes: item.value)
+      write(item.revision)
+    }
+    write(UInt64(receiptOrder.count))
+    for id in receiptOrder {
+      write(bytes: id)
+      write(receipts[id]?.commandHash ?? 0)
+      write(receipts[id]?.revision ?? 0)
+    }
+    return data
+  }
+
+  init(restoring data: [UInt8]) throws {
+    var rest: ArraySlice<UInt8> = data.dropFirst(Self.magic.count)
+    func take(_ count: UInt64) throws -> ArraySlice<UInt8> {
+      guard count <= rest.count else { throw NodeError("the store's snapshot is incomplete") }
+      defer { rest = rest.dropFirst(Int(count)) }
+      return rest.prefix(Int(count))
+    }
+    func number() throws -> UInt64 { try take(8).withUnsafeBytes { UInt64(littleEndian: $0.loadUnaligned(as: UInt64.self)) } }
+    func bytes() throws -> [UInt8] { Array(try take(number())) }
+    revision = try number()
+    for _ in 0..<(try number()) { set(try bytes(), to: Item(value: try bytes(), revision: try number())) }
+    for _ in 0..<(try number()) {
+      let id: [UInt8] = try bytes()
+      remember(Receipt(commandHash: try number(), revision: try number()), as: id)
+    }
+  }
+}

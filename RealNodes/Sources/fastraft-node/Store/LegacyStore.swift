@@ -1,0 +1,67 @@
+import Foundation
+
+/// Version 0 of the state machine, as f82a46a released it.
+///
+/// It splits commands by `Character` and compares keys by canonical equivalence. Both are bugs, but they must not be fixed here: stored logs
+/// and older members of a cluster rely on the same result.
+struct LegacyStore {
+  private enum Command: Decodable {
+    case put(key: String, value: String)
+    case delete(key: String)
+
+    init?(_ bytes: [UInt8]) {
+      // Version 0.1 wrote JSON.
+      if bytes.first == UInt8(ascii: "{"), let command: Command = try? JSONDecoder().decode(Command.self, from: Data(bytes)) {
+        self = command
+        return
+      }
+      guard let text: String = String(validating: bytes, as: UTF8.self) else { return nil }
+      let parts: [Substring] = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+      if parts.count == 2, let key: String = parts[0].removingPercentEncoding {
+        self = .put(key: key, value: String(parts[1]))
+      } else if text.hasPrefix("-"), let key: String = text.dropFirst().removingPercentEncoding {
+        self = .delete(key: key)
+      } else {
+        return nil
+      }
+    }
+  }
+
+  private(set) var values: [String: String] = [:]
+
+  init() {}
+
+  init(restoring data: [UInt8]) throws { values = try JSONDecoder().decode([String: String].self, from: Data(data)) }
+
+  var snapshot: [UInt8] { JSON.encode(values) }
+
+  /// Returns false for a command that cannot be decoded.
+  mutating func apply(_ bytes: [UInt8]) -> Bool {
+    switch Command(bytes) {
+    case .put(let key, let value): values.updateValue(value, forKey: key)
+    case .delete(let key): values.removeValue(forKey: key)
+    case nil: return false
+    }
+    return true
+  }
+
+  /// Whether this version would do exactly what `command` says, byte for byte.
+  func isFaithful(to command: KeyValueCommand) -> Bool {
+    let key: String
+    switch Command(command.bytes) {
+    case .put(let found, let value) where command.value?.elementsEqual(value.utf8) == true: key = found
+    case .delete(let found) where command.value == nil: key = found
+    default: return false
+    }
+    guard key.utf8.elementsEqual(command.key), survivesSnapshot(command.key), survivesSnapshot(command.value ?? []) else { return false }
+    if let stored: Dictionary<String, String>.Index = values.index(forKey: key) { return values[stored].key.utf8.elementsEqual(key.utf8) }
+    // Allowing only one spelling of a new key keeps two concurrent writes from colliding.
+    return key.utf8.allSatisfy { $0 < 0x80 } || key.precomposedStringWithCanonicalMapping.utf8.elementsEqual(key.utf8)
+  }
+
+  private func survivesSnapshot(_ bytes: [UInt8]) -> Bool {
+    if bytes.allSatisfy({ (0x20...0x7E).contains($0) }) { return true }
+    let json: [UInt8] = JSON.encode([String(decoding: bytes, as: UTF8.self)])
+    return (try? JSONDecoder().decode([String].self, from: Data(json)))?.first?.utf8.elementsEqual(bytes) == true
+  }
+}

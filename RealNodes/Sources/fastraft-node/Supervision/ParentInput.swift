@@ -1,0 +1,26 @@
+import Foundation
+import RaftRecording
+
+/// Standard input, which is a pipe from the parent process.
+enum ParentInput {
+  /// Executes the fault commands that arrive. At the end of the input, the process shuts down, so nodes do not outlive their supervisor.
+  ///
+  /// - Parameter awaitingInitialFaults: whether to block until an empty line, so that existing faults apply before the node sends.
+  static func follow(awaitingInitialFaults: Bool = false, _ execute: @escaping @Sendable (ClusterOrder) -> Void = { _ in }) {
+    while awaitingInitialFaults, let order = nextLine().flatMap(ClusterOrder.init) { execute(order) }
+    Thread.detachNewThread {
+      while let line = nextLine() { ClusterOrder(line).map(execute) }
+      kill(getpid(), SIGTERM)
+    }
+  }
+
+  /// Not `readLine`, which holds a lock that `fflush(nil)` would wait for.
+  private static func nextLine() -> String? {
+    var line: [UInt8] = []
+    while let byte = try? FileHandle.standardInput.read(upToCount: 1)?.first {
+      if byte == UInt8(ascii: "\n") { return String(decoding: line, as: UTF8.self) }
+      line.append(byte)
+    }
+    return nil
+  }
+}

@@ -1,0 +1,148 @@
+import Dispatch
+import Foundation
+import Raft
+import RaftRecording
+
+/// Runs a local cluster with one process for each node, and restarts those that exit.
+actor Supervisor {
+  private enum Event {
+    case ended(NodeID, process: Int32)
+    case failed(NodeError)
+    case shutdown
+  }
+
+  private let nodes: [NodeID]
+  private let port: Int
+  private let directory: String
+  private let options: [String]
+  private let faults: FaultAPI?
+  private var processes: [NodeID: NodeProcess] = [:]
+  private var restarted: Set<NodeID> = []
+  /// The network faults, which survive a restart.
+  private var links: [ClusterOrder.Direction: LinkFaults] = [:]
+  private let events = AsyncStream.makeStream(of: Event.self)
+
+  init(nodeCount: Int, port: Int, directory: String, options: [String], faults: FaultAPI?) {
+    (nodes, self.port, self.directory, self.faults) = (Array(1...NodeID(nodeCount)), port, directory, faults)
+    self.options = options + (faults == nil ? [] : ["--allow-faults"])
+  }
+
+  /// Runs until SIGINT, SIGTERM or SIGHUP.
+  func run() async throws {
+    signal(SIGPIPE, SIG_IGN)
+    let signals = [SIGINT, SIGTERM, SIGHUP].map { number in
+      signal(number, SIG_IGN)
+      let source = DispatchSource.makeSignalSource(signal: number)
+      source.setEventHandler { [events] in events.continuation.yield(.shutdown) }
+      source.resume()
+      return source
+    }
+    defer { for source in signals { source.cancel() } }
+    defer { end() }
+    for node in nodes { try start(node) }
+    let orders = Task { await serveFaultCommands() }
+    defer { orders.cancel() }
+    printAddresses()
+    for await event in events.stream {
+      switch event {
+      case .ended(let node, let number): if let process = processes[node], process.number == number { try handleExit(of: node, process) }
+      case .failed(let reason): throw reason
+      case .shutdown: return
+      }
+    }
+  }
+
+  private func printAddresses() {
+    for node in nodes {
+      report(
+        "node \(node): process \(processes[node]?.number ?? 0), clients at http://\(address(of: node, 100)), data in \(directory)/\(node)")
+    }
+    report(
+      "try: curl -X PUT --data hello \(address(of: 1, 100))/keys/greeting; curl \(address(of: NodeID(nodes.count), 100))/keys/greeting")
+    let orders = faults.map { " --orders \($0.address) --token-file \($0.token.path)" } ?? ""
+    report("watch them live: fastraft attach \(nodes.map { address(of: $0, 200) }.joined(separator: " "))\(orders)")
+  }
+
+  private func handleExit(of node: NodeID, _ process: NodeProcess) throws {
+    if process.isStoppedOnPurpose { return report("node \(node) has ended \(process.ending), and waits for the order restart \(node)") }
+    if process.hasLostData {
+      if processes.values.allSatisfy(\.hasLostData) { throw NodeError("no node can run; node \(node): \(process.lastLine)") }
+      return report("node \(node) has stopped, and stays down: \(process.lastLine.trimmingPrefix("Error: "))")
+    }
+    if process.hasFailedAtStartup {
+      let ports = [0, 100, 200].map { "\(port + $0 + Int(node))" }.joined(separator: ", ")
+      let words = "node \(node), with the ports \(ports), has ended \(process.ending): \(process.lastLine)"
+      // A running cluster continues without it.
+      if restarted.contains(node) { return report("\(words). It stays down") }
+      throw NodeError(words)
+    }
+    report("node \(node) has ended \(process.ending), and is started again")
+    try start(node)
+  }
+
+  /// Prints a line without buffering.
+  private func report(_ line: String) { try? FileHandle.standardOutput.write(contentsOf: Data("\(line)\n".utf8)) }
+
+  private func address(of node: NodeID, _ distance: Int) -> String { "127.0.0.1:\(port + distance + Int(node))" }
+
+  private func start(_ node: NodeID) throws {
+    let members = nodes.map { "\($0)=\(address(of: $0, 0))" }.joined(separator: ",")
+    let arguments = ["--id", "\(node)", "--members", members, "--observers", address(of: node, 200)] + options
+    let process = try NodeProcess(arguments: arguments, directory: "\(directory)/\(node)") { [events] in
+      events.continuation.yield(.ended(node, process: $0))
+    }
+    if processes.updateValue(process, forKey: node) != nil { restarted.insert(node) }
+    for (link, faults) in links where link.from == node {
+      for change in faults.changes { try process.send(line: "\(ClusterOrder.links([link], change))") }
+    }
+    try process.send(line: "")
+  }
+
+  /// Stops all nodes gracefully.
+  private func end() {
+    for process in processes.values {
+      process.pause(false)
+      process.send(SIGTERM)
+    }
+    for process in processes.values { process.waitForEnd() }
+  }
+}
+
+extension Supervisor {
+  private func serveFaultCommands() async {
+    guard let faults else { return }
+    do { try await faults.listener(for: nodes) { try await self.execute($0) }.run() } catch {
+      events.continuation.yield(.failed(NodeError("cannot accept fault commands at \(faults.address): \(error)")))
+    }
+  }
+
+  private func execute(_ order: ClusterOrder) throws {
+    switch order {
+    case .node(let node, let act): return try execute(act, at: node)
+    case .links(let directions, let change):
+      if let stranger = order.namedNodes.first(where: { !nodes.contains($0) }) { throw NodeError("there is no node \(stranger)") }
+      for link in directions { links[link, default: LinkFaults()].apply(change) }
+    case .heal: links = [:]
+    }
+    for process in processes.values { try process.send(line: "\(order)") }
+  }
+
+  private func execute(_ act: ClusterOrder.Act, at node: NodeID) throws {
+    guard let process = processes[node], process.isRunning else {
+      if act == .restart { return try start(node) }
+      throw NodeError("node \(node) is down; restart \(node) starts it")
+    }
+    switch (act, process.isPaused) {
+    case (.crash, _):
+      process.isStoppedOnPurpose = true
+      process.send(SIGKILL)
+      process.waitForEnd()
+    case (.pause, false), (.resume, true): process.pause(act == .pause)
+    case (_, true): throw NodeError("node \(node) is paused; resume \(node) lets it continue")
+    case (.restart, false), (.resume, false): throw NodeError("node \(node) runs already")
+    case (_, false):
+      if act == .fail { process.isStoppedOnPurpose = true }
+      try process.send(line: "\(ClusterOrder.node(node, act))")
+    }
+  }
+}

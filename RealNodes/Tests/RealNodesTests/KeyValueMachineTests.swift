@@ -1,0 +1,90 @@
+import Foundation
+import Testing
+
+@testable import fastraft_node
+
+@Suite("The key-value state machine") struct KeyValueMachineTests {
+  /// Every delimiter, and scalars that merge with their neighbours or are special in JSON.
+  private static let pieces = [
+    "=", "-", "%", "%(", ")", ";", "{", "\"", "\\", "/", "?", "\n", "\r", "\0", "\u{1F}", "a", "e", "K", "\u{E9}", "\u{212A}", "\u{301}",
+    "\u{338}", "\u{600}", "\u{E33}", "\u{200D}", "\u{1F3FD}", "\u{FEFF}", "\u{FFFF}",
+  ]
+
+  private func text(_ random: inout SeededNumbers) -> [UInt8] {
+    (0..<Int.random(in: 0...3, using: &random)).flatMap { _ in Self.pieces[Int.random(in: Self.pieces.indices, using: &random)].utf8 }
+  }
+
+  private func put(_ key: String, _ value: String) -> KeyValueCommand { KeyValueCommand(key: Array(key.utf8), value: Array(value.utf8)) }
+
+  private var upgraded: KeyValueMachine {
+    var machine = KeyValueMachine()
+    machine.upgrade(to: 1)
+    return machine
+  }
+
+  @Test("stores exactly the bytes of every write that it accepts, before and after the upgrade") func bytes() throws {
+    var (random, machine, model) = (SeededNumbers(state: 1), KeyValueMachine(), [[UInt8]: [UInt8]]())
+    var refusedCount = 0
+    for step in 1...4000 {
+      let command = KeyValueCommand(key: text(&random), value: step % 4 == 0 ? nil : text(&random))
+      try #require(KeyValueCommand(decoding: command.bytes) == command)
+      if machine.supports(command) {
+        try #require(machine.apply(command.bytes) != .undecodable)
+        model[command.key] = command.value
+      } else {
+        try #require(step <= 2000)
+        refusedCount += 1
+      }
+      if step == 2000 { machine.upgrade(to: 1) }
+      guard step % 500 == 0 else { continue }
+      machine = try KeyValueMachine(restoring: machine.snapshot)
+      for (key, value) in model { try #require(machine.lookUp(key)?.value == value, "\(key)") }
+    }
+    #expect((100..<1500).contains(refusedCount))
+    #expect(machine.json == JSON.object(model.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { ($0.key, $0.value) }))
+  }
+
+  @Test("writes JSON as Foundation does") func json() {
+    for piece in Self.pieces + ["\u{8}", "\t", "\u{C}"] {
+      #expect(JSON.object([(Array("k\(piece)".utf8), Array("v\(piece)".utf8))]) == JSON.encode(["k\(piece)": "v\(piece)"]))
+    }
+  }
+
+  @Test("keeps the old meaning of commands before the upgrade") func legacy() {
+    var machine = KeyValueMachine()
+    #expect(machine.apply(Array("a=\u{301}".utf8)) == .undecodable)
+    for command in ["g=\u{301}x=y", "caf\u{E9}=1", "cafe\u{301}=2", #"{"put":{"key":"j","value":"b"}}"#, "d=1", #"{"delete":{"key":"d"}}"#]
+    {
+      #expect(machine.apply(Array(command.utf8)) == .applied(revision: nil))
+    }
+    machine.upgrade(to: 1)
+    #expect(machine.json == Array("{\"caf\u{E9}\":\"2\",\"g=\u{301}x\":\"y\",\"j\":\"b\"}".utf8))
+  }
+
+  @Test("encodes commands as readable text") func encoding() {
+    #expect(put("greeting", "hello").bytes == Array("greeting=hello".utf8))
+    let command = KeyValueCommand(key: Array("a=b".utf8), ifMatch: .oneOf([7, 8]), ifNoneMatch: .any, idempotencyKey: Array("x;)".utf8))
+    #expect(command.bytes == Array("%(match=7,8;unless=*;id=x%3B%29)-a%3Db".utf8))
+    #expect(KeyValueCommand(decoding: command.bytes) == command)
+    for text in ["", "x", "%(", "%(later=1)a=b", "%zz=1"] { #expect(KeyValueCommand(decoding: Array(text.utf8)) == nil) }
+  }
+
+  @Test("remembers idempotency keys across a snapshot, and forgets the oldest") func deduplication() throws {
+    var (machine, first) = (upgraded, put("k", "first"))
+    first.idempotencyKey = [0]
+    let result = machine.apply(first.bytes)
+    _ = machine.apply(put("k", "second").bytes)
+    machine = try KeyValueMachine(restoring: machine.snapshot)
+    #expect(machine.apply(first.bytes) == result && machine.lookUp(first.key)?.value == Array("second".utf8))
+    for number in 1...ByteStore.receiptCountMax { _ = machine.apply(Array("%(id=\(number))-x".utf8)) }
+    #expect(machine.apply(first.bytes) != result)
+  }
+
+  @Test("refuses a truncated snapshot") func truncatedSnapshot() {
+    var machine = upgraded
+    _ = machine.apply(Array("%(id=1)k=v".utf8))
+    for count in machine.snapshot.indices {
+      #expect(throws: (any Error).self) { try KeyValueMachine(restoring: Array(machine.snapshot[..<count])) }
+    }
+  }
+}

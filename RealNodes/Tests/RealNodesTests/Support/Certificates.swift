@@ -1,0 +1,43 @@
+import Foundation
+import RaftTLS
+import Testing
+
+/// Certificates that openssl makes for a test.
+enum Certificates {
+  static let openssl = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map { "\($0)/openssl" }
+    .first { FileManager.default.isExecutableFile(atPath: $0) }
+
+  private static func run(_ arguments: String, in directory: URL) throws {
+    let process = Process()
+    process.executableURL = URL(filePath: try #require(Self.openssl))
+    process.arguments = arguments.split(separator: " ").map(String.init)
+    process.currentDirectoryURL = directory
+    process.standardError = FileHandle.nullDevice
+    try process.run()
+    process.waitUntilExit()
+    try #require(process.terminationStatus == 0, "openssl \(arguments)")
+  }
+
+  /// A node's files, signed by an authority of this name.
+  static func files(of node: Int, authority: String, uri: String? = nil, in directory: URL) throws -> TLSFiles {
+    let paths = try options(of: node, authority: authority, uri: uri, in: directory)
+    return try TLSFiles(certificate: paths[1], key: paths[3], authority: paths[5])
+  }
+
+  /// The same as options of a program.
+  static func options(of node: Int, authority: String, uri: String? = nil, in directory: URL) throws -> [String] {
+    let curve = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes"
+    let (root, own) = ("\(authority).pem", "\(authority)-\(node)")
+    if !FileManager.default.fileExists(atPath: directory.appending(path: root).path) {
+      try run("req -x509 \(curve) -days 2 -subj /CN=\(authority) -keyout \(authority).key -out \(root)", in: directory)
+    }
+    try run(
+      "req \(curve) -subj /CN=node-\(node) \(uri.map { "-addext subjectAltName=URI:\($0)" } ?? "") -keyout \(own).key -out \(own).csr",
+      in: directory)
+    try run(
+      "x509 -req -in \(own).csr -copy_extensions copy -CA \(root) -CAkey \(authority).key -CAcreateserial -days 2 -out \(own).pem",
+      in: directory)
+    let path = { (name: String) in directory.appending(path: name).path }
+    return ["--certificate", path("\(own).pem"), "--key", path("\(own).key"), "--authority", path(root)]
+  }
+}

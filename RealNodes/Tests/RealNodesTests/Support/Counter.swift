@@ -1,0 +1,16 @@
+import Synchronization
+
+/// A shared counter that lets a test wait for progress instead of time.
+final class Counter: Sendable {
+  private let count = Atomic(0)
+
+  var value: Int { count.load(ordering: .relaxed) }
+
+  func add() { count.add(1, ordering: .relaxed) }
+
+  /// Waits until so many more have been counted.
+  func wait(for more: Int) async throws {
+    let end = count.load(ordering: .relaxed) + more
+    while count.load(ordering: .relaxed) < end { try await Task.sleep(for: .milliseconds(10)) }
+  }
+}

@@ -1,0 +1,40 @@
+import Foundation
+import Synchronization
+
+/// Ranges of free loopback ports. They are below the ephemeral range, so an outgoing connection cannot take the port of a node.
+enum PortBlock {
+  /// The block that the stored cluster in `Tests/Compatibility` has in its logs.
+  static let ofReleasedCluster = 23_000
+
+  private static let size = 320
+  private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { abs($0 - ofReleasedCluster) >= size }
+  private static let tried = Atomic(0)
+  private static let claims = Mutex<[Int: LoopbackSocket]>([:])
+
+  /// Claims a block by listening on its first port, which other processes see too.
+  ///
+  /// - Returns: the first port. The others are for nodes.
+  static func take(_ wanted: Int? = nil) -> Int {
+    while true {
+      let number = tried.add(1, ordering: .relaxed).newValue + Int(ProcessInfo.processInfo.processIdentifier)
+      let first = wanted ?? firstPorts[number % firstPorts.count]
+      let claim = LoopbackSocket()
+      if claim.listens(on: first) && (first + 1..<first + size).allSatisfy(isFree) {
+        claims.withLock { $0[first] = claim }
+        return first
+      }
+      claim.hangUp()
+      usleep(10_000)
+    }
+  }
+
+  static func release(_ first: Int) { claims.withLock { $0.removeValue(forKey: first) }?.hangUp() }
+
+  private static func isFree(_ port: Int) -> Bool {
+    let probe = LoopbackSocket()
+    defer { probe.hangUp() }
+    var isOn: Int32 = 1
+    setsockopt(probe.descriptor, SOL_SOCKET, SO_REUSEADDR, &isOn, 4)
+    return probe.listens(on: port)
+  }
+}

@@ -1,0 +1,112 @@
+import Foundation
+import Logging
+import Raft
+import RaftRecording
+import RaftServer
+import RaftStorage
+
+/// Commands in the order in which they were applied.
+struct History: StateMachine {
+  var commands: [String] = []
+  let snapshotCount = Counter()
+
+  init() {}
+  init(restoring data: [UInt8]) throws { commands = String(decoding: data, as: UTF8.self).split(separator: "\n").map(String.init) }
+
+  mutating func apply(_ command: [UInt8]) -> Int {
+    if command.first != 0 { commands.append(String(decoding: command, as: UTF8.self)) }
+    return commands.count
+  }
+
+  mutating func upgrade(to version: UInt16) { commands.append("upgrade \(version)") }
+
+  var snapshot: [UInt8] {
+    snapshotCount.add()
+    return Array(commands.joined(separator: "\n").utf8)
+  }
+}
+
+/// A transport written for f82a46a. It has no `setVerifier`, so it speaks protocol 1.
+private struct LegacyTransport: Transport {
+  let base: any Transport
+
+  var executor: any SerialExecutor { base.executor }
+  func start(_ deliver: @escaping @Sendable (TransportEvent) -> Void) async throws { try await base.start(deliver) }
+  func send(_ messages: [Message]) { base.send(messages) }
+  func setAddress(_ address: String?, of node: NodeID) { base.setAddress(address, of: node) }
+  func setFounders(_ founders: String) { base.setFounders(founders) }
+  func stop() async { await base.stop() }
+}
+
+/// Nodes in this process, with real sockets and files.
+actor ServerNodes {
+  typealias Node = ReplicatedNode<History, FaultyStorage<WriteAheadLog>>
+
+  let directory = FileManager.default.temporaryDirectory.appending(path: "real-nodes-\(UUID().uuidString)")
+  private let port = PortBlock.take()
+  private let configure: @Sendable (inout ServerConfig) -> Void
+  private var runs: [NodeID: Task<Void, any Error>] = [:]
+  private(set) var nodes: [NodeID: Node] = [:]
+  private(set) var links: [NodeID: FaultyTransport] = [:]
+
+  /// - Parameter configure: changes the usual settings of each node.
+  init(_ configure: @escaping @Sendable (inout ServerConfig) -> Void = { _ in }) throws {
+    self.configure = configure
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+  }
+
+  nonisolated func address(of node: NodeID) -> String { "127.0.0.1:\(port + Int(node))" }
+
+  /// Starts a founding member, or a joining node if `members` is nil.
+  @discardableResult
+  func start(
+    _ id: NodeID, members: ClosedRange<NodeID>? = 1...3, disk: DiskFaults = DiskFaults(), security: (any ConnectionSecurity)? = nil,
+    recorder: FlightRecorder? = nil, isLegacy: Bool = false, adjust: @Sendable (inout ServerConfig) -> Void = { _ in }
+  ) throws -> Node {
+    var options = TCPTransport.Options()
+    options.security = security
+    options.connectionsMax = 20
+    var config = ServerConfig(id: id, members: members.map { Dictionary(uniqueKeysWithValues: $0.map { ($0, address(of: $0)) }) } ?? [:])
+    config.tick = .milliseconds(10)
+    configure(&config)
+    adjust(&config)
+    if isLegacy { config.stateMachineVersion = 0 }
+    var logger = Logger(label: "test")
+    logger.logLevel = ProcessInfo.processInfo.environment["FASTRAFT_LOG"].flatMap { Logger.Level(rawValue: $0) } ?? .critical
+    let transport = FaultyTransport(try TCPTransport(node: id, address: address(of: id), options: options, logger: logger))
+    links[id] = transport
+    let node = try Node(
+      config: config, transport: isLegacy ? LegacyTransport(base: transport) : transport,
+      storage: FaultyStorage(WriteAheadLog(directory: directory.appending(path: "\(id)").path, node: id), faults: disk),
+      stateMachine: History(), logger: logger, recorder: recorder)
+    nodes[id] = node
+    runs[id] = Task { try await node.run() }
+    return node
+  }
+
+  /// Stops a node gracefully.
+  func stop(_ id: NodeID) async throws {
+    let run = runs.removeValue(forKey: id)
+    run?.cancel()
+    nodes[id] = nil
+    try await run?.value
+  }
+
+  func end() async throws {
+    for id in nodes.keys.sorted() { try await stop(id) }
+    try? FileManager.default.removeItem(at: directory)
+    PortBlock.release(port)
+  }
+
+  /// Waits until every node has applied `count` commands, and returns them.
+  func states(count: Int) async throws -> [[String]] {
+    var states: [[String]] = []
+    for _ in 0..<3_000 {
+      states = []
+      for node in nodes.values { states.append(await node.readLocally { $0.commands }) }
+      if states.allSatisfy({ $0.count == count }) { break }
+      try await Task.sleep(for: .milliseconds(20))
+    }
+    return states
+  }
+}

@@ -1,0 +1,159 @@
+import Foundation
+import Testing
+
+/// A cluster of processes on this machine, each with its own directory.
+actor ServerProcesses {
+  enum Program: String {
+    /// The example in the library's manual.
+    case example = "key-value-server"
+    /// What `fastraft serve` runs.
+    case node = "fastraft-node"
+
+    /// `FASTRAFT_NODE` substitutes another build, which shows whether a test fails there.
+    var path: String {
+      (self == .node ? ProcessInfo.processInfo.environment["FASTRAFT_NODE"] : nil)
+        ?? URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: rawValue).path
+    }
+  }
+
+  struct Status: Decodable {
+    var role: String
+    var leader: Int
+    var voters: [Int]
+    var learners: [Int]
+    var storeVersion: Int?
+  }
+
+  let directory: URL
+  let port: Int
+  private let program: Program
+  /// Nodes above this number join.
+  private let founderCount: Int
+  private var options: [String] = []
+  private var processes: [Int: Process] = [:]
+
+  init(_ program: Program = .example, founderCount: Int = 3, port: Int? = nil) throws {
+    (self.program, self.founderCount, self.port) = (program, founderCount, PortBlock.take(port))
+    directory = FileManager.default.temporaryDirectory.appending(path: "real-nodes-\(UUID().uuidString)")
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+  }
+
+  /// Runs a test with `fastraft-node`, shows the logs if it throws, and cleans up.
+  static func with(founderCount: Int = 3, port: Int? = nil, _ body: (ServerProcesses) async throws -> Void) async throws {
+    let servers = try ServerProcesses(.node, founderCount: founderCount, port: port)
+    do { try await body(servers) } catch { Issue.record("\(error)\n\(await servers.logs())") }
+    await servers.end()
+  }
+
+  /// Adds options to the nodes that start from now on.
+  func use(_ options: [String]) { self.options = options }
+
+  func start(_ nodes: ClosedRange<Int>) throws { for node in nodes { try start(node) } }
+
+  /// - Parameters:
+  ///   - node: its id.
+  ///   - executable: another build of the program.
+  ///   - offset: moves the peer ports of all founders.
+  func start(_ node: Int, executable: String? = nil, offset: Int = 0) throws {
+    let process = Process()
+    process.executableURL = URL(filePath: executable ?? program.path)
+    process.arguments = arguments(for: node, offset: offset) + options
+    let log = directory.appending(path: "\(node).txt")
+    if !FileManager.default.fileExists(atPath: log.path) { try Data().write(to: log) }
+    let output = try FileHandle(forWritingTo: log)
+    try output.seekToEnd()
+    (process.standardOutput, process.standardError) = (output, output)
+    try process.run()
+    processes[node] = process
+  }
+
+  private func arguments(for node: Int, offset: Int) -> [String] {
+    if program == .example { return ["\(node)", "\(port)", data(of: node).path] }
+    let members = (1...founderCount).map { "\($0)=\(address(of: $0 + offset))" }.joined(separator: ",")
+    return ["--id", "\(node)", "--data", data(of: node).path, "--observers", observersAddress(of: node)]
+      + ["--clients", address(of: 100 + node)] + (node > founderCount ? ["--join", address(of: node)] : ["--members", members])
+  }
+
+  nonisolated func data(of node: Int) -> URL { directory.appending(path: "\(node)") }
+  nonisolated func address(of node: Int) -> String { "127.0.0.1:\(port + node)" }
+  nonisolated func observersAddress(of node: Int) -> String { address(of: 150 + node) }
+
+  func kill(_ node: Int) {
+    guard let process = processes.removeValue(forKey: node) else { return }
+    if process.isRunning { Foundation.kill(process.processIdentifier, SIGKILL) }
+    process.waitUntilExit()
+  }
+
+  /// Sends SIGTERM and returns the exit status.
+  @discardableResult
+  func stop(_ node: Int) async throws -> Int32 {
+    processes[node]?.terminate()
+    return try await exitStatus(of: node)
+  }
+
+  /// Waits until a node exits.
+  nonisolated func exitStatus(of node: Int) async throws -> Int32 {
+    try await eventually("node \(node) exits") { await !isRunning(node) }
+    return await removeExited(node)
+  }
+
+  func isRunning(_ node: Int) -> Bool { processes[node]?.isRunning ?? false }
+
+  private func removeExited(_ node: Int) -> Int32 { processes.removeValue(forKey: node)?.terminationStatus ?? 0 }
+
+  /// Kills all nodes and removes their directories.
+  func end() {
+    for node in processes.keys { kill(node) }
+    try? FileManager.default.removeItem(at: directory)
+    PortBlock.release(port)
+  }
+
+  nonisolated func log(of node: Int) -> String {
+    String(decoding: (try? Data(contentsOf: directory.appending(path: "\(node).txt"))) ?? Data(), as: UTF8.self)
+  }
+
+  func logs() -> String { (1...4).map { "node \($0):\n\(log(of: $0).suffix(4000))" }.joined(separator: "\n") }
+
+  nonisolated func request(_ method: String, _ node: Int, _ path: String, _ body: String = "", headers: [String] = []) async throws
+    -> RawHTTP.Reply
+  {
+    try #require(await RawHTTP.request(method, port: port + 100 + node, "/\(path)", body: body, headers: headers))
+  }
+
+  /// Returns nil unless the status is 200.
+  nonisolated func ask(_ node: Int, _ path: String, put value: String? = nil) async -> String? {
+    let reply = await RawHTTP.request(value == nil ? "GET" : "PUT", port: port + 100 + node, "/\(path)", body: value ?? "")
+    guard let reply, reply.status == 200 else { return nil }
+    return String(decoding: reply.body.dropLast(reply.body.last == 10 ? 1 : 0), as: UTF8.self)
+  }
+
+  /// Retries until the status is 200.
+  @discardableResult
+  nonisolated func insist(_ node: Int, _ path: String, put value: String? = nil) async throws -> String {
+    let deadline = ContinuousClock.now + .seconds(30)
+    while .now < deadline {
+      if let answer = await ask(node, path, put: value) { return answer }
+      try await Task.sleep(for: .milliseconds(50))
+    }
+    throw NoAnswer(node: node, path: path)
+  }
+
+  nonisolated func status(of node: Int) async throws -> Status {
+    try JSONDecoder().decode(Status.self, from: Data(try await insist(node, "status").utf8))
+  }
+
+  /// Waits until the nodes serve reads, and returns the leader.
+  @discardableResult
+  nonisolated func leader(of nodes: ClosedRange<Int> = 1...3) async throws -> Int {
+    while true {
+      for node in nodes { try await insist(node, "keys") }
+      let leader = try await status(of: nodes.lowerBound).leader
+      if leader > 0 { return leader }
+    }
+  }
+
+  struct NoAnswer: Error {
+    var node: Int
+    var path: String
+  }
+}

@@ -1,0 +1,97 @@
+import Foundation
+import Testing
+
+@Suite("Upgrading from f82a46a", .serialized, .timeLimit(.minutes(3))) struct UpgradeTests {
+  private struct Expected: Decodable { var keys: [String: String] }
+
+  private static let released = ProcessInfo.processInfo.environment["FASTRAFT_RELEASED_NODE"]
+
+  @Test("Its data directories open and serve every key") func storedCluster() async throws {
+    try await ServerProcesses.with(port: PortBlock.ofReleasedCluster) { servers in
+      let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(
+        path: "../../../Tests/Compatibility/f82a46a/cluster.tar.gz")
+      try await Shell.run(["tar", "xzf", archive.standardized.path, "-C", servers.directory.path])
+      for node in 1...4 {
+        try FileManager.default.moveItem(at: servers.directory.appending(path: "fastraft-data/\(node)"), to: servers.data(of: node))
+      }
+      let expected = try JSONDecoder().decode(Expected.self, from: Data(contentsOf: servers.directory.appending(path: "expected.json")))
+        .keys
+      await servers.use(["--log-bytes", "1024"])
+      for _ in 1...2 {
+        try await servers.start(1...4)
+        for node in 1...4 {
+          #expect(try JSONDecoder().decode([String: String].self, from: Data(try await servers.insist(node, "keys").utf8)) == expected)
+          try await eventually("the upgrade") { try await servers.status(of: node).storeVersion == 1 }
+        }
+        for node in 1...4 { await servers.kill(node) }
+      }
+    }
+  }
+
+  @Test(
+    "A rolling upgrade never diverges, and the old release is refused by name afterwards",
+    .enabled(if: released != nil, "FASTRAFT_RELEASED_NODE does not name the fastraft-node of f82a46a"))
+  func rollingUpgrade() async throws {
+    try await ServerProcesses.with { servers in
+      func expectEqualStates() async throws {
+        var states: Set<[UInt8]> = []
+        for node in 1...3 { states.insert(Array(try await servers.insist(node, "keys").utf8)) }
+        #expect(states.count == 1)
+      }
+      await servers.use(["--log-bytes", "1024"])
+      for node in 1...3 { try await servers.start(node, executable: Self.released) }
+      for (key, value) in [("g", "\u{301}x=y"), ("caf%C3%A9", "1"), ("cafe%CC%81", "2")] {
+        try await servers.insist(1, "keys/\(key)", put: value)
+      }
+      let oldLog = try Data(contentsOf: servers.data(of: 3).appending(path: "log"))
+      for node in 1...2 {
+        try await servers.stop(node)
+        // The node needs a snapshot when it returns: first from an old leader, then the old node needs one from a new leader.
+        for number in 1...30 { try await servers.insist(3, "keys/\(node)-\(number)", put: "value") }
+        try await servers.start(node)
+        try await expectEqualStates()
+        for (key, value) in [("h", "\u{301}x=y"), ("cafe%CC%81", "3")] {
+          let reply = try await servers.request("PUT", node, "keys/\(key)", value)
+          #expect(reply.status == 409 && reply.text.contains("node 3"))
+        }
+        try await servers.insist(node, "keys/gr%C3%B6%C3%9Fe", put: "na\u{EF}ve \(node)")
+      }
+      try await servers.insist(1, "leader/3", put: "")
+      #expect(try await servers.request("DELETE", 1, "members/2").text.contains("leader 3 runs an older release"))
+      try await servers.stop(3)
+      for number in 1...30 { try await servers.insist(1, "keys/3-\(number)", put: "value") }
+      try await servers.start(3, executable: Self.released)
+      try await expectEqualStates()
+
+      try await servers.stop(3)
+      try await servers.start(3)
+      try await servers.insist(1, "keys/h", put: "\u{301}x=y")
+      try await expectEqualStates()
+
+      try await servers.stop(3)
+      try await servers.start(3, executable: Self.released)
+      #expect(try await servers.exitStatus(of: 3) != 0 && servers.log(of: 3).contains("found \"fastraft log 2, node 3\""))
+      try oldLog.write(to: servers.data(of: 3).appending(path: "log"))
+      for node in 3...4 { try await servers.start(node, executable: Self.released) }
+      #expect(try await servers.request("PUT", 1, "members/4", servers.address(of: 4)).status == 409)
+      #expect(servers.log(of: 3).contains("upgrade node 3") && servers.log(of: 1).contains("upgrade node 4"))
+      #expect(try await servers.status(of: 4).voters.isEmpty)
+    }
+  }
+
+  @Test("The state machine upgrades once every member speaks protocol 2") func versionGate() async throws {
+    let servers = try ServerNodes { ($0.stateMachineVersion, $0.requestTimeoutTicks) = (3, 1000) }
+    let first = try await servers.start(1)
+    try await servers.start(2)
+    try await servers.start(3, isLegacy: true)
+    _ = try await first.propose(Array("a".utf8))
+    #expect(try await servers.states(count: 1) == [["a"], ["a"], ["a"]])
+    #expect(await first.memberVersions[3] == 0)
+    try await servers.stop(3)
+    try await servers.start(3)
+    #expect(try await servers.states(count: 2) == Array(repeating: ["a", "upgrade 3"], count: 3))
+    try await servers.stop(3)
+    await #expect { try await servers.start(3) { $0.stateMachineVersion = 2 } } throws: { "\($0)".contains("cannot go back to 2") }
+    try await servers.end()
+  }
+}

@@ -1,0 +1,181 @@
+#if RealNodes
+  import NIOCore
+  import NIOHTTP1
+
+  /// Serves the requests of one connection. NIO's pipelining handler passes them on one at a time.
+  final class HTTPHandler: ChannelInboundHandler {
+    typealias InboundIn = HTTPServerRequestPart
+    typealias OutboundOut = HTTPServerResponsePart
+
+    private enum State {
+      case idle
+      case reading(HTTPRequestHead)
+      case responding(Task<Void, Never>)
+      /// The request was rejected. Its body is still read, since closing with unread data would reset the connection and lose the response.
+      case draining
+      case closing
+    }
+
+    private let options: HTTPListener.Options
+    private let origins: OriginPolicy
+    private let connections: HTTPConnections
+    private let respond: @Sendable (HTTPListener.Request) async -> HTTPListener.Response
+    private var context: ChannelHandlerContext?
+    private var state: State = .idle
+    private var body: [UInt8] = []
+    private var isInputClosed: Bool = false
+    private var isAuthorized: Bool?
+    private var lastWrite: EventLoopFuture<Void>?
+    private var timeout: Scheduled<Void>?
+
+    init(
+      options: HTTPListener.Options, origins: OriginPolicy, connections: HTTPConnections,
+      respond: @escaping @Sendable (HTTPListener.Request) async -> HTTPListener.Response
+    ) {
+      (self.options, self.origins, self.connections, self.respond) = (options, origins, connections, respond)
+    }
+
+    func handlerAdded(context: ChannelHandlerContext) {
+      self.context = context
+      close(after: options.handshakeTimeout)
+    }
+
+    func handlerRemoved(context: ChannelHandlerContext) {
+      if case .responding(let task) = state { task.cancel() }
+      (self.context, state) = (nil, .closing)
+      timeout?.cancel()
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+      switch (unwrapInboundIn(data), state) {
+      case (.head(let head), .idle): begin(head, context)
+      case (.body(let bytes), .reading(let head)):
+        if body.count + bytes.readableBytes > options.bodyByteCountMax { return reject(head, with: tooLarge) }
+        bytes.withUnsafeReadableBytes { body.append(contentsOf: $0) }
+        connections.mark(context.channel, isBusy: false)
+        close(after: options.idleTimeout)
+      case (.end, .reading(let head)): handle(head, context)
+      case (.end, .draining): closeAfterWrites()
+      default: break
+      }
+    }
+
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+      guard case ChannelEvent.inputClosed = event else { return context.fireUserInboundEventTriggered(event) }
+      isInputClosed = true
+      switch state {
+      case .responding, .closing: break
+      case .idle, .reading, .draining: closeAfterWrites()
+      }
+    }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+      guard error is HTTPParserError else { return context.close(promise: nil) }
+      switch state {
+      case .idle, .reading:
+        state = .closing
+        send(.init(status: 400, text: "malformed HTTP request"), isHead: false, connection: "close")
+        closeAfterWrites()
+      case .draining: closeAfterWrites()
+      case .responding, .closing: break
+      }
+    }
+
+    private var tooLarge: HTTPListener.Response { .init(status: 413, text: "the body may have at most \(options.bodyByteCountMax) bytes") }
+
+    private func begin(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
+      if let security: any ConnectionSecurity = options.security {
+        isAuthorized = isAuthorized ?? security.permits(.client, on: context.channel)
+        if isAuthorized == false { return reject(head, with: .init(status: 403, text: "this certificate is not valid for clients")) }
+      } else if let objection: String = origins.objection(to: head.headers) {
+        return reject(head, with: .init(status: 403, text: objection))
+      }
+      if let length: UInt64 = head.headers.first(name: "content-length").flatMap({ UInt64($0) }), length > options.bodyByteCountMax {
+        return reject(head, with: tooLarge)
+      }
+      if let expectation: String = head.headers.first(name: "expect"), head.version == .http1_1 {
+        if expectation.lowercased() != "100-continue" { return reject(head, with: .init(status: 417, text: "expected 100-continue")) }
+        context.writeAndFlush(wrapOutboundOut(.head(HTTPResponseHead(version: .http1_1, status: .continue))), promise: nil)
+      }
+      state = .reading(head)
+      close(after: options.idleTimeout)
+    }
+
+    private func reject(_ head: HTTPRequestHead, with response: HTTPListener.Response) {
+      (state, body) = (.draining, [])
+      close(after: options.handshakeTimeout)
+      send(response, isHead: head.method == .HEAD, connection: "close")
+    }
+
+    private func handle(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
+      timeout?.cancel()
+      connections.mark(context.channel, isBusy: true)
+      let request: HTTPListener.Request = HTTPListener.Request(
+        method: head.method.rawValue, path: Self.path(in: head.uri), body: body, authorization: head.headers.first(name: "authorization"),
+        headers: Dictionary(head.headers.map { ($0.name.lowercased(), $0.value) }) { "\($0), \($1)" })
+      body = []
+      let bound: NIOLoopBound<HTTPHandler> = NIOLoopBound(self, eventLoop: context.eventLoop)
+      let eventLoop: any EventLoop = context.eventLoop
+      state = .responding(
+        Task { [respond] in
+          let response: HTTPListener.Response = await respond(request)
+          eventLoop.execute { bound.value.finish(head, with: response) }
+        })
+    }
+
+    /// Reduces an absolute target, as sent to proxies, to its path.
+    private static func path(in target: String) -> String {
+      guard target.utf8.starts(with: "http://".utf8) || target.utf8.starts(with: "https://".utf8) else { return target }
+      let parts: [String.UTF8View.SubSequence] = target.utf8.split(
+        separator: UInt8(ascii: "/"), maxSplits: 3, omittingEmptySubsequences: false)
+      return "/" + (parts.count == 4 ? String(decoding: parts[3], as: UTF8.self) : "")
+    }
+
+    private func finish(_ head: HTTPRequestHead, with response: HTTPListener.Response) {
+      guard let context else { return }
+      let keepsAlive: Bool = head.isKeepAlive && !isInputClosed && !connections.isClosing
+      // Set first: writing the response may deliver the next pipelined request.
+      state = keepsAlive ? .idle : .closing
+      connections.mark(context.channel, isBusy: false)
+      let connection: String? = keepsAlive ? (head.version == .http1_0 ? "keep-alive" : nil) : "close"
+      let bound: NIOLoopBound<HTTPHandler> = NIOLoopBound(self, eventLoop: context.eventLoop)
+      send(response, isHead: head.method == .HEAD, connection: connection)?.whenComplete { _ in
+        let handler: HTTPHandler = bound.value
+        if !keepsAlive {
+          handler.context?.close(promise: nil)
+        } else if case .idle = handler.state {
+          handler.close(after: handler.options.idleTimeout)
+        }
+      }
+    }
+
+    @discardableResult
+    private func send(_ response: HTTPListener.Response, isHead: Bool, connection: String?) -> EventLoopFuture<Void>? {
+      guard let context else { return nil }
+      let status: HTTPResponseStatus = HTTPResponseStatus(statusCode: response.status)
+      var headers: HTTPHeaders = HTTPHeaders(response.headers.sorted { $0.key < $1.key }.map { ($0.key, $0.value) })
+      if status.mayHaveResponseBody { headers.replaceOrAdd(name: "content-length", value: "\(response.body.count)") }
+      headers.replaceOrAdd(name: "x-content-type-options", value: "nosniff")
+      if let connection { headers.replaceOrAdd(name: "connection", value: connection) }
+      context.write(wrapOutboundOut(.head(HTTPResponseHead(version: .http1_1, status: status, headers: headers))), promise: nil)
+      if !isHead && status.mayHaveResponseBody {
+        context.write(wrapOutboundOut(.body(.byteBuffer(ByteBuffer(bytes: response.body)))), promise: nil)
+      }
+      let written: EventLoopFuture<Void> = context.writeAndFlush(wrapOutboundOut(.end(nil)))
+      lastWrite = written
+      return written
+    }
+
+    private func closeAfterWrites() {
+      guard let channel: any Channel = context?.channel else { return }
+      state = .closing
+      (lastWrite ?? channel.eventLoop.makeSucceededVoidFuture()).whenComplete { _ in channel.close(promise: nil) }
+    }
+
+    private func close(after duration: Duration) {
+      guard let channel: any Channel = context?.channel else { return }
+      timeout?.cancel()
+      timeout = channel.eventLoop.scheduleTask(in: TimeAmount(duration)) { channel.close(promise: nil) }
+    }
+  }
+#endif

@@ -1,0 +1,128 @@
+#if RealNodes
+  import NIOCore
+  import NIOHTTP1
+  import NIOPosix
+  import ServiceLifecycle
+
+  /// A minimal HTTP/1.1 server for a node's clients. Use a web framework for routing, streaming or HTTP/2.
+  ///
+  /// ```swift
+  /// let listener = HTTPListener(address: "127.0.0.1:8001") { request in .init(status: 200, text: "you asked for \(request.path)") }
+  /// try await listener.run()
+  /// ```
+  ///
+  /// Without TLS, it answers 403 unless `Host` names this machine and `Origin` is absent or the same. This keeps web pages from reaching it.
+  public struct HTTPListener: Service {
+    /// A request with its whole body.
+    public struct Request: Sendable {
+      /// `GET`, `PUT` and so on. The listener drops the body of a response to `HEAD`.
+      public var method: String
+      /// The path as it was sent, including the query string.
+      public var path: String
+      /// The body.
+      public var body: [UInt8]
+      /// The `Authorization` header.
+      public var authorization: String?
+      /// The headers by lowercase name. Repeated headers are joined with commas.
+      public var headers: [String: String] = [:]
+    }
+
+    /// A response.
+    public struct Response: Sendable {
+      /// The status code.
+      public var status: Int
+      /// The body.
+      public var body: [UInt8]
+      /// The headers by lowercase name. The listener sets `content-length`, `connection` and `x-content-type-options`.
+      public var headers: [String: String] = ["content-type": "application/octet-stream"]
+
+      /// A binary response.
+      public init(status: Int, body: [UInt8]) { (self.status, self.body) = (status, body) }
+
+      /// A plain text response. A newline is appended.
+      public init(status: Int = 200, text: String) {
+        self.init(status: status, body: Array("\(text)\n".utf8))
+        headers["content-type"] = "text/plain; charset=utf-8"
+      }
+
+      /// A copy with a header set, or removed if `value` is nil.
+      public func with(_ name: String, _ value: String?) -> Response {
+        var response: Response = self
+        response.headers[name.lowercased()] = value
+        return response
+      }
+    }
+
+    /// The settings of a listener.
+    public struct Options: Sendable {
+      /// Encrypts and authenticates connections. Without it, the address must be a loopback address.
+      public var security: (any ConnectionSecurity)?
+      /// Further names that `Host` may have without TLS, such as that of a reverse proxy.
+      public var allowedHosts: [String] = []
+      /// A larger request body is answered with 413.
+      public var bodyByteCountMax: Int = 16 << 20
+      /// Beyond this many connections, the one that has been idle longest is closed. The default is half of the file descriptor limit, which
+      /// leaves the rest to peers and snapshots.
+      public var connectionsMax: Int = min(SocketLimits.descriptorCountMax / 2, 16_384)
+      /// How long a new connection may take for the TLS handshake and the head of its first request.
+      public var handshakeTimeout: Duration = .seconds(10)
+      /// How long a connection may be silent, between requests or within a body.
+      public var idleTimeout: Duration = .seconds(60)
+
+      /// The default settings.
+      public init() {}
+    }
+
+    /// How long requests in progress may take to finish at shutdown.
+    private static let shutdownTimeout: Duration = .seconds(2)
+
+    private let address: String
+    private let options: Options
+    private let respond: @Sendable (Request) async -> Response
+
+    /// - Parameters:
+    ///   - address: the address to listen on. Without `security` it must be a loopback address.
+    ///   - security: encrypts connections and requires a client certificate.
+    ///   - respond: handles a request. It is called concurrently.
+    public init(address: String, security: (any ConnectionSecurity)? = nil, respond: @escaping @Sendable (Request) async -> Response) {
+      var options: Options = Options()
+      options.security = security
+      self.init(address: address, options: options, respond: respond)
+    }
+
+    /// Creates a listener with custom settings.
+    public init(address: String, options: Options, respond: @escaping @Sendable (Request) async -> Response) {
+      (self.address, self.options, self.respond) = (address, options, respond)
+    }
+
+    /// Listens until the task is cancelled or its service group shuts down.
+    ///
+    /// - Throws: ``ServerError`` for an unusable address, or the system's error if it cannot be bound.
+    public func run() async throws {
+      let target: NetworkAddress = try NetworkAddress(address)
+      if options.security == nil && !target.isLoopback { throw ServerError.unprotectedAddress(address) }
+      let connections: HTTPConnections = HTTPConnections(countMax: options.connectionsMax)
+      let origins: OriginPolicy = OriginPolicy(allowedHosts: options.allowedHosts + [target.host])
+      let listener: any Channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+        .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+        .childChannelOption(.allowRemoteHalfClosure, value: true)
+        .childChannelInitializer { channel in
+          channel.eventLoop.makeCompletedFuture {
+            try connections.admit(channel)
+            try options.security?.protect(channel, isServer: true)
+            // NIO's error handler would send a second response after an early 413.
+            try channel.pipeline.syncOperations.configureHTTPServerPipeline(withErrorHandling: false)
+            try channel.pipeline.syncOperations.addHandler(
+              HTTPHandler(options: options, origins: origins, connections: connections, respond: respond))
+          }
+        }
+        .bind(host: target.host, port: target.port).get()
+      try? await gracefulShutdown()
+      try? await listener.close()
+      connections.close(includingBusy: false)
+      let deadline: ContinuousClock.Instant = .now + Self.shutdownTimeout
+      while !connections.isEmpty && !Task.isCancelled && .now < deadline { try? await Task.sleep(for: .milliseconds(10)) }
+      connections.close(includingBusy: true)
+    }
+  }
+#endif

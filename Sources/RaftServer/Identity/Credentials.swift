@@ -1,0 +1,55 @@
+#if RealNodes
+  /// What a node presents to a peer in a handshake: its own identity, and what it remembers of the peer.
+  ///
+  /// The text form is hexadecimal numbers separated by colons. Later releases may append more.
+  struct Credentials: Hashable {
+    /// One start of a node on one storage.
+    struct Identity: Hashable {
+      /// Random, drawn when the storage is first used.
+      var storageID: UInt64
+      /// Counts the starts on that storage.
+      var runNumber: UInt64
+      /// Random, so that a restored copy that reaches the same number is still told apart.
+      var runID: UInt64
+      var stateMachineVersion: UInt16
+    }
+
+    /// What a node remembers of a peer.
+    struct Memory: Hashable {
+      static let wordCount: Int = 6
+
+      var identity: Identity
+      var watermark: Watermark = Watermark()
+    }
+
+    var sender: Identity
+    var receiver: Memory?
+
+    var text: String {
+      let words: [UInt64] = sender.words + (receiver?.words ?? [UInt64](repeating: 0, count: Memory.wordCount))
+      return words.map { String($0, radix: 16) }.joined(separator: ":")
+    }
+  }
+
+  extension Credentials {
+    init?(_ text: String) {
+      let words: [UInt64] = text.split(separator: ":").prefix(10).compactMap { UInt64($0, radix: 16) }
+      guard words.count == 10 else { return nil }
+      self.init(sender: Identity(words: Array(words[..<4])), receiver: words[4] == 0 ? nil : Memory(words: Array(words[4...])))
+    }
+  }
+
+  extension Credentials.Identity {
+    var words: [UInt64] { [storageID, runNumber, runID, UInt64(stateMachineVersion)] }
+
+    init(words: [UInt64]) {
+      self.init(storageID: words[0], runNumber: words[1], runID: words[2], stateMachineVersion: UInt16(clamping: words[3]))
+    }
+  }
+
+  extension Credentials.Memory {
+    var words: [UInt64] { identity.words + [watermark.term, watermark.index] }
+
+    init(words: [UInt64]) { self.init(identity: Credentials.Identity(words: words), watermark: Watermark(term: words[4], index: words[5])) }
+  }
+#endif

@@ -1,0 +1,118 @@
+#if RealNodes
+  import Raft
+
+  extension ReplicatedNode {
+    /// Lets the transport call the node synchronously. Both run on the same executor.
+    struct Verifier: PeerVerifier {
+      weak var node: ReplicatedNode?
+
+      func credentials(for peer: NodeID) -> String { node?.assumeIsolated { $0.identity.credentials(for: peer).text } ?? "none" }
+
+      func check(_ credentials: String?, of peer: NodeID) throws {
+        guard let node else { throw ServerError.notRunning }
+        try node.assumeIsolated { if let credentials { _ = try $0.check(credentials, of: peer) } else { try $0.checkLegacy(peer) } }
+      }
+
+      func accept(_ credentials: String, of peer: NodeID) throws {
+        guard let node else { throw ServerError.notRunning }
+        try node.assumeIsolated { try $0.accept(credentials, of: peer) }
+      }
+    }
+
+    /// Reads the identity from storage, or creates one, and adds this run to it.
+    static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
+      var identity: StorageIdentity = try storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata)
+      if let evidence: String = identity.evidenceOfLoss { throw DataLossError.ownState(of: config.raft.id, evidence: evidence) }
+      // Peers may already have upgraded because of the version that this node advertised.
+      if config.stateMachineVersion < identity.stateMachineVersion {
+        throw StartupError(
+          "node \(config.raft.id) has run with state machine version \(identity.stateMachineVersion) and cannot go back to "
+            + "\(config.stateMachineVersion)")
+      }
+      let start: Watermark = Watermark(term: try storage.initialState().hardState.term.value, index: storage.lastIndex())
+      identity.beginRun(at: start, stateMachineVersion: config.stateMachineVersion)
+      return identity
+    }
+
+    private func checkLegacy(_ peer: NodeID) throws {
+      if identity.peers[peer] != nil || state.cluster.stateMachineVersion > 0 {
+        throw PeerRejection(
+          "node \(peer) runs a release with peer protocol 1, but it or the cluster has been upgraded; upgrade node \(peer)")
+      }
+      legacyPeers.insert(peer)
+    }
+
+    private func check(_ text: String, of peer: NodeID) throws -> Credentials {
+      if phase == .ended || failure != nil { throw ServerError.notRunning }
+      guard let credentials: Credentials = Credentials(text) else { throw PeerRejection("node \(peer) sent malformed credentials") }
+      // Checked first: a peer with the wrong directory must not be able to stop this node with what it remembers.
+      if let objection: String = identity.objection(to: credentials.sender, of: peer) { throw PeerRejection(objection) }
+      if let memory: Credentials.Memory = credentials.receiver, let evidence: String = identity.loss(accordingTo: memory, of: peer) {
+        throw stop(havingLostState: evidence)
+      }
+      if credentials.sender.stateMachineVersion < state.cluster.stateMachineVersion {
+        throw PeerRejection(
+          "node \(peer) supports state machine version \(credentials.sender.stateMachineVersion), but the cluster uses "
+            + "\(state.cluster.stateMachineVersion); upgrade node \(peer)")
+      }
+      return credentials
+    }
+
+    private func accept(_ text: String, of peer: NodeID) throws {
+      let sender: Credentials.Identity = try check(text, of: peer).sender
+      if identity.peers[peer]?.identity == sender { return }
+      var next: StorageIdentity = identity
+      guard next.remember(sender, of: peer, members: state.members) else { throw PeerRejection("node \(peer) has restarted since") }
+      do { try node.storage.saveMetadata(next.encoded, mustSync: true) } catch {
+        if node.storage.isBroken { fail(error) }
+        throw error
+      }
+      identity = next
+      legacyPeers.remove(peer)
+    }
+
+    /// Saves the watermarks. Losing them only weakens the detection, so they are not synced and a full disk is tolerated.
+    func saveWatermarks() {
+      guard hasUnsavedWatermarks, failure == nil else { return }
+      do {
+        try node.storage.saveMetadata(identity.encoded, mustSync: false)
+        hasUnsavedWatermarks = false
+      } catch { if node.storage.isBroken { fail(error) } }
+    }
+
+    /// Stops the node if a message from the current or a later leader proves that acknowledged entries are gone, here or there.
+    func checkForDataLoss(_ message: Message) {
+      guard message.kind == .heartbeat || message.kind == .append, message.term >= node.basicStatus.hardState.term else { return }
+      if message.kind == .heartbeat {
+        // A heartbeat never commits beyond what the receiver has acknowledged.
+        let (acknowledged, last): (LogIndex, LogIndex) = (max(message.commit, message.fastCommit), node.storage.lastIndex())
+        if acknowledged <= last { return }
+        stop(havingLostState: "it acknowledged index \(acknowledged) to node \(message.from), but its log ends at \(last)")
+      } else if message.index <= storedCommit {
+        // By Log Matching, comparing the last committed position is enough.
+        let last: Entry? = message.entries.last { $0.index <= storedCommit }
+        let (index, term): (LogIndex, Term) = (last?.index ?? message.index, last?.term ?? message.logTerm)
+        let comparable: LogIndex = max(index, node.storage.firstIndex() - 1)
+        guard let ownTerm: Term = try? node.storage.term(at: comparable) else { return }
+        var conflicts: Bool = comparable == index ? term != ownTerm : term > ownTerm
+        // Nodes that lost their state may have elected a leader for a term that was already used.
+        if let last, let own: Entry = try? node.storage.entries(from: index, to: index + 1, sizeInBytesMax: .max).first,
+          own.data != last.data
+        {
+          conflicts = true
+        }
+        if conflicts { fail(DataLossError.clusterState(leader: message.from, index: storedCommit)) }
+      }
+    }
+
+    @discardableResult
+    private func stop(havingLostState evidence: String) -> DataLossError {
+      identity.evidenceOfLoss = evidence
+      // If this fails, the peers still refuse the node after a restart.
+      try? node.storage.saveMetadata(identity.encoded, mustSync: true)
+      let error: DataLossError = .ownState(of: config.raft.id, evidence: evidence)
+      fail(error)
+      return error
+    }
+  }
+#endif

@@ -1,0 +1,126 @@
+#if RealNodes
+  import NIOCore
+  import Raft
+
+  /// Lets nodes detect that one of them has started from empty or outdated storage. Saved as the storage's metadata.
+  ///
+  /// Each node remembers each peer's latest run and highest ``Watermark``, and presents both in the handshake. The peer checks that its own
+  /// history contains that run, and that the run ended at or above the watermark.
+  struct StorageIdentity {
+    private struct Run {
+      var id: UInt64
+      /// The state of the storage when the run began, which is where the previous one ended.
+      var start: Watermark
+    }
+
+    private static let formatVersion: UInt8 = 1
+    private static let runCountMax: Int = 64
+    private static let peerCountMax: Int = 256
+
+    private var storageID: UInt64 = .random(in: 1 ... .max)
+    private var runNumber: UInt64 = 0
+    /// The latest runs, ending with this one.
+    private var runs: [Run] = []
+    private(set) var stateMachineVersion: UInt16 = 0
+    private(set) var peers: [NodeID: Credentials.Memory] = [:]
+    /// Set once the storage is known to be outdated, so that a restart cannot get past the peer that knew.
+    var evidenceOfLoss: String?
+
+    init() {}
+
+    mutating func beginRun(at start: Watermark, stateMachineVersion: UInt16) {
+      runNumber += 1
+      runs = runs.suffix(Self.runCountMax - 1) + [Run(id: .random(in: 1 ... .max), start: start)]
+      self.stateMachineVersion = stateMachineVersion
+    }
+
+    func credentials(for peer: NodeID) -> Credentials {
+      Credentials(
+        sender: .init(storageID: storageID, runNumber: runNumber, runID: runs.last?.id ?? 0, stateMachineVersion: stateMachineVersion),
+        receiver: peers[peer])
+    }
+
+    /// Why `identity` cannot be the peer that this node knows, or nil.
+    func objection(to identity: Credentials.Identity, of peer: NodeID) -> String? {
+      guard let known: Credentials.Identity = peers[peer]?.identity, known.storageID != identity.storageID else { return nil }
+      return "node \(peer) has a different data directory than before; an id cannot be reused, so add it with a new one"
+    }
+
+    /// Why this storage is not the one that `peer` remembers, or nil.
+    func loss(accordingTo memory: Credentials.Memory, of peer: NodeID) -> String? {
+      if memory.identity.storageID != storageID { return "node \(peer) knew it with a different data directory" }
+      let firstRunNumber: UInt64 = runNumber + 1 - UInt64(runs.count)
+      if memory.identity.runNumber < firstRunNumber { return nil }
+      guard let position: Int = runs.firstIndex(where: { $0.id == memory.identity.runID }) else {
+        return "node \(peer) remembers a start that this directory does not record, so the directory is an old copy"
+      }
+      guard position + 1 < runs.count, runs[position + 1].start < memory.watermark else { return nil }
+      let (seen, found): (Watermark, Watermark) = (memory.watermark, runs[position + 1].start)
+      return
+        "node \(peer) saw it reach index \(seen.index) in term \(seen.term), but its log ended at index \(found.index) in term \(found.term)"
+    }
+
+    /// Remembers a peer's run. Returns false for a handshake that a later run has overtaken.
+    mutating func remember(_ identity: Credentials.Identity, of peer: NodeID, members: ConfState) -> Bool {
+      if identity.runNumber < peers[peer]?.identity.runNumber ?? 0 { return false }
+      peers[peer, default: Credentials.Memory(identity: identity)].identity = identity
+      if peers.count > Self.peerCountMax, let oldest: NodeID = peers.keys.filter({ $0 != peer && !members.names($0) }).min() {
+        peers[oldest] = nil
+      }
+      return true
+    }
+
+    /// Raises the sender's watermark. Returns whether it changed.
+    mutating func observe(_ message: Message) -> Bool {
+      guard let proven: Watermark = Watermark(provenBy: message), let known: Watermark = peers[message.from]?.watermark, known < proven
+      else {
+        return false
+      }
+      peers[message.from]?.watermark = proven
+      return true
+    }
+  }
+
+  extension StorageIdentity {
+    /// A version byte, big-endian 64-bit words, and the evidence of loss as UTF-8.
+    var encoded: [UInt8] {
+      var words: [UInt64] = [storageID, runNumber, UInt64(stateMachineVersion), UInt64(runs.count), UInt64(peers.count)]
+      for run in runs { words += [run.id, run.start.term, run.start.index] }
+      for (peer, memory) in peers.sorted(by: { $0.key < $1.key }) { words += [peer.value] + memory.words }
+      var buffer: ByteBuffer = ByteBuffer(integer: Self.formatVersion)
+      for word in words { buffer.writeInteger(word) }
+      buffer.writeString(evidenceOfLoss ?? "")
+      return Array(buffer.readableBytesView)
+    }
+
+    init(decoding bytes: [UInt8]) throws {
+      var buffer: ByteBuffer = ByteBuffer(bytes: bytes)
+      let unreadable: StartupError = StartupError("the log's metadata has an unknown format; it may have been written by a later release")
+      func read(_ count: Int) throws -> [UInt64] {
+        try (0..<count).map { _ in
+          guard let word: UInt64 = buffer.readInteger() else { throw unreadable }
+          return word
+        }
+      }
+      guard buffer.readInteger(as: UInt8.self) == Self.formatVersion else { throw unreadable }
+      let header: [UInt64] = try read(5)
+      (storageID, runNumber, stateMachineVersion) = (header[0], header[1], UInt16(clamping: header[2]))
+      for _ in 0..<header[3] {
+        let words: [UInt64] = try read(3)
+        runs.append(Run(id: words[0], start: Watermark(term: words[1], index: words[2])))
+      }
+      for _ in 0..<header[4] {
+        let words: [UInt64] = try read(1 + Credentials.Memory.wordCount)
+        peers[NodeID(words[0])] = Credentials.Memory(words: Array(words[1...]))
+      }
+      evidenceOfLoss = buffer.readableBytes == 0 ? nil : String(buffer: buffer)
+    }
+  }
+
+  /// Why a node cannot start from its storage.
+  struct StartupError: Error, CustomStringConvertible {
+    let description: String
+
+    init(_ description: String) { self.description = description }
+  }
+#endif

@@ -1,0 +1,23 @@
+#if RealNodes
+  import Raft
+
+  /// A node's durable term and last index. On intact storage the pair never decreases: a log is only truncated in a later term.
+  struct Watermark: Hashable, Comparable {
+    var term: UInt64 = 0
+    var index: LogIndex = 0
+
+    static func < (left: Watermark, right: Watermark) -> Bool { (left.term, left.index) < (right.term, right.index) }
+  }
+
+  extension Watermark {
+    /// What the sender of `message` must have had on disk, or nil if the message proves nothing.
+    init?(provenBy message: Message) {
+      switch message.kind {
+      case .appendResponse: self.init(term: message.term.value, index: message.reject ? 0 : message.index)
+      case .append, .heartbeat: self.init(term: message.term.value, index: message.commit)
+      case .vote, .voteResponse: self.init(term: message.term.value, index: 0)
+      default: return nil
+      }
+    }
+  }
+#endif

@@ -1,0 +1,18 @@
+#if RealNodes
+  import Raft
+
+  /// The context of a configuration change: the request that it answers, and the addresses of the new members.
+  struct MembershipNote {
+    var request: RequestID
+    var cluster: ClusterInfo
+
+    var encoded: [UInt8] { request.bytes + cluster.encoded }
+
+    init(request: RequestID = .unset, cluster: ClusterInfo) { (self.request, self.cluster) = (request, cluster) }
+
+    /// The context is empty when a leader leaves a joint configuration automatically.
+    init(decoding bytes: [UInt8]) {
+      self.init(request: RequestID(prefixOf: bytes) ?? .unset, cluster: ClusterInfo(decoding: bytes.dropFirst(RequestID.byteCount)))
+    }
+  }
+#endif

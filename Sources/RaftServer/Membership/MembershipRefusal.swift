@@ -1,0 +1,39 @@
+#if RealNodes
+  import Raft
+
+  /// Why the leader has not made a membership change.
+  public struct MembershipRefusal: Error, Hashable, Sendable, CustomStringConvertible {
+    /// The kind of refusal. Later releases may add more.
+    public struct Reason: Hashable, Sendable {
+      let code: UInt8
+
+      /// The change could leave the cluster without a reachable majority.
+      public static let unsafe: Reason = Reason(code: 0)
+      /// A new voter has been added as a learner, but does not respond.
+      public static let unreachable: Reason = Reason(code: 1)
+      /// A new voter has been added as a learner, and is still catching up.
+      public static let catchingUp: Reason = Reason(code: 2)
+    }
+
+    /// The kind of refusal.
+    public let reason: Reason
+    /// The refusal in one sentence.
+    public let description: String
+  }
+
+  extension MembershipRefusal {
+    /// Wraps the refusal in a read response, which every transport can carry. The receiving server takes it out before Raft sees it.
+    func message(answering request: RequestID, to origin: NodeID, from leader: NodeID) -> Message {
+      Message(kind: .readIndexResponse, to: origin, from: leader, entries: [Entry(data: request.bytes + [reason.code] + description.utf8)])
+    }
+
+    /// Unwraps a refusal. A real read response carries only a request ID.
+    static func unwrap(_ message: Message) -> (request: RequestID, refusal: MembershipRefusal)? {
+      guard message.kind == .readIndexResponse, let data: [UInt8] = message.entries.first?.data, data.count > RequestID.byteCount,
+        let request: RequestID = RequestID(prefixOf: data)
+      else { return nil }
+      let text: String = String(decoding: data[(RequestID.byteCount + 1)...], as: UTF8.self)
+      return (request, MembershipRefusal(reason: Reason(code: data[RequestID.byteCount]), description: text))
+    }
+  }
+#endif

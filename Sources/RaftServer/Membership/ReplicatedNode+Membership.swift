@@ -1,0 +1,96 @@
+#if RealNodes
+  import Raft
+
+  extension ReplicatedNode {
+    /// Changes the membership. Several steps are applied atomically, through a joint configuration.
+    ///
+    /// Start a new node first, with an empty directory and no list of members. The leader adds it as a learner and makes it a voter once it
+    /// has caught up. If that is the only step, this also happens after the call has timed out.
+    ///
+    /// - Throws: ``MembershipRefusal`` if the change would leave no reachable majority, or a new voter has not caught up in time;
+    ///   ``ServerError/membershipUnchanged(_:)`` if the outcome is unknown; ``ServerError/invalidAddress(_:)``; ``ServerError/notRunning``.
+    public func changeMembership(_ steps: [MembershipStep]) async throws {
+      try requireRunning()
+      for step in steps {
+        if let address: String = step.address { _ = try NetworkAddress(address) }
+        if step.change.node == noNode || step.change.node.isLocalThread {
+          throw MembershipRefusal(reason: .unsafe, description: "\(step.change.node) is not a valid node id")
+        }
+      }
+      let request: RequestID = nextRequestID()
+      try await withCheckedThrowingContinuation { waiter in
+        changes.add(steps, request, waiter, deadline: now + config.requestTimeoutTicks)
+        scheduleWork()
+      }
+    }
+
+    /// Sends local requests to the leader's gate, and acts on what the gate has decided.
+    func submitMembershipChanges(leader: NodeID) {
+      for change in changes.takeDue(at: now, interval: config.raft.electionTicks) {
+        if leader == config.raft.id {
+          gate.submit(change, from: leader, at: now)
+        } else if legacyPeers.contains(leader) {
+          let reason: String =
+            "leader \(leader) runs an older release that does not check membership changes; upgrade it, or transfer leadership"
+          changes.refuse(MembershipNote(decoding: change.context).request.number, MembershipRefusal(reason: .unsafe, description: reason))
+        } else {
+          _ = try? node.proposeConfChange(.v2(change))
+        }
+      }
+      guard leader == config.raft.id, !gate.isEmpty || !state.cluster.awaitingPromotion.isEmpty else { return }
+      var match: [NodeID: LogIndex] = [:]
+      node.withProgress { match[$0] = $1.match }
+      let view: MembershipGate.View = MembershipGate.View(
+        leader: leader, members: state.members, cluster: state.cluster, match: match, membershipIndex: state.membershipIndex)
+      for action in gate.actions(in: view, at: now) {
+        switch action {
+        case .propose(let change): _ = try? node.proposeConfChange(.v2(change))
+        case .refuse(let request, let origin, let refusal):
+          logger.warning("membership change not made: \(refusal)")
+          if origin == leader {
+            changes.refuse(request.number, refusal)
+          } else if !legacyPeers.contains(origin) {
+            send([refusal.message(answering: request, to: origin, from: leader)])
+          }
+        }
+      }
+    }
+
+    /// Handles a forwarded membership change or a refusal, which must not reach Raft directly. Returns false for any other message.
+    func interceptMembershipMessage(_ message: Message) -> Bool {
+      if let (request, refusal) = MembershipRefusal.unwrap(message) {
+        if request.session == session { changes.refuse(request.number, refusal) }
+        return true
+      }
+      guard message.kind == .propose, message.entries.contains(where: { $0.kind != .normal }) else { return false }
+      // The origin resubmits what is dropped here.
+      if node.basicStatus.softState.role == .leader, let change: AnyConfChange = try? message.entries[0].confChange() {
+        gate.submit(change.asV2, from: message.from, at: now)
+      }
+      return true
+    }
+
+    func applyConfChange(_ entry: Entry) {
+      do {
+        guard let change: AnyConfChange = try entry.confChange() else { return }
+        let note: MembershipNote = MembershipNote(decoding: change.asV2.context)
+        let former: ClusterInfo = state.cluster
+        state.changeMembers(to: try node.applyConfChange(change), by: change.asV2, note.cluster, at: entry.index)
+        updateTransport(since: former)
+        logger.info("members are \(state.members.voters), learners \(state.members.learners)")
+        gate.applied(note.request)
+        changes.applied(note.request, session: session, isJoint: !state.members.votersOutgoing.isEmpty)
+      } catch {
+        // Every node rejects the same change, so skipping it is deterministic.
+        logger.warning("skipped an invalid membership change: \(error)")
+        state.skip(entry.index)
+      }
+    }
+
+    func updateTransport(since former: ClusterInfo) {
+      if former.founders != state.cluster.founders { transport.setFounders(state.cluster.founders) }
+      for node in former.addresses.keys where state.cluster.addresses[node] == nil { transport.setAddress(nil, of: node) }
+      for (node, address) in state.cluster.addresses where former.addresses[node] != address { transport.setAddress(address, of: node) }
+    }
+  }
+#endif

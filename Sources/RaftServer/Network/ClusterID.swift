@@ -1,0 +1,25 @@
+#if RealNodes
+  /// Identifies a cluster in a handshake: its name and a hash of its founding members, as in `fastraft#3f0a9c1b52d7e684`.
+  struct ClusterID: Hashable, Sendable {
+    var name: String
+    /// Empty at a joining node until it has received the first entry or a snapshot.
+    var founders: String
+
+    init(name: String, founders: String) { (self.name, self.founders) = (name, founders) }
+
+    init(_ text: String) {
+      let bytes: [UInt8] = Array(text.utf8)
+      let end: Int = bytes.lastIndex(of: UInt8(ascii: "#")) ?? bytes.count
+      self.init(name: String(decoding: bytes[..<end], as: UTF8.self), founders: String(decoding: bytes[end...].dropFirst(), as: UTF8.self))
+    }
+
+    var text: String { founders.isEmpty ? name : "\(name)#\(founders)" }
+
+    /// Why `other` is a different cluster, or nil if it may be the same.
+    func mismatch(with other: ClusterID) -> String? {
+      if other.name != name { return "it belongs to cluster \"\(other.name)\", not \"\(name)\"" }
+      if founders.isEmpty || other.founders.isEmpty || founders == other.founders { return nil }
+      return "it belongs to another cluster, which was founded with other members or addresses"
+    }
+  }
+#endif

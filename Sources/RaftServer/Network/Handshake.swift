@@ -1,0 +1,52 @@
+#if RealNodes
+  import Raft
+
+  /// The first frame of a connection: the protocol version, the cluster, the sender, the receiver and the sender's address.
+  ///
+  /// ```
+  /// fastraft 1 shop 2 1 10.0.0.2:7001
+  /// fastraft 2 shop 2 1 10.0.0.2:7001 CREDENTIALS
+  /// ```
+  ///
+  /// In version 1, messages follow at once. In version 2, the receiver replies with its own handshake, and the sender confirms with an empty
+  /// frame. Either side may send a reason instead and close the connection.
+  struct Handshake: Hashable, Sendable {
+    static let byteCountMax: Int = 512
+    static let timeoutSeconds: Int64 = 5
+    /// What a node that knows only version 1 replies to version 2. The wording is part of the protocol.
+    static let unknownVersionReply: String = "it does not greet as a node does"
+
+    var cluster: String
+    var from: NodeID
+    var to: NodeID
+    var address: String
+    /// From ``PeerVerifier/credentials(for:)``. Nil in version 1.
+    var credentials: String?
+
+    var encoded: [UInt8] {
+      Array("fastraft \(credentials == nil ? 1 : 2) \(cluster) \(from) \(to) \(address)\(credentials.map { " \($0)" } ?? "")".utf8)
+    }
+
+    init(cluster: String, from: NodeID, to: NodeID, address: String, credentials: String? = nil) {
+      (self.cluster, self.from, self.to, self.address, self.credentials) = (cluster, from, to, address, credentials)
+    }
+
+    init?(decoding bytes: [UInt8]) {
+      let words: [String] = bytes.split(separator: UInt8(ascii: " "), omittingEmptySubsequences: false).map {
+        String(decoding: $0, as: UTF8.self)
+      }
+      guard (words.count == 6 && words[1] == "1") || (words.count == 7 && words[1] == "2"), words[0] == "fastraft",
+        let from: NodeID = NodeID(words[3]), let to: NodeID = NodeID(words[4]), from != noNode, !from.isLocalThread,
+        (try? NetworkAddress(words[5])) != nil
+      else { return nil }
+      self.init(cluster: words[2], from: from, to: to, address: words[5], credentials: words.count == 7 ? words[6] : nil)
+    }
+  }
+
+  /// Why a connection to a peer is closed.
+  struct PeerRejection: Error, CustomStringConvertible {
+    let description: String
+
+    init(_ description: String) { self.description = description }
+  }
+#endif

@@ -1,0 +1,43 @@
+#if RealNodes
+  import Logging
+  import NIOCore
+  import Raft
+
+  /// What the connections of a ``TCPTransport`` share. Confined to its event loop.
+  final class PeerContext {
+    let node: NodeID
+    let address: NetworkAddress
+    let options: TCPTransport.Options
+    let logger: Logger
+    var founders: String = ""
+    /// Without one, the transport speaks only version 1 of the handshake.
+    var verifier: (any PeerVerifier)?
+
+    init(node: NodeID, address: NetworkAddress, options: TCPTransport.Options, logger: Logger) {
+      (self.node, self.address, self.options, self.logger) = (node, address, options, logger)
+    }
+
+    private var cluster: ClusterID { ClusterID(name: options.cluster, founders: founders) }
+
+    func handshake(to peer: NodeID, isLegacy: Bool) -> Handshake {
+      Handshake(
+        cluster: cluster.text, from: node, to: peer, address: address.description,
+        credentials: isLegacy ? nil : verifier?.credentials(for: peer))
+    }
+
+    /// Throws unless the sender of `handshake` may exchange messages with this node.
+    func check(_ handshake: Handshake, on channel: any Channel) throws {
+      if let mismatch: String = cluster.mismatch(with: ClusterID(handshake.cluster)) { throw PeerRejection(mismatch) }
+      if handshake.to != node { throw PeerRejection("it looks for node \(handshake.to); this is node \(node)") }
+      if handshake.from == node { throw PeerRejection("it says that it is node \(node), as this one") }
+      try checkCertificate(of: handshake.from, on: channel)
+      try verifier?.check(handshake.credentials, of: handshake.from)
+    }
+
+    func checkCertificate(of peer: NodeID, on channel: any Channel) throws {
+      if options.security?.permits(.node(peer), on: channel) == false {
+        throw PeerRejection("its certificate is not valid for node \(peer)")
+      }
+    }
+  }
+#endif

@@ -1,0 +1,53 @@
+#if RealNodes
+  import Logging
+  import NIOCore
+  import Raft
+
+  /// Reads what a peer sends on a connection that this node opened: its handshake, or the reason why it closes the connection.
+  final class PeerDialer: ChannelInboundHandler {
+    typealias InboundIn = ByteBuffer
+
+    enum Reply {
+      /// Both sides have passed the other's check.
+      case accepted
+      /// The peer knows only version 1 of the handshake.
+      case legacy
+    }
+
+    private let peer: NodeID
+    private let shared: PeerContext
+    /// Nil once called, and on a connection that expects no handshake.
+    private var onReply: ((Reply) -> Void)?
+
+    init(peer: NodeID, shared: PeerContext, onReply: ((Reply) -> Void)?) {
+      (self.peer, self.shared, self.onReply) = (peer, shared, onReply)
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+      let bytes: [UInt8] = Array(unwrapInboundIn(data).readableBytesView)
+      let onReply: ((Reply) -> Void)? = self.onReply
+      self.onReply = nil
+      do {
+        if let onReply, let handshake: Handshake = Handshake(decoding: bytes), let credentials: String = handshake.credentials {
+          if handshake.from != peer { throw PeerRejection("expected node \(peer), found node \(handshake.from)") }
+          try shared.check(handshake, on: context.channel)
+          try shared.verifier?.accept(credentials, of: peer)
+          return onReply(.accepted)
+        }
+        if let onReply, bytes.elementsEqual(Handshake.unknownVersionReply.utf8) {
+          try shared.checkCertificate(of: peer, on: context.channel)
+          try shared.verifier?.check(nil, of: peer)
+          onReply(.legacy)
+        } else {
+          shared.logger.warning("the peer refused this node: \(quotedText(bytes))", metadata: ["raft.peer": "\(peer)"])
+        }
+      } catch { shared.logger.warning("connection refused: \(error)", metadata: ["raft.peer": "\(peer)"]) }
+      context.close(promise: nil)
+    }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+      shared.logger.warning("connection lost: \(error)", metadata: ["raft.peer": "\(peer)"])
+      context.close(promise: nil)
+    }
+  }
+#endif

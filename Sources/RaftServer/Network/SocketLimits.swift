@@ -1,0 +1,31 @@
+#if RealNodes
+  import NIOCore
+
+  #if canImport(Darwin)
+    import Darwin
+  #elseif canImport(Musl)
+    import Musl
+  #else
+    import Glibc
+  #endif
+
+  enum SocketLimits {
+    // Drop a connection after five seconds without a TCP acknowledgement. The default is about 15 minutes, with retransmissions so far apart
+    // that a healed network would go unnoticed for minutes.
+    #if os(Linux)
+      /// TCP_USER_TIMEOUT, in milliseconds.
+      static let timeoutOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 18)
+      static let timeout: SocketOptionValue = 5_000
+    #else
+      /// TCP_RXT_CONNDROPTIME, in seconds.
+      static let timeoutOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 0x80)
+      static let timeout: SocketOptionValue = 5
+    #endif
+
+    /// How many files this process may open.
+    static var descriptorCountMax: Int {
+      let limit: Int = sysconf(Int32(_SC_OPEN_MAX))
+      return limit > 0 ? limit : 1024
+    }
+  }
+#endif

@@ -1,0 +1,107 @@
+#if RealNodes
+  import Raft
+  import RaftCoding
+
+  /// A copy of the state machine, from which a new cluster can be founded.
+  ///
+  /// The encoding is the line `fastraft backup 1, version V, crc32c SUM`, followed by the state machine's snapshot.
+  public struct Backup: Sendable {
+    /// A backup that cannot be read or restored.
+    public struct Unusable: Error, CustomStringConvertible {
+      /// The cause in one sentence.
+      public let description: String
+    }
+
+    private let version: UInt16
+    private let snapshot: [UInt8]
+
+    init<Machine: StateMachine>(_ state: ReplicatedState<Machine>) {
+      (version, snapshot) = (state.cluster.stateMachineVersion, state.machine.snapshot)
+    }
+
+    /// Reads ``encoded``.
+    ///
+    /// - Throws: ``Unusable``.
+    public init(decoding bytes: [UInt8]) throws {
+      let line: ArraySlice<UInt8> = bytes.prefix(100).prefix { $0 != UInt8(ascii: "\n") }
+      let words: [String] = line.split { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: ",") }.map { String(decoding: $0, as: UTF8.self) }
+      guard words.count == 7, words.starts(with: ["fastraft", "backup", "1"]), let version: UInt16 = UInt16(words[4]) else {
+        throw Unusable(description: "expected \"fastraft backup 1, …\", found \(quotedText(Array(line)))")
+      }
+      (self.version, snapshot) = (version, Array(bytes.dropFirst(line.count + 1)))
+      if !bytes.starts(with: firstLine) { throw Unusable(description: "the backup is damaged or incomplete: its checksum is wrong") }
+    }
+
+    /// Makes a backup from the storage of a stopped node, for when the quorum is lost for good.
+    ///
+    /// It includes every entry that the node holds, even those that it does not know to be committed, since they may have been acknowledged.
+    ///
+    /// - Parameters:
+    ///   - storage: the node's log.
+    ///   - stateMachine: the initial state. A snapshot in storage replaces it.
+    /// - Throws: ``Unusable`` if the storage is empty; what the storage and the state machine throw.
+    public init<Machine: StateMachine>(salvaging storage: some Storage, stateMachine: Machine) throws {
+      if storage.lastIndex() == 0 { throw Unusable(description: "the log is empty") }
+      let latest: Snapshot = try storage.snapshot()
+      var state: ReplicatedState<Machine> = try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest)
+      var entries: [Entry] = []
+      if storage.lastIndex() > latest.index {
+        entries = try storage.entries(from: latest.index + 1, to: storage.lastIndex() + 1, sizeInBytesMax: .max)
+      }
+      for slot in try storage.initialState().slots where slot.index == latest.index + LogIndex(entries.count) + 1 { entries.append(slot) }
+      // Upgrade entries depend on the membership, which a scratch node tracks.
+      let start: Snapshot = Snapshot(confState: latest.confState, index: latest.index, term: latest.term)
+      var scratch: RawNode<MemoryStorage> = try RawNode(
+        config: Config(id: 1), storage: MemoryStorage(snapshot: start, hardState: HardState()))
+      for entry in entries {
+        if let change: AnyConfChange = try entry.confChange() {
+          guard let members: ConfState = try? scratch.applyConfChange(change) else { continue }
+          state.changeMembers(to: members, by: change.asV2, ClusterInfo(), at: entry.index)
+        } else if entry.data.count >= RequestID.byteCount {
+          _ = state.apply(Array(entry.data[RequestID.byteCount...]), at: entry.index)
+        } else if let version: UInt16 = state.upgradeVersion(in: entry.data) {
+          state.upgrade(to: version)
+        }
+      }
+      self.init(state)
+    }
+
+    /// The backup as bytes.
+    public var encoded: [UInt8] { firstLine + snapshot }
+
+    private var firstLine: [UInt8] {
+      let sum: UInt32 = snapshot.withUnsafeBytes { CheckSum.sum(of: $0, after: UInt32(version)) }
+      return Array("fastraft backup 1, version \(version), crc32c \(String(sum, radix: 16))\n".utf8)
+    }
+
+    /// Makes empty storage that of a founding member of a new cluster. Restore the same backup with the same members on each of them.
+    ///
+    /// The cluster gets a new ID, so nodes of the old one are refused. No entry is carried over, so no content ID can be reused.
+    ///
+    /// - Throws: ``Unusable`` if the storage is not empty; ``ServerError/invalidAddress(_:)``; what the storage throws.
+    public func restore(into storage: inout some ServerStorage, members: [NodeID: String]) throws {
+      if storage.lastIndex() > 0 || !storage.metadata.isEmpty {
+        throw Unusable(description: "a backup can only be restored into an empty directory")
+      }
+      if members.isEmpty { throw Unusable(description: "a new cluster needs at least one member") }
+      for address in members.values { _ = try NetworkAddress(address) }
+      var cluster: ClusterInfo = ClusterInfo(members, founders: ClusterInfo.founders(members, salt: firstLine))
+      cluster.stateMachineVersion = version
+      let first: Snapshot = Snapshot(
+        data: cluster.snapshotHeader + snapshot, confState: ConfState(voters: members.keys.sorted()), index: 1, term: 1)
+      try storage.write(StorageWrite(hardState: HardState(term: 1, commit: 1), snapshot: first), mustSync: true)
+      // This also marks the log as one that older releases must not open.
+      try storage.saveMetadata(StorageIdentity().encoded, mustSync: true)
+    }
+  }
+
+  extension ReplicatedNode {
+    /// A backup that includes every write that completed before the call. It is serialized off the node's thread.
+    ///
+    /// - Throws: as ``read(_:)``.
+    public nonisolated func backup() async throws -> Backup {
+      try await read { _ in }
+      return Backup(await state)
+    }
+  }
+#endif

@@ -1,0 +1,58 @@
+#if RealNodes
+  import Raft
+
+  /// What the servers replicate besides the state machine. Membership changes carry updates, and snapshots carry all of it.
+  struct ClusterInfo: Hashable {
+    private(set) var addresses: [NodeID: String] = [:]
+    /// A hash of the founding members. Empty until it is known.
+    private(set) var founders: String = ""
+    /// Learners that were added as voters, and are promoted when they have caught up.
+    var awaitingPromotion: Set<NodeID> = []
+    var stateMachineVersion: UInt16 = 0
+
+    /// `0=FOUNDERS,1=host:port,promote=4,version=1`. Every release skips the keys that it does not know.
+    var encoded: [UInt8] {
+      var parts: [String] = founders.isEmpty ? [] : ["0=\(founders)"]
+      parts += addresses.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
+      parts += awaitingPromotion.sorted().map { "promote=\($0)" }
+      if stateMachineVersion > 0 { parts.append("version=\(stateMachineVersion)") }
+      return Array(parts.joined(separator: ",").utf8)
+    }
+
+    /// What precedes the state machine's bytes in a snapshot.
+    var snapshotHeader: [UInt8] { withUnsafeBytes(of: UInt32(encoded.count).littleEndian) { Array($0) } + encoded }
+
+    init(_ addresses: [NodeID: String] = [:], founders: String = "") { (self.addresses, self.founders) = (addresses, founders) }
+
+    /// Skips malformed parts: a node whose address is unknown announces it when it connects.
+    init(decoding bytes: some Collection<UInt8>) {
+      for part in bytes.split(separator: UInt8(ascii: ",")) {
+        let words: [String] = part.split(separator: UInt8(ascii: "="), maxSplits: 1).map { String(decoding: $0, as: UTF8.self) }
+        guard words.count == 2 else { continue }
+        switch words[0] {
+        case "0": founders = words[1]
+        case "promote": if let node: NodeID = NodeID(words[1]) { awaitingPromotion.insert(node) }
+        case "version": stateMachineVersion = UInt16(words[1]) ?? 0
+        default: if let node: NodeID = NodeID(words[0]) { addresses[node] = words[1] }
+        }
+      }
+    }
+
+    /// The ``founders`` of a new cluster with these members: 16 hexadecimal digits.
+    static func founders(_ members: [NodeID: String], salt: [UInt8] = []) -> String {
+      var encoder: StateEncoder = StateEncoder()
+      encoder.encode(ClusterInfo(members).encoded + salt)
+      let digits: String = String(encoder.fingerprint.high, radix: 16)
+      return String(repeating: "0", count: 16 - digits.count) + digits
+    }
+
+    /// Applies the `update` that came with a change, which has resulted in `members`.
+    mutating func apply(_ update: ClusterInfo, of change: ConfChangeV2, members: ConfState) {
+      if founders.isEmpty { founders = update.founders }
+      let all: [NodeID] = members.all
+      addresses = addresses.merging(update.addresses) { $1 }.filter { all.contains($0.key) }
+      awaitingPromotion = awaitingPromotion.subtracting(change.changes.map(\.node)).union(update.awaitingPromotion).intersection(
+        members.learners)
+    }
+  }
+#endif

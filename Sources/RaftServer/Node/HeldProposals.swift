@@ -1,0 +1,33 @@
+#if RealNodes
+  import Raft
+
+  /// Forwarded proposals that arrived during a leader change. Raft would drop them without telling the proposer, whereas delaying a message
+  /// is always safe.
+  struct HeldProposals {
+    private static let byteCountMax: Int = 64 << 20
+
+    private var held: [(message: Message, deadline: Int)] = []
+    private var byteCount: Int = 0
+
+    var isEmpty: Bool { held.isEmpty }
+
+    mutating func hold(_ message: Message, until deadline: Int) {
+      if byteCount > Self.byteCountMax { return }
+      held.append((message, deadline))
+      byteCount += Self.byteCount(of: message)
+    }
+
+    mutating func release() -> [Message] {
+      defer { (held, byteCount) = ([], 0) }
+      return held.map(\.message)
+    }
+
+    mutating func expire(at tick: Int) {
+      let count: Int = held.prefix { $0.deadline <= tick }.count
+      byteCount -= held[..<count].reduce(0) { $0 + Self.byteCount(of: $1.message) }
+      held.removeFirst(count)
+    }
+
+    private static func byteCount(of message: Message) -> Int { message.entries.reduce(256) { $0 + $1.data.count } }
+  }
+#endif

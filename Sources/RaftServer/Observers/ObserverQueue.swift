@@ -1,0 +1,58 @@
+#if RealNodes
+  import Logging
+  import NIOCore
+  import RaftRecording
+
+  /// Sends the node's state to one observer at a time, so that at most one serialized state is in memory.
+  final class ObserverQueue: @unchecked Sendable {
+    /// The pause between two states.
+    private static let pause = TimeAmount.milliseconds(100)
+
+    let recorder: FlightRecorder
+    let options: ObservationPort.Options
+    let logger: Logger
+    private let eventLoop: any EventLoop
+    // Confined to the event loop.
+    private var connectionCount = 0
+    private var waiting: [ObserverHandler] = []
+    private var served: ObserverHandler?
+    private var isPausing = false
+
+    init(eventLoop: any EventLoop, recorder: FlightRecorder, options: ObservationPort.Options, logger: Logger) {
+      (self.eventLoop, self.recorder, self.options, self.logger) = (eventLoop, recorder, options, logger)
+    }
+
+    func receive(on channel: any Channel) throws {
+      // Leave room for connections that are told why they are refused, but do not run out of file descriptors.
+      if connectionCount >= options.observersMax + 32 { throw ServerError.tooManyConnections(connectionCount) }
+      connectionCount += 1
+      channel.closeFuture.whenComplete { _ in self.connectionCount -= 1 }
+      try options.security?.protect(channel, isServer: true)
+      try channel.pipeline.syncOperations.addHandler(ObserverHandler(queue: self, isRefused: connectionCount > options.observersMax))
+    }
+
+    func enqueue(_ observer: ObserverHandler) {
+      waiting.append(observer)
+      if served == nil && !isPausing { serveNext() }
+    }
+
+    /// Called when an observer has received the state or has disconnected.
+    func leave(_ observer: ObserverHandler) {
+      waiting.removeAll { $0 === observer }
+      guard served === observer else { return }
+      served = nil
+      isPausing = true
+      eventLoop.scheduleTask(in: Self.pause) {
+        self.isPausing = false
+        self.serveNext()
+      }
+    }
+
+    private func serveNext() {
+      if waiting.isEmpty { return }
+      let next = waiting.removeFirst()
+      served = next
+      next.begin()
+    }
+  }
+#endif
