@@ -116,7 +116,7 @@ import RaftStorage
     #if TLS
       return try TLSFiles(certificate: certificate, key: key, authority: authority)
     #else
-      throw NodeError("cannot use \(certificate), \(key) and \(authority): this program was built without TLS; install it with --tls")
+      throw NodeError("cannot use \(certificate), \(key) and \(authority): this program was built without TLS; rebuild it with the default traits")
     #endif
   }
 }

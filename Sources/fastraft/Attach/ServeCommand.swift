@@ -12,7 +12,7 @@ struct ServeCommand: ParsableCommand {
       --nodes starts a whole cluster on this machine, keeps its nodes running, and shows them on the screen. They end with the screen. With \
       --no-screen, or without a terminal, it prints where they are instead. --id starts one node. Clients use HTTP, for example with curl. \
       With --allow-faults the keys of the screen kill real processes and cut real links. \
-      The program fastraft-node does the work. Packaging/install and the Debian package include it. \
+      The program fastraft-node does the work, and has to be built once: \(NodeExecutable.buildCommand). \
       fastraft-node --help lists all options.
       """)
 
