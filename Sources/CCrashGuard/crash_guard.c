@@ -31,12 +31,12 @@ void write_all(int descriptor, const char *bytes, size_t length) {
   }
 }
 
-void crash_guard_give_back(void) {
+void crash_guard_restore(void) {
   if (!is_armed) return;
   is_armed = 0;
   write_all(terminal, restore_bytes, restore_length);
   tcsetattr(terminal, TCSADRAIN, &modes_at_start);
-  standard_error_give_back();
+  standard_error_restore();
 }
 
 // Calls the previous handler as if it had received the signal directly. If it returns, or if there was none, the signal is re-raised so
@@ -56,14 +56,14 @@ static void chain(const struct sigaction *previous, int signal_number, siginfo_t
 static char farewells[2][1024];
 static volatile sig_atomic_t farewell;
 
-void crash_guard_say(const char *text) {
+void crash_guard_set_message(const char *text) {
   int next = 1 - farewell;
   strncpy(farewells[next], text, sizeof farewells[next] - 1);
   farewell = next;
 }
 
 static void on_fatal_signal(int signal_number, siginfo_t *info, void *context) {
-  crash_guard_give_back();
+  crash_guard_restore();
   write_all(STDERR_FILENO, farewells[farewell], strlen(farewells[farewell]));
   for (int i = 0; i < fatal_signal_count; i++) {
     if (fatal_signals[i] == signal_number) chain(&previous_actions[i], signal_number, info, context);
@@ -73,7 +73,7 @@ static void on_fatal_signal(int signal_number, siginfo_t *info, void *context) {
 static void install_handlers(void) {
   if (handlers_are_installed) return;
   handlers_are_installed = true;
-  atexit(crash_guard_give_back);
+  atexit(crash_guard_restore);
   // Run the handler on an alternate stack so that it works after a stack overflow. Keep the runtime's stack if it has installed one.
   static char alternate_stack[64 * 1024];
   stack_t current;
@@ -86,7 +86,7 @@ static void install_handlers(void) {
   for (int i = 0; i < fatal_signal_count; i++) sigaction(fatal_signals[i], &action, &previous_actions[i]);
 }
 
-bool crash_guard_remember(int tty) {
+bool crash_guard_save_modes(int tty) {
   if (tcgetattr(tty, &modes_at_start) != 0) return false;
   terminal = tty;
   return true;

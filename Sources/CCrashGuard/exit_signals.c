@@ -29,7 +29,7 @@ static void wake(void) {
 
 static void on_exit_signal(int signal_number) {
   if (received) {
-    crash_guard_give_back();
+    crash_guard_restore();
     struct sigaction standard = {.sa_handler = SIG_DFL};
     sigaction(signal_number, &standard, NULL);
     raise(signal_number);

@@ -8,6 +8,6 @@
 void write_all(int descriptor, const char *bytes, size_t length);
 
 /// Restores the terminal if the guard is still armed. Async-signal-safe.
-void crash_guard_give_back(void);
+void crash_guard_restore(void);
 
 #endif

@@ -19,7 +19,7 @@ void standard_error_divert(void) {
   dup2(held_back, STDERR_FILENO);
 }
 
-void standard_error_give_back(void) {
+void standard_error_restore(void) {
   if (held_back < 0 || true_standard_error < 0) return;
   int file = held_back;
   held_back = -1;

@@ -5,7 +5,7 @@
 #include <term.h>
 #include <unistd.h>
 
-bool terminal_is_at(int descriptor) { return isatty(descriptor) == 1; }
+bool terminal_is_tty(int descriptor) { return isatty(descriptor) == 1; }
 
 static bool has_string(const char *capability) {
   char *text = tigetstr(capability);
@@ -25,7 +25,7 @@ struct terminal_description terminal_describe(const char *name) {
   return description;
 }
 
-bool speaks_ansi(void) {
+bool supports_ansi(void) {
   const char *move = tigetstr("cup");
   return move && move != (char *)-1 && strncmp(move, "\033[", 2) == 0;
 }
@@ -59,7 +59,7 @@ size_t terminal_restore_bytes(const char *name, char *bytes, size_t capacity) {
   }
   // Motion reporting may be on if a button is held. See terminal_report_movements.
   if (has_string("kmous")) add("\033[?1002l");
-  if (speaks_ansi()) add("\033[?2004l");
+  if (supports_ansi()) add("\033[?2004l");
   add(tigetstr("rmkx"));
   add(tigetstr("rmacs"));
   add(tigetstr("sgr0"));

@@ -4,7 +4,7 @@
 // that path on other platforms, build with -Xcc -DCNCURSES_NUMBERS_PAIRS.
 #if NCURSES_VERSION_MAJOR * 100 + NCURSES_VERSION_MINOR >= 601 && !defined(CNCURSES_NUMBERS_PAIRS)
 
-void forget_pairs(void) {}
+void reset_pairs(void) {}
 
 int terminal_color_pair(int foreground, int background) {
   int pair = alloc_pair(foreground, background);
@@ -20,7 +20,7 @@ bool fill_cell(cchar_t *cell, const wchar_t *text, attr_t attributes, int pair) 
 static struct { short foreground, background; } pairs[256];
 static short pair_count;
 
-void forget_pairs(void) { pair_count = 0; }
+void reset_pairs(void) { pair_count = 0; }
 
 int terminal_color_pair(int foreground, int background) {
   for (short i = 0; i < pair_count; i++) {

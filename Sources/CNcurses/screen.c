@@ -14,7 +14,7 @@ bool terminal_locale_is_multibyte(void) {
 }
 
 // Stale LINES and COLUMNS values, as inherited through `docker exec` or `xargs`, would override the size reported by the kernel.
-static void forget_size_of_environment(void) {
+static void unset_size_variables(void) {
   struct winsize size;
   if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_row == 0 || size.ws_col == 0) return;
   unsetenv("LINES");
@@ -23,7 +23,7 @@ static void forget_size_of_environment(void) {
 
 // Deliver Ctrl-S, Ctrl-Q, Ctrl-V and Ctrl-\ as ordinary keys. Ctrl-C and Ctrl-Z still send signals. def_prog_mode makes ncurses restore
 // these modes after a suspend.
-static void free_keys(void) {
+static void disable_special_keys(void) {
   struct termios modes;
   if (tcgetattr(STDIN_FILENO, &modes) != 0) return;
   modes.c_iflag &= ~(tcflag_t)(IXON | IXOFF);
@@ -34,24 +34,24 @@ static void free_keys(void) {
 }
 
 // Enables or disables bracketed paste. ANSI terminals that don't support it ignore the request.
-static void ask_for_marked_pastes(bool is_on) {
-  if (!speaks_ansi()) return;
+static void set_bracketed_paste(bool is_on) {
+  if (!supports_ansi()) return;
   putp(is_on ? "\033[?2004h" : "\033[?2004l");
   fflush(stdout);
 }
 
-void terminal_ask(const char *question) {
-  if (!speaks_ansi()) return;
+void terminal_query(const char *question) {
+  if (!supports_ansi()) return;
   putp(question);
   fflush(stdout);
 }
 
 bool terminal_open(const char *name) {
-  hold_drawing_signals();
-  forget_size_of_environment();
+  block_drawing_signals();
+  unset_size_variables();
   screen = newterm(name, stdout, stdin);
   if (!screen) {
-    release_drawing_signals();
+    unblock_drawing_signals();
     return false;
   }
   cbreak();
@@ -61,25 +61,25 @@ bool terminal_open(const char *name) {
   // Let the terminal scroll lines itself, so that the event list isn't resent on every step.
   idlok(stdscr, TRUE);
   keypad(stdscr, TRUE);
-  free_keys();
+  disable_special_keys();
   // We read input ourselves, so stop ncurses from checking for typeahead while it draws.
   typeahead(-1);
   curs_set(0);
   // Do the initial refresh now, while the screen is still empty, rather than implicitly on the first read.
   refresh();
-  ask_for_marked_pastes(true);
+  set_bracketed_paste(true);
   return true;
 }
 
 void terminal_close(void) {
   if (!screen) return;
   terminal_mouse(false);
-  ask_for_marked_pastes(false);
+  set_bracketed_paste(false);
   curs_set(1);
   endwin();
   delscreen(screen);
   screen = NULL;
-  release_drawing_signals();
+  unblock_drawing_signals();
 }
 
 void terminal_size(int *rows, int *columns) { getmaxyx(stdscr, *rows, *columns); }
@@ -93,7 +93,7 @@ bool terminal_follow_size(void) {
 }
 
 bool terminal_start_color(void) {
-  forget_pairs();
+  reset_pairs();
   return has_colors() && start_color() == OK && use_default_colors() == OK;
 }
 
@@ -127,7 +127,7 @@ void terminal_put(int row, int column, const uint32_t *scalars, int count, int w
   put(row, column, text, all, pair);
 }
 
-bool terminal_take_back(void) {
+bool terminal_reinitialize(void) {
   struct termios modes;
   bool was_changed = tcgetattr(STDIN_FILENO, &modes) == 0 && (modes.c_lflag & (ICANON | ECHO)) != 0;
   if (was_changed) {
@@ -136,7 +136,7 @@ bool terminal_take_back(void) {
     clearok(curscr, TRUE);
     refresh();
   }
-  ask_for_marked_pastes(true);
+  set_bracketed_paste(true);
   return was_changed;
 }
 

@@ -15,18 +15,18 @@
 #include "CNcurses.h"
 
 /// Returns whether the current terminal uses ANSI escape sequences.
-bool speaks_ansi(void);
+bool supports_ansi(void);
 
 /// Initializes an ncurses cell from text, attributes and a colour pair.
 bool fill_cell(cchar_t *cell, const wchar_t *text, attr_t attributes, int pair);
 
 /// Resets the colour pair table for a new screen.
-void forget_pairs(void);
+void reset_pairs(void);
 
 /// Blocks SIGTSTP and SIGWINCH, whose ncurses handlers draw, so that they can't interrupt drawing. ``terminal_wait`` unblocks them.
-void hold_drawing_signals(void);
+void block_drawing_signals(void);
 
 /// Restores the previous signal mask.
-void release_drawing_signals(void);
+void unblock_drawing_signals(void);
 
 #endif

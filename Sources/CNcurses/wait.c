@@ -9,7 +9,7 @@
 static sigset_t mask_before;
 static bool holds;
 
-void hold_drawing_signals(void) {
+void block_drawing_signals(void) {
   sigset_t drawing;
   sigemptyset(&drawing);
   sigaddset(&drawing, SIGTSTP);
@@ -17,7 +17,7 @@ void hold_drawing_signals(void) {
   if (!holds && pthread_sigmask(SIG_BLOCK, &drawing, &mask_before) == 0) holds = true;
 }
 
-void release_drawing_signals(void) {
+void unblock_drawing_signals(void) {
   if (holds) pthread_sigmask(SIG_SETMASK, &mask_before, NULL);
   holds = false;
 }

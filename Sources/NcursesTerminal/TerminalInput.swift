@@ -42,11 +42,11 @@ struct TerminalInput {
 
   /// Adds to the idle time, and times out an incomplete sequence once the limit is reached.
   /// - Returns: Whether a sequence timed out.
-  mutating func hasWaited(milliseconds: Int) -> Bool {
+  mutating func advanceIdleTime(milliseconds: Int) -> Bool {
     guard let patience = decoder.patienceMilliseconds else { return false }
     waitedMilliseconds += milliseconds
     guard waitedMilliseconds >= patience else { return false }
-    decoder.giveUp()
+    decoder.handleTimeout()
     waitedMilliseconds = 0
     return true
   }

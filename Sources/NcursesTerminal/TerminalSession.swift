@@ -29,8 +29,8 @@ public final class TerminalSession {
   public init(
     theme: Theme, color: ColorChoice = .auto, wantsASCII: Bool = false, environment: (String) -> String?
   ) throws(TerminalError) {
-    guard terminal_is_at(0) else { throw .inputIsNotATerminal }
-    guard terminal_is_at(1) else { throw .outputIsNotATerminal }
+    guard terminal_is_tty(0) else { throw .inputIsNotATerminal }
+    guard terminal_is_tty(1) else { throw .outputIsNotATerminal }
     let kind = try TerminalKind(environment: environment, choice: color)
     let isMultibyte = terminal_locale_is_multibyte()
     let isConsole = kind.name.hasPrefix("linux")
@@ -46,7 +46,7 @@ public final class TerminalSession {
 
   /// Arms the crash guard first, so that the terminal is restored even if opening the screen crashes.
   private static func open(_ kind: TerminalKind) throws(TerminalError) -> Int32 {
-    guard crash_guard_remember(1) else { throw .outputIsNotATerminal }
+    guard crash_guard_save_modes(1) else { throw .outputIsNotATerminal }
     var bytes = [CChar](repeating: 0, count: 1024)
     let length = terminal_restore_bytes(kind.name, &bytes, bytes.count)
     let signalPipe = exit_signals_catch()
@@ -55,7 +55,7 @@ public final class TerminalSession {
     crash_guard_arm(bytes, length)
     guard terminal_open(kind.name) else {
       crash_guard_disarm()
-      standard_error_give_back()
+      standard_error_restore()
       exit_signals_release()
       throw .cannotBeSetUp(kind.name)
     }
@@ -98,14 +98,14 @@ public final class TerminalSession {
   /// - Parameter base64: The Base64-encoded UTF-8 text.
   public func copy(base64: String) {
     guard isOpen else { return }
-    terminal_ask("\u{1B}]52;c;\(base64)\u{1B}\\")
+    terminal_query("\u{1B}]52;c;\(base64)\u{1B}\\")
   }
 
   /// Queries the background colour, followed by the device attributes. Every terminal answers the second query, which reveals when the
   /// first is unsupported.
-  public func askForBackground() {
+  public func queryBackground() {
     hasAsked = true
-    terminal_ask("\u{1B}]11;?\u{1B}\\\u{1B}[c")
+    terminal_query("\u{1B}]11;?\u{1B}\\\u{1B}[c")
   }
 
   /// Waits up to `milliseconds` for the response, and may return early. Keys typed in the meantime are preserved.
@@ -149,20 +149,20 @@ public final class TerminalSession {
       case terminal_wait_closed: return .ended(.hangup)
       case terminal_wait_signal:
         exit_signals_drain()
-        if exit_signals_was_continued() { takeBack() }
+        if exit_signals_was_continued() { reinitializeTerminal() }
         // A stopped process gets no SIGWINCH, so the size may have changed unnoticed.
         _ = terminal_follow_size()
       default:
         // The caller's timeout may be shorter than the escape timeout, so idle time accumulates across calls.
-        if input.hasWaited(milliseconds: limit ?? 0) { continue }
+        if input.advanceIdleTime(milliseconds: limit ?? 0) { continue }
         return .timeout
       }
     }
   }
 
   /// Reinitializes the terminal after an uncatchable stop (SIGSTOP), during which the shell may have changed its modes.
-  private func takeBack() {
-    if terminal_take_back() { painter.forget() }
+  private func reinitializeTerminal() {
+    if terminal_reinitialize() { painter.forget() }
     if isMouseOn { terminal_mouse(true) }
   }
 
@@ -178,7 +178,7 @@ public final class TerminalSession {
   }
 
   /// Sets an extra line to print if the program crashes. An empty string prints nothing.
-  public func setFarewell(_ text: String) { crash_guard_say(text.isEmpty ? "" : text + "\n") }
+  public func setCrashMessage(_ text: String) { crash_guard_set_message(text.isEmpty ? "" : text + "\n") }
 
   /// Restores the terminal and writes the buffered standard error. Idempotent.
   public func close() {
@@ -188,7 +188,7 @@ public final class TerminalSession {
     if hasAsked && !input.reports.hasAttributes && terminal_wait(signalPipe, 100) == terminal_wait_input { input.read() }
     terminal_close()
     crash_guard_disarm()
-    standard_error_give_back()
+    standard_error_restore()
     exit_signals_release()
   }
 }

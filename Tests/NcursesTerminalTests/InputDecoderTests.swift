@@ -80,7 +80,7 @@ struct InputDecoderTests {
       var decoder = InputDecoder()
       decoder.feed([0x1B])
       #expect(decoder.patienceMilliseconds != nil)
-      decoder.giveUp()
+      decoder.handleTimeout()
       decoder.feed(sequence.utf8.dropFirst())
       var heard: [KeyEvent] = []
       while let key = decoder.next() { heard.append(key) }
@@ -94,13 +94,13 @@ struct InputDecoderTests {
     for text in ["[", "O", "P", "]", "l"] {
       decoder.feed([0x1B])
       #expect(decoder.next() == nil)
-      decoder.giveUp()
+      decoder.handleTimeout()
       decoder.feed(text.utf8)
       #expect(decoder.next() == .escape)
       #expect(decoder.next() == .character(Character(text)))
     }
     decoder.feed([0x1B, 0x1B])
-    decoder.giveUp()
+    decoder.handleTimeout()
     #expect([decoder.next(), decoder.next(), decoder.next()] == [.escape, .escape, nil])
   }
 
@@ -110,7 +110,7 @@ struct InputDecoderTests {
       var decoder = InputDecoder()
       decoder.feed(start.utf8)
       decoder.feed([byte])
-      if decoder.patienceMilliseconds != nil { decoder.giveUp() }
+      if decoder.patienceMilliseconds != nil { decoder.handleTimeout() }
       var keys: [KeyEvent] = []
       while let key = decoder.next() { keys.append(key) }
       #expect(keys.last == key)
@@ -144,7 +144,7 @@ struct InputDecoderTests {
     while decoder.next() != nil {}
     for _ in 0..<2 {
       decoder.feed([0x1B])
-      decoder.giveUp()
+      decoder.handleTimeout()
     }
     while decoder.next() != nil {}
     decoder.feed("z".utf8)

@@ -71,15 +71,15 @@ import Testing
   }
 
   @Test("keeps what a person does, and not what the cluster does by itself") func keeping() {
-    #expect(stage.application.takeWork() == .nothing)
+    #expect(stage.application.takeAutosaveUpdate() == .nothing)
     stage.type("t")
-    guard case .whole(branch: 1, _) = stage.application.takeWork() else {
+    guard case .whole(branch: 1, _) = stage.application.takeAutosaveUpdate() else {
       Issue.record("what was done in the simulation is not kept")
       return
     }
     stage.type("G")
     letPass(ticks: 5)
-    #expect(stage.application.takeWork() == .more(""))
+    #expect(stage.application.takeAutosaveUpdate() == .more(""))
   }
 
   @Test("says how late it is, and that something is missing") func trouble() {

@@ -56,7 +56,7 @@ import Testing
   }
 
   @Test("Only whole words are replaced") func words() {
-    let spellings = Spellings(["MsgApp": "AppendEntries", "MsgVote": "RequestVote"])
+    let spellings = WordSubstitutions(["MsgApp": "AppendEntries", "MsgVote": "RequestVote"])
     #expect(spellings.spell("MsgApp 4, MsgAppResp, xMsgApp, MsgVote") == "AppendEntries 4, MsgAppResp, xMsgApp, RequestVote")
     #expect(spellings.spell("M MMsg MsMsgVote") == "M MMsg MsMsgVote")
   }

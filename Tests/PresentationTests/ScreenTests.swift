@@ -242,7 +242,7 @@ import UserFiles
     let stages = try Moment.allCases.map { try stage(at: $0) }
     #expect(Set(stages.compactMap(\.application.nameOnTop)) == Components.names)
     // The matrix is never hidden; what a small screen shows below it is one of the others.
-    let panes = Set(stages.filter { $0.application.nameOnTop == nil }.map(\.application.paneInSight)).union([.logs, .cluster])
+    let panes = Set(stages.filter { $0.application.nameOnTop == nil }.map(\.application.visiblePane)).union([.logs, .cluster])
     #expect(panes == Set(Pane.allCases))
   }
 

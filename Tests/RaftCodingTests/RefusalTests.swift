@@ -91,12 +91,12 @@ import Testing
   @Test("Damaged encodings are refused, or are another value that comes back as it is") func fuzz() {
     var acceptedCount = 0
     for original in 0..<UInt64(Self.fuzzCount / 8) {
-      var maker = ValueMaker(seed: original)
+      var maker = ValueGenerator(seed: original)
       let isMessage = maker.below(4) > 0
       let bytes = isMessage ? maker.message().encoded() : maker.storageWrite().encoded()
       for damage in 0..<UInt64(8) {
         let damaged = Self.damaged(bytes, seed: original * 8 + damage)
-        switch isMessage ? comesBack(damaged, Message.self) : comesBack(damaged, StorageWrite.self) {
+        switch isMessage ? roundTrips(damaged, Message.self) : roundTrips(damaged, StorageWrite.self) {
         case nil: continue
         case true?: acceptedCount += 1
         case false?: Issue.record("value \(original), damage \(damage) does not come back as it was read: \(damaged)")
@@ -109,7 +109,7 @@ import Testing
   /// Applies one to four random mutations to `bytes`.
   private static func damaged(_ bytes: [UInt8], seed: UInt64) -> [UInt8] {
     var bytes = bytes
-    var damage = ValueMaker(seed: seed &+ 1 << 31)
+    var damage = ValueGenerator(seed: seed &+ 1 << 31)
     for _ in 0...damage.below(4) {
       let position = damage.below(bytes.count)
       switch damage.below(4) {
@@ -124,7 +124,7 @@ import Testing
   }
 
   /// Returns whether the decoded value survives a round trip, or nil if the bytes are rejected.
-  private func comesBack<Value: WireValue & Equatable>(_ bytes: [UInt8], _ type: Value.Type) -> Bool? {
+  private func roundTrips<Value: WireValue & Equatable>(_ bytes: [UInt8], _ type: Value.Type) -> Bool? {
     guard let value = try? Value(decoding: bytes) else { return nil }
     return (try? Value(decoding: value.encoded())) == value
   }

@@ -4,7 +4,7 @@ import RaftCoding
 import Testing
 
 @Suite("Values come back as they were") struct RoundTripTests {
-  private func comesBack<Value: WireValue & Equatable>(_ value: Value) throws -> Bool {
+  private func roundTrips<Value: WireValue & Equatable>(_ value: Value) throws -> Bool {
     let bytes = value.encoded()
     let plain = value.protobufEncoded()
     return try Value(decoding: bytes) == value && Value(decodingProtobuf: plain) == value && plain.count == value.wireByteCount
@@ -13,10 +13,11 @@ import Testing
 
   @Test("Random values of every kind", arguments: 0..<UInt64(8)) func random(part: UInt64) throws {
     for seed in (part * 250)..<(part * 250 + 250) {
-      var maker = ValueMaker(seed: seed)
+      var maker = ValueGenerator(seed: seed)
       let holds = [
-        try comesBack(maker.message()), try comesBack(maker.entry()), try comesBack(maker.hardState()), try comesBack(maker.slotWrite()),
-        try comesBack(maker.storageWrite()), try comesBack(maker.snapshot()), try comesBack(maker.confState()),
+        try roundTrips(maker.message()), try roundTrips(maker.entry()), try roundTrips(maker.hardState()),
+        try roundTrips(maker.slotWrite()),
+        try roundTrips(maker.storageWrite()), try roundTrips(maker.snapshot()), try roundTrips(maker.confState()),
       ]
       #expect(holds.allSatisfy { $0 }, "seed \(seed): \(holds)")
     }
@@ -24,7 +25,7 @@ import Testing
 
   @Test("Every kind of message, empty and with every field at its largest") func everyKind() throws {
     for kind in MessageKind.allCases {
-      #expect(try comesBack(Message(kind: kind)))
+      #expect(try roundTrips(Message(kind: kind)))
       var full = Message(
         kind: kind, to: .localAppendThread, from: .localAppendThread, term: .max, logTerm: .max, index: .max, entries: [Entry()],
         commit: .max, fastCommit: .max,
@@ -38,7 +39,7 @@ import Testing
       full.hintPart = .max
       full.hintPartCount = .max
       full.responses = [Message(kind: kind)]
-      #expect(try comesBack(full))
+      #expect(try roundTrips(full))
     }
   }
 

@@ -11,7 +11,7 @@ final class ObservedRun {
   /// The observer's view of the run. Nil until enough data has arrived.
   private(set) var run: Run?
   private let time: SharedTime
-  private let desk: Desk
+  private let desk: RecorderRegistry
   private var waiting: [RecordedStep] = []
   private var streams: [NodeID: RecordingStream] = [:]
 
@@ -21,12 +21,12 @@ final class ObservedRun {
   }
 
   /// Holds each node's current recorder.
-  private final class Desk: Sendable {
+  private final class RecorderRegistry: Sendable {
     let recorders = Mutex<[NodeID: FlightRecorder]>([:])
   }
 
   init(settings: ClusterSettings) {
-    let (time, desk) = (SharedTime(), Desk())
+    let (time, desk) = (SharedTime(), RecorderRegistry())
     (self.time, self.desk) = (time, desk)
     cluster = Cluster(settings: settings, traceLogger: nil) { id in
       var options = RecorderOptions()

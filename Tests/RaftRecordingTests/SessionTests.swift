@@ -32,7 +32,7 @@ import Testing
       #expect(run.cluster.violations.isEmpty, "seed \(seed): \(run.cluster.violations.first.map { "\($0)" } ?? "")")
       for node in recorded.cluster.nodes {
         guard var real = node.raft?.replica, var replayed = run.cluster.node(node.id)?.raft?.replica else { continue }
-        #expect(StateMark(of: &replayed) == StateMark(of: &real), "seed \(seed), node \(node.id)")
+        #expect(StateSummary(of: &replayed) == StateSummary(of: &real), "seed \(seed), node \(node.id)")
         #expect(replayed.log.allEntries == real.log.allEntries, "seed \(seed), node \(node.id)")
       }
     }

@@ -14,7 +14,7 @@ import Testing
     for builtIn in BuiltInScenario.all {
       var runner = ScenarioRunner(scenario: try builtIn.scenario(), file: builtIn.name)
       runner.runToEnd()
-      var (text, states, cluster) = (RunningSum(), RunningSum(), Cluster(settings: runner.run.settings))
+      var (text, states, cluster) = (RunningChecksum(), RunningChecksum(), Cluster(settings: runner.run.settings))
       text.combine(text: builtIn.text)
       for input in (1...runner.run.eventCount).compactMap(runner.run.input) {
         cluster.apply(input)

@@ -97,7 +97,7 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
     for line in ["campaign 1", "settle", "cut 2-3 2-4 2-5", "propose 2 x", "deliver S2>S1 MsgFastProp", "deliver S2>S1 MsgFastVote"] {
       try run.perform(line: line)
     }
-    var (own, shorter) = (SlotPatience(ticksMax: 6), SlotPatience(ticksMax: 2))
+    var (own, shorter) = (SlotDeadlineChecker(ticksMax: 6), SlotDeadlineChecker(ticksMax: 2))
     var complaints: [ScheduleFailure?] = []
     for _ in 1...8 {
       let record = run.act(.tick(nil))

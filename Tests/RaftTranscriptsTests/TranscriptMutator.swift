@@ -77,7 +77,7 @@ struct TranscriptMutator {
 
   private mutating func below(_ bound: Int) -> Int {
     state &+= 1 << 32
-    var digest = RunningSum()
+    var digest = RunningChecksum()
     digest.combine(state)
     return Int(digest.value % UInt64(bound))
   }

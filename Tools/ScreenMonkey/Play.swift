@@ -19,11 +19,11 @@ struct Play {
   ///
   /// - Returns: The number of events that the screen handled, and the problem found, if any.
   func run(acts: Int, telling: Bool) -> (eventCount: Int, problem: String?) {
-    var maker = ActMaker(dice: Dice(seed: seed))
+    var maker = ActionGenerator(dice: SeededGenerator(seed: seed))
     let start = start(&maker.dice)
     if telling { say("  \(start.name)") }
-    if let transcript = start.transcript { return run(Cage(transcript), &maker, acts, telling) { _ in nil } }
-    return run(Cage(start.cluster), &maker, acts, telling) { cage in
+    if let transcript = start.transcript { return run(HeadlessScreen(transcript), &maker, acts, telling) { _ in nil } }
+    return run(HeadlessScreen(start.cluster), &maker, acts, telling) { cage in
       // Each Escape must close at least one dialog, and dialogs should never nest this deeply.
       for _ in 0..<40 where cage.model.nameOnTop != nil { cage.handle(.escape) }
       return cage.model.nameOnTop.map { "Escape does not lead out of \($0)" }
@@ -31,7 +31,8 @@ struct Play {
   }
 
   private func run<Model>(
-    _ cage: Cage<Model>, _ maker: inout ActMaker, _ acts: Int, _ telling: Bool, _ check: (inout Cage<Model>) -> String?
+    _ cage: HeadlessScreen<Model>, _ maker: inout ActionGenerator, _ acts: Int, _ telling: Bool,
+    _ check: (inout HeadlessScreen<Model>) -> String?
   ) -> (eventCount: Int, problem: String?) {
     var cage = cage
     for number in 0..<acts {
@@ -51,7 +52,7 @@ struct Play {
     var transcript: TranscriptScreen?
   }
 
-  private func start(_ dice: inout Dice) -> Start {
+  private func start(_ dice: inout SeededGenerator) -> Start {
     let plain = ClusterScreen(run: Run(settings: ClusterSettings()))
     if dice.once(in: 12), !transcripts.isEmpty {
       let text = dice.one(of: transcripts)
@@ -66,7 +67,7 @@ struct Play {
   }
 
   /// Generates a scenario with one to nine nodes and random settings.
-  private func made(_ dice: inout Dice) -> String {
+  private func made(_ dice: inout SeededGenerator) -> String {
     var words = ["cluster nodes=\(dice.number(1...9)) seed=\(dice.number(0...999))"]
     for word in ["classic", "prevote", "checkquorum", "volatile", "slow-disks", "leads-when-removed", "jitter=5000"] where dice.once(in: 4)
     {

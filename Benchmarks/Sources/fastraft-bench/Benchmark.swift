@@ -7,6 +7,7 @@ struct Benchmark: ParsableCommand {
     commandName: "fastraft-bench",
     abstract: "What the core and the screen cost.",
     subcommands: [
-      CodingBenchmark.self, CoreBenchmark.self, ExportBenchmark.self, FrameBenchmark.self, JournalBenchmark.self, LoadingBenchmark.self, RecordingBenchmark.self,
+      CodingBenchmark.self, CoreBenchmark.self, ExportBenchmark.self, FrameBenchmark.self, JournalBenchmark.self, LoadingBenchmark.self,
+      RecordingBenchmark.self,
     ])
 }

@@ -116,7 +116,8 @@ import RaftStorage
     #if TLS
       return try TLSFiles(certificate: certificate, key: key, authority: authority)
     #else
-      throw NodeError("cannot use \(certificate), \(key) and \(authority): this program was built without TLS; rebuild it with the default traits")
+      throw NodeError(
+        "cannot use \(certificate), \(key) and \(authority): this program was built without TLS; rebuild it with the default traits")
     #endif
   }
 }

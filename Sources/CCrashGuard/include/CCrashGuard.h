@@ -7,14 +7,14 @@
 #include <stddef.h>
 
 /// Saves the terminal's modes. Call this before changing them. Returns false if `tty` is not a terminal.
-bool crash_guard_remember(int tty);
+bool crash_guard_save_modes(int tty);
 
 /// Arms the guard. On a fatal signal, or an exit with the screen still open, it writes `bytes` to the terminal and restores the saved
 /// modes and standard error. It then calls the previous signal handler so that the crash report is visible. The bytes are copied.
 void crash_guard_arm(const void *bytes, size_t length);
 
 /// Sets an extra line to print to standard error on a fatal signal. An empty string prints nothing. The text is copied.
-void crash_guard_say(const char *text);
+void crash_guard_set_message(const char *text);
 
 /// Disarms the guard after the terminal has been restored normally.
 void crash_guard_disarm(void);
@@ -23,7 +23,7 @@ void crash_guard_disarm(void);
 void standard_error_divert(void);
 
 /// Restores standard error and writes the buffered output to it. Async-signal-safe.
-void standard_error_give_back(void);
+void standard_error_restore(void);
 
 /// Installs handlers for SIGINT, SIGTERM, SIGHUP and SIGQUIT, unless they are ignored. Returns a pipe that becomes readable when one
 /// arrives, or -1 on failure. A second signal restores the terminal and terminates the program immediately.

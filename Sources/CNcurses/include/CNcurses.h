@@ -24,7 +24,7 @@ struct terminal_description {
 struct terminal_description terminal_describe(const char *name);
 
 /// Whether the file descriptor is a terminal.
-bool terminal_is_at(int descriptor);
+bool terminal_is_tty(int descriptor);
 
 /// Sets the locale from the environment and returns whether its encoding is multibyte.
 bool terminal_locale_is_multibyte(void);
@@ -74,7 +74,7 @@ void terminal_redraw(void);
 
 /// Reinitializes the terminal if another process changed its modes while this one was stopped, for example by SIGSTOP. Returns whether the
 /// modes had changed.
-bool terminal_take_back(void);
+bool terminal_reinitialize(void);
 
 /// Enables or disables mouse reporting.
 void terminal_mouse(bool is_on);
@@ -83,7 +83,7 @@ void terminal_mouse(bool is_on);
 void terminal_report_movements(bool is_on);
 
 /// Sends a query to the terminal if it supports ANSI escape sequences.
-void terminal_ask(const char *question);
+void terminal_query(const char *question);
 
 /// Reads available input without blocking. Returns the number of bytes read.
 size_t terminal_read(uint8_t *bytes, size_t capacity);

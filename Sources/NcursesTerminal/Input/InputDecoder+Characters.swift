@@ -46,7 +46,7 @@ extension InputDecoder {
     case 0x1B: begin(.escape(before: 0))
     case 0x8F, 0x90, 0x98, 0x9B, 0x9D, 0x9E, 0x9F:
       begin(.escape(before: 0))
-      takeBehindEscape(UInt8(value - 0x40), before: 0)
+      takeAfterEscape(UInt8(value - 0x40), before: 0)
     default:
       if let key = KeyEvent(scalar: value) { add(key.with(hasAlt ? .alt : [])) }
       hasAlt = false
@@ -54,7 +54,7 @@ extension InputDecoder {
   }
 
   /// Handles the byte after an Escape, distinguishing escape sequences from Alt plus a character.
-  mutating func takeBehindEscape(_ byte: UInt8, before: Int) {
+  mutating func takeAfterEscape(_ byte: UInt8, before: Int) {
     if byte == 0x1B {
       state = .escape(before: before + 1)
       return

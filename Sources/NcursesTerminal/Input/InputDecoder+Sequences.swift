@@ -59,7 +59,7 @@ extension InputDecoder {
       if byte == 0x5C { return endString() }
       rest()
       begin(.escape(before: 0))
-      return takeBehindEscape(byte, before: 0)
+      return takeAfterEscape(byte, before: 0)
     }
     switch byte {
     case 0x1B: bytes.append(byte)

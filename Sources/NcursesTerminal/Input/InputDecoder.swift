@@ -11,7 +11,7 @@ import TerminalUI
 ///
 /// An escape sequence (ECMA-48, section 5.4) is always consumed in full, however slowly it arrives and however it is split. Unknown
 /// sequences are dropped rather than misread as keystrokes. A lone Escape is distinguished from the start of a sequence by a timeout; see
-/// ``giveUp()``.
+/// ``handleTimeout()``.
 package struct InputDecoder: Sendable {
   /// The kind of input being parsed.
   enum State: Hashable, Sendable {
@@ -59,7 +59,7 @@ package struct InputDecoder: Sendable {
     return events[taken]
   }
 
-  /// How long the caller should wait for more input before calling ``giveUp()``, or nil to wait indefinitely.
+  /// How long the caller should wait for more input before calling ``handleTimeout()``, or nil to wait indefinitely.
   package var patienceMilliseconds: Int? {
     switch state {
     case .escape: 25
@@ -82,7 +82,7 @@ package struct InputDecoder: Sendable {
   }
 
   /// Signals that the wait for more input timed out, so the pending input is treated as complete.
-  package mutating func giveUp() {
+  package mutating func handleTimeout() {
     switch state {
     case .escape(let before):
       for _ in 0...before { add(.escape) }
@@ -102,7 +102,7 @@ package struct InputDecoder: Sendable {
   mutating func take(_ byte: UInt8) {
     switch state {
     case .ground: takeCharacter(byte)
-    case .escape(let before): takeBehindEscape(byte, before: before)
+    case .escape(let before): takeAfterEscape(byte, before: before)
     case .controlSequence: takeControlSequence(byte)
     case .singleShift: takeSingleShift(byte)
     case .string: takeString(byte)

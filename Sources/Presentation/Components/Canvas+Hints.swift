@@ -5,7 +5,7 @@ extension Canvas {
   private static let keyBarLimit: Int = 10
 
   /// The hints that are shown on the component's own frame.
-  func hints(_ offers: [KeyOffer]) -> [OfferHint] {
+  func hints(_ offers: [KeyOffer]) -> [KeyActionHint] {
     offers.filter { $0.place == .everywhere || $0.place == .frame }.compactMap { keys.hint(for: $0, among: offers) }
   }
 
@@ -43,7 +43,7 @@ extension Canvas {
     let all = offers + (last.map { [$0] } ?? [])
     let end = last.flatMap { keys.hint(for: $0, among: all) }
     var room = rect.width - 1 - (end.map { glyphs.show($0.text).columns + 2 } ?? 0)
-    var chosen: [OfferHint] = []
+    var chosen: [KeyActionHint] = []
     for offer in offers where offer.place == .everywhere || offer.place == .bar {
       guard let hint = keys.hint(for: offer, among: all) else { continue }
       room -= glyphs.show(hint.text).columns + 2

@@ -32,7 +32,7 @@ struct Canvas: Sendable {
   }
 
   /// Writes as many legend entries as fit on the bottom edge of a pane's frame.
-  mutating func writeKey(_ entries: [StyledText], below frame: Rect) {
+  mutating func writeLegend(_ entries: [StyledText], below frame: Rect) {
     let text: StyledText = StyledText.joining(entries, within: frame.width - 5, glyphs)
     if !text.isEmpty { buffer.write(" " + text + " ", row: frame.height - 1, column: 2, in: frame) }
   }

@@ -42,7 +42,7 @@ struct Hit: Hashable, Sendable {
   var owner = Owner.main
 }
 
-extension OfferHint {
+extension KeyActionHint {
   /// The clickable area of each key in a hint drawn at `place`. The label counts as part of the last key.
   func hits(in place: Rect) -> [Hit] {
     var hits: [Hit] = []

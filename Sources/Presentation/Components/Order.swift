@@ -37,7 +37,7 @@ enum Order: Sendable {
   /// Show a page of the lesson.
   case turn(toStop: Int)
   /// Move through the lesson.
-  case read(ReadingStep)
+  case read(LessonNavigation)
   /// Pause playback.
   case pause
   /// Perform an action of the main screen.

@@ -43,10 +43,10 @@ struct Scene: Sendable {
   /// The key bindings, which never change during the screen's lifetime.
   let keys: KeyMap
   @Boxed var circumstances: Circumstances
-  private let sight: Sight?
+  private let sight: CachedViewModel?
 
   /// - Parameter sight: The run's view model, if it has already been computed.
-  init(run: Run, sight: Sight? = nil, selectedNode: NodeID, keys: KeyMap) {
+  init(run: Run, sight: CachedViewModel? = nil, selectedNode: NodeID, keys: KeyMap) {
     self.run = run
     self.sight = sight
     self.keys = keys

@@ -21,16 +21,16 @@ extension KeyMap {
   }
 
   /// The hint for an offer, such as `j k scroll`. Nil if none of its actions has a key.
-  func hint(for offer: KeyOffer, among offers: [KeyOffer]) -> OfferHint? {
-    if !offer.fixedKeys.isEmpty { return OfferHint(keyText: offer.fixedKeys, label: offer.label, keys: [KeyName.key(offer.fixedKeys)]) }
+  func hint(for offer: KeyOffer, among offers: [KeyOffer]) -> KeyActionHint? {
+    if !offer.fixedKeys.isEmpty { return KeyActionHint(keyText: offer.fixedKeys, label: offer.label, keys: [KeyName.key(offer.fixedKeys)]) }
     let keys = offer.actions.compactMap { shownKey(of: $0, among: offers) }
     if keys.isEmpty { return nil }
-    return OfferHint(keyText: keys.map(KeyName.text).joined(separator: " "), label: offer.label, keys: keys)
+    return KeyActionHint(keyText: keys.map(KeyName.text).joined(separator: " "), label: offer.label, keys: keys)
   }
 }
 
 /// A key hint as it is displayed.
-struct OfferHint: Sendable {
+struct KeyActionHint: Sendable {
   var keyText: String
   var label: String
   /// The key that a click on each word of `keyText` presses.

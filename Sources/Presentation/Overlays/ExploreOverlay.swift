@@ -9,7 +9,7 @@ struct ExploreOverlay: Component {
   static let allOffers = [KeyOffer.rows("scroll"), KeyOffer(.choose, label: "go there")] + KeyOffer.close()
 
   /// The number of transitions to try per frame, which takes a few tens of milliseconds.
-  private static let transitionsPerPicture = 300
+  private static let transitionsPerFrame = 300
 
   private var search: OnwardSearch
   /// The maximum number of states to visit.
@@ -21,7 +21,7 @@ struct ExploreOverlay: Component {
   private var schedule: [OnwardReport.Counterexample.StepText] = []
   private var scrolling = Scrolling()
 
-  init(from run: Run, _ order: ExploreOrder) {
+  init(from run: Run, _ order: ExploreOptions) {
     search = OnwardSearch(from: run, bounds: order.bounds)
     statesMax = order.statesMax
     self.run = run
@@ -39,13 +39,13 @@ struct ExploreOverlay: Component {
   }
 
   /// The state limit to use if the user continues the search.
-  private var statesNext: Int { min(4 * statesMax, ExploreOrder.statesRange.upperBound) }
+  private var statesNext: Int { min(4 * statesMax, ExploreOptions.statesRange.upperBound) }
 
   var wakeAfterMilliseconds: Int? { isRunning ? 1 : nil }
 
   mutating func elapse(milliseconds: Int) -> Bool {
     guard isRunning else { return false }
-    isRunning = search.search(transitions: Self.transitionsPerPicture, statesMax: statesMax)
+    isRunning = search.search(transitions: Self.transitionsPerFrame, statesMax: statesMax)
     if let found = search.report.counterexample { schedule = found.stepTexts(behind: run) }
     return true
   }

@@ -30,7 +30,7 @@ struct GlossaryOverlay: ListComponent {
   private var entries: [Glossary.Entry] {
     Glossary.entries.filter { entry in
       let names = [entry.word] + entry.aliases
-      return MessageNames.allCases.contains { filter.accepts(Spellings($0.replacements).spell(names.joined(separator: " "))) }
+      return MessageNames.allCases.contains { filter.accepts(WordSubstitutions($0.replacements).spell(names.joined(separator: " "))) }
     }
   }
 

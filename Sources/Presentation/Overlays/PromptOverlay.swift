@@ -84,14 +84,14 @@ struct PromptOverlay: Component {
 
   /// Asks for confirmation before running a multi-line paste, because the user may not know what is in the clipboard. Returns nil for a
   /// single line, which is inserted as text.
-  private func question(pasted text: String) -> QuestionOverlay? {
+  private func question(pasted text: String) -> ConfirmationOverlay? {
     let before = editor.textBeforeCursor
     let lines = (before + text + editor.text.dropFirst(before.count)).split(whereSeparator: \.isNewline).map(String.init)
       .filter { !$0.allSatisfy(\.isWhitespace) }
     guard lines.count > 1 else { return nil }
     let shown = lines.prefix(8).map { "  " + ($0.count > 60 ? $0.prefix(59) + "…" : $0) }
     let more = lines.count > shown.count ? ["  and \(lines.count - shown.count) more"] : []
-    return QuestionOverlay("Run \(lines.count) pasted lines?", shown + more, yes: "run", [.lines(lines)])
+    return ConfirmationOverlay("Run \(lines.count) pasted lines?", shown + more, yes: "run", [.lines(lines)])
   }
 
   private func submit() -> [Order] {

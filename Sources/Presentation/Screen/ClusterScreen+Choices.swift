@@ -3,7 +3,7 @@ import RaftSession
 
 extension ClusterScreen {
   /// Carries the user's settings over from the previous screen when another run is opened.
-  mutating func keepChoices(of other: ClusterScreen) {
+  mutating func copySettings(of other: ClusterScreen) {
     presenter = other.presenter
     hasMotion = other.hasMotion
     preferences = other.preferences

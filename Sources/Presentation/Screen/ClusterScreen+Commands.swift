@@ -28,7 +28,7 @@ extension ClusterScreen {
   /// Sends a command that only real nodes support.
   ///
   /// - Returns: Whether `node` names a node.
-  mutating func orderRealNode(_ node: String, to verb: String) -> Bool {
+  mutating func sendToRealNode(_ node: String, to verb: String) -> Bool {
     let line = "\(verb) \(node)"
     if ClusterOrder(line) == nil && (node != "leader" || run.leaderID == nil) { return false }
     if !order({ try $0.orders(for: line) }) {

@@ -33,8 +33,8 @@ extension ClusterScreen {
   }
 
   /// The read-only state that components get.
-  func scene(_ sight: Sight? = nil, repeats: Int? = nil) -> Scene {
-    let cached: Sight? = cache.sight.flatMap { $0.source.position == run.position ? $0 : nil }
+  func scene(_ sight: CachedViewModel? = nil, repeats: Int? = nil) -> Scene {
+    let cached: CachedViewModel? = cache.sight.flatMap { $0.source.position == run.position ? $0 : nil }
     var scene: Scene = Scene(run: run, sight: sight ?? cached, selectedNode: focus.node, keys: keyMap)
     scene.selectedMessage = panes.messages.selectedMessage
     scene.names = names

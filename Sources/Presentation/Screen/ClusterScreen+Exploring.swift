@@ -6,8 +6,8 @@ import RaftVerification
 extension ClusterScreen {
   /// Starts a search from the state at the cursor.
   mutating func explore(_ words: String) {
-    let order: ExploreOrder
-    do { order = try ExploreOrder(words: words) } catch {
+    let order: ExploreOptions
+    do { order = try ExploreOptions(words: words) } catch {
       problem("explore \(error.text)")
       return
     }

@@ -38,7 +38,7 @@ extension ClusterScreen {
 
   /// - Returns: The scene that was drawn.
   private mutating func drawMain(on canvas: inout Canvas) -> Scene {
-    let sight: Sight = sight(width: canvas.bounds.width)
+    let sight: CachedViewModel = sight(width: canvas.bounds.width)
     cache.sight = sight
     let needs: ScreenLayout.Needs = ScreenLayout.Needs(
       nodeCount: sight.cluster.nodes.count, logRows: LogsDrawing.height(for: sight.cluster), lowerPane: focus.lowerPane,
@@ -48,7 +48,7 @@ extension ClusterScreen {
     scene.glyphs = canvas.glyphs
     scene.layout = layout
     scene.travel = playback.motion.map { Travel(message: $0.message, part: $0.part) }
-    playback.hasStage = !layout[.cluster].isEmpty || !layout[.messages].isEmpty
+    playback.hasAnimatedPane = !layout[.cluster].isEmpty || !layout[.messages].isEmpty
 
     StatusLine(
       view: sight.cluster, event: run.cursor, eventCount: run.eventCount, mode: modeText, isLive: run.isLive, count: input.count,
@@ -81,8 +81,8 @@ extension ClusterScreen {
     scene.circumstances.hideAll(but: type(of: component).sees)
     // A message moves in one pane only, which keeps animation cheap.
     if pane != .cluster && scene.layout?[.cluster].isEmpty == false { scene.travel = nil }
-    let source: KeptPictures.Source? = cache.sight.map {
-      KeptPictures.Source(component: component, rect: rect, sight: $0.source, circumstances: scene.circumstances)
+    let source: PaneCache.Source? = cache.sight.map {
+      PaneCache.Source(component: component, rect: rect, sight: $0.source, circumstances: scene.circumstances)
     }
     if let source, cache.panes.put(pane, from: source, on: &canvas) { return }
     cache.panes.drawingCount += 1
@@ -98,10 +98,11 @@ extension ClusterScreen {
   }
 
   /// The view model at the cursor, from the cache if nothing has changed.
-  func sight(width: Int) -> Sight {
-    let source: Sight.Source = Sight.Source(position: run.position, indexes: panes.logs.window(width: width, lastIndex: run.indexLast))
+  func sight(width: Int) -> CachedViewModel {
+    let source: CachedViewModel.Source = CachedViewModel.Source(
+      position: run.position, indexes: panes.logs.window(width: width, lastIndex: run.indexLast))
     if let cached = cache.sight, cached.source == source { return cached }
-    return Sight(run, source, history: run.isAtLiveHead ? live?.history : nil)
+    return CachedViewModel(run, source, history: run.isAtLiveHead ? live?.history : nil)
   }
 
   /// How many times a pane was drawn instead of copied from the cache.

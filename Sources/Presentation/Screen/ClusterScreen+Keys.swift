@@ -32,7 +32,7 @@ extension ClusterScreen {
     input.pendingLetter = nil
     input.count = nil
     if isTyping {
-      handleOnTop(.paste(text))
+      handleInOverlay(.paste(text))
     } else {
       notice = Notice(text: "Pasted text was ignored. Press \(keyName(of: .command)) first to paste a command.", kind: .information)
     }
@@ -50,7 +50,7 @@ extension ClusterScreen {
       return
     }
     if !stack.isEmpty {
-      handleOnTop(key)
+      handleInOverlay(key)
       return
     }
     if let letter = input.pendingLetter {
@@ -61,7 +61,7 @@ extension ClusterScreen {
     let repeats = input.count
     input.count = nil
     guard let action = keyMap.action(for: key, in: focus.pane) else {
-      answerUnbound(key)
+      reportUnboundKey(key)
       return
     }
     perform(action, repeats: repeats, key: key)
@@ -70,7 +70,7 @@ extension ClusterScreen {
   /// Sends a key to the topmost overlay. If the overlay doesn't handle the help key, opens the help.
   ///
   /// - Parameter meant: The action for a mouse gesture, which applies regardless of the key bindings.
-  mutating func handleOnTop(_ key: KeyEvent, as meant: Action? = nil) {
+  mutating func handleInOverlay(_ key: KeyEvent, as meant: Action? = nil) {
     let top = stack.count - 1
     if stack[top].isWhole { notice = nil }
     if stack[top].takesCounts && addDigit(key) { return }
@@ -118,7 +118,7 @@ extension ClusterScreen {
 
   /// Reports an unbound key. If the key belongs to the Messages pane, focuses that pane without acting, so that the user can see which
   /// message would be affected.
-  private mutating func answerUnbound(_ key: KeyEvent) {
+  private mutating func reportUnboundKey(_ key: KeyEvent) {
     guard let action = keyMap.action(for: key, in: .messages), let hint = keyMap.bindings.first(where: { $0.action == action })?.hint
     else {
       problem("\(KeyName.text(key)) does nothing here. Press \(keyName(of: .help)) for help.")

@@ -25,7 +25,7 @@ extension ClusterScreen {
   }
 
   /// Goes on in the lesson, or back.
-  mutating func read(_ step: ReadingStep) {
+  mutating func read(_ step: LessonNavigation) {
     guard let page = lesson.pane, let stop = page.stop else { return }
     if playback.autoplay.isOn { playback.autoplay.isPaused = true }
     switch step {
@@ -48,7 +48,7 @@ extension ClusterScreen {
       turn(toStop: page.position + 1)
       return
     }
-    let passage = Passage(eventCount: next.event - run.cursor)
+    let passage = LessonPlayhead(eventCount: next.event - run.cursor)
     lesson.passage = passage
     showNextEvent(milliseconds: passage.interval * 7 / 10)
   }
@@ -79,11 +79,11 @@ extension ClusterScreen {
     do {
       let playback = try LessonPlayback(try lesson.lesson(), file: name)
       let before = self
-      if keepsToCluster() { return }
+      if refuseIfLive() { return }
       self = ClusterScreen(
         lesson: playback, themeName: preferences.themeName, themeNames: preferences.themeNames, isMouseOn: preferences.isMouseOn,
         keyMap: keyMap)
-      keepChoices(of: before)
+      copySettings(of: before)
       if before.playback.autoplay.isOn { autoplay(true) }
     } catch { problem("\(error)") }
   }

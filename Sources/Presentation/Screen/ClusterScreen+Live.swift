@@ -66,7 +66,7 @@ extension ClusterScreen {
   /// nodes.
   ///
   /// - Returns: Whether the run is live.
-  mutating func keepsToCluster() -> Bool {
+  mutating func refuseIfLive() -> Bool {
     let doing = isReadingRecordings ? "Recordings are still loading" : "A live cluster is open"
     if run.isLive { problem("\(doing). Open scenarios and lessons in another terminal.") }
     return run.isLive
@@ -75,7 +75,7 @@ extension ClusterScreen {
   /// Shows a notice if the user tries to step past the latest event of a live cluster.
   ///
   /// - Returns: Whether the cursor is at that event.
-  mutating func waitsForCluster() -> Bool {
+  mutating func stopAtLiveHead() -> Bool {
     guard run.isAtLiveHead else { return false }
     playback.play.isPlaying = false
     notice = Notice(text: "This is the latest event. Waiting for the cluster.", kind: .information)
@@ -85,7 +85,7 @@ extension ClusterScreen {
   /// Pauses or resumes the view of a live cluster.
   ///
   /// - Returns: Whether the cursor is at the latest event of a live cluster.
-  mutating func holdLive() -> Bool {
+  mutating func toggleLivePause() -> Bool {
     guard run.isAtLiveHead, let isHeld = live?.isHeld else { return false }
     live?.isHeld = !isHeld
     let text =

@@ -22,7 +22,7 @@ extension ClusterScreen {
   private mutating func turnWheel(_ key: KeyEvent, at position: Point) {
     let action = key == .down ? Action.rowDown : .rowUp
     if let top = stack.last {
-      if top.offers.contains(where: { $0.actions.contains(action) }) { handleOnTop(key, as: action) }
+      if top.offers.contains(where: { $0.actions.contains(action) }) { handleInOverlay(key, as: action) }
       return
     }
     let pane = input.hits.last { hit in
@@ -52,7 +52,7 @@ extension ClusterScreen {
   /// Clicking outside an overlay closes it. In a confirmation, that answers no.
   private mutating func closeByClick() {
     guard let top = stack.last else { return }
-    handleOnTop(.escape, as: top.offers.flatMap(\.actions).first { $0 == .close || $0 == .stay })
+    handleInOverlay(.escape, as: top.offers.flatMap(\.actions).first { $0 == .close || $0 == .stay })
   }
 
   /// Sends a click to the component that drew the target.

@@ -29,8 +29,8 @@ extension ClusterScreen {
   }
 
   private func buffer(of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet) -> CellBuffer {
-    let source: Sight.Source = sight(width: size.width).source
-    var scene: Scene = scene(Sight(run, source, history: first.map(run.messageHistory)))
+    let source: CachedViewModel.Source = sight(width: size.width).source
+    var scene: Scene = scene(CachedViewModel(run, source, history: first.map(run.messageHistory)))
     scene.glyphs = glyphs
     let view: ClusterView = scene.cluster
     let height: Int =

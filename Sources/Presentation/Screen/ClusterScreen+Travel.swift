@@ -25,7 +25,7 @@ extension ClusterScreen {
 
   mutating func stepForward(_ times: Int) {
     for _ in 0..<min(times, 10_000) {
-      if waitsForCluster() { return }
+      if stopAtLiveHead() { return }
       let isNew = run.isAtHead
       let record = times == 1 ? showing { $0.stepForward() } : run.stepForward()
       if isNew { notice = Notice(text: ":\(Command(for: record.input))", kind: .command) }
@@ -48,7 +48,7 @@ extension ClusterScreen {
       return true
     }
     run.seek(to: run.eventCount)
-    if waitsForCluster() { return false }
+    if stopAtLiveHead() { return false }
     let start = run.cursor
     guard let record = run.stepToMilestone(eventCountMax: Self.eventCountToMilestoneMax) else {
       notice = Notice(text: "Nothing new is going to happen. Press \(keyName(of: .propose)) to propose a value.", kind: .information)
@@ -97,17 +97,17 @@ extension ClusterScreen {
 
   mutating func playOrPause() {
     if playback.autoplay.isOn { return toggleAutoplayPause() }
-    if !playback.play.isPlaying && holdLive() { return }
+    if !playback.play.isPlaying && toggleLivePause() { return }
     playback.play.isPlaying.toggle()
-    tellPlay()
+    showPlaybackStatus()
   }
 
   mutating func changeSpeed(by steps: Int) {
     playback.play.changeSpeed(by: steps)
-    tellPlay()
+    showPlaybackStatus()
   }
 
-  private mutating func tellPlay() {
+  private mutating func showPlaybackStatus() {
     notice = Notice(
       text: playback.play.isPlaying ? "Playing at \(playback.play.text)." : "Paused. Speed: \(playback.play.text).", kind: .information)
   }

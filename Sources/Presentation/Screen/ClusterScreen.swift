@@ -86,14 +86,14 @@ public struct ClusterScreen: Sendable {
   /// - Returns: Whether the screen needs to be redrawn.
   public mutating func elapse(milliseconds: Int) -> Bool {
     if let moving { return stack[moving].elapse(milliseconds: milliseconds) }
-    let hasMoved = moveOn(milliseconds: milliseconds)
-    return letPlay(milliseconds: milliseconds) || hasMoved
+    let hasMoved = advanceAnimation(milliseconds: milliseconds)
+    return advancePlayback(milliseconds: milliseconds) || hasMoved
   }
 
   /// Presenter mode shows a countdown, so it has to wake every second.
   private var autoplayPause: Int { presenter.isOn ? playback.autoplay.countdownMilliseconds : playback.autoplay.wakeAfterMilliseconds }
 
-  private mutating func letPlay(milliseconds: Int) -> Bool {
+  private mutating func advancePlayback(milliseconds: Int) -> Bool {
     if playback.autoplay.isRunning {
       // Hold autoplay while an overlay is open, so that the user can read it.
       let seconds = playback.autoplay.secondsLeft
@@ -134,14 +134,14 @@ public struct ClusterScreen: Sendable {
   ///
   /// - Throws: ``ScenarioError`` with the file, the line and what was expected. The current run is kept.
   public mutating func load(scenario text: String, from file: String) throws {
-    if keepsToCluster() { return }
+    if refuseIfLive() { return }
     let scenario = try Scenario.parse(text, file: file)
     var runner = ScenarioRunner(scenario: scenario, file: file)
     let outcome = runner.runToEnd()
     let title = scenario.title.isEmpty ? file : scenario.title
     let before = self
     self = ClusterScreen(run: runner.run, preferences, title: title)
-    keepChoices(of: before)
+    copySettings(of: before)
     if case .failed(let failure) = outcome {
       notice = Notice(text: failure.description, kind: .problem)
     } else {
@@ -153,7 +153,7 @@ public struct ClusterScreen: Sendable {
   /// Asks whether to overwrite an existing file.
   public mutating func askToReplace(file path: String, with text: String) {
     open(
-      QuestionOverlay(
+      ConfirmationOverlay(
         "Replace the file?", ["\(path) already exists.", "Its contents will be overwritten."], yes: "replace",
         [.ask(.replace(path: path, text: text))]))
   }

@@ -14,10 +14,10 @@ extension Scene {
   var repeatsAtOnce: Int { min(repeats ?? 1, 1000) }
 
   /// Prompts for a value to propose at the selected node.
-  var askingForValue: [Order] { [.open(PromptOverlay(.propose(selectedNode), suggestion: run.suggestedValue))] }
+  var valuePrompt: [Order] { [.open(PromptOverlay(.propose(selectedNode), suggestion: run.suggestedValue))] }
 
   /// Prompts for a key to read at the selected node.
-  var askingForKey: [Order] { [.open(PromptOverlay(.read(selectedNode), suggestion: selectedRow?.keyValues.first?.key ?? "k"))] }
+  var readKeyPrompt: [Order] { [.open(PromptOverlay(.read(selectedNode), suggestion: selectedRow?.keyValues.first?.key ?? "k"))] }
 
   /// Starts an election at the selected node.
   var campaign: [Order] {

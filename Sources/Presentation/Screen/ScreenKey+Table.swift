@@ -51,14 +51,14 @@ extension ScreenKey {
   private static let cluster: [ScreenKey] = [
     KeyBinding([.character("p")], .propose, .cluster, "propose", "Propose a value at the selected node.")
       .asking {
-        $0.askingForValue
+        $0.valuePrompt
       },
     KeyBinding([.character("P")], .contend, .cluster, "contend", "Propose at two nodes at once, competing for the same index.")
       .asking {
         $0.contention
       },
     KeyBinding([.character("o")], .read, .cluster, "read", "Do a linearizable read at the selected node.")
-      .asking { $0.askingForKey },
+      .asking { $0.readKeyPrompt },
     KeyBinding(
       [.character("K")], .killLeader, .cluster, "crash leader", "Crash the leader. It loses its memory but keeps its disk."
     )
@@ -92,21 +92,21 @@ extension ScreenKey {
     .opening(LinksOverlay.opener),
     KeyBinding([.character("C")], .heal, .network, "heal", "Heal all links.")
       .asking { _ in [.perform(.heal())] },
-    KeyBinding([.enter], .deliver, .network, "deliver", "Deliver the selected message now.", panes: [.messages]).answeredByPane,
-    KeyBinding([.character("d")], .drop, .network, "drop", "Drop the selected message.", panes: [.messages]).answeredByPane,
+    KeyBinding([.enter], .deliver, .network, "deliver", "Deliver the selected message now.", panes: [.messages]).handledByPane,
+    KeyBinding([.character("d")], .drop, .network, "drop", "Drop the selected message.", panes: [.messages]).handledByPane,
     KeyBinding([.character("D")], .duplicate, .network, "duplicate", "Duplicate the selected message.", panes: [.messages])
-      .answeredByPane,
+      .handledByPane,
     KeyBinding([.character("s")], .hold, .network, "hold", "Hold or release the selected message.", panes: [.messages])
-      .answeredByPane,
+      .handledByPane,
     KeyBinding([.character("r")], .reorder, .network, "reorder", "Move the selected message to the end of the queue.", panes: [.messages])
-      .answeredByPane,
+      .handledByPane,
     KeyBinding(
       [.character("+")], .delay, .network, "delay", "Delay the selected message by 10 ms. Type a number first to multiply the delay.",
       panes: [.messages]
     )
-    .answeredByPane,
+    .handledByPane,
     KeyBinding([.character(",")], .cause, .network, "cause", "Go to the message that caused the selected one.", panes: [.messages])
-      .answeredByPane,
+      .handledByPane,
   ]
 
   private static let view: [ScreenKey] = [
@@ -117,9 +117,9 @@ extension ScreenKey {
     KeyBinding(
       [.character("a")], .changeLook, .view, "unfold", "Switch between grouped rows, single messages and the delivery queue.",
       panes: [.messages]
-    ).answeredByPane,
-    KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Show more detail.", panes: [.messages]).answeredByPane,
-    KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Show more history.", panes: [.messages]).answeredByPane,
+    ).handledByPane,
+    KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Show more detail.", panes: [.messages]).handledByPane,
+    KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Show more history.", panes: [.messages]).handledByPane,
     KeyBinding([.character("j"), .down], .rowDown, .view, "down", "Select the next node, message, event or index.")
       .doing { $0.selectNode(by: $1.count ?? 1) },
     KeyBinding([.character("k"), .up], .rowUp, .view, "up", "Select the previous row.")
@@ -128,8 +128,8 @@ extension ScreenKey {
       .once { $0.moveFocus(by: 1) },
     KeyBinding([.backTab], .previousPane, .view, "pane", "Previous pane.")
       .once { $0.moveFocus(by: -1) },
-    KeyBinding([.character("<"), .pageUp], .olderIndexes, .view, "older", "Scroll the logs to lower indexes.").answeredByPane,
-    KeyBinding([.character(">"), .pageDown], .newerIndexes, .view, "newer", "Scroll the logs to higher indexes.").answeredByPane,
+    KeyBinding([.character("<"), .pageUp], .olderIndexes, .view, "older", "Scroll the logs to lower indexes.").handledByPane,
+    KeyBinding([.character(">"), .pageDown], .newerIndexes, .view, "newer", "Scroll the logs to higher indexes.").handledByPane,
     .opening(LegendOverlay.opener),
     .opening(GlossaryOverlay.opener),
     KeyBinding([.character("J")], .names, .view, "names", "Switch message names between the Raft paper's and etcd/raft's.")
@@ -185,7 +185,7 @@ package enum Components {
     BranchesOverlay.self, ComparisonOverlay.self, ExploreOverlay.self, GalleryOverlay.self, GlossaryOverlay.self, HelpOverlay.self,
     InspectorOverlay.self,
     LeavingOverlay.self, LegendOverlay.self, LinksOverlay.self, MembersOverlay.self, PartitionOverlay.self, PromptOverlay.self,
-    QuestionOverlay.self,
+    ConfirmationOverlay.self,
     RaceMode.self,
     RecoveryOverlay.self, ShareOverlay.self, TextOverlay.self, ThemesOverlay.self, WhyNotOverlay.self, WhyOverlay.self,
   ]
@@ -199,5 +199,5 @@ extension ClusterScreen {
   package var nameOnTop: String? { stack.last.map { "\(type(of: $0))" } }
 
   /// The pane that a small screen shows.
-  package var paneInSight: Pane { focus.pane == .lesson ? .lesson : focus.lowerPane }
+  package var visiblePane: Pane { focus.pane == .lesson ? .lesson : focus.lowerPane }
 }

@@ -34,5 +34,5 @@ extension KeyBinding {
   }
 
   /// Marks a binding that a pane handles before it reaches the screen.
-  var answeredByPane: ScreenKey { doing { _, _ in } }
+  var handledByPane: ScreenKey { doing { _, _ in } }
 }

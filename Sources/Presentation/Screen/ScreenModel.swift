@@ -20,7 +20,7 @@ public protocol ScreenModel {
   /// Reports that an effect succeeded.
   mutating func report(_ information: String)
   /// Returns the changes since the last call, for the autosave file.
-  mutating func takeWork() -> KeptWork
+  mutating func takeAutosaveUpdate() -> AutosaveUpdate
   /// Asks whether to resume a session that ended without being saved.
   mutating func offer(unsavedSession path: String)
   /// Asks whether to overwrite an existing file.
@@ -37,7 +37,7 @@ extension ScreenModel {
   /// By default, a model can't be exported.
   public mutating func picture(_ format: PictureFormat, of part: ScreenPart?, size: Size, glyphs: GlyphSet, theme: Theme) -> String? { nil }
   /// By default, there is nothing to autosave.
-  public mutating func takeWork() -> KeptWork { .nothing }
+  public mutating func takeAutosaveUpdate() -> AutosaveUpdate { .nothing }
   /// By default, unsaved sessions are not resumed.
   public mutating func offer(unsavedSession path: String) {}
   /// By default, existing files are never overwritten.

@@ -58,7 +58,7 @@ extension ScreenVerb {
   ) {
     $0.explore($1)
     return true
-  }.completing { $0.finished(by: ExploreOrder.settings.map { ("\($0.name)=", $0.help) }) }
+  }.completing { $0.finished(by: ExploreOptions.settings.map { ("\($0.name)=", $0.help) }) }
 
   private static let export = ScreenVerb(
     usage: "export \(exportFormats.joined(separator: "|")) [\(parts)] FILE",

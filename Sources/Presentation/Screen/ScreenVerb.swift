@@ -60,7 +60,7 @@ extension ScreenVerb {
 
   /// Creates a command that only real nodes support.
   static func ordering(_ name: String, help: String) -> ScreenVerb {
-    ScreenVerb(usage: "\(name) NODE", help: help) { $0.orderRealNode($1, to: name) }
+    ScreenVerb(usage: "\(name) NODE", help: help) { $0.sendToRealNode($1, to: name) }
   }
 
   func completing(_ completions: @escaping @Sendable (Typing) -> [Completion]) -> ScreenVerb {

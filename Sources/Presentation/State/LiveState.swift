@@ -10,7 +10,7 @@ public struct LiveState: Hashable, Sendable {
   /// Whether the nodes accept fault commands from this screen.
   public var takesOrders: Bool
   /// The faults injected from this screen that are still active.
-  var orders = StandingOrders()
+  var orders = ActiveFaults()
   /// Whether the user has paused the view.
   var isHeld = false
   /// Descriptions of the latest events. Ticks and heartbeats are omitted, because hundreds occur in the time it takes to read one line.

@@ -45,3 +45,29 @@ extension RawNode where Store == MemoryStorage {
     return take(input)
   }
 }
+
+extension RawNode {
+  /// Starts recording the node's inputs to `recorder`, or stops if it is nil.
+  package mutating func record(to recorder: (any InputRecorder)?) {
+    replica.recorder = recorder
+    if recorder != nil { beginRecording() }
+  }
+
+  /// Passes the input just processed to the recorder, if there is one.
+  @inline(__always)
+  mutating func noteInput(_ input: @autoclosure () -> NodeInput) {
+    if replica.isRecorded { noteRecorded(input()) }
+  }
+
+  @inline(never)
+  private mutating func noteRecorded(_ input: NodeInput) {
+    guard let recorder = replica.recorder else { return }
+    if recorder.note(input, &replica) { beginRecording() }
+  }
+
+  private func beginRecording() {
+    do throws(StorageError) {
+      replica.recorder?.begin(with: try RawNode<MemoryStorage>(copying: self))
+    } catch { replica.recorder?.stop(error) }
+  }
+}

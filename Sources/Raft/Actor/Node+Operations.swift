@@ -128,3 +128,8 @@ extension Node where Store: DurableStorage {
     if !write.isEmpty { try raw.storage.write(write, mustSync: message.mustSync) }
   }
 }
+
+extension Node {
+  /// Starts recording the node's inputs to `recorder`, or stops if it is nil.
+  package func record(to recorder: (any InputRecorder)?) { raw.record(to: recorder) }
+}

@@ -15,37 +15,6 @@ package protocol InputRecorder: Sendable {
   func stop(_ error: StorageError)
 }
 
-extension RawNode {
-  /// Starts recording the node's inputs to `recorder`, or stops if it is nil.
-  package mutating func record(to recorder: (any InputRecorder)?) {
-    replica.recorder = recorder
-    if recorder != nil { beginRecording() }
-  }
-
-  /// Passes the input just processed to the recorder, if there is one.
-  @inline(__always)
-  mutating func noteInput(_ input: @autoclosure () -> NodeInput) {
-    if replica.isRecorded { noteRecorded(input()) }
-  }
-
-  @inline(never)
-  private mutating func noteRecorded(_ input: NodeInput) {
-    guard let recorder = replica.recorder else { return }
-    if recorder.note(input, &replica) { beginRecording() }
-  }
-
-  private func beginRecording() {
-    do throws(StorageError) {
-      replica.recorder?.begin(with: try RawNode<MemoryStorage>(copying: self))
-    } catch { replica.recorder?.stop(error) }
-  }
-}
-
-extension Node {
-  /// Starts recording the node's inputs to `recorder`, or stops if it is nil.
-  package func record(to recorder: (any InputRecorder)?) { raw.record(to: recorder) }
-}
-
 extension Replica {
   /// Returns the latest snapshot. The application can replace it at any time, so the result is recorded for replay.
   func latestSnapshot() throws(StorageError) -> Snapshot {

@@ -57,14 +57,14 @@ extension Explainer {
     }
   }
 
-  private func staleRejection(_ index: LogIndex, _ follower: NodeID, _ progress: ProgressMark) -> String {
+  private func staleRejection(_ index: LogIndex, _ follower: NodeID, _ progress: ProgressSummary) -> String {
     if progress.state == .snapshot { return "ignores the rejection: it is already sending \(nodeName(follower)) a snapshot" }
     if index > progress.match { return "ignores the rejection: it has sent a newer append since" }
     return "ignores the rejection: \(nodeName(follower)) has already acknowledged index \(progress.match)"
   }
 
   /// `match 0 → 1`, `next 5 → 3, now probing`.
-  static func words(from: ProgressMark, to: ProgressMark) -> String {
+  static func words(from: ProgressSummary, to: ProgressSummary) -> String {
     var parts: [String] = []
     if from.match != to.match { parts.append("match \(from.match) → \(to.match)") }
     if to.next < from.next { parts.append("next \(from.next) → \(to.next)") }

@@ -3,7 +3,7 @@ import RaftSimulation
 
 /// Lines for requests that a node rejects.
 extension Explainer {
-  func denied(_ node: NodeID, _ denial: Denial) -> Sentence {
+  func denied(_ node: NodeID, _ denial: RejectionReason) -> Sentence {
     let (text, rule) = words(for: denial, at: node)
     return Sentence(node, text, denial.isFault ? .fault : .refused, rule)
   }
@@ -22,14 +22,14 @@ extension Explainer {
   func words(for refusal: TransferRefusal, successor: NodeID, at node: NodeID) -> (String, Rule?) {
     switch refusal {
     case .alreadyLeader: ("is already the leader, so there is nothing to transfer", .leadershipTransfer)
-    case .learner: words(for: Denial.learner(successor), at: node)
-    case .stranger: words(for: Denial.successorUnknown(successor), at: node)
-    case .underWay: words(for: Denial.underWay(successor), at: node)
+    case .learner: words(for: RejectionReason.learner(successor), at: node)
+    case .stranger: words(for: RejectionReason.successorUnknown(successor), at: node)
+    case .underWay: words(for: RejectionReason.underWay(successor), at: node)
     case .noLeader: ("drops the transfer request: it does not know of a leader", .throughLeader)
     }
   }
 
-  func words(for denial: Denial, at node: NodeID) -> (String, Rule?) {
+  func words(for denial: RejectionReason, at node: NodeID) -> (String, Rule?) {
     switch denial {
     case .noLeader(let term): ("drops the request: it does not know of a leader in term \(term)", .throughLeader)
     case .handingOver(let successor):
@@ -73,7 +73,7 @@ extension Explainer {
   }
 
   /// Lines for a node that has lost acknowledged entries, or hears from one that has.
-  private func loss(_ denial: Denial) -> (String, Rule?) {
+  private func loss(_ denial: RejectionReason) -> (String, Rule?) {
     switch denial {
     case .logLost(let commit, let last, let fault?):
       (
@@ -98,7 +98,7 @@ extension Explainer {
   }
 }
 
-extension Denial {
+extension RejectionReason {
   /// Whether a disk fault caused it.
   fileprivate var isFault: Bool {
     switch self {

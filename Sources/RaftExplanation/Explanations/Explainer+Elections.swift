@@ -3,7 +3,7 @@ import RaftSimulation
 
 extension Explainer {
   /// - Parameter before: the node's state before the decision, if known.
-  func election(_ decision: Decision, of node: NodeID, _ before: NodeStanding?) -> Sentence? {
+  func election(_ decision: Decision, of node: NodeID, _ before: NodeStateSummary?) -> Sentence? {
     switch decision {
     case .roleChanged(let role, let term, let leader): return roleChanged(node, role, term, leader ?? noNode, before)
     case .campaignStarted(let term, let preVote, let last):
@@ -60,7 +60,7 @@ extension Explainer {
   }
 
   /// Why a lease makes the node ignore a vote request.
-  func lease(of node: NodeID, _ ticks: Int, _ before: NodeStanding?) -> String {
+  func lease(of node: NodeID, _ ticks: Int, _ before: NodeStateSummary?) -> String {
     let rest = "\(counted(ticks, "more tick"))"
     guard let before, before.leader != noNode else { return "it has recently heard from its leader, whose lease lasts \(rest)" }
     if before.leader == node { return "it is the leader of term \(before.term) and ignores vote requests as long as it leads" }
@@ -69,7 +69,7 @@ extension Explainer {
 }
 
 extension Explainer {
-  private func roleChanged(_ node: NodeID, _ role: Role, _ term: Term, _ leader: NodeID, _ before: NodeStanding?) -> Sentence {
+  private func roleChanged(_ node: NodeID, _ role: Role, _ term: Term, _ leader: NodeID, _ before: NodeStateSummary?) -> Sentence {
     switch role {
     case .leader: return Sentence(node, "becomes the leader of term \(term)", .election, .r1)
     case .candidate: return Sentence(node, "becomes a candidate in term \(term)", .election, .oneVote)
@@ -94,7 +94,7 @@ extension Explainer {
   }
 
   /// The role that a node gives up. Nil if it was a follower already.
-  private func leaving(_ before: NodeStanding, _ term: Term, _ leader: NodeID) -> String? {
+  private func leaving(_ before: NodeStateSummary, _ term: Term, _ leader: NodeID) -> String? {
     let isOver = before.term < term || leader != noNode
     return switch before.role {
     case .follower: nil

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 extension Explainer {
-  func fastTrack(_ decision: Decision, of node: NodeID, _ before: NodeStanding? = nil) -> Sentence? {
+  func fastTrack(_ decision: Decision, of node: NodeID, _ before: NodeStateSummary? = nil) -> Sentence? {
     switch decision {
     case .fastProposed(let index, let content, let attempt):
       let again = attempt > 1 ? " (attempt \(attempt))" : ""
@@ -54,7 +54,7 @@ extension Explainer {
 
   func slotFilled(
     _ node: NodeID, _ index: LogIndex, _ content: ContentID, isVoted: Bool,
-    _ before: NodeStanding? = nil
+    _ before: NodeStateSummary? = nil
   ) -> Sentence {
     let vote =
       isVoted

@@ -29,14 +29,14 @@ extension Explainer {
   }
 
   /// What keeps the leader from acting on votes that are enough. Nil if they are not enough or it has acted.
-  func hindrance(to tally: CountedVotes, of node: NodeID) -> CountedIndex.Hindrance? {
+  func hindrance(to tally: CountedVotes, of node: NodeID) -> CountedIndex.Blocker? {
     guard let counted = countedIndex(tally, by: node), let hindrance = counted.hindrance, !isCommitted(tally.index) else { return nil }
     let (toDecide, toCommit) = needed(of: tally.voters)
     let isEnough = counted.placed.map { $0 == tally.content && tally.votesForContent >= toCommit } ?? (tally.votes >= toDecide)
     return isEnough ? hindrance : nil
   }
 
-  func words(for hindrance: CountedIndex.Hindrance) -> String {
+  func words(for hindrance: CountedIndex.Blocker) -> String {
     switch hindrance {
     case .undecided(let index): "index \(index) has to be decided first"
     case .uncommitted(let index): "index \(index) has to commit first"

@@ -199,7 +199,7 @@ extension Explainer {
   /// The line for a decision of the core.
   ///
   /// - Parameter before: the node's state before the decision, if known.
-  func sentence(for decision: Decision, of node: NodeID, _ before: NodeStanding? = nil) -> Sentence {
+  func sentence(for decision: Decision, of node: NodeID, _ before: NodeStateSummary? = nil) -> Sentence {
     election(decision, of: node, before) ?? replication(decision, of: node) ?? fastTrack(decision, of: node, before) ?? leadership(
       decision, of: node)
       ?? membership(decision, of: node) ?? Sentence(node, "\(decision)")

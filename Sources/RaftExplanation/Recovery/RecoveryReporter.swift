@@ -141,7 +141,7 @@ extension RecoveryReporter {
     }
   }
 
-  static func words(for reason: Election.Defeat) -> String {
+  static func words(for reason: Election.LossReason) -> String {
     switch reason {
     case .higherTerm(let term): "it saw term \(term)"
     case .otherLeader(let leader): "\(nodeName(leader)) won it"

@@ -5,7 +5,7 @@ extension Explainer {
   /// Why entries were appended, rejected or committed.
   ///
   /// - Parameter before: the node's state before the decision, if known.
-  func appendReason(_ decision: Decision, _ node: NodeID, _ before: NodeStanding?) -> Reason? {
+  func appendReason(_ decision: Decision, _ node: NodeID, _ before: NodeStateSummary?) -> Reason? {
     let name = nodeName(node)
     switch decision {
     case .committedFast(let index, let content, let holders, let votes, let quorum, let voters):

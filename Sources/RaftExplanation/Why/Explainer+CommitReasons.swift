@@ -3,7 +3,7 @@ import RaftSimulation
 
 /// Why a leader committed. If the counts fall short, a rule is disabled.
 extension Explainer {
-  func committedClassic(_ name: String, _ first: LogIndex, _ to: LogIndex, _ count: QuorumCount, _ before: NodeStanding?) -> Reason {
+  func committedClassic(_ name: String, _ first: LogIndex, _ to: LogIndex, _ count: QuorumCount, _ before: NodeStateSummary?) -> Reason {
     let held = count.words(joinedBy: ". ") { half, side in
       let place = count.outgoing == nil ? "" : "\(side) "
       let verb = half.agreeing.count == 1 ? "has" : "have"
@@ -28,7 +28,7 @@ extension Explainer {
   }
 
   /// Why the term of the last committed entry matters.
-  private func term(_ name: String, _ first: LogIndex, _ to: LogIndex, _ before: NodeStanding?) -> String {
+  private func term(_ name: String, _ first: LogIndex, _ to: LogIndex, _ before: NodeStateSummary?) -> String {
     let all = indexRange(first, to)
     if let before, let entry = commits[to]?.entry, entry.term < before.term, let mutant = mutant(among: [.olderTermsCommittedByCount]) {
       return

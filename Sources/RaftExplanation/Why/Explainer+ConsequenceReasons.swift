@@ -104,7 +104,7 @@ extension Explainer {
       + "are confirmed by a quorum are never stale."
   }
 
-  private func progressed(_ leader: String, _ follower: String, _ from: ProgressMark, _ to: ProgressMark) -> Reason {
+  private func progressed(_ leader: String, _ follower: String, _ from: ProgressSummary, _ to: ProgressSummary) -> Reason {
     let sends =
       switch to.state {
       case .probe: "\(leader) does not know yet where the logs diverge, so it sends one append at a time until \(follower) accepts one"
@@ -125,7 +125,7 @@ extension Explainer {
     return Reason("\(follower)'s log is known to match \(leader)'s up to index \(to.match). \(sends).")
   }
 
-  private func denied(_ node: NodeID, _ denial: Denial) -> Reason {
+  private func denied(_ node: NodeID, _ denial: RejectionReason) -> Reason {
     let name = nodeName(node)
     let stillLeads = circumstances.standing(of: node)?.role == .leader ? ", and \(name) remains the leader" : ""
     return switch denial {
@@ -205,7 +205,7 @@ extension Explainer {
   }
 
   /// Explains a valid message that contradicts the node's log because a disk has lost data.
-  private func loss(_ name: String, _ denial: Denial) -> Reason {
+  private func loss(_ name: String, _ denial: RejectionReason) -> Reason {
     switch denial {
     case .logLost(let commit, let last, let fault):
       Reason(
@@ -231,7 +231,7 @@ extension Explainer {
     }
   }
 
-  private func staleRejection(_ node: NodeID, _ index: LogIndex, _ follower: NodeID, _ progress: ProgressMark) -> Reason {
+  private func staleRejection(_ node: NodeID, _ index: LogIndex, _ follower: NodeID, _ progress: ProgressSummary) -> Reason {
     let (name, who) = (nodeName(node), nodeName(follower))
     if progress.state != .snapshot && index <= progress.match {
       let lost = fault(of: .of(follower)).map {

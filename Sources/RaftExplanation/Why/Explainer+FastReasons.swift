@@ -5,7 +5,7 @@ extension Explainer {
   /// Explains the decisions of the fast track.
   ///
   /// - Parameter before: the node's state before the decision, if known.
-  func fastReason(_ decision: Decision, _ node: NodeID, _ before: NodeStanding?) -> Reason? {
+  func fastReason(_ decision: Decision, _ node: NodeID, _ before: NodeStateSummary?) -> Reason? {
     let name = nodeName(node)
     switch decision {
     case .slotFilled(let index, let content, _, let lastLeaderTerm, let term) where lastLeaderTerm != term:
@@ -67,7 +67,7 @@ extension Explainer {
   }
 
   /// Whether a node that has stored a value can vote for it.
-  private func voteWords(_ before: NodeStanding?) -> String {
+  private func voteWords(_ before: NodeStateSummary?) -> String {
     if before?.isLearner == true { return ". It is a learner, so its vote does not count" }
     return before?.leader == noNode
       ? ". It does not know the leader yet and will vote once it does" : ", and it may vote"

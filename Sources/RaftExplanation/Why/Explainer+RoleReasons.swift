@@ -3,7 +3,7 @@ import RaftSimulation
 
 extension Explainer {
   /// Why a node changed its role or term.
-  func changed(_ node: NodeID, _ role: Role, _ term: Term, _ leader: NodeID, _ before: NodeStanding?) -> Reason {
+  func changed(_ node: NodeID, _ role: Role, _ term: Term, _ leader: NodeID, _ before: NodeStateSummary?) -> Reason {
     let name = nodeName(node)
     switch role {
     case .leader:
@@ -42,7 +42,7 @@ extension Explainer {
     }
   }
 
-  private func following(_ node: NodeID, _ term: Term, _ leader: NodeID, _ before: NodeStanding?) -> Reason {
+  private func following(_ node: NodeID, _ term: Term, _ leader: NodeID, _ before: NodeStateSummary?) -> Reason {
     let name = nodeName(node)
     guard let before else { return Reason("\(name) is a follower in term \(term) and waits to hear from a leader.") }
     if before.term < term {
@@ -83,7 +83,7 @@ extension Explainer {
   }
 
   /// `the leader of term 2`, `a learner in term 2`.
-  private static func words(for standing: NodeStanding) -> String {
+  private static func words(for standing: NodeStateSummary) -> String {
     switch standing.role {
     case .leader: "the leader of term \(standing.term)"
     case .candidate: "a candidate in term \(standing.term)"

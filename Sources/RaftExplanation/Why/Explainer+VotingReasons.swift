@@ -5,7 +5,7 @@ extension Explainer {
   /// Why a vote was requested, granted, refused or counted.
   ///
   /// - Parameter before: the node's state before the decision, if known.
-  func votingReason(_ decision: Decision, _ node: NodeID, _ before: NodeStanding?) -> Reason? {
+  func votingReason(_ decision: Decision, _ node: NodeID, _ before: NodeStateSummary?) -> Reason? {
     let name = nodeName(node)
     switch decision {
     case .campaignStarted(let term, let preVote, let last):

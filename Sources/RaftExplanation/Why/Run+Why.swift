@@ -58,7 +58,7 @@ extension Explainer {
     if case .applied(let node, let first, _)? = facts.first, case .applied(_, let last, _)? = facts.last {
       return appliedReason(node, first, last)
     }
-    var before: NodeStanding?
+    var before: NodeStateSummary?
     for fact in facts {
       if case .was(_, let standing) = fact { before = standing }
       if let reason = consequenceReason(fact) ?? clusterReason(fact) { return reason }

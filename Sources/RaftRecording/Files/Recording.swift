@@ -13,7 +13,7 @@ package struct Recording: Sendable {
 
   /// The file name, for error messages.
   package let name: String
-  package let heading: Heading
+  package let heading: RecordingHeader
   /// Nil until the reader reaches the end.
   package private(set) var ending: Ending?
   /// The timestamp of the last record read, in microseconds since the Unix epoch.
@@ -50,7 +50,7 @@ package struct Recording: Sendable {
     self.bytes = bytes
     position = RecordingFormat.magic.count
     guard let record = try Self.record(in: bytes, &position, &sum) else { throw .damaged("it ends within its heading") }
-    heading = try Heading(reading: record)
+    heading = try RecordingHeader(reading: record)
     if heading.time > RecordingFormat.timeMax { throw .damaged("the time in its heading cannot be") }
     time = heading.time
   }
@@ -142,7 +142,7 @@ extension RecordedItem {
       var values: [UInt64] = []
       rest.pass(&values)
       reader = rest
-      self = .mark(StateMark(values: values))
+      self = .mark(StateSummary(values: values))
     } else if let input = NodeInput(reading: &reader) {
       self = .input(input)
     } else {

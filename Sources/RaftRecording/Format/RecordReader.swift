@@ -58,7 +58,7 @@ struct RecordReader: StateArchive {
     var lengths = lengths()
     entry = value() ?? Entry()
     check(entry.position)
-    entry.changePayload { lengthen(&$0, &lengths) }
+    entry.changePayload { padHashedPayload(&$0, &lengths) }
   }
 
   mutating func pass(_ message: inout Message) { message = self.message() }
@@ -67,13 +67,13 @@ struct RecordReader: StateArchive {
     var lengths = lengths()
     snapshot = value() ?? Snapshot()
     check(snapshot.position)
-    if !snapshot.data.isEmpty { lengthen(&snapshot.data, &lengths) }
+    if !snapshot.data.isEmpty { padHashedPayload(&snapshot.data, &lengths) }
   }
 
   mutating func message() -> Message {
     var lengths = lengths()
     var message: Message = value() ?? Message(kind: .hup)
-    if hashesPayloads { message.changePayloads { lengthen(&$0, &lengths) } }
+    if hashesPayloads { message.changePayloads { padHashedPayload(&$0, &lengths) } }
     return message
   }
 
@@ -81,7 +81,7 @@ struct RecordReader: StateArchive {
   mutating func payload() -> [UInt8] {
     var lengths = hashesPayloads ? [number()] : []
     var payload = Array(take())
-    lengthen(&payload, &lengths)
+    padHashedPayload(&payload, &lengths)
     return payload
   }
 
@@ -117,7 +117,7 @@ struct RecordReader: StateArchive {
   }
 
   /// Pads a hashed payload with zeros to its original length.
-  private mutating func lengthen(_ payload: inout [UInt8], _ lengths: inout [UInt64]) {
+  private mutating func padHashedPayload(_ payload: inout [UInt8], _ lengths: inout [UInt64]) {
     guard hashesPayloads else { return }
     guard let length = lengths.popLast(), length >= payload.count, length <= Self.hashedBytesMax - hashedBytes else {
       return refuse("the length of a payload is missing or too large")

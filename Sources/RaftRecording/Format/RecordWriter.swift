@@ -3,7 +3,7 @@ import RaftCoding
 
 /// Encodes a record's fields.
 struct RecordWriter: StateArchive {
-  /// Whether to replace each payload with its ``PayloadStandIn``.
+  /// Whether to replace each payload with its ``PayloadHash``.
   let hashesPayloads: Bool
   private(set) var wire = WireWriter()
 
@@ -56,7 +56,7 @@ struct RecordWriter: StateArchive {
   mutating func write(payload: [UInt8]) {
     guard hashesPayloads else { return write(payload) }
     wire.number(UInt64(payload.count))
-    write(PayloadStandIn.kept(of: payload))
+    write(PayloadHash.kept(of: payload))
   }
 
   private mutating func write(_ entry: Entry) { write(value: entry) }
@@ -74,6 +74,6 @@ struct RecordWriter: StateArchive {
 
   private static func shorten(_ payload: inout [UInt8], _ lengths: inout [UInt64]) {
     lengths.append(UInt64(payload.count))
-    payload = PayloadStandIn.kept(of: payload)
+    payload = PayloadHash.kept(of: payload)
   }
 }

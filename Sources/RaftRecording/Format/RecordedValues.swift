@@ -21,13 +21,13 @@ extension RawNode where Store == MemoryStorage {
   /// The node's complete state, encoded.
   package var recordBytes: [UInt8] {
     var writer = RecordWriter(hashesPayloads: false)
-    Heading.write(Heading(config: replica.config, node: self), to: &writer)
+    RecordingHeader.write(RecordingHeader(config: replica.config, node: self), to: &writer)
     return writer.bytes
   }
 
   /// Decodes ``recordBytes``. Returns nil if the bytes are malformed.
   package init?(recordBytes: [UInt8]) {
-    do throws(RecordingError) { self = try Heading(reading: recordBytes[...]).node } catch { return nil }
+    do throws(RecordingError) { self = try RecordingHeader(reading: recordBytes[...]).node } catch { return nil }
   }
 
   /// A copy of this node with decision logging enabled.
@@ -35,7 +35,7 @@ extension RawNode where Store == MemoryStorage {
     var config = replica.config
     config.recordsDecisions = true
     var writer = RecordWriter(hashesPayloads: false)
-    Heading.write(Heading(config: config, node: self), to: &writer)
+    RecordingHeader.write(RecordingHeader(config: config, node: self), to: &writer)
     return RawNode(recordBytes: writer.bytes)
   }
 }

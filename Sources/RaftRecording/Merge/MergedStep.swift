@@ -4,7 +4,7 @@ import Raft
 package struct MergedStep: Sendable {
   package enum Event: Sendable {
     /// A recording of the node starts, or continues in a new file.
-    case begins(Heading, Beginning)
+    case begins(RecordingHeader, Beginning)
     /// The node receives an input.
     case takes(NodeInput)
     /// The node's state is unknown from this point on, for the given reason.

@@ -16,7 +16,7 @@ package struct RecordingMerge: Sendable {
 
   private let fastPath: Bool
   private var tracks: [Track] = []
-  private var mail: Mail
+  private var mail: InFlightMessages
   private var time: UInt64 = 0
   private var counts = MergeReport()
   /// The (sender, receiver) pairs that have had a matched message while both were being recorded. Every later message between such a pair
@@ -34,7 +34,7 @@ package struct RecordingMerge: Sendable {
       throw first.heading.config.enableFastPath ? .otherFastPath(first.name, other.name) : .otherFastPath(other.name, first.name)
     }
     fastPath = first.heading.config.enableFastPath
-    mail = Mail(comparesPayloads: recordings.allSatisfy { $0.heading.hashesPayloads == first.heading.hashesPayloads })
+    mail = InFlightMessages(comparesPayloads: recordings.allSatisfy { $0.heading.hashesPayloads == first.heading.hashesPayloads })
     for id in Set(recordings.map(\.heading.config.id)).sorted() {
       let own = recordings.filter { $0.heading.config.id == id }.sorted {
         ($0.heading.recorderStart, $0.heading.inputCount) < ($1.heading.recorderStart, $1.heading.inputCount)
@@ -95,7 +95,7 @@ package struct RecordingMerge: Sendable {
     return senderTime <= time + Self.clockDifferenceMax
   }
 
-  private mutating func note(_ message: Message, _ arrival: Mail.Arrival, at id: NodeID) {
+  private mutating func note(_ message: Message, _ arrival: InFlightMessages.Arrival, at id: NodeID) {
     switch arrival {
     case .sent:
       counts.matchedCount += 1

@@ -35,10 +35,10 @@ struct Track: Sendable {
   /// The final state of the previous recording, kept in case the next one continues from it.
   private var former: NodeReplay?
   /// The header of the most recently opened recording.
-  private var lastHeading: Heading?
+  private var lastHeading: RecordingHeader?
 
   /// - Parameter files: The node's recordings, oldest first.
-  init(_ id: NodeID, _ files: [Recording], _ mail: Mail) {
+  init(_ id: NodeID, _ files: [Recording], _ mail: InFlightMessages) {
     self.id = id
     self.files = files[...]
     report = MergeReport.NodeReport(id: id, times: files[0].time...files[0].time)
@@ -49,7 +49,7 @@ struct Track: Sendable {
   /// Applies the next event.
   ///
   /// - Returns: The messages that the node sent as a result.
-  mutating func advance(_ mail: Mail) -> [Message] {
+  mutating func advance(_ mail: InFlightMessages) -> [Message] {
     var messages: [Message] = []
     let event = next?.event
     next = nil
@@ -63,7 +63,7 @@ struct Track: Sendable {
     return messages
   }
 
-  private mutating func begin(_ heading: Heading) {
+  private mutating func begin(_ heading: RecordingHeader) {
     replay = NodeReplay(heading)
     isKnown = true
   }
@@ -79,7 +79,7 @@ struct Track: Sendable {
   }
 
   /// Reads ahead to the next event, verifying the replayed state against any marks along the way.
-  private mutating func fetch(_ mail: Mail) {
+  private mutating func fetch(_ mail: InFlightMessages) {
     isDrained = false
     while nextTime == nil {
       guard current != nil else { return openNext() }
@@ -167,14 +167,14 @@ struct Track: Sendable {
 /// Live streams from a running node.
 extension Track {
   /// Adds a new stream from this node.
-  mutating func add(_ recording: Recording, _ mail: Mail) {
+  mutating func add(_ recording: Recording, _ mail: InFlightMessages) {
     files.append(recording)
     report.fileCount += 1
     if nextTime == nil { fetch(mail) }
   }
 
   /// Updates the most recently added stream when it delivers more data or ends.
-  mutating func changeStream(_ mail: Mail, _ change: (inout Recording) -> Void) {
+  mutating func changeStream(_ mail: InFlightMessages, _ change: (inout Recording) -> Void) {
     if files.isEmpty {
       guard current != nil else { return }
       change(&current!)

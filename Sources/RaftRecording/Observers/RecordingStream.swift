@@ -8,7 +8,7 @@ import Synchronization
 /// down the node.
 package final class RecordingStream: Sendable {
   private enum Part {
-    case heading(Heading)
+    case heading(RecordingHeader)
     case records(RecordBatch)
   }
 
@@ -45,7 +45,7 @@ package final class RecordingStream: Sendable {
         switch part {
         case .heading(let heading):
           var writer = RecordWriter(hashesPayloads: heading.hashesPayloads)
-          Heading.write(heading, to: &writer)
+          RecordingHeader.write(heading, to: &writer)
           bytes = RecordingFormat.magic
           frames.append(writer.bytes)
         case .records(let batch): frames.append(batch)
@@ -64,7 +64,7 @@ package final class RecordingStream: Sendable {
   }
 
   /// Starts the stream with the node's current state.
-  func begin(with heading: Heading) {
+  func begin(with heading: RecordingHeader) {
     waiting.withLock { if !$0.isOver { $0.parts = [.heading(heading)] } }
     hasNews()
   }

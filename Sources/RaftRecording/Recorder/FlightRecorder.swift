@@ -11,7 +11,7 @@ import Synchronization
 /// Each input is handed to the operating system before any of its effects leave the node. If the process is killed, the recording can only
 /// be missing inputs that had no effect on other nodes. See <doc:RecordingANode>.
 public final class FlightRecorder: Sendable {
-  private let tape: Mutex<Tape>
+  private let tape: Mutex<RecordEncoder>
 
   /// Creates a recorder for one node. Several nodes can share a directory.
   ///
@@ -19,11 +19,11 @@ public final class FlightRecorder: Sendable {
   ///   - directory: The directory for the recording files. It must already exist.
   ///   - options: The recorder's settings.
   public init(directory: String, options: RecorderOptions = RecorderOptions()) {
-    tape = Mutex(Tape(directory: directory, options: options))
+    tape = Mutex(RecordEncoder(directory: directory, options: options))
   }
 
   /// Creates a recorder that writes no files. Use it to observe a running node, for example through `ObservationPort` in `RaftServer`.
-  public init(options: RecorderOptions = RecorderOptions()) { tape = Mutex(Tape(directory: nil, options: options)) }
+  public init(options: RecorderOptions = RecorderOptions()) { tape = Mutex(RecordEncoder(directory: nil, options: options)) }
 
   /// Attaches an observer's stream, starting at the node's next input.
   package func add(_ stream: RecordingStream) { tape.withLock { $0.add(stream) } }

@@ -8,7 +8,7 @@ package struct NodeReplay: Sendable {
   package private(set) var inputCount: UInt64
 
   /// Starts from the state in a recording's header.
-  package init(_ heading: Heading) {
+  package init(_ heading: RecordingHeader) {
     node = heading.node
     inputCount = heading.inputCount
   }
@@ -32,17 +32,17 @@ package struct NodeReplay: Sendable {
   /// Compares the replayed node with a recorded state summary.
   ///
   /// - Returns: A description of the first difference, or nil if they match.
-  package mutating func difference(from mark: StateMark) -> String? {
-    let difference = StateMark(of: &node.replica).difference(from: mark)
+  package mutating func difference(from mark: StateSummary) -> String? {
+    let difference = StateSummary(of: &node.replica).difference(from: mark)
     return difference.map { "behind input \(inputCount) \($0)" }
   }
 
   /// Compares the replayed node with the state in the header of its next recording.
   ///
   /// - Returns: A description of the first difference, or nil if they match.
-  package mutating func difference(from heading: Heading) -> String? {
+  package mutating func difference(from heading: RecordingHeader) -> String? {
     var noted = heading.node
-    if let difference = difference(from: StateMark(of: &noted.replica)) { return difference }
+    if let difference = difference(from: StateSummary(of: &noted.replica)) { return difference }
     if isSame(as: noted) { return nil }
     return "behind input \(inputCount) something is different that has no name"
   }

@@ -25,7 +25,7 @@
           }
         }
       try await connection.take().executeThenClose { parts, greeting in
-        try await greeting.write(ByteBuffer(bytes: ObserverGreeting.line))
+        try await greeting.write(ByteBuffer(bytes: ObserverHandshake.line))
         for try await part in parts { try await take(Array(part.readableBytesView)) }
       }
     }

@@ -12,7 +12,7 @@
     private var context: ChannelHandlerContext?
     private var timeout: Scheduled<Void>?
     /// The part of the handshake that has not arrived yet.
-    private var expected = ObserverGreeting.line[...]
+    private var expected = ObserverHandshake.line[...]
     private var stream: RecordingStream?
     /// Whether sending the node's state has started.
     private var hasBegun = false

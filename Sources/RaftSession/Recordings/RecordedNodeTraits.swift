@@ -9,7 +9,7 @@ struct RecordedNodeTraits: Sendable {
   /// The node and the members that it knows.
   private let nodes: [NodeID]
 
-  init(_ heading: Heading) {
+  init(_ heading: RecordingHeader) {
     (config, hashesPayloads) = (heading.config, heading.hashesPayloads)
     let members = heading.node.replica.tracker.confState
     nodes = [config.id] + members.voters + members.learners + members.votersOutgoing

@@ -82,7 +82,7 @@ struct RecordedSteps {
     return max((clock.last - clock.first) / (clock.count - 1), 1)
   }
 
-  private mutating func begin(_ heading: Heading, _ beginning: MergedStep.Beginning, _ step: MergedStep) {
+  private mutating func begin(_ heading: RecordingHeader, _ beginning: MergedStep.Beginning, _ step: MergedStep) {
     flushTicks(of: step.node)
     let node = heading.node.recordingDecisions ?? heading.node
     let kind: RecordedStep.Beginning =

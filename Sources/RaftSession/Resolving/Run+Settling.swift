@@ -9,7 +9,7 @@ extension Run {
       switch settling.next(cluster) {
       case .act(let input): act(input)
       case .end(.settled): return "quiet after \(counted(cursor - start, "event"))"
-      case .end(.withoutQuorum): return "quiet after \(counted(cursor - start, "event")); \(cluster.quorumlessness)"
+      case .end(.withoutQuorum): return "quiet after \(counted(cursor - start, "event")); \(cluster.noQuorumReason)"
       case .end(.stuck(let ticks)):
         let reasons = cluster.unrest.isEmpty ? "" : ": \(cluster.unrest.joined(separator: "; "))"
         throw CommandFailure(

@@ -58,7 +58,7 @@ public struct ShareToken: Hashable, Sendable {
 
   /// Finds a token in surrounding text, and returns its bytes without the checksum.
   ///
-  /// Mail and terminals wrap a token and put quote marks or borders between its pieces, and prose may follow it. So every character that
+  /// InFlightMessages and terminals wrap a token and put quote marks or borders between its pieces, and prose may follow it. So every character that
   /// cannot be part of a token is dropped, and the checksum decides at which of these gaps the token ends.
   private static func payload(in text: String) throws(ShareTokenError) -> [UInt8] {
     var letters: [UInt8] = []
@@ -122,7 +122,7 @@ public struct ShareToken: Hashable, Sendable {
   package static func text(of bytes: [UInt8]) -> String { prefix + Base64URL.text(of: bytes + checkSum(of: bytes)) }
 
   private static func checkSum(of bytes: [UInt8]) -> [UInt8] {
-    var digest = RunningSum()
+    var digest = RunningChecksum()
     digest.combine(bytes: bytes)
     return (0..<4).map { UInt8(truncatingIfNeeded: digest.value >> ($0 * 8)) }
   }

@@ -45,7 +45,7 @@ public struct Application: Hashable, Sendable {
   public mutating func apply(_ entry: Entry) -> Effect {
     appliedIndex = entry.index
     if history != Self.unknownHistory {
-      var digest = RunningSum(history)
+      var digest = RunningChecksum(history)
       digest.combine(entry.index)
       digest.combine(UInt64(entry.kind.rawValue))
       digest.combine(bytes: entry.data)

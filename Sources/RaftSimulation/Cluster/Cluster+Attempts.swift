@@ -32,7 +32,7 @@ extension Cluster {
   }
 
   /// Translates a Raft error into a more specific reason, if there is one.
-  private mutating func denial(for error: RaftError, at position: Int, _ message: Message?, proposing bytes: UInt64) -> Denial? {
+  private mutating func denial(for error: RaftError, at position: Int, _ message: Message?, proposing bytes: UInt64) -> RejectionReason? {
     switch error {
     case .proposalDropped(let refusal):
       inspect(position) { [isHeld = nodes[position].isApplicationHeld] node in
@@ -47,7 +47,7 @@ extension Cluster {
   }
 
   /// Explains how a message contradicts the node's log. Correct nodes never send such a message, so a disk must have lost data.
-  mutating func mismatch(of message: Message, at position: Int) -> Denial? {
+  mutating func mismatch(of message: Message, at position: Int) -> RejectionReason? {
     let id = nodes[position].id
     guard let (committed, last, term) = inspect(position, { ($0.replica.log.committed, $0.replica.log.lastIndex, $0.replica.term) }),
       // A message from an older term may legitimately conflict, and is rejected for its term anyway.

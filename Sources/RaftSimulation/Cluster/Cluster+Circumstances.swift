@@ -2,7 +2,7 @@ import Raft
 
 extension Cluster {
   /// Captures the part of the event's context that precedes it.
-  mutating func noteCircumstancesBefore() {
+  mutating func captureContextBefore() {
     guard settings.recordsDecisions else { return }
     for position in nodes.indices {
       let id = nodes[position].id
@@ -15,7 +15,7 @@ extension Cluster {
   }
 
   /// Captures the rest of the context once the event has been processed.
-  mutating func noteCircumstances() {
+  mutating func captureContextAfter() {
     guard settings.recordsDecisions else { return }
     if nodes.indices.contains(where: { nodes[$0].isDiskLying }) { draft.circumstances.lies = lies }
     for position in nodes.indices {

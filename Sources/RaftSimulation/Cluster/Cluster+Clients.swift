@@ -14,7 +14,7 @@ extension Cluster {
     cause = Cause(request: command.request, delay: 0)
     let count = draft.facts.count
     attempt(at: position, proposing: UInt64(data.count)) { node throws(RaftError) in try node.propose(data) }
-    if draft.facts.count == count { notePassing(of: .propose, at: position) }
+    if draft.facts.count == count { noteForwarding(of: .propose, at: position) }
   }
 
   /// Retries a proposal that got no response. Used only for measurements; no journal input does this.
@@ -36,11 +36,11 @@ extension Cluster {
     draft.add(.readAsked(request))
     let count = draft.facts.count
     attempt(at: position) { node throws(RaftError) in node.readIndex(context: request.context) }
-    if draft.facts.count == count { notePassing(of: .readIndex, at: position) }
+    if draft.facts.count == count { noteForwarding(of: .readIndex, at: position) }
   }
 
   /// Retries the reads that have waited an election timeout for a read index.
-  mutating func repeatReads(at position: Int) {
+  mutating func retryReads(at position: Int) {
     for which in nodes[position].reads.indices where nodes[position].reads[which].index == nil {
       nodes[position].reads[which].ticksWaited += 1
       guard nodes[position].reads[which].ticksWaited >= settings.electionTicks else { continue }
@@ -48,12 +48,12 @@ extension Cluster {
       draft.add(.readRepeated(nodes[position].reads[which]))
       let context = nodes[position].reads[which].context
       nodes[position].raft?.raw.readIndex(context: context)
-      notePassing(of: .readIndex, at: position)
+      noteForwarding(of: .readIndex, at: position)
     }
   }
 
   /// Assigns the read indexes from a Ready to the pending reads.
-  mutating func fixReads(_ states: [ReadState], at position: Int) {
+  mutating func assignReadIndexes(_ states: [ReadState], at position: Int) {
     for state in states {
       guard let which = nodes[position].reads.firstIndex(where: { $0.context == state.requestContext }) else { continue }
       if nodes[position].reads[which].index == nil {
@@ -92,7 +92,7 @@ extension Cluster {
         request: request, value: node.application.value(of: request.key), applied: node.application.appliedIndex, event: eventCount)
       readAnswers.append(answer)
       draft.add(.readAnswered(answer))
-      if request.isBeyondLease { noteLeaseOverrun(answer) } else { judgeRead(answer) }
+      if request.isBeyondLease { noteLeaseOverrun(answer) } else { checkReadResult(answer) }
     }
     nodes[position].reads = waiting
   }

@@ -5,8 +5,8 @@ import Raft
 extension Cluster {
   /// A node's state just before it steps a message.
   struct Arrival {
-    let standing: NodeStanding
-    let progress: ProgressMark?
+    let standing: NodeStateSummary
+    let progress: ProgressSummary?
     let factCount: Int
   }
 
@@ -19,7 +19,8 @@ extension Cluster {
     }
     return inspect(position) { node in
       Arrival(
-        standing: NodeStanding(node.replica), progress: node.replica.tracker.progress[message.from].map(ProgressMark.init), factCount: count
+        standing: NodeStateSummary(node.replica), progress: node.replica.tracker.progress[message.from].map(ProgressSummary.init),
+        factCount: count
       )
     }
   }
@@ -30,7 +31,7 @@ extension Cluster {
     guard nodes[position].isAlive else { return }
     let leadsOn = before.standing.role == .leader && inspect(position) { $0.replica.role == .leader } == true
     if message.kind == .appendResponse, leadsOn, let was = before.progress,
-      let now = inspect(position, { $0.replica.tracker.progress[message.from].map(ProgressMark.init) }) ?? nil, was != now
+      let now = inspect(position, { $0.replica.tracker.progress[message.from].map(ProgressSummary.init) }) ?? nil, was != now
     {
       draft.insert(.progressed(id, message.from, from: was, to: now), at: before.factCount)
       return
@@ -50,7 +51,7 @@ extension Cluster {
       draft.add(.unneeded(id, .acknowledgement(role: role, term: term, hasLed: elections.hasLed(id, term))))
     case .append, .snapshot: draft.add(.unneeded(id, .entries(commit: inspect(position) { $0.replica.log.committed } ?? 0)))
     case .timeoutNow: denyCampaign(at: position)
-    case .readIndex, .propose: notePassing(of: message.kind, at: position)
+    case .readIndex, .propose: noteForwarding(of: message.kind, at: position)
     default: break
     }
   }
@@ -60,7 +61,7 @@ extension Cluster {
   }
 
   /// Records what a node did with a request that it cannot serve immediately: confirm it with a quorum, forward it or drop it.
-  mutating func notePassing(of kind: MessageKind, at position: Int) {
+  mutating func noteForwarding(of kind: MessageKind, at position: Int) {
     guard settings.recordsDecisions, nodes[position].isAlive, let replica = inspect(position, { $0.replica }) else { return }
     let id = nodes[position].id
     if let leadership = replica.leadership {
@@ -79,7 +80,7 @@ extension Cluster {
     let place = leader.flatMap { self.position(of: $0) }
     let isVoterForLeader = place.flatMap { place in inspect(place) { $0.replica.tracker.config.voters.contains(id) } } == true
     deny(at: position) { replica in
-      let denial = replica.denialOfCampaign()
+      let denial = replica.campaignRejectionReason()
       // The leader may already count the node as a voter before the node has learned of the change.
       if let leader, isVoterForLeader, denial == .learner(id) || denial == .stranger(id) { return .promotionUnapplied(leader: leader) }
       return denial
@@ -87,7 +88,7 @@ extension Cluster {
   }
 
   /// Records why a request had no effect.
-  mutating func deny(at position: Int, _ reason: (Replica) -> Denial?) {
+  mutating func deny(at position: Int, _ reason: (Replica) -> RejectionReason?) {
     guard settings.recordsDecisions, let denial = inspect(position, { reason($0.replica) }) ?? nil else { return }
     draft.add(.denied(nodes[position].id, denial))
   }

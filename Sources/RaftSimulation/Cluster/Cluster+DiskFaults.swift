@@ -15,7 +15,7 @@ extension Cluster {
   }
 
   /// Saves a copy of a node's disk. If `isLying`, the next crash reverts the disk to that copy.
-  mutating func keepDisk(_ id: NodeID, isLying: Bool) {
+  mutating func saveDiskCopy(_ id: NodeID, isLying: Bool) {
     guard let position = knownPosition(of: id) else { return }
     nodes[position].keptDisk = nodes[position].copyOfDisk
     nodes[position].isDiskLying = isLying && nodes[position].isAlive
@@ -32,11 +32,11 @@ extension Cluster {
       noteImpossible(reason ?? "there is no \(nodeName(id))")
       return
     }
-    let empty = KeptDisk(
+    let empty = SavedDisk(
       storage: MemoryStorage(snapshot: Snapshot(confState: storedConfState), hardState: HardState()), application: Application(),
       confState: storedConfState)
     let former = nodes[position].copyOfDisk
-    nodes[position].putDisk(byCopy ? nodes[position].keptDisk ?? empty : empty)
+    nodes[position].installDisk(byCopy ? nodes[position].keptDisk ?? empty : empty)
     if nodes[position].copyOfDisk.keepsPromises(of: former) {
       draft.add(.diskReplaced(id))
       return
@@ -63,7 +63,7 @@ extension Cluster {
 
   /// Describes the disk faults that may have caused a violation at `node`: its own, and those of the nodes it counted toward a quorum in
   /// this event.
-  func faultWords(behind node: NodeID) -> String? {
+  func diskFaultDescription(behind node: NodeID) -> String? {
     var concerned = [node]
     for fact in draft.facts {
       switch fact {
@@ -87,10 +87,10 @@ extension SimulatedNode {
   /// Whether a copy of the disk has been saved.
   package var hasKeptDisk: Bool { keptDisk != nil }
 
-  var copyOfDisk: KeptDisk { KeptDisk(storage: disk, application: application, confState: confState) }
+  var copyOfDisk: SavedDisk { SavedDisk(storage: disk, application: application, confState: confState) }
 }
 
-extension KeptDisk: StateEncodable {
+extension SavedDisk: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(storage)
     encoder.encode(application)

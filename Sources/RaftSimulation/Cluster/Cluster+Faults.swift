@@ -5,7 +5,7 @@ extension Cluster {
   mutating func crash(_ id: NodeID, _ point: CrashPoint) {
     guard let position = runningPosition(of: id) else { return }
     if point == .now {
-      goDown(at: position, point)
+      crashNow(at: position, point)
     } else {
       nodes[position].crashPoint = point
       draft.add(.crashArmed(id, point))
@@ -13,7 +13,7 @@ extension Cluster {
   }
 
   /// Discards the node's in-memory state. Messages that it has already sent stay in flight.
-  mutating func goDown(at position: Int, _ point: CrashPoint) {
+  mutating func crashNow(at position: Int, _ point: CrashPoint) {
     let lostCount = nodes[position].waitingWrites.count
     let reads = nodes[position].reads
     nodes[position].crash()
@@ -27,7 +27,7 @@ extension Cluster {
     nodes[position].isDiskLying = false
     if isLying, let kept = nodes[position].keptDisk, !kept.keepsPromises(of: nodes[position].copyOfDisk) {
       let (event, former) = (nodes[position].firstLieEvent ?? eventCount, nodes[position].copyOfDisk)
-      nodes[position].putDisk(kept)
+      nodes[position].installDisk(kept)
       note(DiskFault(node: nodes[position].id, kind: .lied, event: event, before: former, after: kept))
     }
     draft.mark(.fault)
@@ -56,7 +56,7 @@ extension Cluster {
         settings: settings, seed: seed, fastProposalsSuspended: !fastProposalsOn, traceLogger: traceLogger)
       if let recorder { nodes[position].raft?.raw.record(to: recorder(id)) }
       nodes[position].observed = ObservedState()
-      if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStanding($0.replica) } }
+      if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStateSummary($0.replica) } }
       judge(.started(id, applied: nodes[position].application.appliedIndex))
     } catch {
       judge(.halted(id, reason: "it does not start from its disk: \(error)"))

@@ -70,7 +70,7 @@ extension Cluster {
   }
 
   private mutating func tickClock(at position: Int) {
-    repeatReads(at: position)
+    retryReads(at: position)
     let transferee = successor(at: position)
     attempt(at: position) { node throws(RaftError) in node.tick() }
     if let transferee, inspect(position, { $0.replica.role == .leader && $0.replica.transferee == noNode }) == true {

@@ -14,14 +14,14 @@ extension Cluster {
     }
     // If a rule is disabled, the violation cannot be blamed on a disk fault alone.
     if settings.mutants.isEmpty {
-      for position in found.indices { found[position].diskFault = faultWords(behind: node) }
+      for position in found.indices { found[position].diskFault = diskFaultDescription(behind: node) }
     }
     draft.add(found)
     violations.append(contentsOf: found)
   }
 
   /// Checks that the result of a read is linearizable.
-  mutating func judgeRead(_ answer: ReadAnswer) {
+  mutating func checkReadResult(_ answer: ReadAnswer) {
     guard let wrong = clientHistory.note(answer) else { return }
     note(
       [Violation(checker: Linearizability.name, rule: Linearizability.rule, explanation: wrong, event: eventCount)],
@@ -29,7 +29,7 @@ extension Cluster {
   }
 
   /// Checks the entries that a leader appends, before they are durable.
-  mutating func noteLed(_ entries: [Entry], at position: Int) {
+  mutating func checkLeaderAppend(_ entries: [Entry], at position: Int) {
     // Register the values now: explanations need them before a slow disk finishes the write.
     for entry in entries { values.learn(entry) }
     guard !entries.isEmpty, let status = inspect(position, { $0.basicStatus }), status.softState.role == .leader else { return }
@@ -80,7 +80,7 @@ extension Cluster {
   }
 
   /// Checks an outgoing message: everything that it promises must already be on disk (rules R11 and R18).
-  mutating func judgeSending(_ message: Message, at position: Int) {
+  mutating func checkOutgoing(_ message: Message, at position: Int) {
     if message.kind == .fastProposal { for entry in message.entries { values.learn(entry) } }
     guard message.kind.isJudgedByDisk && !message.reject else { return }
     judge(.promised(message, disk: disk(at: position)))

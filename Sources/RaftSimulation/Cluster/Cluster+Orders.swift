@@ -17,16 +17,16 @@ extension Cluster {
     let (former, count) = (successor(at: position), draft.facts.count)
     attempt(at: position) { node throws(RaftError) in node.transferLeader(to: id) }
     noteReplaced(successor: former, at: position, factCount: count)
-    if draft.facts.count == count { deny(at: position) { $0.denialOfTransfer(to: id) } }
-    if draft.facts.count == count { notePassing(of: .transferLeader, at: position) }
+    if draft.facts.count == count { deny(at: position) { $0.transferRejectionReason(to: id) } }
+    if draft.facts.count == count { noteForwarding(of: .transferLeader, at: position) }
   }
 
   mutating func forgetLeader(_ id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
     draft.add(.forgetAsked(id))
-    let standing = inspect(position) { NodeStanding($0.replica) }
+    let standing = inspect(position) { NodeStateSummary($0.replica) }
     let leader = standing?.leader ?? noNode
-    let denial = inspect(position) { $0.replica.denialOfForgetting() }
+    let denial = inspect(position) { $0.replica.forgetLeaderRejectionReason() }
     attempt(at: position) { node throws(RaftError) in try node.forgetLeader() }
     let hasForgotten = leader != noNode && inspect(position) { $0.replica.leader == noNode } == true
     if hasForgotten {
@@ -72,22 +72,22 @@ extension Cluster {
     }
     guard let (leader, position) = self.asked(asked) else { return }
     draft.add(fact(leader))
-    let isNeedless = !changes.isEmpty && !confChange.asV2.entersJoint.useJoint && isNeedless(changes, at: position)
+    let isRedundantChange = !changes.isEmpty && !confChange.asV2.entersJoint.useJoint && isRedundantChange(changes, at: position)
     for change in changes where change.kind != .remove && self.position(of: change.node) == nil { join(change.node) }
     // Inserting new nodes may have changed the leader's position in the array.
     let place = self.position(of: leader) ?? position
     let (count, bytes) = (draft.facts.count, UInt64(confChange.encoded().data.count))
     attempt(at: place, proposing: bytes) { node throws(RaftError) in try node.proposeConfChange(confChange) }
-    if draft.facts.count == count { notePassing(of: .propose, at: place) }
+    if draft.facts.count == count { noteForwarding(of: .propose, at: place) }
     // A rejected change is never appended to the log.
     let isAppended = draft.facts[count...].contains {
       if case .decision(leader, .appended(_, _, _, .confChange)) = $0 { true } else { false }
     }
-    if isNeedless && isAppended { draft.insert(.unneeded(leader, .membership), at: count) }
+    if isRedundantChange && isAppended { draft.insert(.unneeded(leader, .membership), at: count) }
   }
 
   /// Returns whether the configuration already matches the changes and no other change is pending.
-  private mutating func isNeedless(_ changes: [MemberChange], at position: Int) -> Bool {
+  private mutating func isRedundantChange(_ changes: [MemberChange], at position: Int) -> Bool {
     // A follower's configuration may be stale, and the proposal is forwarded to the leader anyway.
     guard settings.recordsDecisions, let replica = inspect(position, { $0.replica }), replica.role == .leader else { return false }
     let (config, log) = (replica.tracker.config, replica.log)

@@ -24,7 +24,7 @@ extension Cluster {
       let ready = nodes[position].raft!.raw.ready()
       collectDecisions(at: position)
       noteCampaign(at: position)
-      noteLed(ready.entries, at: position)
+      checkLeaderAppend(ready.entries, at: position)
       if settings.hasSlowDisks {
         carryOutBesideDisk(ready, at: position)
         continue
@@ -39,7 +39,7 @@ extension Cluster {
       install(ready.snapshot, at: position)
       noteFrontiers(at: position)
       applyEntries(ready.committedEntries, at: position)
-      fixReads(ready.readStates, at: position)
+      assignReadIndexes(ready.readStates, at: position)
       if ready.snapshotRequest != nil {
         takeSnapshot(at: position, .newcomer)
         publishSnapshot(at: position)
@@ -53,7 +53,7 @@ extension Cluster {
     publishSnapshot(at: position)
     answerReads(at: position)
     noteHalt(at: position)
-    if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStanding($0.replica) } }
+    if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStateSummary($0.replica) } }
   }
 
   /// Persists a Ready. Returns false if the node crashed at this write.
@@ -68,7 +68,7 @@ extension Cluster {
       return true
     }
     if nodes[position].crashPoint == .beforeWrite {
-      goDown(at: position, .beforeWrite)
+      crashNow(at: position, .beforeWrite)
       return false
     }
     let id = nodes[position].id
@@ -81,7 +81,7 @@ extension Cluster {
     noteWritten(write, at: position)
     noteLie(at: position)
     if nodes[position].crashPoint == .afterWrite {
-      goDown(at: position, .afterWrite)
+      crashNow(at: position, .afterWrite)
       return false
     }
     return true
@@ -94,7 +94,7 @@ extension Cluster {
 
   mutating func send(_ messages: [Message], from position: Int) {
     for message in messages {
-      judgeSending(message, at: position)
+      checkOutgoing(message, at: position)
       if settings.readsByLease && message.kind == .readIndexResponse { noteLease(message, at: position) }
       // A recorded message may name nodes that are not in the cluster.
       guard !message.to.isLocalThread, self.position(of: message.to) != nil, self.position(of: message.from) != nil else { continue }

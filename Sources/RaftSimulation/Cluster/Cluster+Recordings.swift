@@ -11,13 +11,13 @@ extension Cluster {
     guard settings.isRecorded else { return noteImpossible("this cluster is simulated from its beginning, and follows no recording") }
     time = max(time, step.time)
     nextTickAt = max(nextTickAt, time + settings.tickMicroseconds)
-    defer { giveUpMessages() }
+    defer { dropExpiredMessages() }
     switch step.event {
     case .begins(let recorded, let beginning): begin(recorded.node, beginning)
     case .ends(let reason): endRecording(of: step.node, reason)
     case .obeys(let order, let links):
       draft.add(.recorded(step.node, .ordered(order)))
-      if let links { carryOutOrdered(links) }
+      if let links { applyRecordedLinkChange(links) }
     case .takes(let inputs):
       guard let position = position(of: step.node), nodes[position].isAlive, nodes[position].recorded?.isFollowing == true else {
         return noteImpossible("\(nodeName(step.node)) follows no recording")
@@ -36,7 +36,7 @@ extension Cluster {
   }
 
   /// Switches all nodes from replay to simulation, continuing from their current state.
-  mutating func leaveRecordings() {
+  mutating func stopReplay() {
     for position in nodes.indices where nodes[position].recorded?.isFollowing == true {
       nodes[position].recorded?.isFollowing = false
       guard nodes[position].isAlive else { continue }
@@ -69,7 +69,7 @@ extension Cluster {
   }
 
   /// Applies a recorded link command. Another client may have made the same change already, so a no-op is not reported as an error.
-  private mutating func carryOutOrdered(_ input: Input) {
+  private mutating func applyRecordedLinkChange(_ input: Input) {
     let before = draft
     carryOut(input)
     if case .impossible? = draft.facts.last { draft = before }
@@ -126,7 +126,7 @@ extension Cluster {
   }
 
   /// Drops messages that have been in flight for too long. If the receiver is being recorded, it would have recorded their arrival by now.
-  private mutating func giveUpMessages() {
+  private mutating func dropExpiredMessages() {
     let late = network.messages.filter { $0.sentAt + Self.patience < time }
     if late.isEmpty { return }
     for item in late { _ = network.take(item.number) }
@@ -159,12 +159,12 @@ extension Cluster {
       nodes[position].raft?.storage.appliedConfState = members
       draft.mark(.membership)
     }
-    if let ready { carryOutRecorded(ready, at: position) }
+    if let ready { handleRecordedReady(ready, at: position) }
   }
 
-  private mutating func carryOutRecorded(_ ready: Ready, at position: Int) {
+  private mutating func handleRecordedReady(_ ready: Ready, at position: Int) {
     noteCampaign(at: position)
-    noteLed(ready.entries, at: position)
+    checkLeaderAppend(ready.entries, at: position)
     let isAsync = nodes[position].recorded?.config?.asyncStorageWrites == true
     if isAsync {
       nodes[position].addWaiting(ready.messages)
@@ -208,6 +208,6 @@ extension Cluster {
     noteFrontiers(at: position)
     noteRole(at: position)
     noteHalt(at: position)
-    if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStanding($0.replica) } }
+    if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStateSummary($0.replica) } }
   }
 }

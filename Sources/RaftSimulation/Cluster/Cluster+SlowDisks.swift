@@ -23,7 +23,7 @@ extension Cluster {
       nodes[position].waitingApplies.append(applying)
       if !nodes[position].isApplicationHeld { applyWaiting(at: position) }
     }
-    fixReads(ready.readStates, at: position)
+    assignReadIndexes(ready.readStates, at: position)
     if ready.snapshotRequest != nil { takeSnapshot(at: position, .newcomer) }
   }
 

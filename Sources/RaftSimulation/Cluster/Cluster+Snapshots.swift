@@ -29,7 +29,9 @@ extension Cluster {
       publishSnapshot(at: position)
     }
     let reach = min(index, nodes[position].disk.snapshot().index)
-    guard reach >= nodes[position].disk.firstIndex() else { return noteImpossible("\(nodeName(id)) \(reasonToKeep(index, at: position))") }
+    guard reach >= nodes[position].disk.firstIndex() else {
+      return noteImpossible("\(nodeName(id)) \(reasonNotToCompact(index, at: position))")
+    }
     do throws(StorageError) {
       try nodes[position].raft?.storage.compact(to: reach)
       draft.add(.compacted(id, reach))
@@ -69,7 +71,7 @@ extension Cluster {
   }
 
   /// Explains why nothing can be compacted: the log is already compacted that far, or the required snapshot cannot be published yet.
-  private func reasonToKeep(_ index: LogIndex, at position: Int) -> String {
+  private func reasonNotToCompact(_ index: LogIndex, at position: Int) -> String {
     let (applied, commit) = (nodes[position].application.appliedIndex, nodes[position].disk.hardState.commit)
     guard index >= nodes[position].disk.firstIndex(), applied > commit else { return "has nothing to drop up to \(index)" }
     return "cannot drop its log yet: a snapshot would be at \(applied), and may be used only once commit, now \(commit), has reached it"

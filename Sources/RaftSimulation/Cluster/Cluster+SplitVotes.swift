@@ -41,7 +41,7 @@ extension Cluster {
       default: break
       }
     }
-    guard term > leaderTermLast, !canAnybodyWin(term, ignoring: []), canAnybodyWin(term, ignoring: fresh) else { return }
+    guard term > leaderTermLast, !isWinnable(term, ignoring: []), isWinnable(term, ignoring: fresh) else { return }
     let shares = nodes.compactMap { node -> SplitVote.Share? in
       guard let count = votes(for: node.id, in: term), !count.agreeing.isEmpty else { return nil }
       return SplitVote.Share(candidate: node.id, count: count)
@@ -49,7 +49,7 @@ extension Cluster {
     draft.add(.voteSplit(SplitVote(term: term, shares: shares)))
   }
 
-  private func canAnybodyWin(_ term: Term, ignoring fresh: [NodeID]) -> Bool {
+  private func isWinnable(_ term: Term, ignoring fresh: [NodeID]) -> Bool {
     let states = hardStates
     func canWin(_ position: Int) -> Bool { votes(for: nodes[position].id, in: term, ignoring: fresh, states)?.isOutOfReach == false }
     // Fast path: the first candidate can usually still win, which avoids a tally for every node.

@@ -19,7 +19,7 @@ extension Cluster {
   }
 
   /// Describes why no quorum is available.
-  package var quorumlessness: String {
+  package var noQuorumReason: String {
     let stalled = nodes.filter { $0.isAlive && $0.isDiskStalled }.map(\.id)
     if stalled.isEmpty { return "no quorum is up and connected" }
     return "no quorum is up, connected and able to write: \(stalled.count == 1 ? "the disk" : "the disks") of \(nodeNames(stalled)) "

@@ -151,12 +151,12 @@ extension Cluster {
   @discardableResult
   public mutating func apply(_ input: Input) -> EventRecord {
     eventCount += 1
-    noteCircumstancesBefore()
+    captureContextBefore()
     cause = .input
-    if settings.isRecorded { leaveRecordings(for: input) }
+    if settings.isRecorded { stopReplay(for: input) }
     carryOut(input)
     noteSplitVote()
-    noteCircumstances()
+    captureContextAfter()
     let record = EventRecord(number: eventCount, input: input, time: time, draft: exchange(&draft, with: EventDraft()))
     elections.note(record)
     noteReadRound(record)
@@ -168,9 +168,9 @@ extension Cluster {
   }
 
   /// Any input that is not a recorded step ends the replay. From then on the cluster is simulated.
-  private mutating func leaveRecordings(for input: Input) {
+  private mutating func stopReplay(for input: Input) {
     if case .recorded = input { return }
-    leaveRecordings()
+    stopReplay()
   }
 
   mutating func carryOut(_ input: Input) {
@@ -211,8 +211,8 @@ extension Cluster {
     case .leaveJoint: changeMembers([], .v2(ConfChangeV2())) { .leaveAsked(leader: $0) }
     case .persist(let node): persist(node)
     case .stallDisk(let node, let isStalled): stallDisk(node, isStalled)
-    case .lyingDisk(let node): keepDisk(node, isLying: true)
-    case .copyDisk(let node): keepDisk(node, isLying: false)
+    case .lyingDisk(let node): saveDiskCopy(node, isLying: true)
+    case .copyDisk(let node): saveDiskCopy(node, isLying: false)
     case .wipeDisk(let node): replaceDisk(node, byCopy: false)
     case .oldDisk(let node): replaceDisk(node, byCopy: true)
     case .holdApplication(let node, let isHeld): holdApplication(node, isHeld)

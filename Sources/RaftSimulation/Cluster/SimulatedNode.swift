@@ -32,7 +32,7 @@ public struct SimulatedNode: Sendable {
   /// The first event in which the disk acknowledged a write without persisting it.
   var firstLieEvent: Int?
   /// A saved copy of the disk.
-  @Boxed var keptDisk: KeptDisk?
+  @Boxed var keptDisk: SavedDisk?
   /// The event in which `keptDisk` was saved.
   var keptDiskEvent: Int?
   /// A snapshot waiting for the classic commit index to reach it (rule R15).
@@ -81,7 +81,7 @@ extension SimulatedNode {
   }
 
   /// Replaces the disk. The node must be down.
-  mutating func putDisk(_ kept: KeptDisk) {
+  mutating func installDisk(_ kept: SavedDisk) {
     diskWhileDown = kept.storage
     application = kept.application
     confState = kept.confState
@@ -105,7 +105,7 @@ extension SimulatedNode {
     observed.fast = node.replica.log.fast
     if node.replica.role == .leader { observed.leaderTerm = node.replica.term }
     if node.replica.role == .candidate { observed.candidateTerm = node.replica.term }
-    observed.standing = NodeStanding(node.replica)
+    observed.standing = NodeStateSummary(node.replica)
   }
 
   /// Queues a Ready's messages to the append and apply threads.
@@ -184,7 +184,7 @@ package struct ObservedState: Hashable, Sendable {
   var leaderTerm: Term = 0
   var candidateTerm: Term = 0
   /// Set only when decisions are recorded.
-  var standing: NodeStanding?
+  var standing: NodeStateSummary?
 
   /// The highest index known to be committed on either track.
   package var frontier: LogIndex { max(commit, fast) }

@@ -18,7 +18,7 @@ public struct Circumstances: Hashable, Sendable {
 
   struct Standing: Hashable, Sendable {
     var node: NodeID
-    var standing: NodeStanding?
+    var standing: NodeStateSummary?
   }
 
   /// The state of each node before the event. An array rather than a dictionary, because it is stored for every event and rarely read.
@@ -43,7 +43,7 @@ public struct Circumstances: Hashable, Sendable {
   package init() {}
 
   /// Returns the node's state before the event, or nil if it was down.
-  public func standing(of node: NodeID) -> NodeStanding? { standings.first { $0.node == node }?.standing }
+  public func standing(of node: NodeID) -> NodeStateSummary? { standings.first { $0.node == node }?.standing }
 
   /// Returns the newest leader if it is another node and its term is higher than this node's.
   public func successor(of node: NodeID) -> Leader? {

@@ -3,7 +3,7 @@ import Raft
 /// The leader's state, at the end of an event, for an index at which it counted fast votes.
 public struct CountedIndex: Hashable, Sendable {
   /// Why a leader cannot act on the votes, regardless of how many it has.
-  public enum Hindrance: Hashable, Sendable {
+  public enum Blocker: Hashable, Sendable {
     /// This earlier index is still undecided.
     case undecided(LogIndex)
     /// This earlier index is still uncommitted.
@@ -20,7 +20,7 @@ public struct CountedIndex: Hashable, Sendable {
   /// The value that the leader chose for the index, or nil if it is undecided.
   public var placed: ContentID?
   /// What prevents the leader from deciding the index or, once decided, from committing it on the fast track.
-  public var hindrance: Hindrance?
+  public var hindrance: Blocker?
 }
 
 extension CountedIndex {

@@ -26,7 +26,7 @@ public struct DiskFault: Hashable, Sendable {
   /// The terms in which the node may have cast a vote that it no longer remembers, or nil if there are none.
   public var doubtfulTerms: ClosedRange<Term>?
 
-  init(node: NodeID, kind: Kind, event: Int, before: KeptDisk, after: KeptDisk) {
+  init(node: NodeID, kind: Kind, event: Int, before: SavedDisk, after: SavedDisk) {
     (self.node, self.kind, self.event) = (node, kind, event)
     (lastBefore, last) = (before.storage.lastIndex(), after.storage.lastIndex())
     lostSlots = before.storage.slots.filter { slot in

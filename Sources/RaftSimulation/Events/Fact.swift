@@ -87,7 +87,7 @@ public enum Fact: Hashable, Sendable {
   /// The outcome of a snapshot transfer was reported to its sender.
   case snapshotReported(NodeID, to: NodeID, succeeded: Bool)
   /// A node's state just before the decision that follows.
-  case was(NodeID, NodeStanding)
+  case was(NodeID, NodeStateSummary)
   /// The vote is split, so no candidate can win the term.
   case voteSplit(SplitVote)
   /// The last index of the leader whose entries cause the log truncation in the decision that follows.
@@ -108,13 +108,13 @@ public enum Fact: Hashable, Sendable {
   /// A client retried a read that had timed out.
   case readRepeated(ReadRequest)
   /// A node forwarded a request to its leader.
-  case passedOn(NodeID, to: NodeID, Errand)
+  case passedOn(NodeID, to: NodeID, LeaderRequest)
   /// A leader is confirming its leadership with a quorum before serving a read at the index.
   case confirming(NodeID, index: LogIndex)
   /// A leader updated a follower's replication progress.
-  case progressed(NodeID, NodeID, from: ProgressMark, to: ProgressMark)
+  case progressed(NodeID, NodeID, from: ProgressSummary, to: ProgressSummary)
   /// A message or request was redundant and had no effect.
-  case unneeded(NodeID, Unneeded)
+  case unneeded(NodeID, IgnoreReason)
   /// A node forgot its leader. `leaseTicks` is how much longer it would have ignored other candidates, or nil if no lease applied.
   case forgot(NodeID, leader: NodeID, leaseTicks: Int?)
   /// A leader aborted a leadership transfer after an election timeout.
@@ -122,7 +122,7 @@ public enum Fact: Hashable, Sendable {
   /// A leader aborted a leadership transfer because the transferee is no longer a voter.
   case successorDemoted(NodeID, successor: NodeID)
   /// A node rejected or ignored a request.
-  case denied(NodeID, Denial)
+  case denied(NodeID, RejectionReason)
   /// A node's Raft core returned an error for an input.
   case refused(NodeID, reason: String)
   /// The input was not applicable, so nothing changed.

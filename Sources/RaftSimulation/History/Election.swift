@@ -8,11 +8,11 @@ public struct Election: Hashable, Sendable {
     /// The candidate became leader in this event.
     case won(event: Int)
     /// The campaign ended unsuccessfully in this event.
-    case lost(event: Int, reason: Defeat)
+    case lost(event: Int, reason: LossReason)
   }
 
   /// Why a candidate lost.
-  public enum Defeat: Hashable, Sendable {
+  public enum LossReason: Hashable, Sendable {
     /// The candidate saw a higher term.
     case higherTerm(Term)
     /// Another node won the term.

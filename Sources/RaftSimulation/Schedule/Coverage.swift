@@ -58,7 +58,7 @@ extension Coverage {
       case .restarted(let node, _):
         count(.restart)
         restarts[node] = record.number
-      case .delivered(let item): countLives(item)
+      case .delivered(let item): countAcrossRestart(item)
       case .applicationHeld(_, true): count(.heldApplication)
       case .refused(let node, _), .denied(let node, _): countDrop(record.input, at: node, in: cluster)
       case .compacted: count(.compaction)
@@ -81,7 +81,7 @@ extension Coverage {
   }
 
   /// Counts a message whose sender or receiver restarted while it was in flight.
-  private mutating func countLives(_ item: InFlightMessage) {
+  private mutating func countAcrossRestart(_ item: InFlightMessage) {
     func isOlder(_ node: NodeID) -> Bool { restarts[node].map { item.sentByEvent < $0 } ?? false }
     let message = item.message
     guard isOlder(message.from) || isOlder(message.to) else { return }

@@ -30,13 +30,13 @@ package struct Operator: Sendable {
       defer { restarting = noNode }
       return .restart(restarting)
     }
-    if let order = retirement(cluster) ?? membershipOrder(cluster) { return order }
+    if let order = retirement(cluster) ?? membershipIntervention(cluster) { return order }
     guard hasMembershipChanged else { return nil }
-    return electionOrder(cluster, settling) ?? overtakingOrder(cluster, settling)
+    return electionIntervention(cluster, settling) ?? termCatchUpIntervention(cluster, settling)
   }
 
   /// Returns whether the cluster has been stalled for longer than bad luck can explain.
-  private func isOutOfPatience(_ cluster: Cluster, _ settling: Settling) -> Bool {
+  private func hasStalledTooLong(_ cluster: Cluster, _ settling: Settling) -> Bool {
     settling.ticksWithoutProgress > Self.timeoutsUntilHelp * cluster.settings.electionTicks
   }
 
@@ -47,7 +47,7 @@ package struct Operator: Sendable {
 extension Operator {
   /// Leaves a joint configuration that will not end automatically, or transfers leadership away from a leader that is no longer a voter,
   /// which otherwise keeps leading as in etcd/raft.
-  private func membershipOrder(_ cluster: Cluster) -> Input? {
+  private func membershipIntervention(_ cluster: Cluster) -> Input? {
     guard let leader = cluster.leader.flatMap(cluster.node), let replica = leader.raft?.replica else { return nil }
     let config = replica.tracker.config
     if config.voters.isJoint {
@@ -89,16 +89,16 @@ extension Operator {
   /// raises its term as fast as the electable node does, and ignores that node's requests while their term is lower. Which of the two is
   /// ahead is a random walk that may take arbitrarily long, so the operator makes the node with the most up-to-date log campaign until it
   /// wins. PreVote keeps terms from rising and makes this unnecessary.
-  private func electionOrder(_ cluster: Cluster, _ settling: Settling) -> Input? {
-    guard cluster.leader == nil, !cluster.settings.preVote, isOvertaking || isOutOfPatience(cluster, settling) else { return nil }
-    return Self.ablest(of: cluster, besides: noNode).map { .campaign($0) }
+  private func electionIntervention(_ cluster: Cluster, _ settling: Settling) -> Input? {
+    guard cluster.leader == nil, !cluster.settings.preVote, isOvertaking || hasStalledTooLong(cluster, settling) else { return nil }
+    return Self.mostUpToDateVoter(of: cluster, besides: noNode).map { .campaign($0) }
   }
 
   /// Forces elections when a member's term is higher than the leader's. Such a member silently ignores the leader, because etcd/raft
   /// responds to a stale leader only with PreVote or CheckQuorum. It never campaigns if it does not know that it is a member, and it
   /// campaigns in vain if its configuration is outdated. If it is needed for a quorum, nothing commits until an electable node campaigns
   /// past its term. Enabling PreVote, as etcd does since 3.4, also avoids this.
-  private mutating func overtakingOrder(_ cluster: Cluster, _ settling: Settling) -> Input? {
+  private mutating func termCatchUpIntervention(_ cluster: Cluster, _ settling: Settling) -> Input? {
     guard !cluster.settings.preVote, !cluster.settings.checkQuorum, let leader = cluster.leader,
       let leading = cluster.running(leader)?.replica
     else { return nil }
@@ -107,9 +107,9 @@ extension Operator {
       guard let term = node.raft?.replica.term else { return false }
       return term > leading.term && (config.voters.contains(node.id) || config.learners.contains(node.id))
     }
-    isOvertaking = isIgnored && (isOvertaking || isOutOfPatience(cluster, settling))
+    isOvertaking = isIgnored && (isOvertaking || hasStalledTooLong(cluster, settling))
     guard isOvertaking else { return nil }
-    if let other = Self.ablest(of: cluster, besides: leader), isAsFar(other, as: leading.log.lastPosition, in: cluster) {
+    if let other = Self.mostUpToDateVoter(of: cluster, besides: leader), isAsUpToDate(other, as: leading.log.lastPosition, in: cluster) {
       return .campaign(other)
     }
     // No other node can be elected. A leader does not campaign, so restart it.
@@ -119,13 +119,13 @@ extension Operator {
 
   /// Returns whether the node's log is at least as up to date as the leader's, so that any voter that would vote for the leader would also
   /// vote for it.
-  private func isAsFar(_ id: NodeID, as leader: EntryPosition, in cluster: Cluster) -> Bool {
+  private func isAsUpToDate(_ id: NodeID, as leader: EntryPosition, in cluster: Cluster) -> Bool {
     guard let last = cluster.running(id)?.replica.log.lastPosition else { return false }
     return (last.term, last.index) >= (leader.term, leader.index)
   }
 
   /// Returns the live voter with the most up-to-date log, excluding `leader`.
-  private static func ablest(of cluster: Cluster, besides leader: NodeID) -> NodeID? {
+  private static func mostUpToDateVoter(of cluster: Cluster, besides leader: NodeID) -> NodeID? {
     let able = cluster.nodes.filter { node in
       node.id != leader && node.raft.map { $0.replica.tracker.config.voters.contains(node.id) } ?? false
     }

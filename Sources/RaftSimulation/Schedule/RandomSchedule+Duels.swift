@@ -8,10 +8,12 @@ extension RandomSchedule {
   mutating func duel() -> Input? {
     guard let leader = cluster.leader, isAlive(leader) else { return nil }
     if swarm.member > 0 && happens(.isMemberChangedFirst, 300) {
-      if let change = happens(.isFirstChangeJoint, 500) ? reconfiguration() : membershipInput() { commitBarely(change, with: leader) }
+      if let change = happens(.isFirstChangeJoint, 500) ? reconfiguration() : membershipInput() {
+        commitWithMinimalQuorum(change, with: leader)
+      }
     }
-    let proposer = happens(.proposer, 500) ? leader : ignorant(.proposer).last ?? leader
-    commitBarely(proposal(.isFirstProposalPut, at: proposer), with: leader)
+    let proposer = happens(.proposer, 500) ? leader : liveNodesLaggingFirst(.proposer).last ?? leader
+    commitWithMinimalQuorum(proposal(.isFirstProposalPut, at: proposer), with: leader)
     if happens(.isDuellingLeaderCrashed, 300) {
       add(.crash(leader, .now))
       if happens(.isDuellingLeaderRestarted, 700) { add(.restart(leader)) }
@@ -20,24 +22,24 @@ extension RandomSchedule {
     elect(rival)
     guard leads(rival) else { return failure == nil ? .tick(nil) : nil }
     coverage[.duel] += 1
-    commitBarely(.put(node: rival, key: "k", value: nextValue()), with: rival)
+    commitWithMinimalQuorum(.put(node: rival, key: "k", value: nextValue()), with: rival)
     // If the old leader has not learned of the new term, it keeps serving reads and proposals.
     if leads(leader) {
       add(.read(node: leader, key: "k"))
-      commitBarely(proposal(.isOldLeadersProposalPut, at: leader), with: leader)
+      commitWithMinimalQuorum(proposal(.isOldLeadersProposalPut, at: leader), with: leader)
     }
     return failure == nil ? .tick(nil) : nil
   }
 
   /// Applies the input, then exchanges messages between the leader and one node at a time until something commits. The remaining nodes
   /// receive nothing.
-  private mutating func commitBarely(_ input: Input, with leader: NodeID) {
+  private mutating func commitWithMinimalQuorum(_ input: Input, with leader: NodeID) {
     let frontier = frontier(of: leader)
     add(input)
     // Whether the leader's own writes complete during the exchange.
     let writes = happens(.isLeaderDurable, 700)
     if writes { persistAll(of: leader) }
-    let nodes = ignorant(.committingOrder).filter { $0 != leader }
+    let nodes = liveNodesLaggingFirst(.committingOrder).filter { $0 != leader }
     for node in nodes { pass(.propose, from: node, to: leader, writes: writes) }
     for _ in 0..<Self.rounds {
       for node in nodes where self.frontier(of: leader) <= frontier {
@@ -54,7 +56,7 @@ extension RandomSchedule {
   private mutating func elect(_ rival: NodeID) {
     add(.campaign(rival))
     persistAll(of: rival)
-    let voters = ignorant(.votingOrder).filter { $0 != rival }
+    let voters = liveNodesLaggingFirst(.votingOrder).filter { $0 != rival }
     // A second round is needed after a pre-vote.
     for _ in 0..<Self.rounds {
       for voter in voters where !leads(rival) {
@@ -77,7 +79,7 @@ extension RandomSchedule {
   }
 
   /// Returns the live nodes in random order, starting with those that have no entry at the last committed index.
-  private func ignorant(_ draw: EventDraw) -> [NodeID] {
+  private func liveNodesLaggingFirst(_ draw: EventDraw) -> [NodeID] {
     let index = cluster.commits.lastIndex
     let ranks = cluster.nodes.filter(\.isAlive).map { node in
       let drawn = randomness.draw(.target, subject: draw.rawValue << 8 + node.id.value, ordinal: ordinal, below: 1 << 16)
@@ -93,7 +95,7 @@ extension RandomSchedule {
 
   /// Picks a rival, usually one that lacks the last committed entry.
   private func rival(of leader: NodeID) -> NodeID? {
-    let others = ignorant(.rivalOrder).filter { $0 != leader }
+    let others = liveNodesLaggingFirst(.rivalOrder).filter { $0 != leader }
     return others.isEmpty ? nil : happens(.isRivalMostIgnorant, 800) ? others[0] : any(others, .anyRival)
   }
 

@@ -4,7 +4,7 @@ extension RandomSchedule {
   /// Picks the next random input.
   mutating func nextInput() -> Input {
     let ordinal = UInt64(inputs.count)
-    var draw = ShareDraw(rest: randomness.draw(.action, ordinal: ordinal, below: 1000))
+    var draw = WeightedChoice(rest: randomness.draw(.action, ordinal: ordinal, below: 1000))
     if isFastCommitNews, let input = electionAfterFastCommit() { return input }
     if !isCalm && happens(.isCrashAfterPromise, swarm.crashAfterPromise), let input = crashAfterPromise() { return input }
     if hasNews && happens(.isNewsFollowed, swarm.curiosity), let input = duel() { return input }
@@ -38,7 +38,7 @@ extension RandomSchedule {
     !isCalm && randomness.happens(.stalledKind, of: UInt64(kind.rawValue), ordinal: phase, permille: swarm.stall)
   }
 
-  private mutating func rareInput(_ draw: inout ShareDraw) -> Input? {
+  private mutating func rareInput(_ draw: inout WeightedChoice) -> Input? {
     if draw.falls(swarm.skew), let node = anyLive() {
       // Half the time, tick the one node whose clock is fast throughout the run.
       let fastest = cluster.nodes[Int(randomness.draw(.fastestClock, ordinal: 0, below: UInt64(cluster.nodes.count)))]
@@ -181,14 +181,14 @@ extension RandomSchedule {
   /// Returns whether the remaining voters form a quorum of the old configuration. If they do not, and the leader fails before they learn of
   /// the change, no node may be electable: the remaining voters are too few under the old configuration, and the removed ones may have
   /// longer logs. etcd/raft documents this for two-node clusters. Operators should avoid such changes, so schedules do too.
-  private func isSensible(_ changes: [MemberChange]) -> Bool {
+  private func keepsOldQuorum(_ changes: [MemberChange]) -> Bool {
     let staying = voters.filter { voter in !changes.contains { $0.node == voter && $0.kind != .add } }
     return staying.count >= QuorumSize.classic(voters: voters.count)
   }
 
   func membershipInput() -> Input? {
     let change = memberChange(of: .changedMember, kind: .memberChangeKind)
-    return isSensible([change]) ? .member(change) : nil
+    return keepsOldQuorum([change]) ? .member(change) : nil
   }
 
   func reconfiguration() -> Input? {
@@ -196,7 +196,7 @@ extension RandomSchedule {
     let first = memberChange(of: .firstJointMember, kind: .firstJointKind)
     let second = memberChange(of: .secondJointMember, kind: .secondJointKind)
     let changes = first.node == second.node ? [first] : [first, second]
-    guard isSensible(changes) else { return nil }
+    guard keepsOldQuorum(changes) else { return nil }
     return .joint(JointChange(changes, transition: any(ConfChangeTransition.allCases, .jointTransition)))
   }
 
@@ -248,7 +248,7 @@ extension RandomSchedule {
 }
 
 /// Makes a weighted choice by testing a random number below 1000 against consecutive ranges.
-private struct ShareDraw {
+private struct WeightedChoice {
   var rest: UInt64
 
   /// Returns whether the number falls in the next range of width `share`.

@@ -8,7 +8,7 @@ extension RandomSchedule {
   /// durable (rule R18).
   mutating func secondLife() -> Input? {
     guard let node = forgetful() else { return nil }
-    if happens(.isCommittedBeside, 500), let leader = cluster.leader, leader != node { commitBeside(node, leader) }
+    if happens(.isCommittedBeside, 500), let leader = cluster.leader, leader != node { commitWhileUnpersisted(node, leader) }
     add(.campaign(node))
     if happens(.isFirstCampaignDurable, 300) { persistAll(of: node) }
     exchange(.vote) { $0.from == node }
@@ -34,7 +34,7 @@ extension RandomSchedule {
     let node = any(followers, .risingNode).id
     let successor = any(followers.filter { $0.id != node }, .successor).id
     add(.propose(node: node, value: nextValue()))
-    loseAll(from: node)
+    dropAllMessages(from: node)
     elect(node)
     let links = cluster.nodes.filter { $0.id != node }.flatMap { Link.both(node, $0.id) }.filter { !cluster.network.isCut($0) }
     if !links.isEmpty { add(.cut(links.sorted())) }
@@ -58,7 +58,7 @@ extension RandomSchedule {
   }
 
   /// Drops all in-flight messages from a node.
-  private mutating func loseAll(from node: NodeID) {
+  private mutating func dropAllMessages(from node: NodeID) {
     for item in cluster.network.messages where item.message.from == node { add(.drop(item.number)) }
   }
 
@@ -71,7 +71,7 @@ extension RandomSchedule {
   }
 
   /// Has the leader commit an entry that `node` holds only in memory.
-  private mutating func commitBeside(_ node: NodeID, _ leader: NodeID) {
+  private mutating func commitWhileUnpersisted(_ node: NodeID, _ leader: NodeID) {
     persistAll(of: leader)
     add(.propose(node: leader, value: nextValue()))
     exchange(.append, sparing: node) { $0.from == leader }

@@ -16,7 +16,7 @@ public struct RandomSchedule: Sendable {
   var valueCount = 0
   /// Performs the manual interventions that the protocol needs.
   private var supervisor = Operator()
-  private var patience: SlotPatience
+  private var patience: SlotDeadlineChecker
   /// Whether the last event was a fast commit, or a non-leader applying one.
   var isFastCommitNews = false
   /// Whether the last event produced a guard outcome not seen before in this schedule.
@@ -46,7 +46,7 @@ public struct RandomSchedule: Sendable {
     settings.mutants = mutants
     if fastPath { settings.options = options.including(mutants.broken) }
     cluster = Cluster(settings: settings)
-    patience = SlotPatience(ticksMax: settings.limits.fastDecisionTicks)
+    patience = SlotDeadlineChecker(ticksMax: settings.limits.fastDecisionTicks)
   }
 
   /// The number of events after an election during which reads are frequent.
@@ -70,7 +70,7 @@ public struct RandomSchedule: Sendable {
     coverage.count(record, in: cluster)
     hasNews = coverage.outcomesMet > outcomesMet
     supervisor.see(record)
-    isFastCommitNews = record.milestones.contains(.commitFast) || hasToldOfFastCommit(record)
+    isFastCommitNews = record.milestones.contains(.commitFast) || followerAppliedFastCommit(record)
     if record.milestones.contains(.election) { readAfterElectionEnd = inputs.count + Self.readAfterElectionLength }
     if let overdue = patience.see(record, in: cluster) { failure = overdue }
     if cluster.settings.avoidsStalls, let wrong: ScheduleFailure = cluster.wrongOutcome(in: record) { failure = wrong }
@@ -80,7 +80,7 @@ public struct RandomSchedule: Sendable {
 
 extension RandomSchedule {
   /// Returns whether a non-leader applied an entry that is committed only on the fast track, making it visible to that node's client.
-  private func hasToldOfFastCommit(_ record: EventRecord) -> Bool {
+  private func followerAppliedFastCommit(_ record: EventRecord) -> Bool {
     record.facts.contains { fact in
       guard case .applied(let node, let index, _) = fact, let raft = cluster.running(node) else { return false }
       return index > raft.replica.log.committed && raft.role != .leader

@@ -73,7 +73,7 @@ public struct GlyphSet: Hashable, Sendable {
     text = Self.withoutLowDigits(text)
     if isConsole { return text.map { Self.missingOnConsoles.contains($0) ? Self.standIns[$0] ?? "?" : String($0) }.joined() }
     let characters = Array(text)
-    return characters.indices.map { standIn(for: characters, at: $0) }.joined()
+    return characters.indices.map { asciiReplacement(for: characters, at: $0) }.joined()
   }
 
   /// Converts styled text to characters in this set. Quoted values are highlighted first, while their quotation marks are still
@@ -98,7 +98,7 @@ public struct GlyphSet: Hashable, Sendable {
   }
 
   /// A `·` between digits means multiplication and becomes `*`. The usual replacement, `.`, would turn `3·5` into 3.5.
-  private func standIn(for characters: [Character], at index: Int) -> String {
+  private func asciiReplacement(for characters: [Character], at index: Int) -> String {
     let character = characters[index]
     // Control characters would otherwise be drawn as U+FFFD, which isn't ASCII.
     if let byte = character.asciiValue { return byte >= 0x20 && byte < 0x7F ? String(character) : "?" }

@@ -43,7 +43,7 @@ struct NodeConnection {
     case .connecting(let socket):
       do {
         guard try socket.isConnected else { return .nothing }
-        socket.send(ObserverGreeting.line)
+        socket.send(ObserverHandshake.line)
         state = .greeted(socket)
         return .nothing
       } catch { return end(because: "\(error)", at: now) }

@@ -52,7 +52,7 @@ struct ScreenLoop<Model: ScreenModel> {
 
   /// Whether the terminal's background is light or dark. Queries the terminal, and falls back to `COLORFGBG` if it doesn't reply in time.
   private func brightness() -> Brightness? {
-    session.askForBackground()
+    session.queryBackground()
     let start = ContinuousClock.now
     while true {
       let left = Self.answerMilliseconds - Int((ContinuousClock.now - start) / .milliseconds(1))
@@ -105,8 +105,8 @@ struct ScreenLoop<Model: ScreenModel> {
         if let path = files.path { Output.error("fastraft: \(Self.farewell(path))") }
         throw ExitCode(signal.exitStatus)
       }
-      carryOutEffects()
-      keepWork()
+      performEffects()
+      updateAutosave()
     }
     // Remove the autosave: the user either confirmed quitting or chose to quit without being asked.
     files.remove()
@@ -121,14 +121,14 @@ struct ScreenLoop<Model: ScreenModel> {
   }
 
   /// Updates the autosave file right away, so that a crash loses nothing.
-  private mutating func keepWork() {
+  private mutating func updateAutosave() {
     let before = files.path
-    switch application.takeWork() {
+    switch application.takeAutosaveUpdate() {
     case .nothing: files.remove()
     case .whole(let branch, let text): files.write(branch: branch, text)
     case .more(let text): files.append(text)
     }
-    if files.path != before { session.setFarewell(files.path.map { "fastraft: \(Self.farewell($0))" } ?? "") }
+    if files.path != before { session.setCrashMessage(files.path.map { "fastraft: \(Self.farewell($0))" } ?? "") }
   }
 
   private static func farewell(_ path: String) -> String {
@@ -138,7 +138,7 @@ struct ScreenLoop<Model: ScreenModel> {
   /// The longest time that pending input can postpone a frame.
   private static var paintingLatest: Duration { .milliseconds(100) }
 
-  private mutating func carryOutEffects() {
+  private mutating func performEffects() {
     for effect in application.takeEffects() {
       switch effect {
       case .quit: isOver = true

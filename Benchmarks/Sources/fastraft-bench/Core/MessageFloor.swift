@@ -6,7 +6,7 @@
 /// that grow as the driver's do.
 enum MessageFloor {
   /// An 80-byte message, about the size of a typical Raft message without entries.
-  private struct Parcel {
+  private struct DummyMessage {
     var to: UInt64
     var from: UInt64
     var numbers: (UInt64, UInt64, UInt64, UInt64, UInt64, UInt64, UInt64, UInt64)
@@ -16,13 +16,13 @@ enum MessageFloor {
   private struct Node {
     var id: UInt64
     var sum: UInt64 = 0
-    private var outgoing: [Parcel] = []
+    private var outgoing: [DummyMessage] = []
     private var outgoingCountLast = 0
 
     init(id: UInt64) { self.id = id }
 
     @inline(never)
-    mutating func step(_ parcel: Parcel) {
+    mutating func step(_ parcel: DummyMessage) {
       let numbers = parcel.numbers
       sum &+= parcel.to ^ parcel.from ^ numbers.0 ^ numbers.1 ^ numbers.2 ^ numbers.3 ^ numbers.4 ^ numbers.5 ^ numbers.6 ^ numbers.7
     }
@@ -30,11 +30,11 @@ enum MessageFloor {
     @inline(never)
     mutating func send(to receiver: UInt64) {
       if outgoing.capacity == 0 { outgoing.reserveCapacity(outgoingCountLast) }
-      outgoing.append(Parcel(to: receiver, from: id, numbers: (sum, receiver, id, sum, receiver, id, sum, receiver)))
+      outgoing.append(DummyMessage(to: receiver, from: id, numbers: (sum, receiver, id, sum, receiver, id, sum, receiver)))
     }
 
-    mutating func ready() -> [Parcel] {
-      var ready: [Parcel] = []
+    mutating func ready() -> [DummyMessage] {
+      var ready: [DummyMessage] = []
       outgoingCountLast = outgoing.count
       swap(&ready, &outgoing)
       return ready
@@ -44,7 +44,7 @@ enum MessageFloor {
   /// Returns the CPU time needed to replay `traffic`.
   static func nanoseconds(nodes count: Int, traffic: Traffic) -> UInt64 {
     var nodes = (0..<count).map { Node(id: UInt64($0)) }
-    var inboxes: [[Parcel]] = Array(repeating: [], count: count)
+    var inboxes: [[DummyMessage]] = Array(repeating: [], count: count)
     var outboxes = inboxes
     var turn = 0
     var sent = 0

@@ -23,6 +23,6 @@ struct ClusterPane: Component, Hashable {
     let hidden: Int = ClusterDrawing(view: scene.cluster, selectedNode: scene.selectedNode, travel: scene.travel)
       .draw(in: rect.inset(), on: &canvas)
     let more: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more in flight", .warning)] : []
-    canvas.writeKey(more + [StyledText("━━", .text) + StyledText(" election timer", .dim), StyledText("▸ selected", .dim)], below: rect)
+    canvas.writeLegend(more + [StyledText("━━", .text) + StyledText(" election timer", .dim), StyledText("▸ selected", .dim)], below: rect)
   }
 }

@@ -44,7 +44,7 @@ struct SequenceDrawing {
     if shown.contains(where: { $0.status == .held }) { parts.append("■ held") }
     if Lanes(view, width: room.width).gutter < 8 { parts.append("1 2 3 delay") }
     let more: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more (\(canvas.keys.name(of: .enlarge)))", .warning)] : []
-    canvas.writeKey(more + parts.map { StyledText($0, .dim) }, below: frame)
+    canvas.writeLegend(more + parts.map { StyledText($0, .dim) }, below: frame)
   }
 
   /// - Returns: The lines that were drawn.

@@ -12,7 +12,7 @@ struct VotesPane: Component, Hashable {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
     let room: Rect = canvas.panel(.votes, StyledText("Votes", .title, .bold), isFocused: scene.isFocused, in: rect)
     for (row, line) in Self.lines(scene, size: room.size).enumerated() { canvas.write(line, row: row, in: room) }
-    if !scene.isQuestionOpen { canvas.writeKey(VotesDrawing(view: scene.cluster, glyphs: canvas.glyphs).key, below: rect) }
+    if !scene.isQuestionOpen { canvas.writeLegend(VotesDrawing(view: scene.cluster, glyphs: canvas.glyphs).key, below: rect) }
   }
 
   static func lines(_ scene: Scene, size: Size) -> [StyledText] {

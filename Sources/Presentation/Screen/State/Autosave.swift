@@ -2,7 +2,7 @@ import RaftSession
 import RaftSimulation
 
 /// An update for the file that preserves unsaved work across a crash.
-public enum KeptWork: Hashable, Sendable {
+public enum AutosaveUpdate: Hashable, Sendable {
   /// Nothing is unsaved, so the file can be removed.
   case nothing
   /// The whole branch as a scenario.
@@ -21,7 +21,7 @@ struct Autosave: Sendable {
   private var written: Bookmark?
 
   /// The changes since the last call. A branch is written once and then only appended to.
-  mutating func takeWork(of run: Run, hasUnsaved: Bool) -> KeptWork {
+  mutating func takeAutosaveUpdate(of run: Run, hasUnsaved: Bool) -> AutosaveUpdate {
     // Don't autosave live sessions: they are unbounded and hold no user edits.
     if run.isLive && run.branch == 0 { return written == nil ? .nothing : .more("") }
     let before: Bookmark? = written
@@ -40,7 +40,7 @@ struct Autosave: Sendable {
 }
 
 extension ClusterScreen {
-  public mutating func takeWork() -> KeptWork { autosave.takeWork(of: run, hasUnsaved: hasUnsaved) }
+  public mutating func takeAutosaveUpdate() -> AutosaveUpdate { autosave.takeAutosaveUpdate(of: run, hasUnsaved: hasUnsaved) }
 
   /// Asks whether to resume a session that ended without being saved.
   public mutating func offer(unsavedSession path: String) {
@@ -50,6 +50,6 @@ extension ClusterScreen {
       "The last session ended before it was saved.", "File: \(parts.last ?? "")",
       "Folder: \(parts.dropLast().joined(separator: "/"))",
     ]
-    open(QuestionOverlay("Resume your last session?", lines, yes: "open", [.ask(.open(path: path))]))
+    open(ConfirmationOverlay("Resume your last session?", lines, yes: "open", [.ask(.open(path: path))]))
   }
 }

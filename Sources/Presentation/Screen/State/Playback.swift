@@ -7,5 +7,5 @@ struct Playback: Sendable {
   /// The delivery that is being animated.
   var motion: Motion?
   /// Whether the last frame had a pane in which a message can be seen to move.
-  var hasStage: Bool = false
+  var hasAnimatedPane: Bool = false
 }

@@ -103,7 +103,7 @@ extension CountBuilder {
     return replica.count { replica.campaignVote(of: $0) }
   }
 
-  private static func words(for defeat: Election.Defeat) -> String {
+  private static func words(for defeat: Election.LossReason) -> String {
     switch defeat {
     case .higherTerm(let term): "term \(term) has started"
     case .otherLeader(let node): "\(nodeName(node)) leads"

@@ -31,7 +31,8 @@ extension Claim {
       return !nodes.isEmpty && nodes.allSatisfy { cluster.running($0)?.role == (isPreVote ? .preCandidate : .candidate) }
     case .notCampaigning(let node): return cluster.running(node)?.role == .follower
     case .cannotCampaign(let node, let denial):
-      return cluster.applying([.campaign(node)]).running(node)?.role == .follower && cluster.replica(of: node)?.denialOfCampaign() == denial
+      return cluster.applying([.campaign(node)]).running(node)?.role == .follower
+        && cluster.replica(of: node)?.campaignRejectionReason() == denial
     case .cannotWin(let node, let term, let opponents):
       return !opponents.isEmpty && cluster.opponents(of: node) == opponents && cluster.running(node)?.term == term
         && !Forecast(cluster).facts.contains(.decision(node, .roleChanged(role: .leader, term: term, leader: node)))
@@ -44,7 +45,7 @@ extension Claim {
       return cluster.node(node)?.lastLogPosition == last && cluster.node(candidate)?.lastLogPosition == candidateLast
         && !candidateLast.isUpToDate(with: last)
     case .lease(let node, let leader, let ticks):
-      return cluster.replica(of: node).map { $0.leader == leader && NodeStanding($0).leaseTicks == ticks } ?? false
+      return cluster.replica(of: node).map { $0.leader == leader && NodeStateSummary($0).leaseTicks == ticks } ?? false
     case .transferring(let leader, let node): return node != noNode && cluster.replica(of: leader)?.transferee == node
     case .timeoutNowLost(let leader, let node):
       return Claim.transferring(leader: leader, to: node).holds(in: cluster) && Claim.notCampaigning(node: node).holds(in: cluster)

@@ -30,7 +30,7 @@ indirect enum Claim: Hashable, Sendable {
   case higherTerm(node: NodeID, term: Term, than: Term)
   case campaigning(nodes: [NodeID], isPreVote: Bool)
   case notCampaigning(node: NodeID)
-  case cannotCampaign(node: NodeID, denial: Denial)
+  case cannotCampaign(node: NodeID, denial: RejectionReason)
   case cannotWin(node: NodeID, term: Term, opponents: [NodeID])
   case ownVoteUnwritten(node: NodeID)
   case refused(node: NodeID, candidate: NodeID)

@@ -22,8 +22,8 @@ struct ElectQuestion: Question {
     if replica.role == .follower, addTransfer(to: &findings) { return findings }
     let opening: Script = opening
     if opening.state.running(id)?.role == .follower {
-      findings.summary += facts(replica.denialOfCampaign().map { .cannotCampaign(node: id, denial: $0) })
-      findings.rule = replica.denialOfCampaign() == .installing ? .snapshots : .oneChange
+      findings.summary += facts(replica.campaignRejectionReason().map { .cannotCampaign(node: id, denial: $0) })
+      findings.rule = replica.campaignRejectionReason() == .installing ? .snapshots : .oneChange
       findings.add(pendingWrites(of: id) + claims(cluster.faults(of: id)), to: id)
       findings.search = goal.search(in: cluster)
       return findings
@@ -179,7 +179,7 @@ struct ElectQuestion: Question {
 
   private func reasonsToRefuse(_ voter: NodeID, term: Term) -> [Claim] {
     guard let node = cluster.node(voter), !node.isUnknown, let last = cluster.node(id)?.lastLogPosition else { return [] }
-    let standing: NodeStanding? = node.raft.map { NodeStanding($0.replica) }
+    let standing: NodeStateSummary? = node.raft.map { NodeStateSummary($0.replica) }
     return facts(
       node.currentHardState.vote.flatMap { $0 == id ? nil : .votedFor(node: voter, candidate: $0, term: term) },
       node.isAlive ? .newerLog(node: voter, last: node.lastLogPosition, candidate: id, candidateLast: last) : nil,
@@ -270,7 +270,7 @@ extension ElectQuestion {
       script.flushDisk(of: id)
     }
     if approach.outlastsLeases {
-      let leases: [Int] = cluster.nodes.filter { $0.id != id }.compactMap { $0.raft.flatMap { NodeStanding($0.replica).leaseTicks } }
+      let leases: [Int] = cluster.nodes.filter { $0.id != id }.compactMap { $0.raft.flatMap { NodeStateSummary($0.replica).leaseTicks } }
       guard let ticks = leases.max() else { return nil }
       for _ in 0..<ticks { script.take(.tick(nil)) }
     }

@@ -1,16 +1,16 @@
 import Raft
 
 /// A saved copy of a disk, including the application's durable state.
-struct KeptDisk: Hashable, Sendable {
+struct SavedDisk: Hashable, Sendable {
   let storage: MemoryStorage
   let application: Application
   let confState: ConfState
 
   /// Returns whether this copy has the same term, vote, log and slots as `other`. The commit index and compaction are ignored because other
   /// nodes do not rely on them.
-  func keepsPromises(of other: KeptDisk) -> Bool {
+  func keepsPromises(of other: SavedDisk) -> Bool {
     let last = other.storage.lastIndex()
-    func state(_ disk: KeptDisk) -> HardState {
+    func state(_ disk: SavedDisk) -> HardState {
       var state = disk.storage.hardState
       state.commit = 0
       return state

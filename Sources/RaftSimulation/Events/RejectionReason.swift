@@ -1,7 +1,7 @@
 import Raft
 
 /// Why a node rejected or ignored a request, with the details needed to explain it.
-public enum Denial: Hashable, Sendable {
+public enum RejectionReason: Hashable, Sendable {
   /// The node knows of no leader in its term to forward the request to.
   case noLeader(term: Term)
   /// The leader drops proposals while a leadership transfer is in progress.
@@ -48,7 +48,7 @@ public enum Denial: Hashable, Sendable {
 
 extension Replica {
   /// Explains why a proposal with a payload of `bytes` was dropped.
-  func denial(for refusal: ProposalRefusal, proposing bytes: UInt64, isApplicationHeld: Bool) -> Denial? {
+  func denial(for refusal: ProposalRefusal, proposing bytes: UInt64, isApplicationHeld: Bool) -> RejectionReason? {
     switch refusal {
     case .noLeader: return .noLeader(term: term)
     case .removed: return .removed
@@ -64,7 +64,7 @@ extension Replica {
   }
 
   /// Explains why the node ignored a request to campaign.
-  package func denialOfCampaign() -> Denial? {
+  package func campaignRejectionReason() -> RejectionReason? {
     if role == .leader { return .leads(term: term) }
     if isLearner { return .learner(id) }
     if tracker.progress[id] == nil { return .stranger(id) }
@@ -74,7 +74,7 @@ extension Replica {
   }
 
   /// Explains why the node did not start a leadership transfer.
-  func denialOfTransfer(to successor: NodeID) -> Denial? {
+  func transferRejectionReason(to successor: NodeID) -> RejectionReason? {
     guard role == .leader else { return leader == noNode ? .noLeader(term: term) : nil }
     guard let progress = tracker.progress[successor] else { return .successorUnknown(successor) }
     if progress.isLearner { return .learner(successor) }
@@ -82,7 +82,7 @@ extension Replica {
   }
 
   /// Explains why the node did not forget its leader.
-  func denialOfForgetting() -> Denial {
+  func forgetLeaderRejectionReason() -> RejectionReason {
     if role == .leader { return .followsItself(term: term) }
     return leader == noNode ? .forgetsNobody : .leaseHolds
   }

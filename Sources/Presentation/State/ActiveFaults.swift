@@ -4,7 +4,7 @@ import RaftSimulation
 
 /// The faults injected from this screen that are still active. They are tracked here because no event shows them: a paused node just goes
 /// silent.
-struct StandingOrders: Hashable, Sendable {
+struct ActiveFaults: Hashable, Sendable {
   private var paused: Set<NodeID> = []
   private var stalled: Set<NodeID> = []
   private var held: Set<Link> = []

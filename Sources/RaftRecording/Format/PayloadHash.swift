@@ -4,7 +4,7 @@ import Raft
 ///
 /// Equal payloads have equal hashes across all nodes' recordings. The hash lets a reader confirm a guessed payload, but reveals nothing
 /// else.
-enum PayloadStandIn {
+enum PayloadHash {
   /// Returns the hash to record in place of `payload`.
   static func kept(of payload: [UInt8]) -> [UInt8] {
     var encoder = StateEncoder()

@@ -1,7 +1,7 @@
 import Raft
 
 /// Why a message or request had no effect.
-public enum Unneeded: Hashable, Sendable {
+public enum IgnoreReason: Hashable, Sendable {
   /// A vote response arrived after the campaign ended. The payload is the node's current role and term.
   case answer(role: Role, term: Term)
   /// An append or heartbeat response reached a node that is not the leader. `hasLed` is true if it was the leader earlier in the same term.
@@ -11,5 +11,5 @@ public enum Unneeded: Hashable, Sendable {
   /// The receiver has already committed all the entries.
   case entries(commit: LogIndex)
   /// An append rejection at `index` is stale. `progress` is what the leader now knows about the follower.
-  case refusal(index: LogIndex, by: NodeID, progress: ProgressMark)
+  case refusal(index: LogIndex, by: NodeID, progress: ProgressSummary)
 }

@@ -1,7 +1,7 @@
 import Raft
 
-/// The file output of a ``Tape``. Buffers records, rotates files and tracks write failures.
-struct FileTape {
+/// The file output of a ``RecordEncoder``. Buffers records, rotates files and tracks write failures.
+struct RecordingFileWriter {
   /// The number of inputs between attempts to resume recording after a failure.
   private static let inputsPerTrial: UInt64 = 4096
   /// The buffer is flushed when it exceeds this size.

@@ -1,7 +1,7 @@
 import Raft
 
 /// The header of a recording. It identifies the node and holds the complete state from which replay starts.
-package struct Heading: Sendable {
+package struct RecordingHeader: Sendable {
   /// The protocol behaviour version of the recorded node.
   package var behaviourVersion = RecordingFormat.behaviourVersion
   /// Whether each payload was replaced by its length and hash.
@@ -16,11 +16,11 @@ package struct Heading: Sendable {
   /// The node's state at the start of the recording.
   package var node: RawNode<MemoryStorage>
 
-  static func write(_ heading: Heading, to writer: inout RecordWriter) {
+  static func write(_ heading: RecordingHeader, to writer: inout RecordWriter) {
     var heading = heading
     var version = RecordingFormat.version
     writer.pass(&version)
-    heading.passNumbers(through: &writer)
+    heading.passMetadata(through: &writer)
     writer.pass(&heading.config)
     writer.pass(&heading.node)
   }
@@ -35,7 +35,7 @@ package struct Heading: Sendable {
     if version != RecordingFormat.version && reader.problem == nil { throw .otherFormat(version) }
     config = Config(id: 1)
     node = Self.nobody
-    passNumbers(through: &reader)
+    passMetadata(through: &reader)
     if let problem = reader.problem { throw .damaged("its heading is not readable: \(problem)") }
     if behaviourVersion > RecordingFormat.behaviourVersion { throw .otherBehaviour(behaviourVersion) }
     var rest = reader.rest(hashesPayloads: hashesPayloads)
@@ -56,7 +56,7 @@ package struct Heading: Sendable {
     self.node = node
   }
 
-  private mutating func passNumbers(through archive: inout some StateArchive) {
+  private mutating func passMetadata(through archive: inout some StateArchive) {
     archive.pass(&behaviourVersion)
     archive.pass(&hashesPayloads)
     archive.pass(&recorderStart)

@@ -2,7 +2,7 @@ import Raft
 
 /// Checks that no index stays undecided at a leader for longer than rule L3 allows. This needs its own check because a cluster that decides
 /// late still makes progress.
-package struct SlotPatience: Sendable {
+package struct SlotDeadlineChecker: Sendable {
   /// The number of ticks for which a leader has had a slot or a vote at each undecided index.
   private struct Watch: Sendable {
     var term: Term

@@ -4,13 +4,13 @@ import TerminalUI
 /// Caches the rendered panes, so that a pane whose inputs haven't changed isn't redrawn.
 ///
 /// It must not hold the run: a second reference would make the next step copy it.
-struct KeptPictures: Sendable {
+struct PaneCache: Sendable {
   /// The cache key: every input that affects how a pane is drawn.
   struct Source: Sendable {
     /// The pane, including state such as its scroll position.
     var component: any Component
     var rect: Rect
-    var sight: Sight.Source
+    var sight: CachedViewModel.Source
     /// The rest of the scene.
     var circumstances: Scene.Circumstances
 
@@ -50,6 +50,6 @@ struct KeptPictures: Sendable {
 
 /// What one frame can reuse from the previous one.
 struct FrameCache: Sendable {
-  var sight: Sight?
-  var panes: KeptPictures = KeptPictures()
+  var sight: CachedViewModel?
+  var panes: PaneCache = PaneCache()
 }

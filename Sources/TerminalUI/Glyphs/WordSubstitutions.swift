@@ -1,13 +1,13 @@
 /// A table of word substitutions, such as `MsgVote` to `RequestVote`. Use it only on the program's own fixed text, never on text that may
 /// contain a user's words.
-public struct Spellings: Hashable, Sendable {
+public struct WordSubstitutions: Hashable, Sendable {
   /// Maps each word to its replacement.
   public let words: [String: String]
   /// The common prefix of all keys. Most text doesn't contain it and can be skipped quickly.
   private let beginning: [UInt8]
 
   /// No substitutions.
-  public static let none = Spellings([:])
+  public static let none = WordSubstitutions([:])
 
   /// Keys must consist of ASCII letters only.
   public init(_ words: [String: String]) {

@@ -1,6 +1,6 @@
 /// A resumable checksum that is stable across processes. The algorithm must never change, because share tokens and snapshots store its
 /// results.
-package struct RunningSum {
+package struct RunningChecksum {
   /// The checksum of everything combined so far.
   package private(set) var value: UInt64
 

@@ -1,7 +1,7 @@
 import Raft
 
 /// A seeded random number generator (SplitMix64).
-struct Dice: RandomNumberGenerator {
+struct SeededGenerator: RandomNumberGenerator {
   private var state: UInt64
 
   init(seed: UInt64) { state = seed }

@@ -2,7 +2,7 @@ import RaftLessons
 import RaftSession
 
 /// Generates command palette input: mostly well-formed commands whose nodes and numbers may be invalid, plus some nonsense.
-enum CommandMaker {
+enum CommandGenerator {
   private static let templates = [
     "propose N V", "put N V V", "read N V", "contend N V N V", "deliver I", "deliver all", "deliver all to N", "drop I", "drop all from N",
     "duplicate I", "hold I", "hold all", "release all", "reorder I first", "delay I by 20", "crash N", "crash N before write",
@@ -20,7 +20,7 @@ enum CommandMaker {
   ]
   private static let values = ["a", "b", "x1", "\"two words\"", "none", "\u{1B}[31m", "界", "~/x", "-1", "99999999999999999999", "\"", "S9"]
 
-  static func line(_ dice: inout Dice) -> String {
+  static func line(_ dice: inout SeededGenerator) -> String {
     if dice.once(in: 12) { return verb(&dice) }
     if dice.once(in: 40) { return "lesson \(dice.one(of: BuiltInLesson.all).name)" }
     if dice.once(in: 40) { return "open \(dice.one(of: BuiltInScenario.all).name)" }
@@ -36,7 +36,7 @@ enum CommandMaker {
   }
 
   /// Generates a simulator command with random, possibly invalid, arguments.
-  private static func verb(_ dice: inout Dice) -> String {
+  private static func verb(_ dice: inout SeededGenerator) -> String {
     let words = [
       "1", "2", "3", "9", "all", "but", "from", "to", "at", "leader", "MsgApp", "1>2", "2-3", "|", "on", "off", "by", "nth", "0", "x",
     ]

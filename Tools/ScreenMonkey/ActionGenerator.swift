@@ -3,8 +3,8 @@ import RaftSession
 import TerminalUI
 
 /// Generates random actions. It never inspects the screen, so the sequence stays the same when actions are skipped to shrink a failure.
-struct ActMaker {
-  var dice: Dice
+struct ActionGenerator {
+  var dice: SeededGenerator
   /// Keys that open a dialog or prompt. Each is followed by a few random keys to exercise it.
   private static let openers = [
     "?", "c", "w", "W", "R", "B", "T", "M", "O", "I", "i", ":", "p", "P", "o", "/", "F", "y", "e", "v", "A", "m", "'", "q",
@@ -20,7 +20,7 @@ struct ActMaker {
     switch dice.number(1...100) {
     case 1...46: .press((1...dice.number(1...4)).map { _ in key() })
     case 47...62: .press([.character(Character(dice.one(of: Self.openers)))] + (0...dice.number(0...5)).map { _ in key() })
-    case 63...78: .command(CommandMaker.line(&dice))
+    case 63...78: .command(CommandGenerator.line(&dice))
     case 79...82: .press([.mouse(mouse())])
     case 83...84: .send(bytes())
     case 85...86: .paste(text())

@@ -1,7 +1,7 @@
 import RaftVerification
 
 /// The arguments of `:explore`.
-struct ExploreOrder: Hashable, Sendable {
+struct ExploreOptions: Hashable, Sendable {
   var bounds = OnwardBounds()
   /// The maximum number of states to visit.
   var statesMax = 20_000

@@ -5,7 +5,7 @@ import RaftSimulation
 import TerminalUI
 
 /// Drives a screen model without a terminal, answering its effects with plausible successes and failures.
-struct Cage<Model: ScreenModel> {
+struct HeadlessScreen<Model: ScreenModel> {
   var model: Model
   private var size = Size(width: 120, height: 36)
   private var decoder = InputDecoder()
@@ -21,13 +21,13 @@ struct Cage<Model: ScreenModel> {
       for piece in pieces {
         decoder.feed(piece)
         takeKeys()
-        if decoder.patienceMilliseconds != nil { decoder.giveUp() }
+        if decoder.patienceMilliseconds != nil { decoder.handleTimeout() }
         takeKeys()
       }
       // Recover from any unterminated sequence as a user would, by pressing Escape and waiting.
       for _ in 0..<3 {
         decoder.feed([0x1B])
-        decoder.giveUp()
+        decoder.handleTimeout()
       }
       takeKeys()
     case .command(let line):
@@ -60,7 +60,7 @@ struct Cage<Model: ScreenModel> {
     eventCount += 1
     model.handle(key)
     for effect in model.takeEffects() { answer(effect) }
-    _ = model.takeWork()
+    _ = model.takeAutosaveUpdate()
   }
 
   private mutating func answer(_ effect: ScreenEffect) {

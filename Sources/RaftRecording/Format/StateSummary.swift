@@ -1,7 +1,7 @@
 import Raft
 
 /// A compact summary of a node's state, recorded periodically so that a replay can be verified.
-package struct StateMark: Hashable, Sendable {
+package struct StateSummary: Hashable, Sendable {
   /// The names of the values, in order. New values must be added at the end.
   static let names = [
     "the term", "the vote", "the leader", "the role", "the commit index", "the fast frontier", "the index handed out to be applied",
@@ -24,7 +24,7 @@ package struct StateMark: Hashable, Sendable {
   }
 
   /// Describes the first value that differs from `other`, or returns nil if all match.
-  package func difference(from other: StateMark) -> String? {
+  package func difference(from other: StateSummary) -> String? {
     for (position, name) in Self.names.enumerated() where position < values.count && position < other.values.count {
       if values[position] != other.values[position] {
         return "\(name) was \(values[position]) there, and is \(other.values[position]) here"

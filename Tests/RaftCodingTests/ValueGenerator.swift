@@ -1,7 +1,7 @@
 import Raft
 
 /// Generates seeded random values of every encodable type.
-struct ValueMaker {
+struct ValueGenerator {
   private var state: UInt64
 
   init(seed: UInt64) { state = seed }
@@ -24,7 +24,7 @@ struct ValueMaker {
 
   mutating func bytes(upTo count: Int = 40) -> [UInt8] { (0..<below(count)).map { _ in UInt8(below(256)) } }
 
-  private mutating func list<Element>(upTo count: Int, _ make: (inout ValueMaker) -> Element) -> [Element] {
+  private mutating func list<Element>(upTo count: Int, _ make: (inout ValueGenerator) -> Element) -> [Element] {
     var list: [Element] = []
     for _ in 0..<below(count + 1) { list.append(make(&self)) }
     return list

@@ -6,7 +6,7 @@ import RaftSession
 /// The view model of a run at its cursor, computed once for all panes.
 ///
 /// It must not hold the run itself: a second reference would make the next step copy the run.
-struct Sight: Sendable {
+struct CachedViewModel: Sendable {
   /// The cache key.
   struct Source: Hashable, Sendable {
     var position: RunPosition

@@ -1,7 +1,7 @@
 import TerminalUI
 
 /// A yes-or-no confirmation dialog.
-struct QuestionOverlay: Component {
+struct ConfirmationOverlay: Component {
   static let place = "a question"
   static let allOffers = [
     KeyOffer(.confirm, label: "yes"), KeyOffer(.stay, label: "no"), KeyOffer(.help, label: "help", place: .bar),

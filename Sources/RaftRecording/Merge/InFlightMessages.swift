@@ -1,7 +1,7 @@
 import Raft
 
 /// Tracks the messages in flight between recorded nodes.
-struct Mail: Sendable {
+struct InFlightMessages: Sendable {
   /// The result of matching a received message against the sent messages.
   enum Arrival {
     /// The message was in flight.

@@ -1,7 +1,7 @@
 import Raft
 
 /// A copy of the leader's replication progress for one follower.
-public struct ProgressMark: Hashable, Sendable {
+public struct ProgressSummary: Hashable, Sendable {
   /// The highest index at which the follower's log is known to match the leader's.
   public var match: LogIndex
   /// The next index to send.

@@ -1,7 +1,7 @@
 import Raft
 
 /// A node's state just before a decision. A decision records only the outcome, and explaining it often requires the previous state.
-public struct NodeStanding: Hashable, Sendable {
+public struct NodeStateSummary: Hashable, Sendable {
   public var role: Role
   public var term: Term
   /// The node's known leader, or `noNode`.
@@ -29,7 +29,7 @@ public struct NodeStanding: Hashable, Sendable {
   }
 }
 
-extension NodeStanding {
+extension NodeStateSummary {
   package init(_ replica: borrowing Replica) {
     self.init(
       role: replica.role, term: replica.term, leader: replica.leader, isLearner: replica.isLearner,

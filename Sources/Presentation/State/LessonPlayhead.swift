@@ -1,7 +1,7 @@
 import RaftSession
 
 /// Times the playback of the events between two lesson pages. It has no clock: the caller passes in the elapsed time.
-struct Passage: Hashable, Sendable {
+struct LessonPlayhead: Hashable, Sendable {
   /// The pause after each event, in milliseconds.
   let interval: Int
   private var remaining: Int
@@ -32,7 +32,7 @@ struct Passage: Hashable, Sendable {
 }
 
 /// A way to move through a lesson.
-enum ReadingStep: Hashable, Sendable {
+enum LessonNavigation: Hashable, Sendable {
   /// Play the events up to the next page. If they are already playing, skip to that page.
   case playOn
   /// Play the events up to the next page. If they are already playing, pause.

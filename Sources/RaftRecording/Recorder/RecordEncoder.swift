@@ -1,10 +1,10 @@
 import Raft
 
 /// The mutable state of a ``FlightRecorder``. Encodes each input once and passes the record to the file and to every observer.
-struct Tape {
+struct RecordEncoder {
   private let options: RecorderOptions
   private let start: UInt64
-  private var file: FileTape?
+  private var file: RecordingFileWriter?
   /// Streams that have received the node's state and get every subsequent record.
   private var observers: [RecordingStream] = []
   /// Streams that are still waiting for the node's state.
@@ -23,7 +23,7 @@ struct Tape {
   /// - Parameter directory: The directory for recording files, or nil to write no files.
   init(directory: String?, options: RecorderOptions) {
     self.options = options
-    file = directory.map { FileTape(directory: $0, options: options) }
+    file = directory.map { RecordingFileWriter(directory: $0, options: options) }
     writer = RecordWriter(hashesPayloads: options.payloads == .hashed)
     start = options.clock?() ?? FileCalls.microseconds
   }
@@ -45,12 +45,12 @@ struct Tape {
     self.asked = nil
     if !isRecording { time = max(now, time) }
     if !isRecording || asked.forFile { (firstIndex, snapshotIndex) = (node.storage.firstIndex(), node.storage.snapshot().index) }
-    var heading = Heading(config: node.replica.config, node: node)
+    var heading = RecordingHeader(config: node.replica.config, node: node)
     (heading.hashesPayloads, heading.recorderStart) = (writer.hashesPayloads, start)
     (heading.inputCount, heading.time) = (inputCount, time)
     if asked.forFile && file != nil {
       writer.removeAll()
-      Heading.write(heading, to: &writer)
+      RecordingHeader.write(heading, to: &writer)
       file?.begin(with: writer.bytes, of: node.replica.id)
     }
     if asked.forNewcomers {
@@ -78,7 +78,7 @@ struct Tape {
       append(.compacted(firstIndex: first))
     }
     append(input)
-    if inputCount % UInt64(max(options.inputsPerMark, 1)) == 0 { append(StateMark(of: &replica)) }
+    if inputCount % UInt64(max(options.inputsPerMark, 1)) == 0 { append(StateSummary(of: &replica)) }
     switch input {
     // A `Ready` lets the effects of earlier inputs leave the node, so those inputs must be written first.
     case .ready, .tick: flush()
@@ -133,7 +133,7 @@ struct Tape {
     appendRecord()
   }
 
-  private mutating func append(_ mark: StateMark) {
+  private mutating func append(_ mark: StateSummary) {
     writer.removeAll()
     writer.write(number: 0)
     writer.write(number: RecordedItem.markCode)
