@@ -28,7 +28,8 @@ struct FolderArrows {
       }
     }
     var found: [String: Set<String>] = [:]
-    for (path, text) in code {
+    // The core calls its recorder back with a whole node, which is the one arrow that is meant to point up.
+    for (path, text) in code where path != "Replica/InputRecorder.swift" {
       let folder = Self.folder(of: path)
       // A type within another may have a name that somebody else's has too.
       let own = Set(text.matches(of: #/(?:struct|enum|class|protocol|actor|typealias|case) (\w+)/#).map(\.1))
