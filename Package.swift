@@ -38,14 +38,17 @@ let brokenRules: [Resource] = [
 
 /// The built-in lessons, embedded likewise.
 let lessons: [Resource] = [
+  "a-lost-disk",
   "a-rule-switched-off",
   "contention-and-fall-back",
+  "delays-and-time",
   "figure-8",
   "leader-dies-after-a-fast-commit",
   "leader-election",
   "log-repair",
   "membership-changes",
   "partitions-and-stale-leaders",
+  "pre-vote",
   "quorum-arithmetic",
   "reads",
   "reads-by-lease",
@@ -54,6 +57,7 @@ let lessons: [Resource] = [
   "snapshots",
   "split-votes-and-timers",
   "the-fast-track",
+  "tour",
   "two-frontiers",
   "what-is-a-log",
   "why-the-new-leader-must-ask",

@@ -17,17 +17,17 @@ import Testing
   }
 
   @Test("They are a course, Raft first; each says what it teaches, asks something, and makes claims on its pages") func catalogue() throws {
-    #expect(BuiltInLesson.all.count == 19)
-    #expect(Self.names.first == "what-is-a-log" && Self.names.last == "a-rule-switched-off")
-    let isFast = try BuiltInLesson.all.map { try $0.lesson().settings.fastPath }
+    #expect(BuiltInLesson.all.count == 23)
+    #expect(Self.names.first == "what-is-a-log" && Self.names.last == "tour")
+    let isFast = try BuiltInLesson.all.prefix(19).map { try $0.lesson().settings.fastPath }
     #expect(isFast == isFast.sorted { !$0 && $1 }, "lessons on Raft itself come first")
     for builtIn in BuiltInLesson.all {
       let lesson = try builtIn.lesson()
       #expect(!lesson.title.isEmpty && !lesson.teaches.isEmpty)
       #expect(lesson.pages.count >= 3)
-      #expect(lesson.claimCount >= 15)
+      #expect(lesson.claimCount >= (builtIn.name == "tour" ? 10 : 15))
       let questions = lesson.pages.flatMap(\.items).filter { if case .question = $0 { true } else { false } }
-      #expect(!questions.isEmpty)
+      #expect(questions.isEmpty == (builtIn.name == "tour"))
     }
   }
 

@@ -91,7 +91,7 @@ extension ClusterScreen {
   /// Plays the introductory tour.
   mutating func startTour() {
     playback.autoplay.isOn = true
-    replaceRun(from: .scenario("first-steps"))
+    replaceRun(from: .lesson("tour"))
   }
 
   mutating func showStop() {

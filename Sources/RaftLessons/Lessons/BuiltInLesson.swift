@@ -23,7 +23,7 @@ public struct BuiltInLesson: Hashable, Sendable {
   /// - Throws: ``ScenarioError``.
   public func lesson() throws(ScenarioError) -> Lesson { try Lesson.parse(text, file: "\(name).lesson") }
 
-  /// All of them, in the order in which they build on each other: a course on Raft first, then one on the fast track.
+  /// All lessons in course order: Raft, the fast track, further topics, and the tour. Add new ones at the end to keep the numbers stable.
   public static let all: [BuiltInLesson] = [
     BuiltInLesson("what-is-a-log", PackageResources.what_is_a_log_lesson),
     BuiltInLesson("leader-election", PackageResources.leader_election_lesson),
@@ -44,6 +44,10 @@ public struct BuiltInLesson: Hashable, Sendable {
     BuiltInLesson("why-the-new-leader-must-ask", PackageResources.why_the_new_leader_must_ask_lesson),
     BuiltInLesson("two-frontiers", PackageResources.two_frontiers_lesson),
     BuiltInLesson("a-rule-switched-off", PackageResources.a_rule_switched_off_lesson),
+    BuiltInLesson("pre-vote", PackageResources.pre_vote_lesson),
+    BuiltInLesson("a-lost-disk", PackageResources.a_lost_disk_lesson),
+    BuiltInLesson("delays-and-time", PackageResources.delays_and_time_lesson),
+    BuiltInLesson("tour", PackageResources.tour_lesson),
   ]
 
   private static let titles = all.map(\.title)
