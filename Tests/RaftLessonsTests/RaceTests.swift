@@ -30,8 +30,8 @@ import Testing
     #expect(row.delaysAhead == 1 && row.leader == .fast)
     #expect(row.fast.fallBacks.isEmpty)
     #expect(try #require(row.fast.microseconds) < #require(row.classic.microseconds))
-    #expect(row.text == "x (S3): fast 2 ! after 2 message delays; classic 2 = after 3 message delays; fast ahead by 1 message delay")
-    #expect(race.standing.text == "fast 1 of 1 committed, classic 1; fast ahead by 1 message delay over 1 proposal")
+    #expect(row.text == "x (S3): fast 2 ! after 2 message delays; classic 2 = after 3 message delays; fast leads by 1 message delay")
+    #expect(race.standing.text == "fast 1 of 1 committed, classic 1; fast leads by 1 message delay over 1 proposal")
   }
 
   @Test("The leader's own proposal gains nothing, and the row says why") func leaderProposes() throws {
@@ -91,7 +91,7 @@ import Testing
     }
     race.settle()
     #expect(race.rows.count == 6)
-    #expect(race.standing.fastCommitCount == 6)
+    #expect(race.standing.fastCommitCount == 6 && race.standing.classicCommitCount == 6)
     #expect(race.rows.allSatisfy { $0.fast.track == .fast || !$0.fast.fallBacks.isEmpty })
     #expect(race.fast.cluster.violations.isEmpty && race.classic.cluster.violations.isEmpty)
   }
@@ -118,14 +118,18 @@ import Testing
       var random = RandomRace(seed: seed)
       while let race = random.next() {
         for row in race.rows {
-          for (result, witness) in [(row.fast, random.fast), (row.classic, random.classic)] {
-            if let problem = witness.objection(to: result, of: row.request) {
+          for (result, progress, witness) in [
+            (row.fast, row.fastProgress, random.fast), (row.classic, row.classicProgress, random.classic),
+          ] {
+            if let problem = witness.objection(to: result, isRetried: progress.retryCount > 0) {
               Issue.record("seed \(seed), step \(random.stepCount), \(row.tag): \(problem); shown is \(result.text)")
               return
             }
           }
         }
-        #expect(race.rows.count == random.fast.fates.count && race.rows.count == random.classic.fates.count)
+        let fastAttempts: Int = race.rows.reduce(0) { $0 + 1 + $1.fastProgress.retryCount }
+        let classicAttempts: Int = race.rows.reduce(0) { $0 + 1 + $1.classicProgress.retryCount }
+        #expect(fastAttempts == random.fast.fates.count && classicAttempts == random.classic.fates.count)
       }
       let rows = random.race.rows
       comparedCount += rows.count { $0.fast.isCommitted && $0.classic.isCommitted }
@@ -135,6 +139,36 @@ import Testing
     }
     // Nothing above passes by there being nothing to compare.
     #expect(comparedCount > 50 && fastCount > 20 && fallBackCount > 20, "\(comparedCount), \(fastCount) fast, \(fallBackCount)")
+  }
+
+  @Test("After a leader crash both lanes commit once, and neither wins", arguments: [UInt64(1), 2, 3, 4, 5])
+  func leaderCrash(seed: UInt64) throws {
+    var race = Race(settings: ClusterSettings(nodeCount: 5, seed: seed))
+    for line in ["campaign 1", "settle", "crash 1", "propose 2 x", "settle", "propose 2 y", "settle"] { try race.perform(line: line) }
+    let row = try #require(race.rows.first)
+    #expect(row.classicProgress.retryCount > 0)
+    #expect(row.leader == nil && row.marginMilliseconds == nil)
+    #expect(row.verdict == "No winner: both lanes waited for an election.")
+    #expect(race.rows.map(\.tag) == ["x", "y"])
+    #expect(race.rows.last?.marginMilliseconds != nil)
+    for run in [race.fast, race.classic] {
+      let tags = run.cluster.commits.records.map(\.tag).filter { $0 == "x" || $0 == "y" }
+      #expect(tags == ["x", "y"])
+    }
+  }
+
+  @Test("A difference within the jitter is a tie") func tie() throws {
+    var row = try #require(try race("campaign 1\nsettle\npropose 3 x\nsettle").rows.first)
+    row.fast.microseconds = 26_000
+    row.classic.microseconds = 30_000
+    #expect(row.verdict == "It is a tie.")
+    row.classic.microseconds = 33_000
+    #expect(row.verdict == "The fast track wins by 7 ms.")
+    // Two paths of two messages each can differ by twice the jitter.
+    row.classic.delaysToCommit = 2
+    #expect(row.verdict == "It is a tie.")
+    row.classic.microseconds = 17_000
+    #expect(row.verdict == "Classic Raft wins by 9 ms.")
   }
 
   @Test("Commands that name messages are refused, with what is accepted") func refuses() throws {

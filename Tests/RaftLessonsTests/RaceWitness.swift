@@ -28,6 +28,7 @@ struct RaceWitness {
   private var frontiers: [NodeID: LogIndex] = [:]
   private var owners: [LogIndex: RequestID] = [:]
   private var grounds: [Int: Set<FallBack.Kind>] = [:]
+  private var times: [Int: UInt64] = [:]
   private var seen = 0
 
   init(nodeCount: Int) { live = Set(1...NodeID(nodeCount)) }
@@ -57,6 +58,7 @@ struct RaceWitness {
       }
     }
     paths[record.number] = path
+    times[record.number] = record.time
     for (request, fate) in fates where fate.index != nil && fate.delaysEverywhere == nil {
       let delays = live.map { fate.known[$0] ?? nil }
       if !delays.contains(nil) { fates[request]?.delaysEverywhere = delays.compactMap { $0 }.max() ?? 0 }
@@ -113,10 +115,16 @@ struct RaceWitness {
     if fates[request]?.index == index && fate.known[node] == nil { fates[request]?.known[node] = .some(delays) }
   }
 
-  /// What is wrong with what is shown of a proposal.
-  func objection(to result: ProposalResult, of request: RequestID) -> String? {
-    guard let fate = fates[request] else { return "it was never proposed" }
-    if result.proposedByEvent != fate.proposedByEvent { return "it was proposed in event \(fate.proposedByEvent)" }
+  /// Returns a description of what is wrong with a displayed result, if anything.
+  func objection(to result: ProposalResult, isRetried: Bool) -> String? {
+    guard let fate = fates.values.first(where: { $0.proposedByEvent == result.proposedByEvent }) else { return "it was never proposed" }
+    if isRetried {
+      guard let index = result.index else { return fate.index == nil ? nil : "its first attempt committed" }
+      guard let event = result.committedByEvent, let time = times[event],
+        fates.values.contains(where: { $0.index == index && $0.event == event })
+      else { return "no attempt committed at \(index)" }
+      return result.microseconds == time - fate.proposedAt ? nil : "it took \(time - fate.proposedAt) µs"
+    }
     if result.index != fate.index || result.track != fate.track || result.committedByEvent != fate.event {
       return "the cores committed it at \(fate.index ?? 0), \(fate.track.map { "\($0)" } ?? "not yet"), in event \(fate.event ?? 0)"
     }

@@ -4,13 +4,13 @@ import RaftLessons
 import RaftSimulation
 import TerminalUI
 
-/// The proposals of a race as pairs of bars that grow along one axis, each pair with who won it and by how much.
+/// Draws each proposal of a race as a pair of bars on a shared axis, with the winner and the margin.
 struct RaceBars {
-  /// What the axis counts.
+  /// The unit of the axis.
   enum Unit: Hashable, Sendable {
-    /// The simulation's time.
+    /// Simulated time.
     case time
-    /// Messages one after the other.
+    /// Message delays.
     case delays
   }
 
@@ -18,18 +18,18 @@ struct RaceBars {
   let unit: Unit
   let glyphs: GlyphSet
 
-  /// The columns before the bars, and those of what stands behind them.
+  /// The widths of the columns around the bars.
   private static let nameColumns = 17
   private static let valueColumns = 12
   private static let badgeColumns = 18...32
 
-  /// The lines of as many of the last proposals as there is room for.
+  /// Returns the lines of as many recent proposals as fit.
   func pairs(width: Int, height: Int) -> [[StyledText]] {
     let badge = width >= 90 ? Self.badgeColumns.upperBound : Self.badgeColumns.lowerBound
     let room = max(width - Self.nameColumns - Self.valueColumns - badge, 4)
     var shown: [[StyledText]] = []
     let longest = max(rows.suffix(height / 2).map { max(value($0.fastProgress), value($0.classicProgress)) }.max() ?? 1, 1)
-    // Few proposals have thick bars, which are seen from the last row of a room.
+    // Use thicker bars when there is room, so that they are legible on a projector.
     let reasonCount = rows.reduce(0) { $0 + reasons(for: $1, width: width).count }
     let thickness = min(max((height - reasonCount - rows.count) / max(2 * rows.count, 1), 1), 3)
     for row in rows.reversed() {
@@ -57,12 +57,13 @@ struct RaceBars {
     ] + Array(repeating: margin + classic, count: thickness - 1)
   }
 
-  /// A bar that is full once its proposal is committed; until then it grows. One that has waited goes beyond any number of delays.
+  /// A bar turns solid when its proposal commits, unless the proposal waited. Without a delay count it spans the whole axis.
   private func bar(_ progress: RaceProgress, _ role: StyleRole, _ longest: Int, _ columns: Int) -> StyledText {
-    if unit == .delays && progress.delays == nil { return StyledText(String(repeating: glyphs.barHalf, count: columns), role) }
+    let color: StyleRole = progress.wait == nil ? role : .dim
+    if unit == .delays && progress.delays == nil { return StyledText(String(repeating: glyphs.barHalf, count: columns), color) }
     let count = min(max(value(progress) * columns / longest, 1), columns)
-    let text = String(repeating: progress.isCommitted ? glyphs.barFull : glyphs.barHalf, count: count)
-    return StyledText(text, role).padded(toColumns: columns)
+    let text = String(repeating: progress.isCommitted && progress.wait == nil ? glyphs.barFull : glyphs.barHalf, count: count)
+    return StyledText(text, color).padded(toColumns: columns)
   }
 
   private func value(_ progress: RaceProgress, _ result: ProposalResult) -> StyledText {
@@ -76,22 +77,23 @@ struct RaceBars {
       (text + " " + mark).padded(toColumns: Self.valueColumns), progress.isCommitted ? .text : .dim, progress.isCommitted ? .bold : [])
   }
 
-  /// Who won, and by how much: `FAST by 12 ms`.
+  /// The winner and the margin, for example `FAST by 12 ms`.
   private func badge(for row: RaceRow, columns: Int) -> StyledText {
     guard let lead = RaceLead([row], unit: unit) else {
-      let first = row.fast.isCommitted ? "FAST first" : row.classic.isCommitted ? "CLASSIC first" : ""
-      return StyledText(first, row.fast.isCommitted ? .selfApproved : .leaderApproved, .bold)
+      if row.fast.isCommitted && row.classic.isCommitted { return StyledText("no winner", .dim) }
+      if row.hasWaited { return StyledText("waiting", .dim) }
+      return StyledText(row.fast.isCommitted ? "classic pending" : row.classic.isCommitted ? "fast pending" : "", .dim)
     }
     let reason = row.fast.fallBacks.first.map { ": \(Self.word(for: $0.kind))" } ?? ""
     return StyledText(lead.text + (lead.track == .classic && lead.text.columns + reason.columns <= columns ? reason : ""), lead.style)
   }
 
-  /// Why the fast track lost, in a word or two; the line below has the numbers.
+  /// A short reason why the fast track lost. The line below has the details.
   private static func word(for kind: FallBack.Kind) -> String {
     switch kind {
     case .lostIndex, .splitVote: "contention"
     case .missingVotes: "votes missing"
-    case .leaderProposed: "the leader's own"
+    case .leaderProposed: "leader proposed"
     case .notOpenToProposer: "fast track closed"
     case .acknowledgedFirst, .decidedAlone: "late votes"
     case .recovered: "new leader"
@@ -99,8 +101,11 @@ struct RaceBars {
   }
 
   private func reasons(for row: RaceRow, width: Int) -> [StyledText] {
-    row.fast.fallBacks.flatMap { fallBack in
-      glyphs.show(StyledText("         fell back: \(fallBack.text)", .dim)).wrapped(toColumns: max(width, 1), hangingIndent: 11)
+    var lines: [String] = []
+    if let waitText = row.waitText { lines.append(waitText) }
+    if row.fastProgress.wait == nil { lines += row.fast.fallBacks.map { "fell back: \($0.text)" } }
+    return lines.flatMap { line in
+      glyphs.show(StyledText("         \(line)", .dim)).wrapped(toColumns: max(width, 1), hangingIndent: 11)
     }
   }
 }

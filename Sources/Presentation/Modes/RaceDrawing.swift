@@ -6,7 +6,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// One frame of race mode: a lane for each track, and under them who is ahead, proposal by proposal.
+/// Draws one frame of race mode: the result of each proposal and a pane for each lane.
 struct RaceDrawing {
   var canvas: Canvas
   let mode: RaceMode
@@ -24,10 +24,10 @@ struct RaceDrawing {
     canvas.write(StyledText(" " + mode.notice, .prompt), row: whole.height - 2, in: whole)
   }
 
-  /// The bars, and below them the logs and the messages of both lanes, as far as there is room.
+  /// Draws the bars and, if there is room, the logs and messages of both lanes.
   mutating func drawRace(in below: Rect) {
     let laneRows = mode.race.fast.settings.nodeCount
-    // The logs of both lanes, their messages, or both: what there is height for beside the bars.
+    // Show the logs, the messages or both, depending on the height left by the bars.
     let hasBoth = below.height >= 46
     let diagramRowsLeast = 2 * laneRows + 1
     let hasDiagrams = hasBoth || (below.height >= diagramRowsLeast + 12) != mode.isSwapped
@@ -38,32 +38,31 @@ struct RaceDrawing {
     drawDiagrams(in: below.rows(below.height - diagramRows, count: diagramRows))
   }
 
-  /// Before an audience, what has just happened, in large letters.
-  ///
-  /// - Returns: the room below.
+  /// Draws the banner in presenter mode, and returns the area below it.
   private mutating func drawHeadline(in rect: Rect) -> Rect {
     guard mode.isPresented, rect.height >= 20 else { return rect }
-    headline.draw(
-      in: rect.rows(0, count: 3).columns(1, count: rect.width - 2), glyphs: glyphs, on: &canvas.buffer)
+    let banner: Banner = headline
+    banner.draw(in: rect.rows(0, count: 3), on: &canvas)
     return rect.rows(4)
   }
 
-  private var headline: BlockLetters {
-    guard let row = mode.race.rows.last else { return BlockLetters("fast or classic", Style(.text, .bold)) }
+  private var headline: Banner {
+    guard let row = mode.race.rows.last else { return Banner(text: "Fast track or classic Raft?", role: .text) }
     if hasNews {
-      let leaders = [mode.race.fast.leaderID, mode.race.classic.leaderID].compactMap { $0 }
-      let text =
-        leaders.isEmpty
-        ? "no leader" : leaders.count == 1 ? "an election" : leaders[0] == leaders[1] ? "\(nodeName(leaders[0])) leads" : "new leaders"
-      return BlockLetters(text, Style(leaders.count == 2 ? .leader : .candidate, .bold))
+      let leaders: [NodeID] = [mode.race.fast.leaderID, mode.race.classic.leaderID].compactMap { $0 }
+      if leaders.count < 2 { return Banner(text: "Waiting for an election", role: .candidate) }
+      return Banner(
+        text: leaders[0] == leaders[1] ? "\(nodeName(leaders[0])) is the new leader" : "Both lanes have a new leader", role: .leader)
     }
+    if let waitText = row.waitText { return Banner(text: "No winner: \(waitText)", role: .candidate) }
     guard let lead = RaceLead.latest(mode.race.rows, unit: mode.unit) else {
-      return BlockLetters("\(row.tag.prefix(6)) proposed", Style(.text, .bold))
+      return Banner(text: "\(nodeName(row.request.client)) proposes \(row.tag)", role: .text)
     }
-    return BlockLetters(lead.text, lead.style)
+    guard let track = lead.track else { return Banner(text: "It is a tie", role: .text) }
+    return Banner(text: "\(track == .fast ? "The fast track" : "Classic Raft") wins by \(lead.amount)", role: lead.role)
   }
 
-  /// Whether the leader has gone or changed since the last proposal was committed: then that is what there is to see.
+  /// Whether the leader has crashed or changed since the last proposal committed.
   private var hasNews: Bool {
     guard let row = mode.race.rows.last, row.classic.isCommitted, let taken = row.fast.microseconds else { return false }
     let run = mode.race.fast
@@ -80,7 +79,7 @@ struct RaceDrawing {
     drawLane("Classic Raft", mode.race.classic, in: halves[1])
   }
 
-  /// The messages of both lanes since the last proposal or election, beside each other: what stands in the same column happened equally long after it.
+  /// Draws both lanes' messages since the last proposal, side by side.
   private mutating func drawDiagrams(in rect: Rect) {
     guard !rect.isEmpty else { return }
     let last: RaceRow? = mode.race.rows.last
@@ -95,7 +94,7 @@ struct RaceDrawing {
     }
   }
 
-  /// How far back the last proposal is looked for.
+  /// The maximum number of events in a diagram.
   private static let eventCountMax: Int = 500
 
   private mutating func drawStatus(in rect: Rect) {
@@ -105,20 +104,21 @@ struct RaceDrawing {
     Bar(.statusBar, left: glyphs.show(left), right: right).draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
   }
 
-  /// Who is ahead in all, in what the bars count.
+  /// The overall result, in the unit of the bars.
   private var standingText: String {
     let standing = mode.race.standing
     guard standing.proposalCount > 0 else { return standing.text }
     let counts = "committed: fast \(standing.fastCommitCount), classic \(standing.classicCommitCount) of \(standing.proposalCount)"
-    guard let lead = RaceLead(mode.race.rows, unit: mode.unit), let track = lead.track else { return counts }
-    return "\(counts)   in all \(track == .fast ? "fast" : "classic") is ahead by \(lead.amount)"
+    guard let lead = RaceLead(mode.race.rows, unit: mode.unit) else { return counts }
+    guard let track = lead.track else { return "\(counts)   overall, a tie" }
+    return "\(counts)   overall, \(track == .fast ? "fast" : "classic") leads by \(lead.amount)"
   }
 
   private var stateText: String {
     "\(mode.lossPermille == 0 ? "" : "loss \(mode.lossPermille / 10) %   ")\(mode.play.isPlaying ? "playing \(mode.play.text)" : "manual")   \(mode.race.time / 1000) ms "
   }
 
-  /// Whether the status line has room for who is ahead; above the table otherwise.
+  /// Whether the overall result fits in the status line. If not, it goes above the bars.
   private var hasStandingInStatus: Bool { standingText.columns + stateText.columns + 25 <= canvas.buffer.size.width }
 
   private mutating func drawLane(_ title: String, _ run: Run, in rect: Rect) {
@@ -130,7 +130,7 @@ struct RaceDrawing {
 
   private mutating func drawBars(in rect: Rect) {
     guard rect.height > 2 else { return }
-    let unit = mode.unit == .time ? "time until the first node knows the commit" : "message delays until the first node knows the commit"
+    let unit = mode.unit == .time ? "time until the leader commits" : "message delays until the leader commits"
     let room = Panel("Proposals", note: "\(unit) (key \(canvas.keys.name(of: .changeLook)))").draw(
       in: rect, glyphs: glyphs, on: &canvas.buffer)
     var lines: [StyledText] = []
@@ -140,7 +140,7 @@ struct RaceDrawing {
       lines.append(StyledText("\(start) or \(step) starts the race: \(nodeName(mode.selectedNode)) proposes a value in both lanes.", .text))
     } else {
       let traffic = mode.race.traffic
-      lines.append(StyledText("fast: \(traffic.fast.text)   classic: \(traffic.classic.text)   with elections", .dim))
+      lines.append(StyledText("fast: \(traffic.fast.text)   classic: \(traffic.classic.text)   including elections", .dim))
       let pairs = RaceBars(rows: mode.race.rows, unit: mode.unit, glyphs: glyphs).pairs(
         width: room.width, height: room.height - lines.count)
       lines += pairs.joined()

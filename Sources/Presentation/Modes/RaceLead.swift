@@ -2,35 +2,45 @@ import RaftLessons
 import RaftSimulation
 import TerminalUI
 
-/// Which track is ahead with some proposals, and by how much. Badges, the standing and the banner all come from it, so they cannot disagree.
+/// Which track leads over some proposals, and by how much. The badges, the status line and the banner all use it, so they agree.
 struct RaceLead {
   private let ahead: Int
   private let unit: RaceBars.Unit
 
-  /// The lead with those of the proposals that both tracks have committed; nil where there is none. A proposal that has waited for something has no
-  /// number of delays. To leave it out would hide the worst losses, so then time is counted.
+  /// Sums the proposals that both lanes committed without waiting, or returns nil if there are none. If one of them has no delay count,
+  /// compares time instead, because omitting it would hide the worst losses.
   init?(_ rows: [RaceRow], unit: RaceBars.Unit) {
-    let (times, delays) = (rows.compactMap(\.millisecondsAhead), rows.compactMap(\.delaysAhead))
-    if times.isEmpty { return nil }
-    self.unit = delays.count == times.count ? unit : .time
-    ahead = (self.unit == .time ? times : delays).reduce(0, +)
+    let margins: [Int] = rows.compactMap(\.marginMilliseconds)
+    let delays: [Int] = rows.compactMap(\.delaysAhead)
+    if margins.isEmpty { return nil }
+    if unit == .delays && delays.count == margins.count {
+      self.unit = .delays
+      ahead = delays.reduce(0, +)
+    } else {
+      let total: Int = margins.reduce(0, +)
+      let jitter: Int = Int(rows[0].jitterMicroseconds / 1000)
+      self.unit = .time
+      ahead = abs(total) <= jitter ? 0 : total
+    }
   }
 
-  /// The largest lead among the proposals that were made last, at one time; nil until both tracks have committed all of them.
+  /// The largest lead among the latest simultaneous proposals, or nil until both lanes have committed all of them.
   static func latest(_ rows: [RaceRow], unit: RaceBars.Unit) -> RaceLead? {
-    let last = rows.filter { $0.proposedAt == rows.last?.proposedAt }
-    guard last.allSatisfy({ $0.millisecondsAhead != nil }) else { return nil }
-    return last.max { abs($0.millisecondsAhead ?? 0) < abs($1.millisecondsAhead ?? 0) }.flatMap { RaceLead([$0], unit: unit) }
+    let last: [RaceRow] = rows.filter { $0.proposedAt == rows.last?.proposedAt }
+    guard last.allSatisfy({ $0.marginMilliseconds != nil }) else { return nil }
+    return last.max { abs($0.marginMilliseconds ?? 0) < abs($1.marginMilliseconds ?? 0) }.flatMap { RaceLead([$0], unit: unit) }
   }
 
-  /// Who is ahead; nil where they are level.
+  /// The leading track, or nil for a tie.
   var track: CommitTrack? { ahead == 0 ? nil : ahead > 0 ? .fast : .classic }
 
-  /// `12 ms`, or `1 delay`.
+  /// For example `12 ms` or `1 delay`.
   var amount: String { unit == .time ? "\(abs(ahead)) ms" : counted(abs(ahead), "delay") }
 
-  /// `FAST by 12 ms`.
-  var text: String { ahead == 0 ? "level" : "\(ahead > 0 ? "FAST" : "CLASSIC") by \(amount)" }
+  /// For example `FAST by 12 ms`.
+  var text: String { ahead == 0 ? "tie" : "\(ahead > 0 ? "FAST" : "CLASSIC") by \(amount)" }
 
-  var style: Style { ahead == 0 ? Style(.dim) : Style(ahead > 0 ? .selfApproved : .leaderApproved, .bold) }
+  var role: StyleRole { ahead == 0 ? .text : ahead > 0 ? .selfApproved : .leaderApproved }
+
+  var style: Style { ahead == 0 ? Style(.dim) : Style(role, .bold) }
 }

@@ -9,68 +9,66 @@ import TerminalUI
 struct RaceMode: Component {
   static let place = "a race"
   static let allOffers = [
-    KeyOffer(.leave, label: "back", help: "Back to the run, which is as it was."),
-    KeyOffer(.forward, label: "step", help: "One event in whichever lane is due."),
-    KeyOffer(.playPause, label: "play", help: "Play and pause both lanes."),
-    KeyOffer(.nextMilestone, label: "settle", help: "Let both lanes come to rest."),
+    KeyOffer(.leave, label: "back", help: "Return to the run, which is unchanged."),
+    KeyOffer(.forward, label: "step", help: "Apply the next event in either lane."),
+    KeyOffer(.playPause, label: "play", help: "Play or pause both lanes."),
+    KeyOffer(.nextMilestone, label: "settle", help: "Run until both lanes are idle."),
     KeyOffer(.propose, label: "propose", help: "Propose a value at the selected node in both lanes."),
     KeyOffer(.contend, label: "contend", help: "Two followers propose at once, in both lanes."),
-    KeyOffer(.loseMore, label: "loss", help: "The same race again, on a network that loses more messages."),
-    KeyOffer(.killLeader, label: "kill leader", help: "Crash the leader of each lane."),
+    KeyOffer(.loseMore, label: "loss", help: "Rerun the race with more message loss."),
+    KeyOffer(.killLeader, label: "crash leader", help: "Crash the leader of each lane."),
     KeyOffer(.crash, label: "crash", help: "Crash the selected node in both lanes."),
-    KeyOffer(.restart, label: "restart", help: "Restart it."),
-    KeyOffer(.campaign, label: "elect", help: "Let it time out: it starts an election."), KeyOffer.rows("node"),
+    KeyOffer(.restart, label: "restart", help: "Restart the selected node."),
+    KeyOffer(.campaign, label: "elect", help: "Start an election at the selected node."), KeyOffer.rows("node"),
     KeyOffer(.changeLook, label: "ms/delays", help: "Count milliseconds or message delays."),
-    KeyOffer(.enlarge, label: "logs/messages", help: "Show the logs or the messages, where there is no room for both."),
-    KeyOffer(.start, label: "again", help: "Run the same race again from the start."),
-    KeyOffer(.heal, label: "heal", help: "Mend every link."),
-    KeyOffer(.slower, .faster, label: "speed", help: "Play more slowly, or faster."),
-    KeyOffer(.export, label: "export", help: "Write the race as it stands: a web page, a picture or text."),
-    KeyOffer(.race, label: "back", help: "Back to the run.", place: .help), KeyOffer(.help, label: "help"),
+    KeyOffer(.enlarge, label: "logs/messages", help: "Show the logs or the messages, when there is no room for both."),
+    KeyOffer(.start, label: "again", help: "Rerun the race from the start."),
+    KeyOffer(.heal, label: "heal", help: "Heal all links."),
+    KeyOffer(.slower, .faster, label: "speed", help: "Play slower or faster."),
+    KeyOffer(.export, label: "export", help: "Export the race as a web page, an image or text."),
+    KeyOffer(.race, label: "back", help: "Return to the run.", place: .help), KeyOffer(.help, label: "help"),
   ]
   static let bindings = [
-    KeyBinding(onTop: [.character("d")], .loseMore, "In a race: the same race again, on a network that loses more messages.")
+    KeyBinding(onTop: [.character("d")], .loseMore, "In a race: rerun with more message loss.")
   ]
   static let opener = Opener(
-    [.character("F")], .race, .cluster, "race", "Race the fast track against the classic one: same seed, network and proposals."
+    [.character("F")], .race, .cluster, "race", "Race the fast track against classic Raft with the same seed, network and proposals."
   ) { scene in
     guard scene.run.settings.fastPath else { return [.problem("a race needs the fast track; start without --classic")] }
-    if scene.run.settings.isRecorded { return [.problem("a race runs the same cluster twice, and real nodes ran only once")] }
+    if scene.run.settings.isRecorded { return [.problem("a race needs a simulated cluster, not a recording")] }
     return [.pause, .open(RaceMode(scene))]
   }
 
-  /// What was done in a race, so that it can be done again on a network that loses messages.
+  /// A user command, saved so that the race can be rerun.
   private struct Act: Sendable {
     var microseconds: UInt64
     var command: Command
   }
 
-  /// Both lanes.
   private(set) var race: Race
-  /// Where the next proposal is made.
+  /// The node that makes the next proposal.
   private(set) var selectedNode: NodeID
-  /// The command that was last given to both lanes, or why it was not.
+  /// The last command, or the reason it failed.
   private(set) var notice: String
-  /// Of a thousand messages on each link so many are lost, in both lanes.
+  /// The number of messages lost per thousand on each link, in both lanes.
   private(set) var lossPermille = 0
-  /// What the bars count.
+  /// The unit of the bars.
   private(set) var unit = RaceBars.Unit.time
-  /// Whether a room watches.
+  /// Whether presenter mode is on.
   private(set) var isPresented = false
-  /// Whether the logs stand in the place of the messages, or these in theirs.
+  /// Whether the user has switched between logs and messages.
   private(set) var isSwapped = false
-  /// Play mode.
   private(set) var play = PlayState()
 
-  /// What had happened before the race.
+  /// The run that the race started from.
   private let run: Run
   private let proposeKey: String
   private let againKey: String
   private var acts: [Act] = []
-  /// What is to be done again while the race runs again, oldest first.
+  /// The commands still to be replayed in a rerun, oldest first.
   private var pending: [Act] = []
 
-  /// The losses to choose from, in messages of a thousand.
+  /// The available loss rates, per thousand messages.
   private static let losses = [0, 50, 100, 200, 300]
 
   init(_ scene: Scene) {
@@ -83,13 +81,13 @@ struct RaceMode: Component {
     let count = race.omissions.count
     notice =
       count == 0
-      ? (run.hasFaults ? "the faults of your run happen here too   " : "")
+      ? (run.hasFaults ? "your run's faults apply here too   " : "")
         + "\(playPause) plays   \(step) steps   \(propose) proposes at the selected node in both lanes"
-      : "\(count) act\(count == 1 ? "" : "s") on single messages left out: the lanes send different ones; "
-        + "\(propose) proposes, \(step) moves, \(playPause) plays"
+      : "\(count) action\(count == 1 ? "" : "s") on single messages skipped; "
+        + "\(propose) proposes, \(step) steps, \(playPause) plays"
   }
 
-  /// A race that has come to its end.
+  /// Creates a race and runs it to the end.
   init(settled scene: Scene) {
     self.init(scene)
     proposeFirst()
@@ -108,10 +106,10 @@ struct RaceMode: Component {
     return due > 0
   }
 
-  /// The race is over: from here on only clocks would tick.
+  /// Stops playback once both lanes are idle.
   private mutating func stop() {
     play.isPlaying = false
-    notice = "both tracks are at rest; \(proposeKey) proposes the next value, \(againKey) runs the same race again"
+    notice = "both lanes are idle; \(proposeKey) proposes the next value, \(againKey) reruns the race"
   }
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
@@ -144,9 +142,9 @@ struct RaceMode: Component {
     case .loseMore: loseMore(scene.keys)
     case .export: return [.open(PromptOverlay(.command, text: "export html race.html"))]
     case .help: return nil
-    // Elsewhere a proposal asks for its value, and fingers remember that.
+    // Ignore Enter, which users press out of habit after proposing.
     case nil where press.key == .enter: break
-    default: notice = "\(KeyName.text(press.key)) does nothing in a race; \(scene.keys.name(of: .help)) shows what does"
+    default: notice = "\(KeyName.text(press.key)) does nothing in a race; \(scene.keys.name(of: .help)) lists the keys"
     }
     return []
   }
@@ -156,12 +154,12 @@ struct RaceMode: Component {
     return []
   }
 
-  /// A race without a proposal has nothing to show.
+  /// Makes the first proposal if there is none yet.
   private mutating func proposeFirst() {
     if race.rows.isEmpty && pending.isEmpty { perform(.propose(.id(selectedNode), race.fast.suggestedValue)) }
   }
 
-  /// Lets the next thing happen: what was done at this time before, or whatever is due.
+  /// Replays the next command if it is due, and otherwise applies the next event.
   private mutating func playForward() {
     if let act = pending.first, act.microseconds <= race.time {
       pending.removeFirst()
@@ -180,14 +178,14 @@ struct RaceMode: Component {
     race.settle()
   }
 
-  /// Runs the same race again from the start, event by event: all that was done is done again when its time has come.
+  /// Restarts the race and replays the user's commands at their original times.
   private mutating func runAgain(_ keys: KeyMap) {
     race = Race(replaying: run, lossPermille: lossPermille)
     pending = acts
-    notice = "the same race from the start; \(keys.name(of: .forward)) steps, \(keys.name(of: .playPause)) plays"
+    notice = "race restarted; \(keys.name(of: .forward)) steps, \(keys.name(of: .playPause)) plays"
   }
 
-  /// Gives a command to both lanes.
+  /// Runs a command in both lanes.
   private mutating func perform(_ command: Command) {
     for act in pending { try? race.perform(act.command) }
     pending = []
@@ -203,14 +201,14 @@ struct RaceMode: Component {
     let view = race.fast.view(indexes: 1...1)
     let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map(\.id)
     guard followers.count > 1 else {
-      notice = "contention takes two live followers"
+      notice = "contention needs two live followers"
       return
     }
     let contenders = zip(followers, race.fast.suggestedValues(count: 2)).map { Contender(node: .id($0), value: $1) }
     perform(.contend(contenders))
   }
 
-  /// Runs the same race on a network that loses more, or nothing after the most: the same proposals and faults at the same times.
+  /// Reruns the race with the next loss rate, wrapping around to none.
   private mutating func loseMore(_ keys: KeyMap) {
     let position = Self.losses.firstIndex(of: lossPermille) ?? 0
     lossPermille = Self.losses[(position + 1) % Self.losses.count]
@@ -218,11 +216,11 @@ struct RaceMode: Component {
     pending = []
     for act in acts {
       race.play(until: act.microseconds)
-      // What cannot be done this time, such as restarting a node that is up, is left out as it would be at the keyboard.
+      // Skip commands that no longer apply, such as restarting a running node.
       try? race.perform(act.command)
     }
-    let loss = lossPermille == 0 ? "no message is lost" : "\(lossPermille / 10) % of all messages are lost"
-    notice = "the same race again, from the start: \(loss); \(keys.name(of: .nextMilestone)) lets it settle"
+    let loss = lossPermille == 0 ? "no messages are lost" : "\(lossPermille / 10) % of all messages are lost"
+    notice = "race restarted: \(loss); \(keys.name(of: .nextMilestone)) runs it to the end"
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {

@@ -34,19 +34,15 @@ public enum RacePageExport {
   }
 
   private static func json(of row: RaceRow) -> String {
-    JSONText.object([
+    let fallBacks: [FallBack] = row.fastProgress.wait == nil ? row.fast.fallBacks : []
+    return JSONText.object([
       ("value", row.tag.json), ("node", nodeName(row.request.client).json), ("at", "\(row.proposedAt)"), ("fast", json(of: row.fast)),
-      ("classic", json(of: row.classic)), ("verdict", verdict(of: row).json),
-      ("reasons", row.fast.fallBacks.jsonArray { "The fast track fell back: \($0.text).".json }),
+      ("classic", json(of: row.classic)), ("verdict", (row.verdict ?? "").json),
+      ("reasons", fallBacks.jsonArray { "The fast track fell back: \($0.text).".json }),
     ])
   }
 
   private static func json(of result: ProposalResult) -> String {
     JSONText.object([("time", result.microseconds.jsonOrNull { "\($0)" }), ("delays", result.delaysToCommit.jsonOrNull { "\($0)" })])
-  }
-
-  private static func verdict(of row: RaceRow) -> String {
-    guard let ahead = row.millisecondsAhead else { return "" }
-    return ahead == 0 ? "It is a tie." : "\(ahead > 0 ? "The fast track" : "Classic Raft") wins by \(abs(ahead)) ms."
   }
 }

@@ -2,40 +2,40 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// The same seed, network and proposals with the fast track and without, side by side.
+/// Runs the same seed, network and proposals with and without the fast track, side by side.
 ///
-/// Both lanes live in the simulation's time: whatever is due first happens first, in whichever lane it is. What a person does is done in
-/// both. Draws are keyed by link and position, so that both lanes see the same network, though they send different messages.
+/// Events happen in order of simulated time across both lanes, and user actions apply to both. Random draws are keyed by link and
+/// position, so both lanes see the same network even though they send different messages.
 public struct Race: Sendable {
-  private var fastLane: Lane<Run>
-  private var classicLane: Lane<Run>
-  /// What could not be carried over from a run, in words, one line each.
+  private var fastLane: RaceLane
+  private var classicLane: RaceLane
+  /// The number of user actions so far. It pairs proposals across lanes, whose request IDs diverge after a retry.
+  private var actionCount: Int = 0
+  /// Descriptions of the events that could not be copied from the original run.
   public private(set) var omissions: [String] = []
 
-  /// Starts a race at an empty cluster.
+  /// Starts a race with a new cluster.
   ///
-  /// - Parameter lossPermille: of a thousand messages on each link so many are lost, by the seed's choice.
+  /// - Parameter lossPermille: The number of messages lost per thousand on each link.
   public init(settings: ClusterSettings, lossPermille: Int = 0) {
     var settings = settings
     settings.fastPath = true
-    fastLane = Lane(Run(settings: settings), lossPermille: lossPermille)
+    fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     settings.fastPath = false
     settings.mutants = []
-    classicLane = Lane(Run(settings: settings), lossPermille: lossPermille)
+    classicLane = RaceLane(settings: settings, lossPermille: lossPermille)
   }
 
   /// The run with the fast track.
-  public var fast: Run { fastLane.ground }
-  /// The run without.
-  public var classic: Run { classicLane.ground }
+  public var fast: Run { fastLane.run }
+  /// The run without the fast track.
+  public var classic: Run { classicLane.run }
   /// The time that both lanes have reached, in microseconds.
   public var time: UInt64 { max(fast.cluster.time, classic.cluster.time) }
 }
 
 extension Race {
-  /// Carries out what is due next, in the lane in which it is due first.
-  ///
-  /// - Returns: the lane.
+  /// Applies the next event in whichever lane is due first, and returns that lane.
   @discardableResult
   public mutating func playForward() -> CommitTrack {
     if fastLane.nextDue <= classicLane.nextDue {
@@ -51,35 +51,29 @@ extension Race {
     while min(fastLane.nextDue, classicLane.nextDue) <= time { playForward() }
   }
 
-  /// Plays until both lanes are at rest, or have gone without for so many election timeouts.
+  /// Plays until both lanes are idle, for at most `timeoutsMax` election timeouts.
   public mutating func settle(timeoutsMax: Int = 40) {
     let end = time + UInt64(timeoutsMax * fast.settings.electionTicks) * fast.settings.tickMicroseconds
-    while !(isQuiet(fastLane) && isQuiet(classicLane)) && min(fastLane.nextDue, classicLane.nextDue) <= end {
+    while !isAtRest && min(fastLane.nextDue, classicLane.nextDue) <= end {
       playForward()
     }
   }
 
-  /// Whether both lanes have come to rest: only clocks could go on.
-  public var isAtRest: Bool { isQuiet(fastLane) && isQuiet(classicLane) }
+  /// Whether both lanes are idle, so that only ticks remain.
+  public var isAtRest: Bool { fastLane.isIdle && classicLane.isIdle }
 
-  private func isQuiet(_ lane: Lane<Run>) -> Bool {
-    let cluster = lane.ground.cluster
-    return cluster.network.nextDeliverable == nil && (cluster.isSettled || !cluster.isQuorumAlive)
-  }
-
-  /// Carries out a line of the command language in both lanes.
+  /// Runs a command line in both lanes.
   ///
-  /// - Throws: ``CommandFailure``: for what is no command, for what is impossible in a lane, and for commands that name messages, since the
-  ///   lanes send different ones.
+  /// - Throws: ``CommandFailure`` if the command is invalid, is impossible in a lane, or names a message (the lanes send different ones).
   public mutating func perform(line: String) throws(CommandFailure) {
     let command: Command?
     do throws(CommandSyntaxError) { command = try Command.parse(line) } catch { throw CommandFailure(.syntax, error.description) }
     if let command { try perform(command) }
   }
 
-  /// Carries out a command in both lanes, after both have played up to the same time.
+  /// Advances both lanes to the same time and runs a command in both.
   ///
-  /// - Throws: ``CommandFailure``; then nothing was done.
+  /// - Throws: ``CommandFailure``, in which case the command has no effect.
   public mutating func perform(_ command: Command) throws(CommandFailure) {
     if Command.settle.arguments(of: command) != nil {
       settle()
@@ -89,15 +83,16 @@ extension Race {
       play(until: time)
       let fastInputs = try meant(fast)
       let classicInputs = try meant(classic)
-      for input in fastInputs { fastLane.act(input) }
-      for input in classicInputs { classicLane.act(input) }
+      for (offset, input) in fastInputs.enumerated() { fastLane.act(input, action: actionCount + offset) }
+      for (offset, input) in classicInputs.enumerated() { classicLane.act(input, action: actionCount + offset) }
+      actionCount += max(fastInputs.count, classicInputs.count)
     } else {
       throw CommandFailure(
-        .impossible, "\"\(command)\" has no meaning in a race; expected what can be done to both lanes: proposals, faults, links, members")
+        .impossible, "\"\(command)\" is not available in a race; use a proposal, fault, link or membership command")
     }
   }
 
-  /// How many events a command lets happen in whichever lane is due; nil when it does something else.
+  /// Returns the number of events that a step or play command asks for, or nil for other commands.
   private func stepCount(of command: Command) -> Int? {
     if let (count, claim) = Command.play.arguments(of: command), claim == nil { return count }
     guard let (count, node) = Command.step.arguments(of: command), node == nil else { return nil }
@@ -106,8 +101,8 @@ extension Race {
 }
 
 extension Race {
-  /// Starts a race in which everything that was done in a run is done again, in both lanes and at the same times: proposals, faults, links,
-  /// elections, members. Messages travel by themselves; where the run dropped one, both lanes lose what is on that link at that moment.
+  /// Starts a race that repeats a run's proposals, faults, elections and membership changes in both lanes at their original times.
+  /// Messages are delivered automatically. Where the run dropped one, both lanes lose the messages on that link.
   public init(replaying run: Run, lossPermille: Int = 0) {
     self.init(settings: run.settings, lossPermille: lossPermille)
     var replay = run
@@ -128,7 +123,7 @@ extension Race {
       guard let link = state.network.message(number)?.link else { return }
       loseMessages(on: link)
     case _ where Command(for: input).verb.isForOneRun:
-      omissions.append("event \(state.eventCount + 1) concerns one lane's messages only")
+      omissions.append("event \(state.eventCount + 1) acts on a single message")
     case .transfer, .member, .joint, .leaveJoint:
       // Both need a leader, which the other lane may not have at that moment.
       act(input) { $0.leader != nil }
@@ -137,29 +132,36 @@ extension Race {
   }
 
   private mutating func act(_ input: Input, where isPossible: (Cluster) -> Bool) {
-    if isPossible(fast.cluster) { fastLane.act(input) }
-    if isPossible(classic.cluster) { classicLane.act(input) }
+    if isPossible(fast.cluster) { fastLane.act(input, action: actionCount) }
+    if isPossible(classic.cluster) { classicLane.act(input, action: actionCount) }
+    actionCount += 1
   }
 
   private mutating func loseMessages(on link: Link) {
-    for item in fast.cluster.network.messages where item.link == link && !item.isHeartbeat { fastLane.act(.drop(item.number)) }
-    for item in classic.cluster.network.messages where item.link == link && !item.isHeartbeat { classicLane.act(.drop(item.number)) }
+    for item in fast.cluster.network.messages where item.link == link && !item.isHeartbeat {
+      fastLane.act(.drop(item.number), action: actionCount)
+    }
+    for item in classic.cluster.network.messages where item.link == link && !item.isHeartbeat {
+      classicLane.act(.drop(item.number), action: actionCount)
+    }
   }
 }
 
 extension Race {
-  /// The proposals, in the order in which they were made, each with what became of it in both lanes.
+  /// The proposals, oldest first, with their results in both lanes.
   public var rows: [RaceRow] {
-    fastLane.proposals.compactMap { proposal in
-      guard let other = classicLane.proposals.first(where: { $0.request == proposal.request }) else { return nil }
+    fastLane.submissions.compactMap { submission -> RaceRow? in
+      guard let other = classicLane.submissions.first(where: { $0.action == submission.action }) else { return nil }
+      let first: ProposalMeter.Proposal = fastLane.firstAttempt(of: submission)
       return RaceRow(
-        request: proposal.request, tag: proposal.tag, proposedAt: proposal.proposedAt, fast: proposal.result, classic: other.result,
-        fastProgress: fastLane.progress(of: proposal), classicProgress: classicLane.progress(of: other))
+        request: first.request, tag: first.tag, proposedAt: first.proposedAt, fast: fastLane.result(of: submission),
+        classic: classicLane.result(of: other), fastProgress: fastLane.progress(of: submission),
+        classicProgress: classicLane.progress(of: other), jitterMicroseconds: fast.settings.jitterMicroseconds)
     }
   }
 
-  /// The time from the last proposal until both lanes have committed it and told everybody, or until now: what to look at in both lanes to see why
-  /// one of them won. It grows in strides, so that a picture of it does not change its scale with each event. Nil before the first proposal.
+  /// The time range from the last proposal until every node has learned of its commit, or until now. It grows in steps so that a
+  /// diagram does not rescale on every event. Nil before the first proposal.
   public var lastStory: ClosedRange<UInt64>? {
     guard let row = rows.last else { return nil }
     let times = [row.fast.microseconds, row.classic.microseconds].compactMap { $0 }
@@ -169,13 +171,13 @@ extension Race {
     return row.proposedAt...row.proposedAt + span
   }
 
-  /// The shortest story: on a quiet network everybody knows by then.
+  /// The shortest range, which covers a commit on a healthy network.
   private static let storyMicroseconds: UInt64 = 60_000
 
-  /// What each lane has cost so far.
+  /// Each lane's traffic so far.
   public var traffic: (fast: RaceTraffic, classic: RaceTraffic) { (fastLane.traffic, classicLane.traffic) }
 
-  /// How the race stands.
+  /// The totals so far.
   public var standing: RaceStanding {
     let rows = rows
     let compared = rows.compactMap(\.delaysAhead)

@@ -1,23 +1,35 @@
-/// How far a proposal has come in one lane of a race.
+/// The progress of a proposal in one lane of a race.
 public struct RaceProgress: Hashable, Sendable {
-  /// Whether it is committed.
   public var isCommitted: Bool
-  /// How many message delays its commit took, or how many have passed; nil when no single path of messages led to the commit.
+  /// The message delays until the commit, or so far. Nil if no unbroken chain of messages led to the commit.
   public var delays: Int?
-  /// How long its commit took, or how long it has been on its way.
+  /// The time until the commit, or so far.
   public var microseconds: UInt64
+  /// The number of times the client has retried.
+  public var retryCount: Int
+  /// What the proposal had to wait for, if anything.
+  public var wait: RaceWait?
 }
 
-/// What one lane of a race has cost.
+/// A delay that depends on timers and luck rather than on the track.
+public enum RaceWait: Hashable, Sendable {
+  case election
+  /// A client retry or a node's retransmission.
+  case retry
+
+  var text: String { self == .election ? "an election" : "a retry" }
+}
+
+/// The network traffic of one lane.
 public struct RaceTraffic: Hashable, Sendable {
-  /// How many messages were sent, heartbeats aside.
+  /// The number of messages sent, excluding heartbeats.
   public var messageCount: Int
-  /// How many bytes these have.
+  /// The total size of those messages.
   public var byteCount: Int
-  /// How many messages the network has lost.
+  /// The number of messages lost.
   public var lostCount: Int
 
-  /// All of it in words: `41 messages, 2.1 KB, 3 lost`.
+  /// For example `41 messages, 2.1 KB, 3 lost`.
   public var text: String {
     let kilobytes = (byteCount + 50) / 100
     let size = byteCount < 1000 ? "\(byteCount) bytes" : "\(kilobytes / 10).\(kilobytes % 10) KB"

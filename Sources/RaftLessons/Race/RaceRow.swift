@@ -4,93 +4,121 @@ import RaftSimulation
 
 /// One proposal in both lanes of a race.
 public struct RaceRow: Hashable, Sendable {
-  /// The request, by the same name in both lanes.
+  /// The first request in the fast lane.
   public var request: RequestID
-  /// What was proposed, in few letters.
+  /// A short form of the proposed value.
   public var tag: String
-  /// When it was proposed, in microseconds; the same in both lanes.
+  /// The time of the proposal, in microseconds.
   public var proposedAt: UInt64
-  /// What became of it with the fast track.
   public var fast: ProposalResult
-  /// What became of it without.
   public var classic: ProposalResult
-  /// How far it has come with the fast track.
   public var fastProgress: RaceProgress
-  /// How far it has come without.
   public var classicProgress: RaceProgress
+  /// The most that jitter can add to one message's latency.
+  public var jitterMicroseconds: UInt64
 
-  /// By how many microseconds the fast lane committed it earlier; negative when it was later, nil while either lane has not committed it.
+  /// Whether either lane waited for an election or a retry. Such a proposal has no winner.
+  public var hasWaited: Bool { fastProgress.wait != nil || classicProgress.wait != nil }
+
+  /// Describes the waiting, for example `both lanes waited for an election`. Nil if there was none.
+  public var waitText: String? {
+    if let wait = fastProgress.wait, wait == classicProgress.wait, fast.isCommitted == classic.isCommitted {
+      return "both lanes \(fast.isCommitted ? "waited" : "are waiting") for \(wait.text)"
+    }
+    var parts: [String] = []
+    for (name, progress) in [("fast", fastProgress), ("classic", classicProgress)] {
+      guard let wait = progress.wait else { continue }
+      parts.append("the \(name) lane \(progress.isCommitted ? "waited" : "is waiting") for \(wait.text)")
+    }
+    return parts.isEmpty ? nil : parts.joined(separator: " and ")
+  }
+
+  /// The fast lane's winning margin: negative if it lost, and 0 if jitter can explain the difference. Nil if either lane waited or has not
+  /// committed.
+  public var marginMilliseconds: Int? {
+    guard !hasWaited, let microseconds = microsecondsAhead, let milliseconds = millisecondsAhead else { return nil }
+    // Paths of equal length can differ by the jitter of every message on them.
+    let messageCount: Int = delaysAhead == 0 ? max(fast.delaysToCommit ?? 1, 1) : 1
+    return microseconds.magnitude <= jitterMicroseconds * UInt64(messageCount) ? 0 : milliseconds
+  }
+
+  /// The outcome as a sentence, or nil until both lanes have committed.
+  public var verdict: String? {
+    guard fast.isCommitted && classic.isCommitted else { return nil }
+    if let waitText { return "No winner: \(waitText)." }
+    guard let margin = marginMilliseconds, margin != 0 else { return "It is a tie." }
+    return "\(margin > 0 ? "The fast track" : "Classic Raft") wins by \(abs(margin)) ms."
+  }
+
+  /// How much earlier the fast lane committed. Negative if it was later, and nil until both lanes have committed.
   public var microsecondsAhead: Int64? {
     guard let one = fast.microseconds, let other = classic.microseconds else { return nil }
     return Int64(other) - Int64(one)
   }
 
-  /// The same as the difference of whole milliseconds, so that the numbers on a screen add up.
+  /// The same difference in whole milliseconds, rounded so that the numbers on the screen add up.
   public var millisecondsAhead: Int? {
     guard let one = fast.microseconds, let other = classic.microseconds else { return nil }
     return Int(other / 1000) - Int(one / 1000)
   }
 
-  /// How many message delays the fast lane needed less until somebody knew the commit; negative when it needed more, nil when either lane
-  /// has not committed it, or by no single path of messages.
+  /// The message delays that the fast lane saved, or negative if it needed more. Nil if either lane waited or has no delay count.
   public var delaysAhead: Int? {
-    guard let one = fast.delaysToCommit, let other = classic.delaysToCommit else { return nil }
+    guard !hasWaited, let one = fast.delaysToCommit, let other = classic.delaysToCommit else { return nil }
     return other - one
   }
 
-  /// Which lane is ahead with it; nil when neither is.
+  /// The leading lane, by message delays if both have a count and otherwise by time. Nil for a tie or if either lane waited.
   public var leader: CommitTrack? {
+    if hasWaited { return nil }
     switch (fast.isCommitted, classic.isCommitted) {
     case (true, false): return .fast
     case (false, true): return .classic
     case (false, false): return nil
     case (true, true):
-      let difference = delaysAhead ?? (fast.microseconds ?? 0 < classic.microseconds ?? 0 ? 1 : -1)
+      let difference: Int = delaysAhead ?? marginMilliseconds ?? 0
       return difference == 0 ? nil : difference > 0 ? .fast : .classic
     }
   }
 
-  /// The row in words.
+  /// A one-line description.
   public var text: String {
     "\(tag) (\(nodeName(request.client))): fast \(fast.text); classic \(classic.text)"
       + (delaysAhead.map { "; " + Self.words(ahead: $0) } ?? "")
   }
 
   static func words(ahead delays: Int) -> String {
-    if delays == 0 { return "level" }
-    return "\(delays > 0 ? "fast" : "classic") ahead by \(counted(abs(delays), "message delay"))"
+    if delays == 0 { return "tie" }
+    return "\(delays > 0 ? "fast" : "classic") leads by \(counted(abs(delays), "message delay"))"
   }
 }
 
-/// How a race stands.
+/// The totals of a race.
 public struct RaceStanding: Hashable, Sendable {
-  /// How many proposals were made.
   public var proposalCount: Int
-  /// How many are committed with the fast track.
   public var fastCommitCount: Int
-  /// How many are committed without.
   public var classicCommitCount: Int
-  /// Over how many proposals message delays can be compared.
+  /// The number of proposals whose message delays can be compared.
   public var comparedCount: Int
-  /// How many message delays the fast lane needed less in all of these.
+  /// The message delays that the fast lane saved on those proposals.
   public var delaysAhead: Int
-  /// By how many microseconds the fast lane committed all of them earlier that both have committed; negative when it was later.
+  /// The time that the fast lane saved on the proposals that both lanes committed. Negative if it was slower.
   public var microsecondsAhead: Int64
-  /// How many proposals of the fast lane fell back to the classic track.
+  /// The number of proposals that fell back to the classic track.
   public var fallBackCount: Int
 
-  /// Which lane is ahead: by commits, then by message delays; nil when they are level.
+  /// The leading lane, by commits and then by message delays. Nil for a tie.
   public var leader: CommitTrack? {
     if fastCommitCount != classicCommitCount { return fastCommitCount > classicCommitCount ? .fast : .classic }
     return delaysAhead == 0 ? nil : delaysAhead > 0 ? .fast : .classic
   }
 
-  /// The standing in one line.
+  /// A one-line description.
   public var text: String {
-    if proposalCount == 0 { return "nothing is proposed yet" }
+    if proposalCount == 0 { return "no proposals yet" }
     let counts = "fast \(fastCommitCount) of \(proposalCount) committed, classic \(classicCommitCount)"
     let delays = comparedCount == 0 ? "" : "; " + RaceRow.words(ahead: delaysAhead) + " over \(counted(comparedCount, "proposal"))"
-    let fallBacks = fallBackCount == 0 ? "" : "; \(counted(fallBackCount, "fall-back"))"
+    let fallBacks = fallBackCount == 0 ? "" : "; \(counted(fallBackCount, "fallback"))"
     return counts + delays + fallBacks
   }
 }

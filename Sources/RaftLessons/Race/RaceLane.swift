@@ -1,0 +1,179 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// One lane of a race: a run and its retrying client. Both lanes use the same client.
+///
+/// The client retries when its node learns of a new leader, or after as many ticks as a fast proposer waits before retransmitting. A retry
+/// is a new request, because only inputs are journaled. Nothing would deduplicate it, so the client holds off while an earlier attempt is
+/// still making progress.
+struct RaceLane: Sendable {
+  /// A proposal and the client's attempts to commit it.
+  struct Submission: Sendable {
+    /// The number of the user's action, which identifies the proposal in both lanes.
+    let action: Int
+    let input: Input
+    let node: NodeID
+    /// The leader's term at the first attempt.
+    let firstTerm: Term?
+    /// The position of each attempt in the lane's proposals. Never empty.
+    var attempts: [Int]
+    /// The term of the leader that the node knew at the latest attempt.
+    var attemptTerm: Term?
+    var ticksSinceAttempt: Int = 0
+    var sawElection: Bool = false
+    /// The position of the first attempt that committed.
+    var committedAttempt: Int?
+  }
+
+  private var lane: Lane<Run>
+  /// The proposals, oldest first.
+  private(set) var submissions: [Submission] = []
+
+  init(settings: ClusterSettings, lossPermille: Int) { lane = Lane(Run(settings: settings), lossPermille: lossPermille) }
+
+  var run: Run { lane.ground }
+  private var cluster: Cluster { lane.cluster }
+  private var leaderTerm: Term? { cluster.leader.flatMap { cluster.running($0)?.term } }
+
+  var traffic: RaceTraffic {
+    RaceTraffic(messageCount: lane.meter.messageCount, byteCount: lane.meter.byteCount, lostCount: lane.lostCount)
+  }
+
+  /// The time of the next retry, delivery or tick, in microseconds.
+  var nextDue: UInt64 { dueRetry == nil ? lane.nextDue : cluster.time }
+
+  /// Whether no message is in flight, the cluster can make no more progress and the client has nothing to retry.
+  var isIdle: Bool {
+    cluster.network.nextDeliverable == nil && (cluster.isSettled || !cluster.isQuorumAlive) && !submissions.contains(where: needsRetry)
+  }
+
+  /// Applies the next retry, delivery, message loss or tick.
+  mutating func playForward() {
+    if let position = dueRetry {
+      retry(position)
+      return
+    }
+    let isTick: Bool = cluster.nextDueInput == .tick(nil)
+    lane.playForward()
+    updateSubmissions(afterTick: isTick)
+  }
+
+  /// Applies a user's input. If it is a proposal, the client retries it until it commits.
+  mutating func act(_ input: Input, action: Int) {
+    let attempt: Int = lane.proposals.count
+    lane.act(input)
+    if lane.proposals.count > attempt {
+      let node: NodeID = lane.proposals[attempt].request.client
+      let submission: Submission = Submission(
+        action: action, input: input, node: node, firstTerm: leaderTerm, attempts: [attempt], attemptTerm: leader(of: node)?.term)
+      submissions.append(submission)
+    }
+    updateSubmissions(afterTick: input == .tick(nil))
+  }
+
+  private mutating func updateSubmissions(afterTick: Bool) {
+    for position in submissions.indices where submissions[position].committedAttempt == nil {
+      var submission: Submission = submissions[position]
+      let term: Term? = leaderTerm
+      if afterTick { submission.ticksSinceAttempt += 1 }
+      if term == nil || term != submission.firstTerm { submission.sawElection = true }
+      submission.committedAttempt = submission.attempts.first { lane.proposals[$0].result.isCommitted }
+      submissions[position] = submission
+    }
+  }
+}
+
+// MARK: Retries
+
+extension RaceLane {
+  /// The position of the first submission whose retry is due.
+  private var dueRetry: Int? {
+    submissions.firstIndex { submission in
+      guard needsRetry(submission) else { return false }
+      let hasTimedOut: Bool = submission.ticksSinceAttempt >= max(cluster.settings.limits.fastRetransmitTicks, 1)
+      return hasTimedOut || leader(of: submission.node)?.term != submission.attemptTerm
+    }
+  }
+
+  private mutating func retry(_ position: Int) {
+    var submission: Submission = submissions[position]
+    let attempt: Int = lane.proposals.count
+    lane.act(submission.input)
+    if lane.proposals.count > attempt { submission.attempts.append(attempt) }
+    submission.attemptTerm = leader(of: submission.node)?.term
+    submission.ticksSinceAttempt = 0
+    submissions[position] = submission
+    updateSubmissions(afterTick: false)
+  }
+
+  /// Returns the leader that a node follows, provided that it is still leading and the node can reach it.
+  private func leader(of node: NodeID) -> RunningNode? {
+    guard let id = cluster.running(node)?.replica.leader, let leader = cluster.running(id), leader.role == .leader else { return nil }
+    if id != node && cluster.network.isCut(Link(from: node, to: id)) { return nil }
+    return leader
+  }
+
+  /// Returns whether every attempt has been lost and a new one could succeed.
+  private func needsRetry(_ submission: Submission) -> Bool {
+    guard submission.committedAttempt == nil, let leader = leader(of: submission.node) else { return false }
+    // The node retransmits its pending fast proposals itself.
+    guard cluster.running(submission.node)?.replica.proposer.pending.isEmpty == true else { return false }
+    let requests: [RequestID?] = submission.attempts.map { lane.proposals[$0].request }
+    let isInFlight: Bool = cluster.network.messages.contains { item in
+      item.message.kind == .propose && item.message.to == leader.replica.id && !item.isSwallowed && requests.contains(item.request)
+    }
+    if isInFlight { return false }
+    var index: LogIndex = leader.replica.log.lastPosition.index
+    while index > leader.replica.log.committed {
+      let entry: Entry? = leader.replica.log.entry(at: index)
+      if let entry, let command = ApplicationCommand(decoding: entry.data), requests.contains(command.request) { return false }
+      index = index.advanced(by: -1)
+    }
+    return true
+  }
+}
+
+// MARK: Results
+
+extension RaceLane {
+  func firstAttempt(of submission: Submission) -> ProposalMeter.Proposal { lane.proposals[submission.attempts[0]] }
+
+  /// Returns the result of the attempt that committed, or else of the latest one, timed from the first attempt.
+  func result(of submission: Submission) -> ProposalResult {
+    let first: ProposalMeter.Proposal = firstAttempt(of: submission)
+    let attempt: ProposalMeter.Proposal = lane.proposals[submission.committedAttempt ?? submission.attempts[submission.attempts.count - 1]]
+    var result: ProposalResult = attempt.result
+    if attempt.request == first.request { return result }
+    let waited: UInt64 = attempt.proposedAt - first.proposedAt
+    result.proposedByEvent = first.result.proposedByEvent
+    result.microseconds = attempt.result.microseconds.map { $0 + waited }
+    result.microsecondsAtProposer = attempt.result.microsecondsAtProposer.map { $0 + waited }
+    result.microsecondsEverywhere = attempt.result.microsecondsEverywhere.map { $0 + waited }
+    result.delaysToCommit = nil
+    result.delaysAtProposer = nil
+    result.delaysEverywhere = nil
+    return result
+  }
+
+  func progress(of submission: Submission) -> RaceProgress {
+    let first: ProposalMeter.Proposal = firstAttempt(of: submission)
+    let outcome: ProposalResult = result(of: submission)
+    let inFlight: Int = cluster.network.messages.filter { $0.request == first.request }.map(\.delay).max() ?? 1
+    let elapsed: UInt64 = cluster.time - min(first.proposedAt, cluster.time)
+    return RaceProgress(
+      isCommitted: outcome.isCommitted, delays: outcome.isCommitted ? outcome.delaysToCommit : max(inFlight - 1, 0),
+      microseconds: outcome.microseconds ?? elapsed, retryCount: submission.attempts.count - 1, wait: wait(of: submission, outcome))
+  }
+
+  private func wait(of submission: Submission, _ result: ProposalResult) -> RaceWait? {
+    if submission.sawElection { return .election }
+    if submission.attempts.count > 1 { return .retry }
+    // Backing off and waiting for votes are costs of the fast track, so they count against it.
+    let ownCosts: [FallBack.Kind] = [.lostIndex, .splitVote, .decidedAlone]
+    if result.fallBacks.contains(where: { ownCosts.contains($0.kind) }) { return nil }
+    // Otherwise a slow commit without an unbroken chain of messages followed a retransmission.
+    guard let microseconds = result.microseconds, result.delaysToCommit == nil else { return nil }
+    return microseconds >= cluster.settings.tickMicroseconds ? .retry : nil
+  }
+}
