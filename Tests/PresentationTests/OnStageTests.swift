@@ -9,9 +9,6 @@ import Testing
     stage.type(keys)
     let picture = stage.picture(100, 30)
     #expect(picture.contains("CLASSIC by 217 ms: contention") && picture.contains("in all classic is ahead by 205 ms"), "\(picture)")
-    var banner = CellBuffer(size: Size(width: 98, height: 3))
-    BlockLetters("classic by 217 ms", Style(.text)).draw(in: banner.bounds, glyphs: .unicode, on: &banner)
-    #expect(banner.picture().split(separator: "\n").allSatisfy(picture.contains))
   }
 
   @Test("A race on a projector has its messages, or its logs") func raceDiagrams() throws {

@@ -39,6 +39,7 @@ package enum Legend {
         LegendEntry("[ x t1 ]", sign: "[", "Leader-approved: appended by the leader of term 1.", Style(.leaderApproved, .reverse)),
         LegendEntry(" x t1 ✓ ", sign: "committed", "Committed, and this node knows it.", Style(.committedFast, [.bold, .reverse])),
         LegendEntry("[ y t1 ≠ ]", sign: "≠", "Conflicts with the committed or the latest leader's entry.", Style(.conflict, .reverse)),
+        LegendEntry("underlined", sign: "index", "Written by the current event.", Style(.text, .underline)),
         LegendEntry("{ x t1 }", sign: "{", "In memory only. The write is waiting for the disk."),
         LegendEntry("--", sign: "in snapshot", "Compacted into a snapshot.", Style(.missing)),
         LegendEntry("!!", "This entry breaks a safety property.", Style(.error, [.bold, .reverse])),

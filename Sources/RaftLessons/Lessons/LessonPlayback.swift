@@ -89,6 +89,11 @@ extension LessonPlayback {
         checkNumbers(in: question.text, line: question.line, of: stop, claims: question.claims)
         if question.isPointedAt { question.options = run.nodeIDs.map { LessonQuestion.Option(text: nodeName($0), isRight: false) } }
         stop.question = question
+        if case .log = question.query {
+          stop.question?.options = question.options.map {
+            LessonQuestion.Option(text: PrintedForms.blocks(typed: $0.text), isRight: $0.isRight)
+          }
+        }
         close(stop)
         pending = question
         stop = emptyStop(page, number)

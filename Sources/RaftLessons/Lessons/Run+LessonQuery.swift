@@ -140,12 +140,12 @@ extension MembershipView {
 }
 
 extension Run {
-  /// A paragraph whose logs are written as the matrix draws them. Authors type `[x1]`, and readers see `[x₁]`.
+  /// Writes the logs in a paragraph as the screen draws them. Authors type `[x1]`, and readers see `[x t1]`.
   func typeset(_ paragraph: Lesson.Paragraph) -> Lesson.Paragraph {
     var paragraph = paragraph
     for (position, span) in paragraph.spans.enumerated() {
       guard case .log(let selector) = span.claim, let node = try? lessonNode(selector) else { continue }
-      let text = cluster.logText(of: node) { EntryValue($0).cellTag + $0.term.lowDigits }
+      let text = PrintedForms.blocks(of: node, in: cluster)
       if !text.isEmpty { paragraph.spans[position].text = text }
     }
     return paragraph

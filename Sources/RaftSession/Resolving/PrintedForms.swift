@@ -14,14 +14,30 @@ package enum PrintedForms {
     return typed == change.cellTag || typed == change.quoted.filter { $0 != "‘" && $0 != "’" }
   }
 
-  /// Whether `typed` is the node's log, with terms as digits (`[x1]`), as subscripts (`[x₁]`) or as in ASCII mode (`[x:1]`).
+  /// Whether `typed` is the node's log, with terms as digits (`[x1]`), as subscripts (`[x₁]`), after a colon (`[x:1]`) or as blocks.
   static func log(_ typed: String, is node: SimulatedNode, in cluster: Cluster) -> Bool {
     let namings: [(Entry) -> String] = [
       { "\(EntryValue($0).tag)\($0.term)" }, { "\(EntryValue($0).cellTag)\($0.term)" },
       { "\(EntryValue($0) == .noop ? "." : EntryValue($0).cellTag):\($0.term)" },
     ]
+    func squeezed(_ text: String) -> String { String(text.unicodeScalars.filter { !SourceText.isSpace($0) && $0 != "," }) }
+    if squeezed(typed) == squeezed(blocks(of: node, in: cluster)) { return true }
     let wanted: String = plainLog(typed)
     return namings.contains { plainLog(cluster.logText(of: node, naming: $0)) == wanted }
+  }
+
+  /// A node's log as the screen draws it: `no-op t1 ✓, [x t1] (y)`.
+  package static func blocks(of node: SimulatedNode, in cluster: Cluster) -> String {
+    blocks(cluster.logText(of: node) { "\(EntryValue($0) == .noop ? "no-op" : EntryValue($0).tag) t\($0.term)" })
+  }
+
+  /// The same for a log that was typed as `[·1]= [x1] (y1)`. Values that contain digits stay as they are, because the term is ambiguous.
+  package static func blocks(typed: String) -> String {
+    blocks(typed.replacing(/([\[(])([^\d\])]+)(\d+)([\])])/) { "\($0.1)\($0.2 == "·" ? "no-op" : $0.2) t\($0.3)\($0.4)" })
+  }
+
+  private static func blocks(_ log: String) -> String {
+    log.replacing(/\[([^\]]*)\][!=]( ?)/) { "\($0.1) ✓" + ($0.2.isEmpty ? "" : ", ") }.replacing(/\(([^)]*) t\d+\)/) { "(\($0.1))" }
   }
 
   /// Replaces subscripts by digits, and removes the padding between cells.

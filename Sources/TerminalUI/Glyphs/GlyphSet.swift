@@ -86,7 +86,7 @@ public struct GlyphSet: Hashable, Sendable {
     return result
   }
 
-  /// Rewrites `x₁₂` as `x:12`, matching the fallback in ``low(_:)``.
+  /// Rewrites `x₁₂` as `x:12`.
   private static func withoutLowDigits(_ text: String) -> String {
     var (result, wasLow) = ("", false)
     for scalar in text.unicodeScalars {

@@ -111,6 +111,11 @@ struct LogsDrawing {
       }
       (x, index) = (x + column.width + 1, header.index)
     }
+    // Without a row for the delays, the latest count takes the place of the empty columns.
+    if height < 3, let last = view.columns.last(where: { $0.delays != nil }), let delays = last.delays {
+      let text: StyledText = StyledText("index \(last.index) took \(delays) delay\(delays == 1 ? "" : "s") ", .dim)
+      if x + text.columns < rect.width { return canvas.buffer.write(text, row: 0, aligned: .right, in: rect) }
+    }
     while index >= view.lastIndex && x + columns.emptyWidth <= rect.width {
       index += 1
       canvas.buffer.write(StyledText("\(index)", .dim), row: 0, aligned: .center, in: rect.columns(x, count: columns.emptyWidth))
