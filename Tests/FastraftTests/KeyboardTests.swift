@@ -14,17 +14,17 @@ struct KeyboardTests {
     try "mine".write(to: keep, atomically: true, encoding: .utf8)
     for line in ["save ~/keep.txt", "export svg ~/keep.txt", "save \(keep.path)"] {
       try screen.command(line)
-      try terminal.wait(for: "exists already")
+      try terminal.wait(for: "already exists")
       try terminal.press("Escape")
-      try terminal.waitUntilGone("exists already")
+      try terminal.waitUntilGone("already exists")
       #expect(try String(contentsOf: keep, encoding: .utf8) == "mine")
     }
     try screen.command("save \"\"")
     try terminal.wait(for: "the file has no name")
     try screen.command("save ~/keep.txt")
-    try terminal.wait(for: "exists already")
+    try terminal.wait(for: "already exists")
     try terminal.press("y")
-    try terminal.wait(for: "saved \(keep.path)")
+    try terminal.wait(for: "Saved \(keep.path)")
     #expect(try String(contentsOf: keep, encoding: .utf8).contains("campaign 1"))
     try screen.command("open ~/keep.txt")
     try terminal.wait(for: "event 0/")
@@ -37,7 +37,7 @@ struct KeyboardTests {
     let screen = try LiveScreen()
     let terminal = screen.terminal
     try terminal.press("y")
-    try terminal.wait(for: "This line opens the same state")
+    try terminal.wait(for: "This command opens the same state")
     let line = try terminal.clipboard()
     #expect(line.hasPrefix("fastraft fastraft1."))
     let opened = try Fastraft.run(["share", "--open", String(line.dropFirst("fastraft ".count))])
@@ -53,7 +53,7 @@ struct KeyboardTests {
     let screen = try LiveScreen(term: "screen-256color", environment: ["TERM": term])
     let terminal = screen.terminal
     try screen.command("cut 1 2")
-    try terminal.wait(for: "S1-/-S2")
+    try terminal.wait(for: "Cut: S1↔S2")
     let before = try terminal.settledScreen()
     // Focus, a colour that was asked for by somebody else, a report of the cursor, a release of a key; in pieces, too.
     for sequence in [
@@ -85,20 +85,20 @@ struct KeyboardTests {
     let terminal = screen.terminal
     let event = try screen.events().last
     try terminal.paste("The Quick brown fox\nKills Q\n")
-    try terminal.wait(for: "pasted text does nothing here")
+    try terminal.wait(for: "Pasted text was ignored")
     #expect(try screen.events().last == event)
     try terminal.press(":")
     try terminal.paste("crash 4\ncrash 5\nQ\n")
     try terminal.wait(for: "Run 3 pasted lines?")
-    #expect(try screen.row("S4").contains("F"))
+    #expect(try screen.row("S4").contains("follower"))
     try terminal.press("Escape")
     try terminal.waitUntilGone("Run 3 pasted lines?")
     try terminal.press(":")
     try terminal.paste("crash 4\ncrash 5\n")
     try terminal.wait(for: "Run 2 pasted lines?")
     try terminal.press("y")
-    try screen.wait(for: "X", inRowOf: "S5")
-    try screen.wait(for: "X", inRowOf: "S4")
+    try screen.wait(for: "crashed", inRowOf: "S5")
+    try screen.wait(for: "crashed", inRowOf: "S4")
     try terminal.press("p")
     try terminal.paste(String(repeating: "long ", count: 20_000))
     try terminal.wait(for: "long long")
@@ -141,23 +141,23 @@ struct KeyboardTests {
     try terminal.wait(for: "quiet after")
     try terminal.press("l")
     try terminal.press("K")
-    try screen.wait(for: "X", inRowOf: "S1")
+    try screen.wait(for: "crashed", inRowOf: "S1")
     kill(try terminal.processIdentifier(), SIGSEGV)
     #expect(try terminal.exitStatus() == 139)
-    try terminal.wait(for: "what you did is not lost: it is in \(terminal.directory.path)")
+    try terminal.wait(for: "your session is saved in \(terminal.directory.path)")
     #expect(try terminal.remains() == [])
     try terminal.start(Fastraft.path)
-    try terminal.wait(for: "Go on where it ended?")
+    try terminal.wait(for: "Resume your last session?")
     try terminal.press("y")
     try terminal.wait(for: "event 0/")
     try terminal.press("G")
-    try screen.wait(for: "X", inRowOf: "S1")
-    try screen.wait(for: "[p", inRowOf: "S2")
+    try screen.wait(for: "crashed", inRowOf: "S1")
+    try screen.wait(for: "precious", inRowOf: "S2")
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
     try terminal.start(Fastraft.path)
     try terminal.wait(for: " event ")
-    #expect(try !terminal.screen().contains("Go on where it ended?"))
+    #expect(try !terminal.screen().contains("Resume your last session?"))
     try terminal.press("Q")
   }
 
@@ -183,7 +183,7 @@ struct KeyboardTests {
 
   @Test("the cursor that nobody sees follows what is selected, for displays that follow it")
   func cursor() throws {
-    let terminal = try LiveScreen().terminal
+    let terminal = try LiveScreen(width: 80, height: 24).terminal
     for _ in 0..<3 {
       let row = try terminal.cursorRow()
       #expect(try terminal.screen().split(separator: "\n", omittingEmptySubsequences: false)[row].hasPrefix("▸S"))

@@ -31,13 +31,15 @@ struct LiveScreen {
   /// What the row of a node shows in the log matrix, such as `L leader 1 S1 1 │ [·1]=`.
   func row(_ node: String) throws -> String {
     try terminal.poll("a row of \(node)") {
-      try terminal.screen().split(separator: "\n").first { $0.dropFirst().hasPrefix("\(node)  ") }.map(String.init)
+      try terminal.screen().firstMatch(of: Regex("\(node) (LEADER|follower|crashed|candidate|stale leader) .*"))?.output[0].substring.map {
+        $0.filter { $0 != " " }
+      }
     }
   }
 
   /// Waits until the row of a node shows something.
   func wait(for text: String, inRowOf node: String) throws {
-    let _: Bool = try terminal.poll("“\(text)” in the row of \(node)") { try row(node).contains(text) ? true : nil }
+    let _: Bool = try terminal.poll("“\(text)” in the row of \(node)") { try row(node).contains(Regex(text)) ? true : nil }
   }
 
   /// Presses `l`, one event at a time, until something is so.

@@ -89,7 +89,7 @@ struct MannersTests {
       (
         "dumb",
         "TERM is 'dumb', a terminal that cannot be drawn on; set it to the terminal's type, such as xterm-256color; "
-          + "--plain writes lines instead"
+          + "use --plain for text output"
       ),
       ("", "TERM is not set; set it to the terminal's type, such as xterm-256color"),
     ])

@@ -17,20 +17,20 @@ struct StoryTests {
     try terminal.wait(for: "propose at S2")
     try terminal.press("Enter")
     try terminal.wait(for: ":propose 2 x")
-    try screen.wait(for: "(x₁)", inRowOf: "S2")
-    try screen.step(until: "a fast commit at the leader") { try screen.row("S1").contains("[x₁]!") }
+    try screen.wait(for: #"\(x\)"#, inRowOf: "S2")
+    try screen.step(until: "a fast commit at the leader") { try screen.row("S1").contains("xt1✓") }
 
     // The leader dies with what it alone knows to be committed; the value survives.
     try terminal.press("K")
     try terminal.wait(for: "no leader")
-    #expect(try screen.row("S1").contains(" X "))
+    #expect(try screen.row("S1").contains("crashed"))
     try terminal.press("t")
     try terminal.wait(for: ":campaign 2")
     // S2 may lose, where others hold more of the dead leader's log; then they time out in turn.
     try screen.step(until: "a new leader") { try screen.status().contains("leader S") }
     #expect(try !screen.status().contains("leader S1"))
     try screen.command("settle")
-    for node in ["S2", "S3", "S4", "S5"] { try screen.wait(for: "[x₁]!", inRowOf: node) }
+    for node in ["S2", "S3", "S4", "S5"] { try screen.wait(for: #"xt\d✓"#, inRowOf: node) }
 
     // The link between S3 and S4 is cut in the matrix, and healed.
     try terminal.press("c")
@@ -45,8 +45,8 @@ struct StoryTests {
     // S1 comes back and learns all.
     try screen.command("restart 1")
     try screen.command("settle")
-    try screen.wait(for: " F ", inRowOf: "S1")
-    try screen.wait(for: "[x₁]!", inRowOf: "S1")
+    try screen.wait(for: "follower", inRowOf: "S1")
+    try screen.wait(for: #"xt\d✓"#, inRowOf: "S1")
 
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
@@ -60,7 +60,7 @@ struct StoryTests {
     try screen.terminal.press("h", "h")
     try screen.terminal.wait(for: "event \(end - 2)/\(end)")
     try screen.terminal.press("x")
-    try screen.terminal.wait(for: "the old future stays")
+    try screen.terminal.wait(for: "started a new branch")
     try screen.terminal.wait(for: "event \(end - 1)/\(end - 1)")
     try screen.terminal.press("B")
     try screen.terminal.wait(for: "from event \(end - 2)")
@@ -79,7 +79,7 @@ struct StoryTests {
     try terminal.wait(for: ":contend")
     let before = try terminal.settledScreen()
     try terminal.resize(width: 80, height: 24)
-    try terminal.wait(for: "next pane")
+    try terminal.wait(for: "Tab: Votes")
     try terminal.resize(width: 40, height: 10)
     try terminal.wait(for: "80x24")
     for node in ["S1", "S5"] { _ = try screen.row(node) }
@@ -114,9 +114,9 @@ struct StoryTests {
     try screen.command("settle")
     try screen.terminal.wait(for: "quiet after")
     try screen.command("save \(file.path)")
-    try screen.terminal.wait(for: "saved ")
+    try screen.terminal.wait(for: "Saved ")
     try screen.command("save \(file.path)")
-    try screen.terminal.wait(for: "exists already")
+    try screen.terminal.wait(for: "already exists")
     try screen.terminal.press("q")
     #expect(try screen.terminal.exitStatus() == 0)
     let run = try Fastraft.run(["run", file.path])
@@ -140,7 +140,7 @@ struct StoryTests {
 
   @Test("clicks, when the mouse is asked for")
   func mouse() throws {
-    let screen = try LiveScreen("--mouse")
+    let screen = try LiveScreen(width: 80, height: 24, "--mouse")
     // tmux's terminal reports in the old way: three bytes, each 32 more than button, column and row from 1. Row 7 of the screen is S3's.
     let lines = try screen.terminal.screen().split(separator: "\n", omittingEmptySubsequences: false)
     let row = try #require(lines.firstIndex { $0.dropFirst().hasPrefix("S3 ") })

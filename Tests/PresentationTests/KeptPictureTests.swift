@@ -78,8 +78,8 @@ import Testing
     stage.press(.enter)
     _ = (stage.picture(120, 36), stage.picture(120, 36))
     #expect(drawings {} == 0)
-    #expect(drawings { stage.type("j") } == 2)
-    #expect(drawings { stage.type("l") } == 1)
+    #expect(drawings { stage.type("j") } == 3)
+    #expect(drawings { stage.type("l") } == 2)
     for _ in 0..<3 { #expect(drawings { _ = stage.application.elapse(milliseconds: 40) } == 1) }
     #expect(drawings { _ = stage.application.elapse(milliseconds: 400) } == 4)
   }

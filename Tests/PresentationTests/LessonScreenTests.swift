@@ -22,46 +22,42 @@ import Testing
     var application = try application("the-fast-track")
     for _ in 0..<3 { application.handle(.enter) }
     let question = picture(&application, 80, 24)
-    #expect(question.contains("a  one") && question.contains("c  three") && question.contains("a-c answers"))
+    #expect(question.contains("a  one") && question.contains("c  three") && question.contains("a-c answer"))
     application.handle(.character("c"))
     let revealed = picture(&application)
     #expect(revealed.contains("a one   ✓ b two   ✗ c three"))
     #expect(revealed.contains("How many message delays after the proposal"))
   }
 
-  @Test("Where the messages have no pane beside the lesson, they stand below its text") func messages() throws {
-    var application = try application("what-is-a-log")
-    #expect(!picture(&application, 100, 30).contains("S1 L  "), "nothing has happened yet")
-    application.handle(.enter)
-    let lines = picture(&application, 100, 30).split(separator: "\n")
-    let text = try #require(lines.firstIndex { $0.contains("A new leader first appends") })
-    let lane = try #require(lines.firstIndex { $0.contains("S1 L  ") && $0.contains("ack 1") })
-    #expect(lane > text)
-    #expect(picture(&application, 80, 24).contains("A new leader first appends"), "the text comes first")
+  @Test("At 80x24 a page shows the messages that it talks about") func messages() throws {
+    var application = try application("the-fast-track")
+    for _ in 0..<3 { application.handle(.enter) }
+    let page = picture(&application, 80, 24)
+    #expect(page.contains("One more vote arrives") && page.contains("vote x (S2,S5 in flight)"), "\(page)")
   }
 
   @Test("While a question is open, votes, W and R are covered; the answer, playing on and free play uncover them")
   func covers() throws {
     let stage = Stage(try application("figure-8"))
     while stage.application.lesson.pane?.stop?.question == nil { stage.type("L") }
-    let cover = "The votes are covered"
-    #expect(stage.shows(cover) && !stage.shows("needed"))
+    let cover = "The votes are hidden"
+    #expect(stage.picture(180, 50).contains(cover))
     for (key, name) in ["W": "WhyNotOverlay", "R": "RecoveryOverlay"] {
       stage.type(key)
-      #expect(stage.application.nameOnTop == nil && stage.shows("\(key) would give the answer away"))
+      #expect(stage.application.nameOnTop == nil && stage.shows("That would reveal the answer"))
       var played = Stage(stage.application)
       played.type("l")
-      #expect(!played.shows(cover))
+      #expect(!played.picture(180, 50).contains(cover))
       played.type(key)
       #expect(played.application.nameOnTop == name)
       played = Stage(stage.application)
       played.command("tick")
-      #expect(!played.shows(cover), "free play is free")
+      #expect(!played.picture(180, 50).contains(cover), "free play is free")
     }
     stage.type("b")
-    #expect(stage.shows("commits with the first entry of term 4"))
+    #expect(stage.picture(180, 50).contains("commits only with an entry of term 4"))
     stage.type("H")
-    #expect(!stage.shows(cover), "it was answered")
+    #expect(!stage.picture(180, 50).contains(cover), "it was answered")
   }
 
   @Test("Where a node is asked for, the reader points at it")
@@ -168,7 +164,7 @@ import Testing
   @Test("Enter shows the rest of a long text before it plays on, and messages that had the whole screen give the keys back")
   func readingOn() throws {
     let stage = try Stage()
-    stage.command("lesson leader-election")
+    stage.command("lesson figure-8")
     let (long, short) = (Size(width: 80, height: 24), Size(width: 200, height: 60))
     var pages = 0
     for _ in 0..<30 where stage.application.lesson.pane?.nextPage == nil {
@@ -177,7 +173,7 @@ import Testing
       pages += 1
     }
     let position = try #require(stage.application.lesson.pane?.position)
-    #expect(stage.picture(80, 24).contains("Enter reads on"))
+    #expect(stage.picture(80, 24).contains("Enter read more"))
     stage.press(.enter)
     #expect(stage.application.lesson.pane?.position == position && pages < 30)
     _ = stage.application.frame(size: short, glyphs: .unicode)
@@ -192,11 +188,22 @@ import Testing
     let stage = try Stage()
     stage.command("lesson reads")
     stage.type("q")
-    #expect(stage.shows("Your place in it is kept.") && !stage.effects().contains(.quit))
+    #expect(stage.shows("Your progress is saved.") && !stage.effects().contains(.quit))
     stage.type("O")
     #expect(stage.application.nameOnTop == "GalleryOverlay")
     stage.press(.escape)
     stage.type("qq")
     #expect(stage.effects().contains(.quit))
+  }
+
+  @Test("the tour plays by itself for about a minute") func tour() throws {
+    let stage = try Stage()
+    stage.command("tour")
+    var milliseconds = 0
+    while let wait = stage.application.wakeAfterMilliseconds, milliseconds < 200_000 {
+      _ = stage.application.elapse(milliseconds: wait)
+      milliseconds += wait
+    }
+    #expect((50_000...75_000).contains(milliseconds))
   }
 }

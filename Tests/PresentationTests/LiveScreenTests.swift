@@ -56,13 +56,13 @@ import Testing
   @Test("does not make up what comes next", arguments: ["l", "L", "5l"]) func newest(keys: String) {
     stage.type(keys)
     #expect(stage.application.run.branches.count == 1)
-    #expect(stage.shows("The next one comes by itself"))
+    #expect(stage.shows("Waiting for the cluster"))
   }
 
   @Test("lets a person act in the simulation only, and finds back to the cluster") func acting() {
     stage.type("t")
     #expect(stage.application.run.branch == 1 && status.contains("simulated"), "\(status)")
-    #expect(stage.shows("only in the simulation; G returns to the cluster"))
+    #expect(stage.shows("simulated only; press G to return to the live cluster"))
     letPass(ticks: 2)
     #expect(stage.application.run.branch == 1)
     stage.type("G")
@@ -85,12 +85,13 @@ import Testing
   @Test("says how late it is, and that something is missing") func trouble() {
     follow([.takes([.tick])], lag: 2340, missing: 12)
     #expect(status.contains("live, 2.3 s late"), "\(status)")
-    #expect(stage.shows("too slow: 12 ticks, messages and requests of nodes are unknown"))
+    #expect(stage.shows("missed 12 ticks, messages and requests"))
   }
 
   @Test("keeps what has happened in sight while clocks and heartbeats pass") func news() {
     letPass(ticks: 300)
+    stage.type("Y")
     #expect(stage.shows("S1  is recorded from here on"))
-    #expect(!stage.shows("counts a tick"))
+    #expect(!stage.shows("advances its clock"))
   }
 }

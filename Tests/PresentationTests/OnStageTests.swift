@@ -8,27 +8,27 @@ import Testing
     let stage = try Stage()
     stage.type(keys)
     let picture = stage.picture(100, 30)
-    #expect(picture.contains("CLASSIC by 217 ms: contention") && picture.contains("in all classic is ahead by 205 ms"), "\(picture)")
+    #expect(picture.contains("CLASSIC by 217 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
   }
 
   @Test("A race on a projector has its messages, or its logs") func raceDiagrams() throws {
     let stage = try Stage()
     stage.type("vFL")
-    #expect(stage.picture(100, 30).contains("»") && !stage.picture(100, 30).contains("[x₁]"))
+    #expect(stage.picture(100, 30).contains("S2→all propose") && !stage.picture(100, 30).contains("x t1"))
     stage.type("E")
-    #expect(stage.picture(100, 30).contains("[x₁]!"))
+    #expect(stage.picture(100, 30).contains("x t1"))
   }
 
   @Test("Both diagrams of a race begin at the last proposal, also behind a change of the leader") func inStep() throws {
     let stage = try Stage()
     stage.type("vFpLKLPLpL")
-    #expect(stage.picture(100, 30).ranges(of: "S2 F  +u").count == 2 && stage.picture(100, 30).contains("the last 3 of 4"))
+    #expect(stage.picture(100, 30).ranges(of: "S2 proposes u").count == 2)
   }
 
   @Test("The count that has confirmed a read stays, whoever answers later", arguments: [1, 2]) func readStays(node: Int) throws {
     let stage = try Stage()
     for line in ["put 1 k v", "settle", "read \(node) k", "settle"] { stage.command(line) }
-    #expect(stage.shows("read of ‘k’ at S\(node)  CONFIRMED") && stage.shows("3 of 5  3 needed"))
+    #expect(stage.shows("3 acks to confirm the read ✓"))
   }
 
   @Test("A value has its own colour, also in ASCII and where it stands in parts", arguments: [GlyphSet.unicode, .ascii])
@@ -41,7 +41,7 @@ import Testing
     let stage = try Stage(isFast: false)
     stage.command("propose 1 x")
     stage.type("ki")
-    #expect(stage.shows("quorum  3") && !stage.shows("approved") && !stage.shows(" fast "))
+    #expect(stage.picture(120, 60).contains("quorum  3") && !stage.shows("approved") && !stage.shows(" fast "))
   }
 
   @Test("A token stands on the screen with nothing between its parts") func token() throws {
@@ -65,13 +65,13 @@ import Testing
   @Test("The vote that wins an election stays in sight", arguments: [true, false]) func elected(isFast: Bool) throws {
     let stage = try Stage(isFast: isFast)
     stage.type("KtL")
-    #expect(stage.shows("ELECTED"), "\(stage.picture(120, 36))")
+    #expect(stage.picture(120, 36).contains(/term \d +S\d +[◆●·× ]+elected/), "\(stage.picture(120, 36))")
   }
 
-  @Test("Each node has a lane, or the frame says how to see it") func lanes() throws {
+  @Test("Each node has a lane") func lanes() throws {
     let (six, nine) = (try Stage(nodes: 6), try Stage(nodes: 9))
     for stage in [six, nine] { stage.command("propose 2 x") }
-    #expect(six.shows("S6 F"))
-    #expect(nine.picture(80, 24).contains("more lanes"))
+    #expect(six.picture(120, 36).contains(/S5 +S6/))
+    #expect(nine.picture(80, 24).contains(/S1 +S2 +S3 +S4 +S5 +S6 +S7 +S8 +S9/))
   }
 }

@@ -44,8 +44,8 @@ import Testing
     arguments: [
       (":deliver 1>2", "already delivered"), (".", "do not support \"tick"), (":settle", "do not support"),
       (":cut 1-77", "there is no S77"),
-      (":pause", "usage: pause NODE"), (":open fast-commit", "in another terminal"), (":lesson reads", "in another terminal"),
-      ("F", "ran only once"), ("u", "cannot be undone"),
+      (":pause", "Usage: pause NODE"), (":open fast-commit", "in another terminal"), (":lesson reads", "in another terminal"),
+      ("F", "needs a simulated cluster"), ("u", "cannot be undone"),
     ])
   func refused(keys: String, reason: String) {
     #expect(orders(after: keys).isEmpty && stage.shows(reason), "\(stage.picture(120, 36))")
@@ -59,7 +59,7 @@ import Testing
     _ = orders(after: ":cut 1>2")
     #expect(stage.application.run.cluster.network.cutLinks.isEmpty)
     stage.application.obeyed(try #require(ClusterOrder("cut 1>2")))
-    #expect(stage.shows("the real nodes take the order: cut 1>2") && stage.application.run.isAtLiveHead)
+    #expect(stage.shows("real nodes execute the command: cut 1>2") && stage.application.run.isAtLiveHead)
     let opened = try ShareToken.open(ShareToken(stage.application.run).text)
     #expect(opened.run.cluster.network.cutLinks == [Link(from: 1, to: 2)])
   }
@@ -68,7 +68,7 @@ import Testing
     stage.application.obeyed(.node(3, .pause))
     #expect(stage.picture(80, 24).contains("live, S3 paused"))
     stage.application.obeyed(.node(3, .crash))
-    #expect(stage.picture(80, 24).contains("live, keys act"))
+    #expect(stage.picture(80, 24).contains("live, faults on"))
   }
 
   @Test(

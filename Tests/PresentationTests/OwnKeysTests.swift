@@ -34,11 +34,11 @@ import Testing
     #expect(stage.shows("FAST by 11 ms"))
     #expect(stage.keyBar.contains("Z back  l step  Space play  U settle  z propose"))
     stage.type("?")
-    #expect(stage.shows("Help · a race") && stage.shows("z           Propose a value") && stage.shows("d           The same race again"))
+    #expect(stage.shows("Help · a race") && stage.shows("z           Propose a value") && stage.shows("d           Rerun the race"))
     stage.press(.escape)
     #expect(stage.shows("Proposals"), "the race goes on below its help")
     stage.type("Z")
-    #expect(stage.shows("In flight"))
+    #expect(stage.shows("─ Messages"))
   }
 
   @Test("a candidate in a race is drawn as one")
@@ -49,7 +49,8 @@ import Testing
     stage.command("crash 4")
     stage.type("F")
     stage.type("t")
-    let candidates = stage.picture(120, 36).split(separator: "▸S2 C", omittingEmptySubsequences: false).count - 1
+    stage.type("E")
+    let candidates = stage.picture(120, 36).ranges(of: "▸S2 candidate").count
     #expect(candidates == 2, "one in each lane")
   }
 
@@ -58,9 +59,9 @@ import Testing
     let stage = try Stage()
     let main = stage.keyBar
     for (key, hint) in [
-      ("c", "Enter cut or mend  Space one way only"), ("w", "j k lines  Space scrolls"), ("W", "Tab subjects"), ("R", "h l elections"),
-      ("B", "= compares"), ("T", "Enter takes it"), ("M", "Enter does it"), ("O", "Enter opens it"), ("I", "j k scroll"),
-      (":", "Tab completes"), ("p", "Enter proposes"), ("/", "Enter searches"), ("F", "q back"), ("?", "j k scroll"),
+      ("c", "Enter cut or heal  Space one way only"), ("w", "j k lines  Space scroll"), ("W", "Tab subjects"), ("R", "h l elections"),
+      ("B", "= compare"), ("T", "Enter select"), ("M", "Enter run"), ("O", "Enter open"), ("I", "j k scroll"),
+      (":", "Tab complete"), ("p", "Enter propose"), ("/", "Enter search"), ("F", "q back"), ("?", "j k scroll"),
     ] {
       stage.type(key)
       #expect(stage.keyBar.contains(hint) && stage.keyBar != main, "\(key): \(stage.keyBar)")
@@ -94,11 +95,11 @@ import Testing
   func messagesNameKeys() throws {
     let stage = try Stage(keys: [("campaign", ["z"]), ("restart", ["Z"]), ("branches", ["b"])])
     stage.type("KK")
-    #expect(stage.shows("no leader to kill; z lets the selected node start an election"))
+    #expect(stage.shows("There is no leader to crash. Press z to start an election."))
     stage.type("xx")
-    #expect(stage.shows("is down already; Z restarts it"))
+    #expect(stage.shows("is already down. Press Z to restart it."))
     stage.type("h.")
-    #expect(stage.shows("the old future stays (b)"))
+    #expect(stage.shows("press b to list them"))
   }
 
   @Test("an action without a key is not called by a command that does not exist")
@@ -119,8 +120,8 @@ import Testing
     let (nodes, messages, lesson) = try (help { _ in }, help { $0.press(.tab) }, help { $0.command("lesson what-is-a-log") })
     #expect(nodes.contains("i Enter") && nodes.contains("Scroll the logs to lower indexes") && !nodes.contains("In this pane"))
     #expect(messages.contains("Deliver the selected message now") && !messages.contains("i Enter"))
-    #expect(messages.contains("back and forward by a screenful") && !messages.contains("Scroll the logs to lower indexes"))
-    #expect(lesson.contains("play the events up to the next text") && !lesson.contains("Forward to the next election"))
+    #expect(messages.contains("Go back or forward by a page") && !messages.contains("Scroll the logs to lower indexes"))
+    #expect(lesson.contains("Play the events up to the next page") && !lesson.contains("Jump to the next election"))
   }
 
   @Test("in a lesson the help says what Enter does at this very stop")
@@ -131,8 +132,8 @@ import Testing
     _ = stage.picture(120, 250)
     stage.type("?")
     let help = stage.picture(120, 250)
-    #expect(help.contains("Enter       opens the next lesson") && help.contains("select a node"))
-    #expect(!help.contains("play the events up to the next text"))
+    #expect(help.contains("Enter       next lesson") && help.contains("select a node"))
+    #expect(!help.contains("Play the events up to the next page"))
   }
 
   @Test("while a list is searched, letters are letters, and the bar tells the keys that are left", arguments: ["O", "V"])
@@ -148,7 +149,7 @@ import Testing
   func mark() throws {
     let stage = try Stage()
     stage.type("m")
-    #expect(stage.keyBar.contains("a-z names the mark  Esc cancels") && !stage.keyBar.contains("propose"))
+    #expect(stage.keyBar.contains("a-z set mark  Esc cancel") && !stage.keyBar.contains("propose"))
   }
 
   @Test("the wheel scrolls and a click beside a question answers it, whatever keys do that")
@@ -160,7 +161,7 @@ import Testing
     #expect(stage.picture(120, 36) != before)
     stage.press(.escape)
     stage.type("xq")
-    #expect(stage.shows("not saved") && stage.application.nameOnTop == "LeavingOverlay")
+    #expect(stage.shows("unsaved") && stage.application.nameOnTop == "LeavingOverlay")
     stage.application.handle(.mouse(MouseEvent(.press(.left), at: Point(x: 0, y: 2))))
     #expect(stage.application.nameOnTop == nil && stage.effects().isEmpty)
   }
@@ -170,11 +171,11 @@ import Testing
     for key in [KeyEvent.character(" "), .enter, .character("j"), .character("l"), .character("d"), .character("i"), .right] {
       let stage = try Stage(nodes: 1)
       stage.type("c")
-      #expect(stage.shows("a cluster of one node has no links"))
+      #expect(stage.shows("A single-node cluster has no links"))
       stage.press(key)
-      #expect(stage.shows("a cluster of one node has no links"))
+      #expect(stage.shows("A single-node cluster has no links"))
       stage.press(.escape)
-      #expect(!stage.shows("a cluster of one node has no links"))
+      #expect(!stage.shows("A single-node cluster has no links"))
     }
   }
 

@@ -11,7 +11,7 @@ import Testing
       let event = stage.application.run.cursor
       stage.press(.paste("The Quick brown fox\nKills Q"))
       #expect(stage.effects().isEmpty && stage.application.run.cursor == event, "\(opener)")
-      if opener.isEmpty { #expect(stage.shows("pasted text does nothing here; : takes it as a command")) }
+      if opener.isEmpty { #expect(stage.shows("Pasted text was ignored. Press : first to paste a command.")) }
     }
   }
 
@@ -33,7 +33,7 @@ import Testing
     stage.type("y")
     let rows = stage.application.run.view().rows
     #expect(rows[3].isAlive && rows[4].isAlive)
-    #expect(stage.shows("line 2 of 3: ") && stage.shows("the lines after it were not run"))
+    #expect(stage.shows("Stopped at line 2 of 3, skipping the rest"))
   }
 
   @Test("100 KB cost no more than they weigh, typed or pasted")

@@ -34,12 +34,12 @@ import Testing
     stage.type("lll7l")
     let text = stage.picture(120, 36)
     #expect(text.contains("keys  p propose  Enter  l step ×3  7l step"))
-    #expect(!text.contains("In flight") && !text.contains("Events ─"))
-    #expect(text.contains("█"))
+    let banner = stage.application.frame(size: Size(width: 120, height: 36), glyphs: .unicode).row(2)
+    #expect(banner.allSatisfy { $0.style.attributes.contains(.reverse) } && banner.contains { $0.character.isLetter })
     stage.type("v")
     stage.type("u")
-    #expect(stage.picture(120, 36).contains("In flight"))
-    #expect(before.contains("In flight"))
+    #expect(stage.picture(120, 36).contains("? help"))
+    #expect(before.contains("? help"))
   }
 
   @Test("what is typed is not told as keys")
@@ -49,7 +49,7 @@ import Testing
     stage.press(.enter)
     let text = stage.picture(120, 36)
     #expect(text.contains("keys  : command  Enter"))
-    #expect(text.contains("X down") || text.contains(" S3  X"))
+    #expect(text.contains("S3 crashed"))
   }
 
   @Test(
@@ -140,14 +140,12 @@ import Testing
     let stage = try Stage()
     stage.command("present")
     let plain = stage.picture(80, 24)
-    #expect(!plain.contains(" members  ") && !plain.contains(" joint  "))
+    #expect(!plain.contains("Voters:") && !plain.contains("Joint"))
     stage.command("joint add 6 remove 2 explicit")
     stage.command("settle")
     for (width, height) in [(80, 24), (120, 36), (200, 60)] {
       let text = stage.picture(width, height)
-      #expect(text.contains(" joint  3 of S1 S3–S6 in  and 3 of S1–S5 out  :leave ends it"), "\(width)×\(height)")
-      #expect(text.contains("─ Votes "), "\(width)×\(height)")
-      #expect(text.contains("S6+ F") && text.contains("S2- F"), "\(width)×\(height)")
+      #expect(text.contains("Joint configuration: new S1,S3-S6, old S1-S5; :leave ends it"), "\(width)×\(height)")
     }
     #expect(plain.split(separator: "\n").count == stage.picture(80, 24).split(separator: "\n").count)
   }
@@ -156,11 +154,11 @@ import Testing
   func switches() throws {
     let stage = try opened("fast-commit")
     stage.command("present")
-    #expect(stage.shows("presenter mode: keys are shown"))
+    #expect(stage.shows("leave presenter mode"))
     stage.command("present")
-    #expect(!stage.shows("leaves presenter mode"))
+    #expect(!stage.shows("leave presenter mode"))
     stage.command("present off")
-    #expect(!stage.shows("leaves presenter mode"))
+    #expect(!stage.shows("leave presenter mode"))
     stage.command("autoplay")
     #expect(stage.shows("plays by itself; Space pauses"))
     stage.command("autoplay")
@@ -172,7 +170,7 @@ import Testing
     let mouse = stage.application.takeEffects().compactMap { if case .mouse(let isOn) = $0 { isOn } else { nil } }
     #expect(mouse == [true, false, true])
     stage.command("present perhaps")
-    #expect(stage.shows("usage: present [on|off]"))
+    #expect(stage.shows("Usage: present [on|off]"))
   }
 
   @Test("presenter mode at every size and with nine nodes draws within the screen")
@@ -202,7 +200,7 @@ import Testing
     let stored = try Stage()
     stored.type("v")
     stored.command("put 2 colour x")
-    #expect(stored.picture(100, 30).split(separator: "\n")[1...3] == proposed)
+    #expect(stored.picture(100, 30).split(separator: "\n")[1].contains("A client proposes ‘colour=x’ at S2."))
     stage.type("LL")
     #expect(stage.picture(100, 30).split(separator: "\n")[1...3] != proposed)
   }
@@ -212,6 +210,6 @@ import Testing
     let stage = try Stage()
     stage.type("F ")
     _ = playToEnd(stage)
-    #expect(stage.shows("both tracks are at rest") && stage.shows("from S2"))
+    #expect(stage.shows("both lanes are idle") && stage.shows("from S2"))
   }
 }

@@ -32,7 +32,8 @@ struct ScreenReader {
   var logs: [NodeID: (role: String, blocks: [LogIndex: Block])] {
     guard let header = find(" index ") else { return [:] }
     let end = rows[header.y][(header.x + 1)...].firstIndex(of: "│") ?? buffer.size.width
-    let columns = words(header.y, header.x..<end).compactMap { word in LogIndex(word.text).map { (index: $0, x: word.x) } }
+    let titles = words(header.y, header.x..<end).dropFirst().prefix { $0.text != "index" }
+    let columns = titles.compactMap { word in LogIndex(word.text).map { (index: $0, x: word.x) } }
     var result: [NodeID: (role: String, blocks: [LogIndex: Block])] = [:]
     for y in header.y + 1..<(find("─ Messages", from: header.y)?.y ?? rows.count) {
       let label = words(y, header.x + 1..<end)

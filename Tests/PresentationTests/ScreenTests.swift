@@ -14,7 +14,7 @@ import UserFiles
       race
     // Overlays and modes beside those of a first session.
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
-      events, presenter, lesson, lessonPresented,
+      events, split, presenter, lesson, lessonPresented,
       comparison, explore, opening, pasted
     // Messages in time and space.
     case diagram, diagramInTime
@@ -31,7 +31,7 @@ import UserFiles
       case .fastCommit, .diagramInTime, .partition, .noLeader, .start, .violated, .classic, .barrier, .nineNodes, .longValues, .wideValues:
         [(120, 36)]
       case .votes, .tally, .events, .help, .links, .palette, .inspector, .branches, .why, .whyNot, .legend, .gallery, .leaving, .read,
-        .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .explore, .opening,
+        .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .explore, .opening,
         .pasted:
         [(80, 24)]
       }
@@ -96,6 +96,7 @@ import UserFiles
       stage.type("7lw")
     case .whyNot: stage.type("P5lW")
     case .race: stage.type("FpLPL")
+    case .split: stage.type("|")
     case .legend: stage.type("I")
     case .gallery: stage.type("O")
     case .start: try stage.application.load(scenario: try #require(BuiltInScenario.named("fast-commit")).text, from: "fast-commit")
@@ -219,21 +220,11 @@ import UserFiles
     }
   }
 
-  /// How many properties are judged stands in the first status line only. Another count anywhere else would show.
-  private func withCountOnce(_ text: String) -> String {
-    guard let first = text.firstMatch(of: /(\d+) checks ok/) else { return text }
-    let mask = String(repeating: "#", count: first.1.count)
-    let rest = ["checks ok", "invariants hold", "hold"].reduce(text[first.range.upperBound...]) {
-      $0.replacing(" \(first.1) \($1)", with: " \(mask) \($1)")
-    }
-    return String(text[..<first.range.upperBound] + rest)
-  }
-
   @Test("each moment, from the second row to the last but one; the status lines and the bars of keys of all in one record each")
   func golden() throws {
     let screens = try Moment.allCases.flatMap { try self.screens(of: $0) }
     for (name, record) in screens { try Recording.expect(record.text, as: name) }
-    try Recording.expect(withCountOnce(SharedRows(screens) { _ in 0 }.record.text), as: "status")
+    try Recording.expect(SharedRows(screens) { _ in 0 }.record.text, as: "status")
     try Recording.expect(SharedRows(screens) { $0.unicode.size.height - 1 }.record.text, as: "keys")
   }
 
@@ -280,19 +271,13 @@ import UserFiles
     #expect(stage.picture(80, 24) == before)
   }
 
-  @Test("values stand in full where there is room, and short logs spread over a wide screen") func room() throws {
+  @Test("values are shown in full while there is room, and shortened as the log grows") func room() throws {
     let stage = try Stage()
-    stage.command("propose 2 a-value-that-is-rather-long")
-    stage.command("settle")
-    stage.command("propose 3 y")
-    stage.command("settle")
-    #expect(stage.picture(120, 36).contains("[·₁]= [a-value-that-is-rather-long₁]! [y₁]!"))
-    #expect(stage.picture(200, 60).contains("[·₁]=   [a-value-that-is-rather-long₁]!   [y₁]!"))
-    #expect(stage.picture(80, 24).contains("[·₁]= [a-value-that-is-rather-long₁]! [y₁]!"))
+    for line in ["propose 2 a-value-that-is-rather-long", "settle"] { stage.command(line) }
+    #expect(stage.block(1, 2) == "a-value-that-is-rather-longt1✓" && stage.picture(80, 24).contains("a-value-that-is-rather-long t1 ✓"))
     for _ in 0..<9 { stage.command("propose leader another-long-value") }
     stage.command("settle")
-    let crowded = stage.picture(120, 36)
-    #expect(crowded.contains("11") && crowded.contains("[anot") && !crowded.contains("another-long-value₁"))
+    #expect(stage.block(1, 11) == "anoth…t1✓")
   }
 
   @Test("the recovery microscope says whose value came too late to count") func lateReport() throws {
@@ -300,8 +285,8 @@ import UserFiles
     try stage.application.load(
       scenario: try #require(BuiltInScenario.named("leader-dies-after-fast-commit")).text, from: "leader-dies-after-fast-commit")
     stage.type("GR")
-    let rows = stage.picture(120, 36).split(separator: "\n")
-    #expect(rows.contains { $0.contains("S2  (x₁)  self-approved") && $0.contains("too late to count") })
+    let rows = stage.picture(120, 60).split(separator: "\n")
+    #expect(rows.contains { $0.contains("S2  ( x )  self-approved") && $0.contains("too late to count") })
   }
 
   @Test("a small terminal shows the nodes and says which size is wanted")

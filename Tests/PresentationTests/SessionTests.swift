@@ -12,10 +12,10 @@ import Testing
     let stage = try Stage()
     stage.type("p")
     stage.press(.enter)
-    #expect(stage.shows("(x₁)"))
+    #expect(stage.block(2, 2) == "(x)")
     stage.type("7l")
-    #expect(stage.shows("[x₁]!"))
-    #expect(stage.shows("on the fast track: 4 of 5 voted for ‘x’, fast quorum is ⌈3·5/4⌉ = 4"))
+    #expect(stage.block(1, 2) == "xt1✓")
+    #expect(stage.shows("S1 commits ‘x’ on the fast track. 4 of 5 nodes hold it, and a fast quorum is 4."))
   }
 
   @Test("f sends proposals the classic way, f again the fast way")
@@ -24,11 +24,11 @@ import Testing
     stage.type("fp")
     stage.press(.enter)
     stage.command("settle")
-    #expect(stage.shows("[x₁]="))
+    #expect(stage.shows("S1 commits x, 3 delays"))
     stage.type("fp")
     stage.press(.enter)
     stage.command("settle")
-    #expect(stage.shows("[y₁]!"))
+    #expect(stage.shows("S1 commits y FAST, 2 delays"))
   }
 
   @Test("K kills the leader, t elects another one, which recovers what was committed")
@@ -37,7 +37,7 @@ import Testing
     stage.type("p")
     stage.press(.enter)
     stage.type("7lK")
-    #expect(stage.shows("S1 down"))
+    #expect(stage.shows("CRASHED"))
     #expect(stage.shows("no leader"))
     stage.type("t")
     stage.command("settle")
@@ -47,7 +47,7 @@ import Testing
     #expect(held.count == 4)
     stage.type("kX")
     stage.command("settle")
-    #expect(!stage.shows("S1 down"))
+    #expect(!stage.shows("CRASHED"))
   }
 
   @Test("acting in the past starts a branch, and the old future stays reachable")
@@ -73,11 +73,11 @@ import Testing
     for line in ["loss 1>2 30", "latency 1>2 250", "cut 1>2 MsgApp", "loss 3>4 10"] { stage.command(line) }
     stage.type("c")
     #expect(stage.shows("S1   ·    ~→"))
-    #expect(stage.shows("S1>S2: loses 30 of 100, takes 250 ms, lets no MsgApp pass"))
+    #expect(stage.shows("S1>S2: drops 30% of messages, takes 250 ms, blocks MsgApp"))
     stage.type("jj")
-    #expect(!stage.shows("S1>S2: loses"))
+    #expect(!stage.shows("S1>S2: drops"))
     stage.type("ll")
-    #expect(stage.shows("S3>S4: loses 10 of 100"))
+    #expect(stage.shows("S3>S4: drops 10% of messages"))
   }
 
   @Test("the link matrix cuts one way with Space, both ways with Enter, and C heals")
@@ -85,17 +85,17 @@ import Testing
     let stage = try Stage()
     stage.type("c ")
     stage.press(.escape)
-    #expect(stage.shows("S1-/>S2"))
+    #expect(stage.shows("Cut: S1→S2"))
     stage.type("c")
     stage.press(.enter)
     stage.press(.escape)
-    #expect(!stage.shows("S1-/>S2"))
+    #expect(!stage.shows("Cut: S1→S2"))
     stage.type("c")
     stage.press(.enter)
     stage.press(.escape)
-    #expect(stage.shows("S1-/-S2"))
+    #expect(stage.shows("Cut: S1↔S2"))
     stage.type("C")
-    #expect(!stage.shows("S1-/-S2"))
+    #expect(!stage.shows("Cut: S1↔S2"))
   }
 
   @Test("d drops, D duplicates, s holds and lets go the selected message")
@@ -133,19 +133,19 @@ import Testing
     stage.type("p")
     stage.press(.enter)
     stage.type("7lw")
-    #expect(stage.shows("because of"))
+    #expect(stage.shows("Why, event"))
     let event = stage.application.run.cursor
     stage.press(.enter)
     #expect(stage.application.run.cursor <= event)
     stage.press(.escape)
-    #expect(!stage.shows("because of"))
+    #expect(!stage.shows("Why, event"))
   }
 
   @Test("W says what would be enough, and Enter does it: the index commits")
   func whyNot() throws {
     let stage = try Stage()
     stage.type("P5lW")
-    #expect(stage.shows("one of each line would do it"))
+    #expect(stage.shows("One from each line is enough"))
     stage.press(.enter)
     #expect(stage.application.run.view().rows.contains { max($0.commit, $0.fast) >= 2 })
   }
@@ -162,7 +162,7 @@ import Testing
     stage.command("settle")
     stage.type("R")
     #expect(stage.shows("self-approved"))
-    #expect(stage.shows("must be taken; stamped with term 2"))
+    #expect(stage.shows("must be chosen; appended in term 2"))
     stage.type("h")
     #expect(stage.shows("term 1"))
   }
@@ -188,7 +188,7 @@ import Testing
     stage.type("p")
     stage.press(.enter)
     stage.type("5ly")
-    #expect(stage.shows("This line opens the same state"))
+    #expect(stage.shows("This command opens the same state"))
     let token = try ShareToken(stage.application.run)
     #expect(stage.effects().contains(.copy("fastraft \(token.text)")))
     let opened = try ShareToken.open(token.text)
@@ -222,7 +222,7 @@ import Testing
     #expect(text == stage.picture(100, 30))
     let picture = stage.application.picture(.svg, of: nil, size: size, glyphs: .unicode, theme: theme)
     let svg = try #require(picture)
-    #expect(svg.contains("MsgFastProp") && svg.contains("fill=\"#ffffff\""))
+    #expect(svg.contains("propose") && svg.contains("fill=\"#ffffff\""))
     let recording = stage.application.picture(.asciicast, of: nil, size: size, glyphs: .unicode, theme: theme)
     let cast = try #require(recording)
     let lines = cast.split(separator: "\n")
@@ -231,7 +231,7 @@ import Testing
     stage.command("export svg")
     #expect(stage.shows("the file's name is missing, as in: export svg run.svg"))
     stage.command("export")
-    #expect(stage.shows("usage: export jsonl|shiviz|mermaid|html|asciicast|svg|text [logs|votes|messages|race] FILE"))
+    #expect(stage.shows("Usage: export jsonl|shiviz|mermaid|html|asciicast|svg|text [logs|votes|messages|race] FILE"))
   }
 
   @Test(":export writes one part of the screen, as the command line does; a file may have the name of a part")
@@ -264,11 +264,11 @@ import Testing
     let position = try #require(BuiltInLesson.all.firstIndex { $0.name == "the-fast-track" })
     for _ in 0..<position { stage.press(.down) }
     stage.press(.enter)
-    #expect(stage.shows("Enter plays on") && stage.shows("The fast track"))
+    #expect(stage.shows("Enter continue") && stage.shows("The fast track"))
     stage.type("O")
     for _ in 0...BuiltInLesson.all.count { stage.press(.down) }
     stage.press(.enter)
-    #expect(stage.shows("l steps through it") && !stage.shows("Enter plays on"))
+    #expect(stage.shows("Press l to step through it") && !stage.shows("Enter continue"))
     stage.command("lesson leader-election")
     #expect(stage.shows("Leader election · Terms"))
     stage.command("lesson nothing")
@@ -305,16 +305,16 @@ import Testing
     let end = stage.application.run.cursor
     stage.press(.enter)
     let found = stage.application.run.cursor
-    #expect(found < end && stage.shows("event \(found), from the first event again"))
+    #expect(found < end && stage.shows("event \(found), wrapped to the start"))
     stage.type("n")
-    #expect(stage.application.run.cursor == found && stage.shows("\"proposes ‘x’\" is in no other event"))
+    #expect(stage.application.run.cursor == found && stage.shows("No other event matches \"proposes ‘x’\""))
     stage.type("/S9")
     stage.press(.enter)
-    #expect(stage.application.run.cursor == found && stage.shows("\"S9\" is in no event"))
+    #expect(stage.application.run.cursor == found && stage.shows("No event matches \"S9\""))
     stage.type("/applies")
     stage.press(.enter)
     stage.type("gN")
-    #expect(stage.shows(", from the last event again"))
+    #expect(stage.shows(", wrapped to the end"))
   }
 
   @Test("L at the end goes on until something has happened, and a cluster without a quorum says that nothing does")
@@ -331,10 +331,10 @@ import Testing
     for node in 1...3 { stage.command("crash \(node)") }
     let crashed = stage.application.run.eventCount
     stage.type("L")
-    #expect(stage.shows("nothing new would happen by itself: p proposes a value"))
+    #expect(stage.shows("Nothing new is going to happen. Press p to propose a value."))
     #expect(stage.application.run.eventCount == crashed, "heartbeats and timeouts of a cluster that gets nowhere are no part of the run")
     stage.type("gH")
-    #expect(stage.shows("no milestone before this event"))
+    #expect(stage.shows("There is no earlier milestone"))
   }
 
   @Test("play mode goes on by itself, at the speed asked for, and any travel pauses it")

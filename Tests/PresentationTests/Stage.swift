@@ -1,4 +1,5 @@
 import Presentation
+import Raft
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -50,4 +51,9 @@ final class Stage {
 
   /// Whether the screen at 120×36 shows a text.
   func shows(_ text: String) -> Bool { picture(120, 36).contains(text) }
+
+  /// A node's block at an index, without spaces: `(x)`, `[xt1]` or `xt1✓`.
+  func block(_ node: NodeID, _ index: LogIndex) -> String? {
+    ScreenReader(application.frame(size: Size(width: 120, height: 36), glyphs: .unicode)).logs[node]?.blocks[index]?.text
+  }
 }

@@ -19,42 +19,42 @@ import Testing
   func compareBranches() throws {
     let stage = try branched()
     stage.type("Bk=")
-    #expect(stage.shows("event 29 of branch 1  against  event 29 of main"))
-    #expect(stage.shows("they part at event 29: branch 1 continues with :crash 4, main continues with :deliver 29"))
-    #expect(stage.shows("first difference  S1 votes counted: 2: x by S1 against 2: x by S1 and S2"))
+    #expect(stage.shows("event 29 of branch 1  versus  event 29 of main"))
+    #expect(stage.shows("they diverge at event 29: branch 1 continues with :crash 4, main continues with :deliver 29"))
+    #expect(stage.shows("first difference  S1 votes counted: 2: x by S1 vs. 2: x by S1 and S2"))
     stage.press(.enter)
     #expect(stage.application.run.cursor == 29 && stage.application.run.branch == 1)
     stage.type("B=")
-    #expect(stage.shows("event 29 of branch 1  against  event 29 of main"), "one's own branch is compared with the one that it left")
+    #expect(stage.shows("event 29 of branch 1  versus  event 29 of main"), "one's own branch is compared with the one that it left")
     stage.press(.escape)
     stage.type("Bk")
     stage.press(.enter)
     stage.type("B=")
-    #expect(stage.shows("this is the branch you are on, and it left no other"))
+    #expect(stage.shows("This is the current branch"))
   }
 
   @Test(":compare takes two events, or a branch by name or number, and says what is wrong with anything else")
   func compareByCommand() throws {
     let stage = try branched()
     stage.command("compare 27 28")
-    #expect(stage.shows("event 27 of branch 1  against  event 28 of branch 1"))
+    #expect(stage.shows("event 27 of branch 1  versus  event 28 of branch 1"))
     stage.press(.escape)
     stage.command("branch what if")
     stage.type("B")
     #expect(stage.shows("└─ what if"))
     stage.press(.escape)
     stage.command("compare main")
-    #expect(stage.shows("event 29 of what if  against  event 29 of main"))
+    #expect(stage.shows("event 29 of what if  versus  event 29 of main"))
     stage.press(.escape)
     stage.command("compare 0")
     #expect(stage.shows("of main"))
     stage.press(.escape)
     stage.command("compare nothing")
-    #expect(stage.shows("there is no branch \"nothing\"; there are main, what if"))
+    #expect(stage.shows("No branch named \"nothing\". Branches: main, what if"))
     stage.command("compare 5 5000")
-    #expect(stage.shows("this branch has the events 0 to 29"))
+    #expect(stage.shows("This branch has events 0 to 29"))
     stage.command("compare")
-    #expect(stage.shows("usage: compare EVENT EVENT"))
+    #expect(stage.shows("Usage: compare EVENT EVENT"))
   }
 
   @Test("any past event is reached by count, number, mark, milestone, search, and a drag along the timeline")
@@ -73,10 +73,10 @@ import Testing
     let milestone = stage.application.run.cursor
     #expect(stage.application.run.milestones.contains { $0.event == milestone } && milestone < end)
     let rows = stage.picture(120, 36).split(separator: "\n", omittingEmptySubsequences: false)
-    let row = try #require(rows.firstIndex { $0.hasPrefix(" main") })
+    let row = try #require(rows.firstIndex { $0.contains("━") && $0.contains("S1 elected") })
     var reached: [Int] = []
-    for column in stride(from: 20, through: 110, by: 30) {
-      let action: MouseEvent.Action = column == 20 ? .press(.left) : .drag
+    for column in stride(from: 2, through: 110, by: 30) {
+      let action: MouseEvent.Action = column == 2 ? .press(.left) : .drag
       stage.application.handle(.mouse(MouseEvent(action, at: Point(x: column, y: row))))
       reached.append(stage.application.run.cursor)
     }
@@ -95,7 +95,7 @@ import Testing
     stage.press(.control("r"), .control("r"))
     #expect(stage.application.run.stateDigest() == digest)
     stage.press(.control("r"))
-    #expect(stage.shows("nothing to redo"))
+    #expect(stage.shows("Nothing to redo"))
     stage.type("u")
     stage.command("crash 3")
     #expect(stage.application.run.branches.count == 2)
@@ -146,17 +146,16 @@ import Testing
   func membership() throws {
     let stage = try Stage()
     stage.command("joint add 6 remove 2 explicit")
-    #expect(stage.shows("+6-2 at 2 waits") || stage.shows("+S6,-S2 at 2 waits"))
+    #expect(stage.shows("+S6,-S2 is pending at index 2"))
     stage.command("settle")
-    #expect(stage.shows("joint  3 of S1 S3–S6 in  and 3 of S1–S5 out  :leave ends it"))
-    #expect(stage.shows("S6+") && stage.shows("S2-"))
+    #expect(stage.shows("Joint configuration: new S1,S3-S6, old S1-S5; :leave ends it"))
     stage.type("M")
     #expect(stage.shows("leave the joint configuration"))
     stage.press(.escape)
     stage.command("leave")
     stage.command("settle")
-    #expect(!stage.shows("joint  3 of"))
-    #expect(stage.shows("no member"))
+    #expect(!stage.shows("Joint configuration"))
+    #expect(stage.shows("not a member"))
   }
 
   @Test("a learner and the barrier behind a change are seen at every size")
@@ -168,10 +167,10 @@ import Testing
       stage.command("deliver all MsgAppResp")
       stage.command("deliver all to 6")
       let text = stage.picture(width, height)
-      #expect(text.contains("learning S6") && text.contains("3B"))
+      #expect(text.contains("learners: S6; fast track waits for index 3"))
       stage.command("settle")
-      #expect(!stage.picture(width, height).contains("3B"))
-      #expect(stage.picture(width, height).contains("S6  o"))
+      #expect(!stage.picture(width, height).contains("waits for index"))
+      #expect(stage.picture(width, height).contains("S6 learner"))
     }
   }
 
@@ -182,15 +181,15 @@ import Testing
     stage.press(.enter)
     stage.type("7lw")
     #expect(!stage.picture(80, 24).contains("R5, the fast commit"))
-    stage.type("  ")
+    stage.type("    ")
     #expect(stage.picture(80, 24).contains("R5, the fast commit"))
     stage.type("j")
     #expect(stage.picture(80, 24).contains("Why, event 33"))
-    #expect(stage.picture(80, 24).contains("33     S1 gets"))
+    #expect(stage.picture(80, 24).contains("33     S1 receives"))
     stage.press(.escape)
     stage.type("KtW")
     stage.press(.tab)
-    stage.type("  ")
+    stage.type("    ")
     #expect(stage.picture(80, 24).contains("R1, quorums"))
   }
 
@@ -203,7 +202,7 @@ import Testing
     for line in ["crash leader", "drop all", "campaign 5", "settle"] { stage.command(line) }
     stage.type("R")
     #expect(stage.shows("election 2 of 2"))
-    #expect(stage.picture(80, 24).contains("1-9 a node's answer"))
+    #expect(stage.picture(80, 24).contains("1-9 go to a vote"))
     let report = try #require(stage.application.run.recovery())
     let grant = try #require(report.grants.first { $0.voter == 3 })
     #expect(stage.shows("message \(grant.messages[0]), event \(grant.event)"))
@@ -211,7 +210,7 @@ import Testing
     #expect(stage.application.run.cursor == grant.event)
     #expect(stage.application.run.input(of: grant.event) == .deliver(grant.messages[0]))
     stage.type("GR9")
-    #expect(stage.shows("S9 gave no answer in this election"))
+    #expect(stage.shows("S9 did not respond in this election"))
   }
 
   @Test("at 80x24 a race shows both lanes, who is ahead and each reason in full")
@@ -220,11 +219,11 @@ import Testing
     stage.type("FpLPL")
     let text = stage.picture(80, 24)
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
-    #expect(text.contains("committed: fast 3, classic 3 of 3   in all classic is ahead by"))
+    #expect(text.contains("committed: fast 3, classic 3 of 3   overall, classic leads by"))
     #expect(text.contains("FAST by 11 ms") && text.contains("CLASSIC by 42 ms"))
     // The same in message delays; then the whole race once more from its start.
     stage.type("a")
-    #expect(stage.picture(80, 24).contains("2 delays !") && stage.picture(80, 24).contains("FAST by 1 delay"))
+    #expect(stage.picture(80, 24).contains("2 delays ✓") && stage.picture(80, 24).contains("FAST by 1 delay"))
     stage.type("ag")
     #expect(stage.picture(80, 24).contains("starts the race"))
     stage.type("LLL")

@@ -157,7 +157,7 @@ import Testing
   @Test("What is wrong with a line is said in the words of the line") func mistakes() throws {
     #expect(throws: CommandSyntaxError.self) { _ = try ScenarioSettings.parse("cluster fast classic") }
     do { _ = try Command.parse("deliver 1>2 MsgFoo") } catch {
-      #expect(error.description.hasPrefix("\"MsgFoo\" is no kind of message; expected one of MsgProp, MsgApp, MsgAppResp, "))
+      #expect(error.description.hasPrefix("unknown message kind \"MsgFoo\"; expected one of MsgProp, MsgApp, MsgAppResp, "))
       #expect(!error.description.contains("MsgHup"))
     }
     var run = Run(settings: ClusterSettings(nodeCount: 3, fastPath: false))

@@ -160,9 +160,9 @@ import Testing
   @Test(
     "New claims say what they see",
     arguments: [
-      ("members 1 1 2 3", "its voters are S1, S2 and S3"), ("commit 2 1", "it knows all up to 1 to be committed"),
-      ("progress 3 1", "S1 knows its log to match up to 1"), ("not role 2 leader", "S2 is a follower"),
-      ("not unanswered 1 k", "S1 does not wait for a read of k"),
+      ("members 1 1 2 3", "its voters are S1, S2 and S3"), ("commit 2 1", "its commit index is 1"),
+      ("progress 3 1", "S1 has match index 1 for it"), ("not role 2 leader", "S2 is a follower"),
+      ("not unanswered 1 k", "S1 has no pending read of k"),
     ])
   func claims(claim: String, seen: String) throws {
     var run = try Story("nodes=3 classic", "campaign 1\nsettle").run

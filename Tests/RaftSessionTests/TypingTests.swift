@@ -77,7 +77,7 @@ import Testing
   @Test func printedLogs() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3))
     for line in ["campaign 1", "settle", "propose 2 x"] { try run.perform(line: line) }
-    for log in ["\"[·1]= (x1)\"", "[·₁]=   (x₁)", "“[·₁]= (x₁)”", "[.:1]= (x:1)", "no-op t1 ✓  (    x    )"] {
+    for log in ["\"[·1]= (x1)\"", "[·₁]=   (x₁)", "“[·₁]= (x₁)”", "[.:1]= (x:1)", "\"no-op t1 ✓  (    x    )\""] {
       try run.perform(line: "expect log 2 \(log)")
     }
     #expect(throws: CommandFailure.self) { try run.perform(line: "expect log 2 [·₁]= (x₂)") }

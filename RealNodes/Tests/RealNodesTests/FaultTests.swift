@@ -48,31 +48,31 @@ import Testing
   func screen() async throws {
     let screen = try await ServedScreen()
     func leader(besides former: Int = 0) async throws -> Int {
-      try #require(Int(try await screen.see("fast track open +term \\d+ +leader S([^\(former)])")))
+      try #require(Int(try await screen.see("term \\d+ +leader S([^\(former)]) .*fast track open")))
     }
     do {
       let first = try await leader()
       let (one, other) = (first % 3 + 1, (first + 1) % 3 + 1)
-      try await screen.see(#"(?s)(\[·.\]=.*){3}"#)
+      try await screen.see(#"(?s)(no-op t\d ?✓.*){3}"#)
       // A node's first proposal goes through the leader, which shows it that nobody else proposes.
       try await screen.type(":propose \(one) w\r")
-      try await screen.see(#"(?s)(\[w.\]=.*){3}"#)
+      try await screen.see(#"(?s)(w t\d ?✓.*){3}"#)
       // Without appends only the fast track can commit, and only the leader knows of it.
       try await screen.type(":block \(first)>\(one) \(first)>\(other) MsgApp\r:propose \(one) x\r")
-      try await screen.see(#"\[x.\]!"#)
+      try await screen.see("commits x FAST")
       try await screen.type("K")
       let second = try await leader(besides: first)
       try await screen.type("R")
-      try await screen.see("must be taken")
+      try await screen.see("must be chosen")
       try await screen.type("qCX")
-      try await screen.see("S\(first) +F follower.*\\[x.\\]. +\\[·.\\]=")
+      try await screen.see("S\(first) follower.* x( t\\d)? ?✓ +no-op t\\d ?✓")
       try await screen.type(":pause \(second)\r")
       let third = try await leader(besides: second)
       try await screen.type(":resume \(second)\r")
-      try await screen.see("S\(second) +F follower")
+      try await screen.see("S\(second) follower")
       try await screen.type(":cut \(third)>\(second)\r")
-      try await screen.see("S\(second) +\\S pre-")
-      try await screen.see("invariants hold")
+      try await screen.see("S\(second) pre-candidate")
+      try await screen.see("✓ safe")
     } catch { Issue.record("\(error)") }
     await screen.end()
   }

@@ -72,7 +72,7 @@ struct RaceBars {
     case .time: text += "\(progress.microseconds / 1000) ms"
     case .delays: text += progress.delays.map { "\($0) delay\($0 == 1 ? "" : "s")" } ?? "waited"
     }
-    let mark = result.track.map { $0 == .fast ? "!" : "=" } ?? glyphs.ellipsis
+    let mark = result.track == nil ? glyphs.ellipsis : glyphs.tick
     return StyledText(
       (text + " " + mark).padded(toColumns: Self.valueColumns), progress.isCommitted ? .text : .dim, progress.isCommitted ? .bold : [])
   }

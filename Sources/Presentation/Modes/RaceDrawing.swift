@@ -115,7 +115,7 @@ struct RaceDrawing {
   }
 
   private var stateText: String {
-    "\(mode.lossPermille == 0 ? "" : "loss \(mode.lossPermille / 10) %   ")\(mode.play.isPlaying ? "playing \(mode.play.text)" : "manual")   \(mode.race.time / 1000) ms "
+    "\(mode.lossPermille == 0 ? "" : "loss \(mode.lossPermille / 10) %   ")\(mode.play.isPlaying ? "playing \(mode.play.text)" : "paused")   \(mode.race.time / 1000) ms "
   }
 
   /// Whether the overall result fits in the status line. If not, it goes above the bars.

@@ -8,11 +8,11 @@ struct WhyNotOverlay: Component {
   static let place = "what is missing"
   let backdrop: Backdrop = .logs
   static let allOffers =
-    [KeyOffer(.nextPane, label: "subjects"), KeyOffer(.choose, label: "does it"), KeyOffer(.pageDown, label: "scrolls")]
+    [KeyOffer(.nextPane, label: "subjects"), KeyOffer(.choose, label: "do it"), KeyOffer(.pageDown, label: "scroll")]
     + KeyOffer.close(opener: .whyNot)
     + [
       KeyOffer(.rowDown, .rowUp, .columnLeft, .columnRight, .previousPane, label: "subjects", place: .help),
-      KeyOffer(.pageUp, label: "scrolls back", place: .help),
+      KeyOffer(.pageUp, label: "scroll up", place: .help),
     ]
   static let opener = Opener(
     [.character("W")], .whyNot, .view, "why not", "What is missing: for an index to commit, a node to be elected, the fast track to open."

@@ -12,7 +12,9 @@ extension LessonPane {
     let room = canvas.panel(.lesson, title, note: note, isFocused: scene.isFocused, in: rect)
     guard room.height > 1 else { return }
     let lines = lines(stop, width: max(room.width, 1), scene, canvas.glyphs)
-    let textRoom = room.rows(0, count: room.height - 1)
+    // The footer has the same keys, so a small terminal gives the row to the text.
+    let hasHints: Bool = scene.layout?.kind != .compact
+    let textRoom = room.rows(0, count: room.height - (hasHints ? 1 : 0))
     let first = min(scrolling.line, max(lines.count - textRoom.height, 0))
     for (row, line) in lines.dropFirst(first).prefix(textRoom.height).enumerated() { canvas.write(line, row: row, in: textRoom) }
     // The text speaks of a moment that is over.
@@ -20,9 +22,12 @@ extension LessonPane {
     canvas.drawMore(first: first, count: lines.count, beside: textRoom)
     let end = first + textRoom.height
     nextPage = end < lines.count ? max(end - 1, first + 1) : nil
-    drawHints(in: room.row(room.height - 1), scene, on: &canvas)
+    if hasHints { drawHints(in: room.row(room.height - 1), scene, on: &canvas) }
     hitOptions(stop, lineCount: lines.count, first: first, in: textRoom, on: &canvas)
   }
+
+  /// The rows that the whole page needs in a frame of this width.
+  func height(width: Int, _ scene: Scene) -> Int { stop.map { lines($0, width: max(width - 4, 1), scene, scene.glyphs).count + 2 } ?? 0 }
 
   private func drawHints(in rect: Rect, _ scene: Scene, on canvas: inout Canvas) {
     guard scene.isFocused else {

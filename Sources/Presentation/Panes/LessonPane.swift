@@ -8,12 +8,12 @@ import TerminalUI
 struct LessonPane: Component, Hashable {
   static let place = "a lesson"
   static let allOffers = [
-    KeyOffer(.choose, label: "plays on", help: "play the events up to the next text. Press it again to show the text at once"),
+    KeyOffer(.choose, label: "continue", help: "Play the events up to the next page. Press it again to skip them."),
     KeyOffer(.forward, label: "one event"), KeyOffer(.back, label: "back"), KeyOffer.rows("scroll", place: .bar),
-    KeyOffer(.nextMilestone, label: "to the next text", place: .help),
-    KeyOffer(.previousMilestone, label: "to the text before", place: .help),
-    KeyOffer(.playPause, label: "plays on, and pauses", place: .help), KeyOffer(.start, label: "to its start", place: .help),
-    KeyOffer(.end, label: "to its end", place: .help),
+    KeyOffer(.nextMilestone, label: "next page", place: .help),
+    KeyOffer(.previousMilestone, label: "previous page", place: .help),
+    KeyOffer(.playPause, label: "play or pause", place: .help), KeyOffer(.start, label: "first page", place: .help),
+    KeyOffer(.end, label: "last page", place: .help),
   ]
 
   /// What it is called.
@@ -75,23 +75,23 @@ struct LessonPane: Component, Hashable {
   }
 
   var offers: [KeyOffer] {
-    if isAway { return [KeyOffer(.choose, label: "back to the lesson. What you did stays as a branch")] }
+    if isAway { return [KeyOffer(.choose, label: "back to the lesson; your changes are kept as a branch")] }
     var offers = Self.allOffers
     if !scrolls, let rows = offers.firstIndex(where: { $0.actions.contains(.rowDown) }) {
       offers[rows].label = "node"
       offers[rows].help = "select a node"
     }
     if let question = stop?.question {
-      let way = question.isPointedAt ? KeyOffer.rows("select a node") : KeyOffer(fixed: Self.letters(of: question), label: "answers")
+      let way = question.isPointedAt ? KeyOffer.rows("select a node") : KeyOffer(fixed: Self.letters(of: question), label: "answer")
       if question.isPointedAt {
         offers.removeAll { $0.actions.contains(.rowDown) }
-        offers[0].label = "answers"
+        offers[0].label = "answer"
       }
       offers.insert(way, at: 0)
     } else if nextPage != nil {
-      offers[0].label = "reads on"
+      offers[0].label = "read more"
     } else if nextStop == nil {
-      offers[0].label = nextLesson == nil ? "the lesson is over" : "opens the next lesson"
+      offers[0].label = nextLesson == nil ? "end of the lesson" : "next lesson"
     }
     return offers
   }
@@ -117,7 +117,7 @@ struct LessonPane: Component, Hashable {
     if press.action == nil, let revealed, press.digit == nil, Self.option(press, revealed.question, scene) != nil,
       scene.keys.action(for: press.key, in: .lesson) == nil
     {
-      return [.say(Notice(text: "The answer is shown already. \(scene.keys.name(of: .choose)) plays on.", kind: .information))]
+      return [.say(Notice(text: "The answer is already shown. Press \(scene.keys.name(of: .choose)) to continue.", kind: .information))]
     }
     switch press.action {
     case .playPause where scene.isPlayingByItself: return nil

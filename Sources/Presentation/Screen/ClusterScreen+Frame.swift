@@ -40,12 +40,13 @@ extension ClusterScreen {
   private mutating func drawMain(on canvas: inout Canvas) -> Scene {
     let sight: CachedViewModel = sight(width: canvas.bounds.width)
     cache.sight = sight
-    let needs: ScreenLayout.Needs = ScreenLayout.Needs(
-      nodeCount: sight.cluster.nodes.count, logRows: LogsDrawing.height(for: sight.cluster), lowerPane: focus.lowerPane,
-      hasLesson: lesson.pane != nil, isPresenting: presenter.isOn, enlargesMessages: focus.enlargesMessages)
-    let layout: ScreenLayout = ScreenLayout(size: canvas.buffer.size, needs)
     var scene: Scene = scene(sight)
     scene.glyphs = canvas.glyphs
+    let needs: ScreenLayout.Needs = ScreenLayout.Needs(
+      nodeCount: sight.cluster.nodes.count, logRows: LogsDrawing.height(for: sight.cluster), lowerPane: focus.lowerPane,
+      lessonRows: lesson.pane?.height(width: canvas.bounds.width, scene), isPresenting: presenter.isOn,
+      enlargesMessages: focus.enlargesMessages)
+    let layout: ScreenLayout = ScreenLayout(size: canvas.buffer.size, needs)
     scene.layout = layout
     scene.travel = playback.motion.map { Travel(message: $0.message, part: $0.part) }
     playback.hasAnimatedPane = !layout[.cluster].isEmpty || !layout[.messages].isEmpty

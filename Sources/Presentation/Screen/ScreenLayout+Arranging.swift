@@ -8,9 +8,12 @@ extension ScreenLayout {
     var logRows: Int
     /// The pane that gets the main place below the logs.
     var lowerPane: Pane = .messages
-    var hasLesson: Bool = false
+    /// The rows that the lesson's page needs at full width. Nil without a lesson.
+    var lessonRows: Int?
     var isPresenting: Bool = false
     var enlargesMessages: Bool = false
+
+    var hasLesson: Bool { lessonRows != nil }
   }
 
   /// A frame, a header and six rows of messages.
@@ -49,8 +52,9 @@ extension ScreenLayout {
     lower = free
     if spare >= 4 { timeline = free.takeBottom(1) }
     if spare >= 3 && needs.lowerPane != .votes { votesLine = free.takeTop(1) }
-    if needs.hasLesson {
-      self[.lesson] = free.takeBottom(max(free.height / 2, min(7, free.height)))
+    if let rows = needs.lessonRows {
+      // Two rows of messages stay visible. A longer page scrolls.
+      self[.lesson] = free.takeBottom(min(rows, max(free.height - 5, 5)))
     } else {
       headline = free.takeBottom(spare >= 2 ? 2 : 1)
     }
