@@ -21,8 +21,8 @@ struct BadArgumentTests {
       ),
       (
         ["fast-commit", "--nodes", "3"],
-        "--nodes, --seed and --classic describe a new cluster; "
-          + "a scenario's own is expected in its first line (cluster nodes=5 seed=7 fast)"
+        "--nodes, --seed and --classic apply only to a new cluster; "
+          + "a scenario sets these in its first line (cluster nodes=5 seed=7 fast)"
       ),
       (
         ["--generate-completion-script", "sh"],

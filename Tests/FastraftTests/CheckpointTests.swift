@@ -41,6 +41,6 @@ import Testing
     let files = try TemporaryFiles()
     let output = try Fastraft.run(search + ["--break", "M9", "--output", files.file("found").path]).output
     #expect(output.contains("With all rules on, the same commands cause no violation. The runs diverge at event"))
-    #expect(output.contains("Only with all rules: S2 votes for") && !output.contains("finds index 2 free"), "\(output)")
+    #expect(output.contains("Only with all rules on: S2 votes for") && !output.contains("finds index 2 free"), "\(output)")
   }
 }

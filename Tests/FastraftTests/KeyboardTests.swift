@@ -20,7 +20,7 @@ struct KeyboardTests {
       #expect(try String(contentsOf: keep, encoding: .utf8) == "mine")
     }
     try screen.command("save \"\"")
-    try terminal.wait(for: "the file has no name")
+    try terminal.wait(for: "the file name is empty")
     try screen.command("save ~/keep.txt")
     try terminal.wait(for: "already exists")
     try terminal.press("y")

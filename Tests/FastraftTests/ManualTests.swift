@@ -45,7 +45,7 @@ import Testing
     let rows = documentation.matches(of: /\| `(.+)` \| (.+) \|/)
     #expect(rows.count > 50)
     for row in rows where !row.output.1.contains("`") && row.output.2.hasSuffix(".") {
-      #expect(text.contains(row.output.1) && text.contains(row.output.2), "\(row.output.0)")
+      #expect(text.contains(row.output.1.replacing("\\|", with: "|")) && text.contains(row.output.2), "\(row.output.0)")
     }
   }
 

@@ -55,7 +55,8 @@ struct PlainOutputTests {
     let files = try TemporaryFiles()
     try FileManager.default.createDirectory(at: files.file("fastraft"), withIntermediateDirectories: true)
     for (key, reason) in [
-      ("Ctrl-i", "terminals send the same for Tab"), ("5", "digits say"), ("Ctrl-z", "it stops the program"), ("Alt-[", "begins"),
+      ("Ctrl-i", "terminals send the same code for Tab"), ("5", "digits set"), ("Ctrl-z", "it suspends the program"),
+      ("Alt-[", "escape sequences"),
     ] {
       try files.write("[keys]\nheal = [\"\(key)\"]\n", to: "fastraft/config.toml")
       let result = try Fastraft.run([], environment: ["XDG_CONFIG_HOME": files.directory.path])

@@ -13,7 +13,7 @@ import Testing
   @Test("from the first screen to a fast commit, a dead leader, the microscope, and a branch")
   func story() throws {
     let stage = try Stage()
-    #expect(shows(stage, "Press p to propose a value at S2"))
+    #expect(stage.shows("Press p to propose a value at S2"))
     stage.type("p")
     stage.press(.enter)
     stage.type("7l")

@@ -163,19 +163,16 @@ import Testing
 
   @Test("Enter shows the rest of a long text before it plays on, and messages that had the whole screen give the keys back")
   func readingOn() throws {
-    let stage = try Stage()
-    stage.command("lesson figure-8")
-    let (long, short) = (Size(width: 80, height: 24), Size(width: 200, height: 60))
-    var pages = 0
-    for _ in 0..<30 where stage.application.lesson.pane?.nextPage == nil {
-      stage.press(.enter)
-      _ = stage.application.frame(size: long, glyphs: .unicode)
-      pages += 1
-    }
+    let text =
+      try #require(BuiltInLesson.named("leader-election")).text + String(repeating: "This sentence makes the page long. ", count: 40)
+    let playback = try LessonPlayback(try Lesson.parse(text, file: "long"), file: "long")
+    let stage = Stage(ClusterScreen(lesson: playback, themeName: "dark", themeNames: ["dark"], isMouseOn: false, keyMap: .standard))
+    let short = Size(width: 200, height: 60)
+    stage.type("G")
     let position = try #require(stage.application.lesson.pane?.position)
     #expect(stage.picture(80, 24).contains("Enter read more"))
     stage.press(.enter)
-    #expect(stage.application.lesson.pane?.position == position && pages < 30)
+    #expect(stage.application.lesson.pane?.position == position && stage.application.lesson.pane?.scrolling.line != 0)
     _ = stage.application.frame(size: short, glyphs: .unicode)
     stage.type("EE")
     #expect(stage.application.focus.pane == .lesson)

@@ -170,8 +170,8 @@ private struct Pointer {
   @Test("the link matrix: a click cuts that direction, another mends it; hints and Esc are there too")
   func links() throws {
     let pointer = try pointer("c")
-    let header = try #require(pointer.place(of: "S1   S2   S3"))
-    let cell = Point(x: header.x + 10, y: header.y + 2)
+    let corner = try #require(pointer.place(of: "╭─ Links"))
+    let cell = Point(x: corner.x + 18, y: corner.y + 3)
     pointer.press(cell)
     #expect(pointer.picture().contains("Cut: S2→S3"))
     pointer.press(cell)
@@ -242,6 +242,7 @@ private struct Pointer {
     pointer.click("p propose")
     #expect(pointer.picture().contains(":propose"))
     pointer.click(" S4 ", offset: 1)
+    pointer.stage.type("E")
     #expect(pointer.picture().contains("▸S4"))
     pointer.click("q back")
     #expect(pointer.picture().contains("─ Messages"))

@@ -59,6 +59,7 @@ import Testing
     _ = orders(after: ":cut 1>2")
     #expect(stage.application.run.cluster.network.cutLinks.isEmpty)
     stage.application.obeyed(try #require(ClusterOrder("cut 1>2")))
+    stage.type("Y")
     #expect(stage.shows("real nodes execute the command: cut 1>2") && stage.application.run.isAtLiveHead)
     let opened = try ShareToken.open(ShareToken(stage.application.run).text)
     #expect(opened.run.cluster.network.cutLinks == [Link(from: 1, to: 2)])

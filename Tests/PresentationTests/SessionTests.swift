@@ -268,7 +268,7 @@ import Testing
     stage.type("O")
     for _ in 0...BuiltInLesson.all.count { stage.press(.down) }
     stage.press(.enter)
-    #expect(stage.shows("Press l to step through it") && !stage.shows("Enter continue"))
+    #expect(stage.shows("Press l to step") && !stage.shows("Enter continue"))
     stage.command("lesson leader-election")
     #expect(stage.shows("Leader election · Terms"))
     stage.command("lesson nothing")

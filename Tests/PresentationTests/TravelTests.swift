@@ -190,7 +190,7 @@ import Testing
     stage.type("KtW")
     stage.press(.tab)
     stage.type("    ")
-    #expect(stage.picture(80, 24).contains("R1, quorums"))
+    #expect(stage.picture(80, 24).contains("R3, the leader's gate"))
   }
 
   @Test("in the recovery microscope a digit leads to that node's answer, and each election is kept")

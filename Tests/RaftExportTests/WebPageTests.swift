@@ -117,7 +117,7 @@ extension Trait where Self == ConditionTrait {
     #expect(seen[0] == "event \(election) of \(run.eventCount)" && seen[1].hasPrefix("event 2 of"))
     #expect(seen[2].hasPrefix("S1 commits ‘x’ on the fast track."))
     #expect(seen[3].contains("LEADER") && seen[3].hasSuffix("x t1 ✓") && seen[4].hasSuffix("( x )"))
-    #expect(seen[5].contains("4 equal votes: fast commit ✓") && seen[6].contains("S3→all propose x, index 2"))
+    #expect(seen[5].contains("4 equal votes to commit fast ✓") && seen[6].contains("S3→all propose x, index 2"))
     #expect(seen[7].hasPrefix("event \(commit + 2) of"))
   }
 

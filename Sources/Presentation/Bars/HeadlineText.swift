@@ -10,7 +10,8 @@ struct HeadlineText {
   private let advice: String
 
   init(_ scene: Scene) {
-    let start: Headline = Headline(.neutral, scene.title ?? "This is the start of the run.")
+    let start: Headline = Headline(
+      .neutral, scene.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
     // In a live cluster the last event is nearly always a tick or a heartbeat.
     headline = scene.liveLines?.last.map(Headline.init) ?? scene.headline ?? start
     advice = scene.run.isLive ? "" : Self.advice(scene)

@@ -90,7 +90,14 @@ struct RaceDrawing {
     ] {
       let room: Rect = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
       let history: MessageHistory? = proposal.map { run.messageHistory(from: max($0, run.cursor - Self.eventCountMax)) }
-      SequenceDrawing(view: run.clusterView(indexes: 1...1, history: history)).draw(in: room, framedBy: place, on: &canvas)
+      var view: ClusterView = run.clusterView(indexes: 1...1, history: history)
+      // The race ends at the commit, so finished rows after it would only push the proposal out of view.
+      if let end = view.sequence.lastIndex(where: { $0.note?.kind == .commit }),
+        !view.sequence[end...].contains(where: { $0.note?.kind.isOpening == true })
+      {
+        view.sequence = view.sequence[...end] + view.sequence[(end + 1)...].filter(\.isPending)
+      }
+      SequenceDrawing(view: view).draw(in: room, framedBy: place, on: &canvas)
     }
   }
 

@@ -54,7 +54,7 @@ extension ScreenLayout {
     if spare >= 3 && needs.lowerPane != .votes { votesLine = free.takeTop(1) }
     if let rows = needs.lessonRows {
       // Two rows of messages stay visible. A longer page scrolls.
-      self[.lesson] = free.takeBottom(min(rows, max(free.height - 5, 5)))
+      self[.lesson] = free.takeBottom(min(max(rows, 4), max(free.height - 5, 5)))
     } else {
       headline = free.takeBottom(spare >= 2 ? 2 : 1)
     }
