@@ -22,7 +22,7 @@ struct BadArgumentTests {
       (
         ["fast-commit", "--nodes", "3"],
         "--nodes, --seed and --classic apply only to a new cluster; "
-          + "a scenario sets these in its first line (cluster nodes=5 seed=7 fast)"
+          + "expected a scenario to set them in its first line (cluster nodes=5 seed=7 fast)"
       ),
       (
         ["--generate-completion-script", "sh"],

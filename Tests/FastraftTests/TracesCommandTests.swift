@@ -118,7 +118,7 @@ struct TracesCommandTests {
     try files.write(try trace("nodes=1", "campaign 1").replacing("grants", with: "others"), to: "lacking")
     let lines = try traces(["fast-commit", files.file("lacking").path]).output.split(separator: "\n")
     #expect(
-      lines.first?.contains("lacking:10: cannot be judged") == true && lines.last?.hasPrefix("TLC accepts 1 trace ") == true, "\(lines)")
+      lines.first?.contains("lacking:10: cannot be evaluated") == true && lines.last?.hasPrefix("TLC accepts 1 trace ") == true, "\(lines)")
   }
 
   @Test(

@@ -164,7 +164,8 @@ import Testing
   @Test("Enter shows the rest of a long text before it plays on, and messages that had the whole screen give the keys back")
   func readingOn() throws {
     let text =
-      try #require(BuiltInLesson.named("leader-election")).text + String(repeating: "This sentence makes the page long. ", count: 40)
+      try #require(BuiltInLesson.named("leader-election")).text + "| "
+      + String(repeating: "This sentence makes the page long. ", count: 40)
     let playback = try LessonPlayback(try Lesson.parse(text, file: "long"), file: "long")
     let stage = Stage(ClusterScreen(lesson: playback, themeName: "dark", themeNames: ["dark"], isMouseOn: false, keyMap: .standard))
     let short = Size(width: 200, height: 60)
