@@ -6,14 +6,14 @@ import RaftSimulation
 import Synchronization
 import Testing
 
-@Suite("What happens to recordings is found") struct DamageTests {
+@Suite("Damaged recordings") struct DamageTests {
   /// Returns the recording of the first node of a small cluster.
   private func recording() throws -> [UInt8] {
     let run = try RecordedRun(seed: 2, eventCount: 100)
     return try FileBytes.read(run.files[0])
   }
 
-  @Test("Cut anywhere, a recording holds all whole records before the cut, and says that it is torn")
+  @Test("A truncated recording keeps its complete records and is reported as torn")
   func truncation() throws {
     let bytes = try recording()
     let whole = try Replayed([Recording(bytes, name: "whole")])
@@ -27,10 +27,10 @@ import Testing
     }
     #expect(counts.count > 5)
     #expect(counts == counts.sorted(by: >))
-    #expect(throws: RecordingError.damaged("it ends within its heading")) { try Recording(Array(bytes[..<20]), name: "cut") }
+    #expect(throws: RecordingError.damaged("its header is truncated")) { try Recording(Array(bytes[..<20]), name: "cut") }
   }
 
-  @Test("A bit that has turned over is found wherever it is")
+  @Test("A flipped bit is detected at any position")
   func bits() throws {
     let bytes = try recording()
     for position in stride(from: 0, to: bytes.count - 1, by: 61) {
@@ -45,7 +45,7 @@ import Testing
     }
   }
 
-  @Test("Records that were exchanged, and a node that acts by chance, are found")
+  @Test("Swapped records and nondeterministic nodes are detected")
   func otherInputs() throws {
     let run = try RecordedRun(seed: 2, eventCount: 100)
     let file = try run.files[0]
@@ -65,11 +65,11 @@ import Testing
     #expect(difference?.contains("the election clock was") == true, "\(difference ?? "no difference")")
   }
 
-  @Test("A time that no clock has is refused, before anybody reckons with it", arguments: [UInt64.max, UInt64.max / 2 + 1]) func times(
+  @Test("An out-of-range time is rejected", arguments: [UInt64.max, UInt64.max / 2 + 1]) func times(
     time: UInt64
   ) throws {
     let late = try RecordedRun(seed: 2, eventCount: 10) { $0.clock = { time } }
-    #expect(throws: RecordingError.damaged("the time in its heading cannot be")) { try Recording(path: late.files[0]) }
+    #expect(throws: RecordingError.damaged("the time in its header is out of range")) { try Recording(path: late.files[0]) }
     let times = Mutex(UInt64(0))
     let jump = try RecordedRun(seed: 2, eventCount: 10) {
       $0.clock = {
@@ -87,7 +87,7 @@ import Testing
     }
   }
 
-  @Test("A foreign file, another format and another behaviour say so in one line each")
+  @Test("A foreign file or an unsupported version gets a one-line error")
   func foreign() throws {
     #expect(throws: RecordingError.foreign) { try Recording(Array("Some text".utf8), name: "text") }
     #expect(throws: RecordingError.foreign) { try Recording([], name: "empty") }
@@ -106,7 +106,7 @@ import Testing
       + record
   }
 
-  @Test("Headings that nobody has written, behind a right check sum, never trap")
+  @Test("A corrupt header with a valid checksum never traps")
   func headings() throws {
     let bytes = try recording()
     let length = (0..<4).reduce(0) { $0 | Int(bytes[8 + $1]) << (8 * $1) }

@@ -7,11 +7,11 @@ import Synchronization
 import Testing
 
 /// Nodes send their complete state to observers. A tampered state with a valid checksum may be rejected, but must never crash the observer.
-@Suite("States that no node can have had") struct ImpossibleStateTests {
+@Suite("Invalid node states") struct ImpossibleStateTests {
   /// Set `FASTRAFT_FUZZ=1` to mutate every byte instead of a sample.
   private static let triesAll = ProcessInfo.processInfo.environment["FASTRAFT_FUZZ"] != nil
 
-  @Test("They are refused, or followed as far as that goes, and never trap", arguments: UInt64(1)...6) func states(seed: UInt64) throws {
+  @Test("They are rejected or partly replayed, and never trap", arguments: UInt64(1)...6) func states(seed: UInt64) throws {
     var (refusedCount, followedCount, number) = (0, 0, 0)
     for bytes in told(seed: seed, fastPath: seed % 3 != 0) {
       let records = StreamRecords(bytes).records

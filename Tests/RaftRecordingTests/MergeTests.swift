@@ -3,7 +3,7 @@ import RaftRecording
 import RaftSimulation
 import Testing
 
-@Suite("Recordings of several nodes, put together") struct MergeTests {
+@Suite("Merging recordings") struct MergeTests {
   /// Runs a merge to completion and returns its report.
   private static func merge(_ recordings: [Recording]) throws -> MergeReport {
     var merge = try RecordingMerge(recordings)
@@ -13,7 +13,7 @@ import Testing
 
   private static func recordings(_ run: RecordedRun) throws -> [Recording] { try run.files.map { try Recording(path: $0) } }
 
-  @Test("Whatever happened, every message that arrived was sent before, and every state is equal", arguments: [true, false])
+  @Test("Every message is sent before it arrives, and every state matches", arguments: [true, false])
   func randomRuns(fastPath: Bool) throws {
     for seed in UInt64(1)...5 {
       let report = try Self.merge(Self.recordings(RecordedRun(seed: seed, fastPath: fastPath)))
@@ -23,7 +23,7 @@ import Testing
     }
   }
 
-  @Test("Where the clocks of the nodes differ, messages say what was first")
+  @Test("Messages determine the order when clocks are skewed")
   func clocks() throws {
     let settings = ClusterSettings(nodeCount: 3)
     let inputs: [Input] = [.campaign(1)] + (1...400).map { .deliver($0) }
@@ -38,7 +38,7 @@ import Testing
     #expect(report.strangerCount == 0 && report.matchedCount > 5)
   }
 
-  @Test("Without the recording of a node, what it sent comes from somebody unknown, and nothing is wrong")
+  @Test("Messages from an unrecorded node are not errors")
   func missingNode() throws {
     let recordings = try Self.recordings(RecordedRun(seed: 4)).filter { $0.heading.config.id != 2 }
     let report = try Self.merge(recordings)
@@ -47,7 +47,7 @@ import Testing
     #expect(!report.nodes.contains { $0.id == 2 })
   }
 
-  @Test("What does not belong together is found")
+  @Test("Recordings from different clusters are detected")
   func otherClusters() throws {
     let (one, other) = (try RecordedRun(seed: 1), try RecordedRun(seed: 7))
     let classic = try RecordedRun(seed: 1, fastPath: false)

@@ -42,7 +42,7 @@ import Testing
     #expect(run.cluster.violations.isEmpty, comment)
   }
 
-  @Test("are shown as they are, in whatever pieces their words arrive", arguments: [7, 1000, .max]) func pieces(piece: Int) throws {
+  @Test("are shown as they are, however the stream is chunked", arguments: [7, 1000, .max]) func pieces(piece: Int) throws {
     let observed = try observed(piece: piece)
     observed.apply(.propose(node: 2, value: "after"))
     try rest(observed, piece: piece)
@@ -54,7 +54,7 @@ import Testing
     #expect(!run.milestones.contains { $0.event < 4 && $0.kind == .election })
   }
 
-  @Test("go on while a person looks back, who can return or act beside them") func lookingBack() throws {
+  @Test("keep running while the view is rewound or forked") func lookingBack() throws {
     let observed = try observed()
     let moment = try #require(observed.run).eventCount
     observed.change { run in
@@ -82,7 +82,7 @@ import Testing
     #expect(observed.run?.cluster.commits.records.contains { $0.tag == "beside" } == false)
   }
 
-  @Test("A picture that is held stands still, and the cluster goes on") func held() throws {
+  @Test("Pausing the view does not pause the cluster") func held() throws {
     let observed = try observed()
     let cursor = observed.run?.cursor
     try rest(observed, staying: true)
@@ -92,7 +92,7 @@ import Testing
     try expectSameLogs(observed, "after it was held")
   }
 
-  @Test("One that is killed is unknown until it tells again, and the others go on") func killed() throws {
+  @Test("A killed node is unknown until it reconnects") func killed() throws {
     let observed = try observed()
     observed.apply(.crash(1, .now))
     observed.hangUp(1)
@@ -107,7 +107,7 @@ import Testing
     try expectSameLogs(observed, "after the restart")
   }
 
-  @Test("An observer who is too slow is cut off, begins anew, and sees that something is missing") func slow() throws {
+  @Test("A slow observer is disconnected, restarts and sees the gap") func slow() throws {
     let observed = try observed()
     observed.connect(2, byteCountMax: 200)
     observed.session.lose(1, because: "the test is slow")
@@ -123,7 +123,7 @@ import Testing
     try expectSameLogs(observed, "after the cut")
   }
 
-  @Test("One that is silent does not hold up the others for long") func silent() throws {
+  @Test("A silent node delays the others only briefly") func silent() throws {
     let observed = try observed()
     let before = try #require(observed.run).eventCount
     for _ in 0..<100 {
@@ -134,7 +134,7 @@ import Testing
     #expect(try #require(observed.run).eventCount > before + 20)
   }
 
-  @Test("Bytes that no node has sent are refused in a line, and never trap") func hostile() throws {
+  @Test("Corrupt bytes get a one-line error and never trap") func hostile() throws {
     let bytes = try told()
     var foundCount = 0
     let positions = stride(from: 0, to: bytes.count, by: 13)
@@ -159,7 +159,7 @@ import Testing
     #expect(throws: (any Error).self) { try session.take(RecordingFormat.magic + [UInt8](repeating: 0xff, count: 8), from: 0, at: 1) }
   }
 
-  @Test("Inputs that no node can have taken, behind right check sums, end the node's part of the story") func lies() throws {
+  @Test("Invalid inputs with valid checksums end that node's replay") func lies() throws {
     let bytes = try told(isLeader: true)
     let records = StreamRecords(bytes).records
     var followedCount = 0

@@ -4,7 +4,7 @@ import RaftRecording
 import Synchronization
 import Testing
 
-@Suite("A recorder never stands in its node's way") struct RecorderTests {
+@Suite("The flight recorder") struct RecorderTests {
   private func node() throws -> RawNode<MemoryStorage> {
     var node = try RawNode(
       config: Config(id: 1),
@@ -28,7 +28,7 @@ import Testing
     }
   }
 
-  @Test("Where it cannot write, the node goes on, the recorder says so, and it records again as soon as it can")
+  @Test("A write failure is reported without stopping the node, and recording resumes")
   func trouble() throws {
     let directory = try TemporaryDirectory()
     let path = "\(directory.path)/later"
@@ -62,7 +62,7 @@ import Testing
     try work(&node, "a")
   }
 
-  @Test("The actor is recorded as the value is")
+  @Test("Node is recorded like RawNode")
   func actor() async throws {
     let directory = try TemporaryDirectory()
     let recorder = FlightRecorder(directory: directory.path)

@@ -3,9 +3,9 @@ import RaftRecording
 import RaftSimulation
 import Testing
 
-@Suite("Recordings say all that a node ever does") struct ReplayTests {
+@Suite("Replaying recordings") struct ReplayTests {
   @Test(
-    "Random runs with slow disks, crashes, snapshots, changes of the membership and transfers: every state comes out equal",
+    "Random runs with slow disks, crashes, snapshots, membership changes and transfers replay to equal states",
     arguments: [true, false])
   func randomRuns(fastPath: Bool) throws {
     var comparedCount = 0
@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test(
-    "A recording may begin at any time: what is left of a ring goes on from the state that each file begins with", arguments: [true, false])
+    "The files left in a ring replay from the state in their headers", arguments: [true, false])
   func ring(fastPath: Bool) throws {
     let bytesMax = 24 << 10
     let run = try RecordedRun(seed: 3, fastPath: fastPath, eventCount: 1500) { $0.bytesMax = bytesMax }

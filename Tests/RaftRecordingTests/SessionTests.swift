@@ -4,12 +4,12 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-@Suite("A run that has really happened, as a run of the simulation") struct SessionTests {
+@Suite("Recordings opened as simulated runs") struct SessionTests {
   private static func session(_ run: RecordedRun) throws -> RecordedSession {
     try RecordedSession(run.files.map { try Recording(path: $0) })
   }
 
-  @Test("Read in pieces, while a person looks at the past, it has the events that it has when it is read at once") func inPieces() throws {
+  @Test("Incremental loading gives the same events, even while rewound") func inPieces() throws {
     let recorded = try RecordedRun(seed: 3, fastPath: true)
     let whole = try Self.session(recorded).run
     var session = try RecordedSession(opening: recorded.files.map { try Recording(path: $0) }, inputCount: 200)
@@ -38,7 +38,7 @@ import Testing
     }
   }
 
-  @Test("Whoever acts in it goes on in the simulation, from any moment", arguments: [2, 5])
+  @Test("A command at any event continues the run in the simulator", arguments: [2, 5])
   func acting(seed: UInt64) throws {
     var run = try Self.session(RecordedRun(seed: seed)).run
     let end = run.eventCount
@@ -58,7 +58,7 @@ import Testing
     #expect(run.stateDigest() == digest)
   }
 
-  @Test("Saved as a scenario, it happens again as it was") func saved() throws {
+  @Test("It replays identically when saved as a scenario") func saved() throws {
     let run = try Self.session(RecordedRun(seed: 4, eventCount: 100)).run
     let text = run.journalText(title: "What has really happened")
     var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "saved"), file: "saved")
@@ -70,7 +70,7 @@ import Testing
     #expect(run.eventCount > 30)
   }
 
-  @Test("A node without a recording is unknown, and nobody can start it")
+  @Test("A node without a recording is unknown and cannot be started")
   func unknownNode() throws {
     let recorded = try RecordedRun(settings: ClusterSettings(nodeCount: 3), inputs: [.campaign(1)] + (1...60).map { .deliver($0) })
     let files = try recorded.files.map { try Recording(path: $0) }.filter { $0.heading.config.id != 3 }

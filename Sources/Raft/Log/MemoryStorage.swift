@@ -183,7 +183,7 @@ extension MemoryStorage: StateArchivable {
     archive.pass(&entries)
     guard archive.isReading else { return }
     let follow = entries.enumerated().allSatisfy { $1.index == before.index &+ LogIndex($0) &+ 1 }
-    if !follow { return archive.refuse("the stored entries do not follow on each other") }
+    if !follow { return archive.refuse("the stored entries are not contiguous") }
     held = FrontTrimmedArray(slots)
     log = PagedArray([Entry(term: before.term, index: before.index)] + entries)
   }

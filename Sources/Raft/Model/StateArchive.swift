@@ -34,7 +34,7 @@ extension StateArchive {
   package mutating func pass(natural number: inout Int) {
     pass(&number)
     if number < 0 || number > tickCountMax {
-      refuse("\(number) is no count")
+      refuse("invalid count \(number)")
       number = 0
     }
   }
@@ -43,7 +43,7 @@ extension StateArchive {
   package mutating func pass(counter: inout UInt64, from lowest: UInt64 = 0) {
     pass(&counter)
     if isReading && !(lowest..<numberMax).contains(counter) {
-      refuse("nobody has counted to \(counter)")
+      refuse("counter \(counter) is out of range")
       counter = lowest
     }
   }
@@ -74,7 +74,7 @@ extension StateArchive {
     var number = UInt64(value.rawValue)
     pass(&number)
     guard isReading else { return }
-    if let known = UInt8(exactly: number).flatMap(Value.init) { value = known } else { refuse("\(number) is no \(Value.self)") }
+    if let known = UInt8(exactly: number).flatMap(Value.init) { value = known } else { refuse("invalid \(Value.self) \(number)") }
   }
 
   package mutating func pass(_ text: inout String) {

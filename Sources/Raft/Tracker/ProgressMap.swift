@@ -118,6 +118,6 @@ extension ProgressMap {
   mutating func pass(through archive: inout some StateArchive, emptyInflights: Inflights) {
     archive.pass(&ids)
     archive.pass(&values, blank: PeerProgress(next: 0, inflights: emptyInflights))
-    if ids.count != values.count || ids != NodeIDSet(ids).ids { archive.refuse("the members' progress is not in their order") }
+    if ids.count != values.count || ids != NodeIDSet(ids).ids { archive.refuse("the progress map is not sorted by node id") }
   }
 }

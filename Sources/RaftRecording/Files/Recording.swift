@@ -49,9 +49,9 @@ package struct Recording: Sendable {
     self.name = name
     self.bytes = bytes
     position = RecordingFormat.magic.count
-    guard let record = try Self.record(in: bytes, &position, &sum) else { throw .damaged("it ends within its heading") }
+    guard let record = try Self.record(in: bytes, &position, &sum) else { throw .damaged("its header is truncated") }
     heading = try RecordingHeader(reading: record)
-    if heading.time > RecordingFormat.timeMax { throw .damaged("the time in its heading cannot be") }
+    if heading.time > RecordingFormat.timeMax { throw .damaged("the time in its header is out of range") }
     time = heading.time
   }
 
@@ -68,9 +68,9 @@ package struct Recording: Sendable {
     var reader = RecordReader(record, hashesPayloads: heading.hashesPayloads)
     let elapsed = reader.number()
     let item = RecordedItem(reading: &reader)
-    if !reader.isAtEnd { reader.refuse("more follows where it should end") }
+    if !reader.isAtEnd { reader.refuse("unexpected trailing bytes") }
     guard reader.problem == nil, let item, elapsed <= RecordingFormat.timeMax - time else {
-      throw .damaged("the record at byte \(forgottenByteCount + start) is not readable: \(reader.problem ?? "its time cannot be")")
+      throw .damaged("the record at byte \(forgottenByteCount + start) is not readable: \(reader.problem ?? "its time is out of range")")
     }
     time += elapsed
     return item
@@ -83,14 +83,14 @@ package struct Recording: Sendable {
     let start = position + RecordingFormat.frameByteCount
     guard start <= bytes.count else { return nil }
     let (length, expected) = (number(in: bytes, at: position), number(in: bytes, at: position + 4))
-    if isOpen && length > byteCountMax { throw .damaged("a record would have \(length) bytes") }
+    if isOpen && length > byteCountMax { throw .damaged("a record of \(length) bytes is too large") }
     guard Int(length) <= bytes.count - start else { return nil }
     let end = start + Int(length)
     let found = bytes.withUnsafeBytes { CheckSum.sum(of: UnsafeRawBufferPointer(rebasing: $0[start..<end]), after: sum) }
     if found != expected || length == 0 {
       // A bad last record or a zero-filled tail is a torn write: after a power failure, unwritten blocks usually read as zeros.
       if !isOpen && (end == bytes.count || bytes[position...].allSatisfy({ $0 == 0 })) { return nil }
-      throw .damaged("the check sum of the record at byte \(position) is wrong")
+      throw .damaged("the checksum of the record at byte \(position) is wrong")
     }
     sum = found
     position = end
@@ -115,7 +115,7 @@ extension Recording {
     let start = RecordingFormat.magic.count + RecordingFormat.frameByteCount
     guard bytes.count >= start else { return nil }
     let length = Int(Self.number(in: bytes, at: RecordingFormat.magic.count))
-    if length > Self.byteCountMax { throw .damaged("its heading would have \(length) bytes") }
+    if length > Self.byteCountMax { throw .damaged("a header of \(length) bytes is too large") }
     guard bytes.count >= start + length else { return nil }
     try self.init(bytes, name: name)
     isOpen = true

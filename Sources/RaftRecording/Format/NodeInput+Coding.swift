@@ -49,7 +49,7 @@ extension NodeInput {
   init?(reading reader: inout RecordReader) {
     let number = reader.number()
     guard let code = Code(rawValue: number) else {
-      reader.refuse("\(number) is no kind of input")
+      reader.refuse("unknown input kind \(number)")
       return nil
     }
     switch code {
@@ -113,7 +113,7 @@ extension RecordReader {
     pass(&kind)
     pass(&data)
     if let change = try? Entry(kind: kind, data: data).confChange() { return change }
-    refuse("a change of the membership is not readable")
+    refuse("malformed configuration change")
     return nil
   }
 }

@@ -47,7 +47,7 @@ struct RecordReader: StateArchive {
     let number = self.number()
     // Every element takes at least one byte.
     if number > UInt64(bytes.endIndex - position) {
-      refuse("it says that \(number) elements follow, and ends before them")
+      refuse("a list of \(number) elements is truncated")
       count = 0
     } else {
       count = Int(number)
@@ -105,7 +105,7 @@ struct RecordReader: StateArchive {
 
   /// Rejects an implausibly large index or term.
   private mutating func check(_ position: EntryPosition) {
-    if max(position.index, position.term.value) >= numberMax { refuse("index \(position.index) of term \(position.term) cannot be") }
+    if max(position.index, position.term.value) >= numberMax { refuse("index \(position.index) of term \(position.term) is out of range") }
   }
 
   /// Reads the original lengths of the next value's hashed payloads, reversed so that they can be popped in order.

@@ -16,7 +16,7 @@ extension RecordingError: CustomStringConvertible {
   /// A one-line description of the error.
   public var description: String {
     switch self {
-    case .foreign: "is no recording of a node"
+    case .foreign: "is not a node recording"
     case .unreadable(let reason): "cannot be read: \(reason)"
     case .otherFormat(let version):
       "is a recording in format \(version); this version reads format \(RecordingFormat.version)"

@@ -36,7 +36,7 @@ package struct RecordingHeader: Sendable {
     config = Config(id: 1)
     node = Self.nobody
     passMetadata(through: &reader)
-    if let problem = reader.problem { throw .damaged("its heading is not readable: \(problem)") }
+    if let problem = reader.problem { throw .damaged("its header is malformed: \(problem)") }
     if behaviourVersion > RecordingFormat.behaviourVersion { throw .otherBehaviour(behaviourVersion) }
     var rest = reader.rest(hashesPayloads: hashesPayloads)
     rest.pass(&config)
@@ -48,7 +48,7 @@ package struct RecordingHeader: Sendable {
     if rest.problem == nil && node.replica.haltReason == nil {
       do throws(BrokenInvariant) { try node.replica.checkInvariants() } catch { rest.refuse(error.description) }
     }
-    if let problem = rest.problem { throw .damaged("the state in its heading is none: \(problem)") }
+    if let problem = rest.problem { throw .damaged("the state in its header is invalid: \(problem)") }
   }
 
   init(config: Config, node: RawNode<MemoryStorage>) {

@@ -23,9 +23,9 @@ extension MergeReport {
     lines.append("\(Self.counted(matchedCount, "message")) arrived as sent")
     if repeatedCount > 0 { lines.append("\(Self.counted(repeatedCount, "message")) arrived again") }
     if strangerCount > 0 {
-      lines.append("\(Self.counted(strangerCount, "message")) came from nodes that were not recorded then: unknown")
+      lines.append("\(Self.counted(strangerCount, "message")) came from nodes that were not being recorded")
     }
-    if unsentCount > 0 { lines.append("\(Self.counted(unsentCount, "message")) arrived that nobody has sent") }
+    if unsentCount > 0 { lines.append("\(Self.counted(unsentCount, "message")) arrived but were never sent") }
     return lines
   }
 

@@ -104,7 +104,7 @@ package struct RecordingMerge: Sendable {
     case .unknown where acquainted.contains([message.from, id]) && tracks.contains { $0.id == message.from && $0.isKnown }:
       counts.unsentCount += 1
       if counts.firstUnsent == nil {
-        counts.firstUnsent = "node \(id) has taken \(message) which node \(message.from) has not sent, as far as its recording says"
+        counts.firstUnsent = "node \(id) received \(message), which is not in the recording of node \(message.from)"
       }
     case .unknown: counts.strangerCount += 1
     }

@@ -108,7 +108,7 @@ struct Track: Sendable {
   /// Abandons the current recording after an error, because the rest of it can't be replayed.
   private mutating func lose(_ problem: String) {
     report.problems.append(problem)
-    next = Next(time: current?.time ?? 0, event: .ends("its recording and the protocol part here: \(problem)"))
+    next = Next(time: current?.time ?? 0, event: .ends("its recording diverges from the protocol here: \(problem)"))
     current = nil
     former = nil
   }
@@ -148,7 +148,7 @@ struct Track: Sendable {
       if let difference = former?.difference(from: heading) { report.problems.append("\(file.name): \(difference)") }
     } else if let before = lastHeading {
       if heading.time < report.times.upperBound {
-        report.problems.append("\(file.name) begins before the recording before it has ended: two nodes have this name")
+        report.problems.append("\(file.name) overlaps the previous recording: two nodes have this id")
       }
       let missing = heading.recorderStart == before.recorderStart ? former.map { heading.inputCount &- $0.inputCount } : nil
       report.gaps.append(Self.words(forGapBefore: file.name, isSameLife: heading.recorderStart == before.recorderStart, missing))

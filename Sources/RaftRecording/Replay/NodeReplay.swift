@@ -34,7 +34,7 @@ package struct NodeReplay: Sendable {
   /// - Returns: A description of the first difference, or nil if they match.
   package mutating func difference(from mark: StateSummary) -> String? {
     let difference = StateSummary(of: &node.replica).difference(from: mark)
-    return difference.map { "behind input \(inputCount) \($0)" }
+    return difference.map { "after input \(inputCount) \($0)" }
   }
 
   /// Compares the replayed node with the state in the header of its next recording.
@@ -44,7 +44,7 @@ package struct NodeReplay: Sendable {
     var noted = heading.node
     if let difference = difference(from: StateSummary(of: &noted.replica)) { return difference }
     if isSame(as: noted) { return nil }
-    return "behind input \(inputCount) something is different that has no name"
+    return "after input \(inputCount) the state differs in a field outside the summary"
   }
 
   /// Returns whether `other` is in the same state. Stored data other than the log is ignored, because the replay doesn't see it until the
@@ -55,7 +55,7 @@ package struct NodeReplay: Sendable {
     return copy.fingerprint() == other.fingerprint() && node.replica.log.allEntries == other.replica.log.allEntries
   }
 
-  private func impossible(_ what: String) -> RecordingError { .damaged("behind input \(inputCount) \(what)") }
+  private func impossible(_ what: String) -> RecordingError { .damaged("after input \(inputCount) \(what)") }
 }
 
 extension NodeInput {
