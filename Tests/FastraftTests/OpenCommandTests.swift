@@ -59,7 +59,8 @@ import Testing
     damaged[bytes.count / 2] ^= 1
     let cases: [(arguments: [String], words: String)] = [
       ([try changed("torn.frlog", bytes.dropLast(3))], "is torn"), ([try changed("damaged.frlog", damaged)], "is damaged"),
-      ([try changed("text.frlog", Data("text".utf8))], "is no recording"), ([files.file("nothing").path], "No such file"),
+      ([try changed("text.frlog", Data("text".utf8))], "is not a node recording"),
+      ([files.file("nothing").path], "No such file"),
       ([directory, files.file("classic").path], "do not belong together"),
     ]
     for (arguments, words) in cases {
