@@ -45,7 +45,7 @@ public struct MessageGroup: Hashable, Sendable {
   public var content: MessageView.Content { messages[0].content }
   public var delay: Int { messages[0].delay }
   /// Whether the shared end is the receiver.
-  public var isReply: Bool { content.kind.isResponse }
+  public var isReply: Bool { messages[0].content.kind.isResponse }
   /// The shared end.
   public var hub: NodeID { isReply ? messages[0].to : messages[0].from }
 
@@ -66,15 +66,18 @@ public struct MessageGroup: Hashable, Sendable {
     return isReply ? "\(text)→\(view.name(of: hub))" : "\(view.name(of: hub))→\(text)"
   }
 
-  /// Adds the message if it belongs to this group.
-  fileprivate mutating func absorb(_ message: MessageView) -> Bool {
-    guard message.delay == delay, message.content == content, (isReply ? message.to : message.from) == hub,
-      !messages.contains(where: { peer(of: $0) == peer(of: message) })
+  fileprivate func accepts(_ message: MessageView) -> Bool {
+    guard message.delay == delay, message.content.kind == messages[0].content.kind, message.content == messages[0].content,
+      (isReply ? message.to : message.from) == hub, !messages.contains(where: { peer(of: $0) == peer(of: message) })
     else { return false }
     // A later message with delay 1 is a retry, not a part of the first broadcast.
-    guard isReply || delay > 1 || message.sentIn == messages[0].sentIn else { return false }
-    messages.append(message)
-    return true
+    return isReply || delay > 1 || message.sentIn == messages[0].sentIn
+  }
+
+  fileprivate func adding(_ message: MessageView) -> MessageGroup {
+    var group: MessageGroup = self
+    group.messages.append(message)
+    return group
   }
 }
 
@@ -113,9 +116,9 @@ extension SequenceRow {
   private static func merge(_ message: MessageView, into rows: inout [SequenceRow]) -> Bool {
     for position in rows.indices.suffix(lookBack).reversed() {
       switch rows[position] {
-      case .messages(var group):
-        guard group.absorb(message) else { continue }
-        rows[position] = .messages(group)
+      case .messages(let group):
+        guard group.accepts(message) else { continue }
+        rows[position] = .messages(group.adding(message))
         return true
       case .note(let note):
         // A message sent after a fault must not appear above it.

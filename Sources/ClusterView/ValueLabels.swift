@@ -6,9 +6,9 @@ public struct ValueLabels: Sendable {
   private static let comparedCount: Int = 512
 
   /// - Parameter length: The preferred number of characters. Labels are longer where that many cannot tell values apart.
-  public init(_ values: some Sequence<String>, length: Int) {
+  public init(_ values: [String], length: Int) {
+    guard values.contains(where: { $0.utf8.count > length }) else { return }
     let distinct: [String] = Set(values).sorted()
-    guard distinct.contains(where: { $0.utf8.count > length }) else { return }
     let texts: [[Character]] = distinct.map { Array($0.prefix(Self.comparedCount)) }
     // After sorting, the value with the longest common prefix is a neighbour.
     let differences: [Int] = texts.indices.map { position in
@@ -24,10 +24,10 @@ public struct ValueLabels: Sendable {
     for (number, position) in Self.clashes(in: short).enumerated() {
       short[position] = String(texts[position].prefix(max(length - 3, 1))) + "…#\(number + 1)"
     }
-    labels = Dictionary(uniqueKeysWithValues: zip(distinct, short))
+    labels = Dictionary(uniqueKeysWithValues: zip(distinct, short).filter(!=))
   }
 
-  public subscript(value: String) -> String { labels[value] ?? value }
+  public subscript(value: String) -> String { labels.isEmpty ? value : labels[value] ?? value }
 
   private static func clashes(in labels: [String]) -> [Int] {
     let counts: [String: Int] = Dictionary(labels.map { ($0, 1) }, uniquingKeysWith: +)

@@ -8,7 +8,12 @@ struct Painter {
   private struct Look {
     var attributes: Int32
     var pair: Int32
+    /// Whether a space in this look is indistinguishable from a plain one.
+    var isInkOnly: Bool
   }
+
+  /// A gap of up to this many spaces is painted in the look of the text before it. Resetting the colour would take more bytes.
+  private static let gapLength: Int = 9
 
   /// A new theme takes effect with the next frame.
   var theme: Theme {
@@ -42,37 +47,47 @@ struct Painter {
   }
 
   private mutating func paint(_ row: ArraySlice<Cell>, over before: ArraySlice<Cell>?, y: Int, width: Int) {
+    if let before, Self.hasSameBytes(row, before) { return }
+    let cells: ArraySlice<Cell> = row.prefix(width)
+    func isChanged(_ index: Int) -> Bool { before?[index] != cells[index] }
+    guard let first = cells.indices.first(where: isChanged), let last = cells.indices.last(where: isChanged) else { return }
+    // A change can alter the look of the gaps on both sides of it.
+    let range: Range<Int> = (first - Self.gapLength - 1..<last + Self.gapLength + 2).clamped(to: cells.indices)
     // Adjacent cells usually share a style, so cache the last lookup.
-    var last: (style: Style, look: Look)?
-    for x in 0..<min(width, row.count) {
-      if let before, Self.hasSameBytes(row, before, at: x) { continue }
-      let cell = row[row.startIndex + x]
-      if cell.isContinuation { continue }
-      let look = last.flatMap { $0.style == cell.style ? $0.look : nil } ?? look(of: cell.style)
-      last = (cell.style, look)
-      put(cell, look, x: x, y: y, width: width)
+    var cached: (style: Style, look: Look)?
+    var ink: (look: Look, end: Int)?
+    for index in range where !cells[index].isContinuation {
+      let cell: Cell = cells[index]
+      var look: Look = cached.flatMap { $0.style == cell.style ? $0.look : nil } ?? look(of: cell.style)
+      cached = (cell.style, look)
+      if cell.scalar == " " && look.isInkOnly {
+        if let ink, index < ink.end { look = ink.look } else if !isChanged(index) && index < first { continue }
+      } else {
+        let next: Int? = look.isInkOnly ? cells[(index + 1)...].prefix(Self.gapLength + 1).firstIndex { $0.scalar != " " } : nil
+        ink = next.map { (look, $0) }
+        if !isChanged(index) { continue }
+      }
+      put(cell, look, x: index - cells.startIndex, y: y, width: width)
     }
   }
 
-  /// Compares raw bytes, because most cells are unchanged and comparing `Character`s is slow. A false negative only causes a repaint.
-  @inline(__always)
-  private static func hasSameBytes(_ one: ArraySlice<Cell>, _ other: ArraySlice<Cell>, at x: Int) -> Bool {
-    one.withUnsafeBufferPointer { one in
-      other.withUnsafeBufferPointer { other in memcmp(one.baseAddress! + x, other.baseAddress! + x, MemoryLayout<Cell>.size) == 0 }
+  /// A quick test for an unchanged row. Padding bytes may differ, which only means that the cells are compared one by one.
+  private static func hasSameBytes(_ one: ArraySlice<Cell>, _ other: ArraySlice<Cell>) -> Bool {
+    one.withUnsafeBytes { one in
+      other.withUnsafeBytes { other in
+        guard let first = one.baseAddress, let second = other.baseAddress else { return true }
+        return memcmp(first, second, one.count) == 0
+      }
     }
   }
 
   /// Draws one cell. A wide character clipped by the edge of the screen is drawn as a space.
   private func put(_ cell: Cell, _ look: Look, x: Int, y: Int, width: Int) {
     let isCut = x + Int(cell.width) > width
-    let scalars = cell.character.unicodeScalars
-    var rest = scalars.makeIterator()
-    let first = rest.next()
-    if isCut || rest.next() == nil {
-      var scalar = isCut ? 0x20 : first?.value ?? 0x20
+    if var scalar = isCut ? 0x20 : cell.scalar?.value {
       terminal_put(Int32(y), Int32(x), &scalar, 1, isCut ? 1 : Int32(cell.width), look.attributes, look.pair)
     } else {
-      let values = scalars.map(\.value)
+      let values = cell.character.unicodeScalars.map(\.value)
       terminal_put(Int32(y), Int32(x), values, Int32(values.count), Int32(cell.width), look.attributes, look.pair)
     }
   }
@@ -86,7 +101,8 @@ struct Painter {
     // Without colour support there are no colour pairs, and requesting one would crash.
     let isPlain = depth == .monochrome || (foreground.number < 0 && background.number < 0)
     let look = Look(
-      attributes: Int32(attributes.rawValue), pair: isPlain ? 0 : terminal_color_pair(foreground.number, background.number))
+      attributes: Int32(attributes.rawValue), pair: isPlain ? 0 : terminal_color_pair(foreground.number, background.number),
+      isInkOnly: background.number < 0 && attributes.isDisjoint(with: [.reverse, .underline]))
     looks[style] = look
     return look
   }

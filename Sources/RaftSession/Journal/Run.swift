@@ -160,7 +160,7 @@ extension Run {
 
 extension Run {
   /// How many events before a seek target are replayed too, because the screen shows their records.
-  private static let eventsShownBefore = 96
+  package static let eventsShownBefore: Int = 160
 
   /// Moves to the state after an event of the current branch; 0 is the start. It replays from the nearest checkpoint, so a target near the
   /// last one is cheap.
@@ -168,7 +168,10 @@ extension Run {
     let target = max(0, min(event, eventCount))
     if target == cursor { return }
     keepLiveHead()
-    let nearest = checkpoints.nearest(to: max(0, target - Self.eventsShownBefore), on: branch, in: journal)
+    // The earlier events are replayed only for their records, which a short step back already has.
+    let first: Int = max(0, target - Self.eventsShownBefore)
+    let hasRecords: Bool = window.record(of: first + 1) != nil && window.record(of: target) != nil
+    let nearest = checkpoints.nearest(to: hasRecords ? target : first, on: branch, in: journal)
     if target < cursor || nearest.eventCount > cursor { cluster = nearest }
     checkpoints.expect(target, from: cursor, on: branch)
     while cursor < target, let input = journal.input(of: cursor + 1, on: branch) {

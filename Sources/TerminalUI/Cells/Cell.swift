@@ -1,23 +1,47 @@
+/// One character cell. It holds no references, so buffers of cells are copied as plain memory.
 public struct Cell: Hashable, Sendable {
-  /// The character to display. The second cell of a wide character holds a space that is never drawn.
-  public var character: Character
+  /// Up to three scalars of 21 bits in each word, the first in the lowest bits of `low`.
+  private var low: UInt64
+  private var high: UInt64 = 0
   public var style: Style
   /// The width in columns: 1 for a normal character, 2 for the first cell of a wide character and 0 for its second cell.
   public var width: UInt8
+
+  private static let scalarBits: UInt64 = 21
+  private static let scalarMask: UInt64 = 1 << scalarBits - 1
 
   /// Creates a single-column cell.
   public init(_ character: Character, _ style: Style = .text) {
     self.init(character: character, style: style, width: 1)
   }
 
+  /// Keeps the first six scalars, which is more than a terminal stores for a cell.
   init(character: Character, style: Style, width: UInt8) {
-    self.character = character
+    self.init(scalar: "\0", style: style, width: width)
+    for (position, scalar) in character.unicodeScalars.prefix(6).enumerated() {
+      let bits: UInt64 = UInt64(scalar.value) << (UInt64(position % 3) * Self.scalarBits)
+      if position < 3 { low |= bits } else { high |= bits }
+    }
+  }
+
+  init(scalar: Unicode.Scalar, style: Style, width: UInt8 = 1) {
+    low = UInt64(scalar.value)
     self.style = style
     self.width = width
   }
 
   /// A space in the default style.
-  public static let blank = Cell(" ")
+  public static let blank: Cell = Cell(scalar: " ", style: .text)
+
+  /// The character to display. The second cell of a wide character holds a space that is never drawn.
+  public var character: Character {
+    if let scalar { return Character(scalar) }
+    let values: [UInt64] = [low, high].flatMap { word in (0..<3).map { word >> ($0 * Self.scalarBits) & Self.scalarMask } }
+    return Character(String(String.UnicodeScalarView(values.prefix { $0 != 0 }.compactMap { Unicode.Scalar(UInt32($0)) })))
+  }
+
+  /// The character's only scalar, or nil if it has combining marks.
+  public var scalar: Unicode.Scalar? { low <= Self.scalarMask ? Unicode.Scalar(UInt32(low)) : nil }
 
   /// Whether this cell is the second half of a wide character.
   public var isContinuation: Bool { width == 0 }

@@ -30,10 +30,7 @@ extension CellBuffer {
       for row in 0..<rect.height { write(String(repeating: character, count: rect.width), style, row: row, in: rect) }
       return
     }
-    let area = rect.intersection(bounds)
-    for y in area.y..<area.maxY {
-      for x in area.x..<area.maxX { place(glyph, style, x: x, y: y) }
-    }
+    overlay(rect.intersection(bounds), with: Cell(glyph.character, style))
   }
 
   /// Highlights a rectangle as selected. Cells keep their own attributes, so bold and underlined entries remain recognizable.

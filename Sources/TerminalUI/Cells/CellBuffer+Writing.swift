@@ -21,7 +21,8 @@ extension CellBuffer {
   public mutating func write(
     _ text: String, _ style: Style = .text, row: Int, column: Int = 0, in rect: Rect, ellipsis: String = ""
   ) -> Int {
-    write(StyledText(text, style), row: row, column: column, in: rect, ellipsis: ellipsis)
+    if ellipsis.isEmpty { return put(text, style, row: row, column: column, in: rect) }
+    return write(StyledText(text, style), row: row, column: column, in: rect, ellipsis: ellipsis)
   }
 
   /// Writes text in the style of a role; see ``write(_:row:column:in:ellipsis:)``.

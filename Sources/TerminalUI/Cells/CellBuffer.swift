@@ -29,7 +29,7 @@ public struct CellBuffer: Hashable, Sendable {
 
   /// Returns a copy without the surrounding blank rows and columns. The result has at least one cell.
   public func trimmed() -> CellBuffer {
-    let drawn = cells.indices.filter { cells[$0].character != " " }
+    let drawn = cells.indices.filter { cells[$0].scalar != " " }
     let columns = drawn.map { $0 % max(size.width, 1) }
     guard let left = columns.min(), let right = columns.max(), let first = drawn.first, let last = drawn.last else {
       return CellBuffer(size: Size(width: 1, height: 1))
@@ -71,13 +71,12 @@ public struct CellBuffer: Hashable, Sendable {
     let index = y * size.width + x
     if style.surface == nil { style.surface = cells[index].style.surface }
     cells[index] = Cell(character: glyph.character, style: style, width: UInt8(glyph.width))
-    if glyph.width == 2 { cells[index + 1] = Cell(character: " ", style: style, width: 0) }
+    if glyph.width == 2 { cells[index + 1] = Cell(scalar: " ", style: style, width: 0) }
   }
 
   /// Fast path of ``place(_:_:x:y:)`` for a run of single-column scalars, clipped to `columns`.
   mutating func place(_ scalars: String.UnicodeScalarView, _ style: Style, from start: Int, y: Int, in columns: Range<Int>) {
     var x = start
-    let ascii = Self.ascii
     for scalar in scalars {
       if x >= columns.upperBound { return }
       if x >= columns.lowerBound {
@@ -85,14 +84,24 @@ public struct CellBuffer: Hashable, Sendable {
         if cells[index].width != 1 { blankPartner(ofColumn: x, row: y) }
         var style = style
         if style.surface == nil { style.surface = cells[index].style.surface }
-        cells[index] = Cell(character: scalar.isASCII ? ascii[Int(scalar.value)] : Character(scalar), style: style, width: 1)
+        cells[index] = Cell(scalar: scalar, style: style)
       }
       x += 1
     }
   }
 
-  /// Precomputed because converting a scalar to a `Character` costs more than all the other work for a cell.
-  private static let ascii = (0..<128 as Range<UInt8>).map { Character(Unicode.Scalar($0)) }
+  /// Sets every cell in `area`, which must be in bounds, to a single-column cell, keeping the surface if that has none.
+  mutating func overlay(_ area: Rect, with cell: Cell) {
+    for y in area.y..<area.maxY {
+      for x in area.x..<area.maxX {
+        let index: Int = y * size.width + x
+        if cells[index].width != 1 { blankPartner(ofColumn: x, row: y) }
+        var cell: Cell = cell
+        cell.style.surface = cell.style.surface ?? cells[index].style.surface
+        cells[index] = cell
+      }
+    }
+  }
 
   /// Sets every cell in `area`, which must be in bounds, to the same single-column cell.
   mutating func cover(_ area: Rect, with cell: Cell) {
@@ -100,7 +109,7 @@ public struct CellBuffer: Hashable, Sendable {
     for y in area.y..<area.maxY {
       blankPartner(ofColumn: area.x, row: y)
       blankPartner(ofColumn: area.maxX - 1, row: y)
-      for index in y * size.width + area.x..<y * size.width + area.maxX { cells[index] = cell }
+      cells.replaceSubrange(y * size.width + area.x..<y * size.width + area.maxX, with: repeatElement(cell, count: area.width))
     }
   }
 

@@ -3,14 +3,19 @@ extension Character {
   public var columns: Int { CellGlyph.single(self)?.width ?? CellGlyph.glyphs(of: self).reduce(0) { $0 + $1.width } }
 }
 
-extension StringProtocol {
+extension Substring {
+  public var columns: Int { String(self).columns }
+}
+
+// These are not generic over `StringProtocol`, because other modules would call them unspecialized, thousands of times per frame.
+extension String {
   /// The display width in terminal columns. Takes O(n) time.
   public var columns: Int { singleCellCount ?? reduce(0) { $0 + $1.columns } }
 
   /// Truncates the text to `columnsMax` columns at a grapheme cluster boundary. Truncated text ends with `ellipsis` if there is room for
   /// it.
   public func cut(toColumns columnsMax: Int, ellipsis: String = "") -> String {
-    if columns <= columnsMax { return String(self) }
+    if columns <= columnsMax { return self }
     let room = columnsMax - ellipsis.columns
     guard room >= 0 else { return cut(toColumns: columnsMax) }
     var kept = ""

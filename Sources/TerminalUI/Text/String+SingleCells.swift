@@ -3,17 +3,20 @@ extension Unicode.Scalar {
   /// box-drawing characters, arrows and punctuation, which make up almost all of the UI.
   var isSingleCell: Bool {
     switch value {
-    case 0x20..<0x7F, 0x2080...0x2089, 0x2500...0x25FC, 0xB7, 0xD7, 0xF8, 0x2018, 0x2019, 0x2022, 0x2026, 0x2190...0x2193, 0x2260, 0x2713:
+    case 0x20..<0x7F, 0x2080...0x2089, 0x2500...0x25FC, 0xAB, 0xB7, 0xBB, 0xD7, 0xF8, 0x2018, 0x2019, 0x2022, 0x2026, 0x2190...0x2193,
+      0x2260, 0x2713:
       true
     default: false
     }
   }
 }
 
-extension StringProtocol {
+extension String {
   /// The display width if every scalar is `isSingleCell`. Otherwise nil, and the text must be measured character by character.
   var singleCellCount: Int? {
-    var count = 0
+    var text: String = self
+    if text.withUTF8({ $0.allSatisfy { $0 >= 0x20 && $0 < 0x7F } }) { return utf8.count }
+    var count: Int = 0
     for scalar in unicodeScalars {
       guard scalar.isSingleCell else { return nil }
       count += 1

@@ -4,16 +4,13 @@ import RaftSession
 import RaftSimulation
 
 extension Run {
-  /// How many events before the cursor the sequence diagram covers by default.
-  private static let sequenceEventCount: Int = 256
-
   /// The pictures of the cluster at the cursor.
   ///
   /// - Parameters:
   ///   - indexes: The log indexes to show, clamped to those that exist. Nil shows all of them.
   ///   - history: The past that the sequence diagram shows. Nil shows the most recent events.
   public func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil) -> ClusterView {
-    let history: MessageHistory = history ?? messageHistory(from: cursor - Self.sequenceEventCount + 1)
+    let history: MessageHistory = history ?? messageHistory(from: cursor - Self.eventsShownBefore + 1)
     let details: ViewBuilder = ViewBuilder(cluster: cluster, touched: record(of: cursor)?.touched ?? [], window: indexes)
     let rows: [NodeRow] = details.rows
     let values: ValueNames = ValueNames(history: history, cluster: cluster, rows: rows)

@@ -12,15 +12,29 @@ struct ValueNames {
 
   init(history: MessageHistory, cluster: Cluster, rows: [NodeRow]) {
     var values: [String] = history.notes.compactMap(\.value)
-    for item in (history.messages.map(\.item) + cluster.network.messages).sorted(by: { $0.number < $1.number }) {
+    var firstMessages: [LogIndex: MessageNumber] = [:]
+    var previous: [Entry] = []
+    func add(_ item: InFlightMessage, to firstProposals: inout [LogIndex: ContentID]) {
       let entries: [Entry] = item.message.entries
-      values += (entries.prefix(2) + entries.suffix(1)).map(\.displayValue)
-      guard item.message.kind == .fastProposal else { continue }
-      for entry in entries where firstProposals[entry.index] == nil { firstProposals[entry.index] = entry.content }
+      // The messages of a broadcast follow one another, and decoding a value is the expensive part.
+      if !entries.isEmpty && entries != previous {
+        for position in entries.indices where position < 2 || position == entries.count - 1 {
+          values.append(entries[position].displayValue)
+        }
+        previous = entries
+      }
+      guard item.message.kind == .fastProposal else { return }
+      for entry in entries where item.number < firstMessages[entry.index] ?? .max {
+        (firstMessages[entry.index], firstProposals[entry.index]) = (item.number, entry.content)
+      }
     }
-    for case .entry(let entry) in rows.flatMap(\.cells) {
-      values.append(entry.value.displayText)
-      if entry.approval == .selfApproved, firstProposals[entry.index] == nil { firstProposals[entry.index] = entry.content }
+    for ended in history.messages { add(ended.item, to: &firstProposals) }
+    for item in cluster.network.messages { add(item, to: &firstProposals) }
+    for row in rows {
+      for case .entry(let entry) in row.cells {
+        values.append(entry.value.displayText)
+        if entry.approval == .selfApproved, firstProposals[entry.index] == nil { firstProposals[entry.index] = entry.content }
+      }
     }
     labels = ValueLabels(values, length: Self.labelLength)
   }
