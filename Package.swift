@@ -140,7 +140,7 @@ let program: [Target] = [
     "RaftExport", session + ["ClusterView", "RaftExplanation", "RaftLessons", "TextFormats"],
     resources: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
       .map { .embedInCode("WebPage/\($0)") }),
-  module("RaftLessons", session + ["RaftExplanation", "TextFormats"], resources: lessons),
+  module("RaftLessons", session + ["ClusterView", "RaftExplanation", "TextFormats"], resources: lessons),
   module("RaftSession", ["Raft", "RaftRecording", "RaftSimulation", "TextFormats"], resources: scenarios + brokenRules),
   module("RaftSimulation", ["Raft"], settings: strict + optimized),
   module("RaftTranscripts", ["Raft"]),

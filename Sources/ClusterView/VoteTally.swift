@@ -1,6 +1,6 @@
 import Raft
 
-/// A count towards a quorum: fast votes for an index, copies of an entry, an election, or the confirmation of a read.
+/// A count towards a quorum: fast votes for an index, copies of an entry, an election, its voters' reports, or a read.
 public struct VoteTally: Hashable, Sendable {
   /// Where one voter stands.
   public enum Mark: Hashable, Sendable {
@@ -22,6 +22,8 @@ public struct VoteTally: Hashable, Sendable {
     public var marks: [NodeID: Mark]
     /// Whether a different value was proposed for the same index first.
     public var isRival: Bool = false
+    /// Whether the tally's outcome went to another option.
+    public var hasLost: Bool = false
 
     public init(label: String, marks: [NodeID: Mark]) {
       self.label = label
@@ -44,7 +46,7 @@ public struct VoteTally: Hashable, Sendable {
 
   public enum Outcome: Hashable, Sendable {
     case open
-    /// The count succeeded: `FAST`, `classic`, `elected` or `confirmed`.
+    /// The count succeeded: `FAST`, `classic`, `elected`, `kept` or `confirmed`.
     case reached(String)
     case failed(String)
   }

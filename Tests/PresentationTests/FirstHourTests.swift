@@ -66,10 +66,10 @@ import Testing
   func lossyRace() throws {
     let stage = try Stage()
     stage.type("FpLPLd")
-    #expect(shows(stage, "race restarted: 5 % of all messages are lost"))
-    #expect(shows(stage, "loss 5 %"))
+    #expect(shows(stage, "race restarted: 5% of all messages are lost"))
+    #expect(shows(stage, "loss: 5%"))
     stage.type("ddL")
-    #expect(shows(stage, "loss 20 %"))
+    #expect(shows(stage, "loss: 20%"))
     #expect(shows(stage, "committed: fast 3, classic 3 of 3"))
     #expect(shows(stage, "fell back: "))
     stage.type("dd")

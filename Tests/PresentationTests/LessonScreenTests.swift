@@ -36,6 +36,37 @@ import Testing
     #expect(page.contains("One more vote arrives") && page.contains("vote x (S2,S5 in flight)"), "\(page)")
   }
 
+  @Test("Everything that a built-in lesson points at is marked, even at 80x24", arguments: BuiltInLesson.all.map(\.name))
+  func pointers(name: String) throws {
+    var application = try application(name)
+    for stop in try #require(application.lesson.pane).stops {
+      let page = picture(&application, 80, 24)
+      let messages = stop.highlights.count { if case .message = $0 { true } else { false } }
+      // Neighbouring cells share the column between them, and the messages of a broadcast share a row.
+      let marks = page.count { $0 == "«" }
+      #expect(marks >= (stop.highlights.count - messages + 1) / 2 && (marks > 0) == (stop.highlights.count > messages), "\(page)")
+      #expect(page.contains(/»(S\d|all)\S*→/) == (messages > 0), "\(page)")
+      #expect(page.contains("╭─ Votes") == (stop.pane == .votes), "\(page)")
+      application.handle(.character("L"))
+    }
+  }
+
+  @Test("The recovery lesson draws the voters' reports", arguments: [(80, 24), (120, 36)]) func reports(width: Int, height: Int) throws {
+    var application = try application("why-the-new-leader-must-ask")
+    for _ in 0..<3 { application.handle(.character("L")) }
+    let page = picture(&application, width, height)
+    #expect(page.contains(/report 2 x +·  ●  ●  ·  · +kept/) && page.contains(/empty +·  ·  ·  ·  ◆/), "\(page)")
+    #expect(page.contains("2 equal reports to force a value ✓"))
+  }
+
+  @Test("A candidate's own slot counts as its report") func ownReport() throws {
+    var application = try application("leader-dies-after-a-fast-commit")
+    for _ in 0..<2 { application.handle(.character("L")) }
+    #expect(picture(&application, 180, 50).contains(/report 2 x +·  ○  ○  ○  ◆ +1 of 5/))
+    application.handle(.character("L"))
+    #expect(picture(&application).contains(/report 2 x +·  ·  ●  ●  ◆ +kept/))
+  }
+
   @Test("While a question is open, votes, W and R are covered; the answer, playing on and free play uncover them")
   func covers() throws {
     let stage = Stage(try application("figure-8"))
@@ -100,7 +131,7 @@ import Testing
   func course() throws {
     var application = try application("what-is-a-log")
     application.handle(.character("G"))
-    #expect(picture(&application).contains("The next lesson: Leader election"))
+    #expect(picture(&application).contains("Next lesson: Leader election"))
     application.handle(.enter)
     #expect(picture(&application).contains("Leader election · Terms"))
     application.handle(.character("O"))
@@ -178,7 +209,7 @@ import Testing
     stage.type("EE")
     #expect(stage.application.focus.pane == .lesson)
     stage.press(.tab)
-    #expect(stage.shows("leads through the panes back to the lesson"))
+    #expect(stage.shows("return to the lesson"))
   }
 
   @Test("q in a lesson asks first, and leads to the other lessons as well")

@@ -32,11 +32,11 @@ import Testing
     #expect(stage.shows(":propose 2 x"))
     stage.type("U")
     #expect(stage.shows("FAST by 11 ms"))
-    #expect(stage.keyBar.contains("Z back  l step  Space play  U settle  z propose"))
+    #expect(stage.keyBar.contains("Z back  l step  Space play  U finish  z propose"))
     stage.type("?")
     #expect(stage.shows("Help · a race") && stage.shows("z           Propose a value") && stage.shows("d           Rerun the race"))
     stage.press(.escape)
-    #expect(stage.shows("Proposals"), "the race goes on below its help")
+    #expect(stage.shows("until the leader commits"), "the race goes on below its help")
     stage.type("Z")
     #expect(stage.shows("─ Messages"))
   }

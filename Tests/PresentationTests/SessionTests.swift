@@ -272,7 +272,7 @@ import Testing
     stage.command("lesson leader-election")
     #expect(stage.shows("Leader election · Terms"))
     stage.command("lesson nothing")
-    #expect(stage.shows("nothing is no lesson"))
+    #expect(stage.shows("unknown lesson \"nothing\""))
   }
 
   @Test("marks, search, milestones and undo find their way through time")

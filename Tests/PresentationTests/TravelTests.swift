@@ -223,7 +223,7 @@ import Testing
     #expect(text.contains("FAST by 11 ms") && text.contains("CLASSIC by 42 ms"))
     // The same in message delays; then the whole race once more from its start.
     stage.type("a")
-    #expect(stage.picture(80, 24).contains("2 delays ✓") && stage.picture(80, 24).contains("FAST by 1 delay"))
+    #expect(stage.picture(80, 24).contains("Message delays until") && stage.picture(80, 24).contains("FAST by 1 delay"))
     stage.type("ag")
     #expect(stage.picture(80, 24).contains("starts the race"))
     stage.type("LLL")

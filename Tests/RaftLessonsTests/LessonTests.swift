@@ -178,7 +178,7 @@ import Testing
     let error = #expect(throws: ScenarioFailure.self) {
       try play(text.replacing("campaign 2\nsettle", with: "crash 2").replacing("S2|", with: "Nobody|"))
     }
-    #expect(error?.message.contains("can point at one node") == true, "\(String(describing: error))")
+    #expect(error?.message.contains("can select only one node") == true, "\(String(describing: error))")
   }
 
   @Test(

@@ -13,6 +13,23 @@ import Testing
     return race
   }
 
+  @Test("A race repeats on another network, where the result depends on the proposer") func networks() throws {
+    var run = Run(settings: ClusterSettings(nodeCount: 5, seed: 7))
+    for line in ["campaign 1", "settle", "propose 3 x", "settle"] { try run.perform(line: line) }
+    var script = RepeatableRace(replaying: run)
+    script.settle()
+    try script.perform(.propose(.id(NodeID(5)), "y"))
+    script.settle()
+    #expect(script.race.rows.map { $0.marginMilliseconds?.signum() } == [1, 1])
+    script.change { $0.network = .regions }
+    #expect(script.isFinished)
+    #expect(script.race.rows.map { $0.marginMilliseconds?.signum() } == [-1, 1])
+    script.change { $0.appendsEagerly = true }
+    #expect(script.race.rows.map { $0.marginMilliseconds?.signum() } == [0, 1])
+    script.change { $0 = RaceOptions(for: run.settings) }
+    #expect(script.race.rows.map { $0.marginMilliseconds?.signum() } == [1, 1])
+  }
+
   @Test("A follower's proposal commits one message delay earlier on the fast track, at the leader and everywhere") func uncontended() throws
   {
     let race = try race(

@@ -7,8 +7,29 @@ import TerminalUI
 /// The sentence that says what just happened, followed by what to press next if there is room.
 struct HeadlineText {
   let headline: Headline
-  private let advice: String
+  /// What to press next.
+  let advice: String
 
+  /// - Parameter includesLead: False if the banner already shows the first sentence.
+  func draw(in rect: Rect, includesLead: Bool, on canvas: inout Canvas) {
+    let room: Rect = rect.columns(1, count: rect.width - 2)
+    guard !room.isEmpty else { return }
+    let lead: StyledText = StyledText(includesLead ? headline.lead + " " : "", headline.tone.role, .bold)
+    var sentences: [StyledText] = headline.detail.split(separator: ". ").map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
+    sentences.append(StyledText(advice, .dim))
+    func wrapped() -> [StyledText] { canvas.glyphs.show(sentences.reduce(lead, +)).wrapped(toColumns: room.width) }
+    var lines: [StyledText] = wrapped()
+    // Drop whole sentences from the end rather than cut one short. A violation's explanation is worth showing even in part.
+    while lines.count > room.height && sentences.count > (headline.tone == .violation ? 1 : 0) {
+      sentences.removeLast()
+      lines = wrapped()
+    }
+    if lines.count > room.height { lines[room.height - 1] += StyledText(" ") + lines[room.height] }
+    for (row, line) in lines.prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
+  }
+}
+
+extension HeadlineText {
   init(_ scene: Scene) {
     let start: Headline = Headline(
       .neutral, scene.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
@@ -31,23 +52,5 @@ struct HeadlineText {
     if view.leader == nil { return "Press \(keys.name(of: .campaign)) to start an election at \(selected)." }
     if !view.network.sides.isEmpty { return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal." }
     return "Press \(keys.name(of: .propose)) to propose a value at \(selected)."
-  }
-
-  /// - Parameter includesLead: False if the banner already shows the first sentence.
-  func draw(in rect: Rect, includesLead: Bool, on canvas: inout Canvas) {
-    let room: Rect = rect.columns(1, count: rect.width - 2)
-    guard !room.isEmpty else { return }
-    let lead: StyledText = StyledText(includesLead ? headline.lead + " " : "", headline.tone.role, .bold)
-    var sentences: [StyledText] = headline.detail.split(separator: ". ").map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
-    sentences.append(StyledText(advice, .dim))
-    func wrapped() -> [StyledText] { canvas.glyphs.show(sentences.reduce(lead, +)).wrapped(toColumns: room.width) }
-    var lines: [StyledText] = wrapped()
-    // Drop whole sentences from the end rather than cut one short. A violation's explanation is worth showing even in part.
-    while lines.count > room.height && sentences.count > (headline.tone == .violation ? 1 : 0) {
-      sentences.removeLast()
-      lines = wrapped()
-    }
-    if lines.count > room.height { lines[room.height - 1] += StyledText(" ") + lines[room.height] }
-    for (row, line) in lines.prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
   }
 }

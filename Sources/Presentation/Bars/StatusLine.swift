@@ -13,7 +13,8 @@ struct StatusLine {
   let isLive: Bool
   /// The repeat count that is being typed.
   let count: Int?
-  let seed: UInt64
+  /// Nil if the run is not simulated.
+  let seed: UInt64?
 
   private struct Item {
     var text: StyledText
@@ -58,8 +59,8 @@ struct StatusLine {
     }
     items.append(Item(text: StyledText(trackText, .statusBar), rank: 9))
     if let count { items.append(Item(text: StyledText("\(count)", .statusBarStrong, .bold), rank: 2, isRight: true)) }
+    if let seed { items.append(Item(text: StyledText("seed \(seed)", .statusBar), rank: 10, isRight: true)) }
     items += [
-      Item(text: StyledText("seed \(seed)", .statusBar), rank: 10, isRight: true),
       Item(text: StyledText("event \(event)/\(eventCount)", .statusBar), rank: 6, isRight: true),
       Item(text: StyledText(mode, .statusBar, mode == "paused" ? [] : .bold), rank: isLive ? 1 : 7, isRight: true, action: .playPause),
     ]

@@ -31,6 +31,12 @@ struct Canvas: Sendable {
     buffer.write(glyphs.hasHalfBlocks ? symbol : glyphs.show(symbol), style, row: 0, column: column, in: rect)
   }
 
+  /// Points at a span of the first row of a rectangle, from the columns on either side of it.
+  mutating func point(at columns: Range<Int>, in rect: Rect) {
+    put("»", .pointer, column: columns.lowerBound - 1, in: rect)
+    put("«", .pointer, column: columns.upperBound, in: rect)
+  }
+
   /// Writes as many legend entries as fit on the bottom edge of a pane's frame.
   mutating func writeLegend(_ entries: [StyledText], below frame: Rect) {
     let text: StyledText = StyledText.joining(entries, within: frame.width - 5, glyphs)

@@ -37,6 +37,8 @@ struct Scene: Sendable {
     var isPlayingByItself = false
     /// Whether a lesson question is unanswered. Anything that would reveal the answer is hidden until then.
     var isQuestionOpen = false
+    /// What the lesson's text points at.
+    var highlights: Set<Highlight> = []
   }
 
   let run: Run
@@ -63,7 +65,12 @@ struct Scene: Sendable {
 
   var headline: Headline? { sight?.headline }
 
-  /// The simulation's details, for the inspector and for commands. Computed on every call.
+  /// The details of the selection. Computed on every call.
+  func inspector(isBrief: Bool) -> InspectorView {
+    run.inspectorView(node: self.selectedNode, message: self.selectedMessage, in: cluster, isBrief: isBrief)
+  }
+
+  /// The simulation's details, for commands. Computed on every call.
   var view: ClusterDetails { run.view(indexes: sight?.source.indexes ?? 1...1) }
 
   /// The notice to show instead of an action that would reveal the answer to a lesson question. Nil if no question is open.

@@ -16,65 +16,66 @@ struct RaceBars {
 
   let rows: [RaceRow]
   let unit: Unit
+  /// Whether all links are equally slow, so that a bar in time can be divided into its message delays.
+  let hasEqualDelays: Bool
   let glyphs: GlyphSet
 
   /// The widths of the columns around the bars.
-  private static let nameColumns = 17
-  private static let valueColumns = 12
-  private static let badgeColumns = 18...32
+  private static let nameColumns: Int = 17
+  private static let valueColumns: Int = 19
+  private static let badgeColumns: ClosedRange<Int> = 18...32
 
-  /// Returns the lines of as many recent proposals as fit.
+  /// Returns the lines of as many recent proposals as fit, and always the latest one.
   func pairs(width: Int, height: Int) -> [[StyledText]] {
-    let badge = width >= 90 ? Self.badgeColumns.upperBound : Self.badgeColumns.lowerBound
-    let room = max(width - Self.nameColumns - Self.valueColumns - badge, 4)
-    var shown: [[StyledText]] = []
-    let longest = max(rows.suffix(height / 2).map { max(value($0.fastProgress), value($0.classicProgress)) }.max() ?? 1, 1)
-    // Use thicker bars when there is room, so that they are legible on a projector.
-    let reasonCount = rows.reduce(0) { $0 + reasons(for: $1, width: width).count }
-    let thickness = min(max((height - reasonCount - rows.count) / max(2 * rows.count, 1), 1), 3)
+    let badge: Int = width >= 96 ? Self.badgeColumns.upperBound : Self.badgeColumns.lowerBound
+    let room: Int = max(width - Self.nameColumns - Self.valueColumns - badge, 4)
+    var (count, lineCount): (Int, Int) = (0, 0)
     for row in rows.reversed() {
-      let gap = thickness > 1 ? [StyledText()] : []
-      let lines = pair(row, longest: longest, columns: room, badge: badge, thickness: thickness) + reasons(for: row, width: width) + gap
-      if shown.reduce(lines.count, { $0 + $1.count }) > height { break }
-      shown.insert(lines, at: 0)
+      lineCount += 2 + reasons(for: row, width: width).count
+      if count > 0 && lineCount > height { break }
+      count += 1
     }
-    return shown
+    let shown: ArraySlice<RaceRow> = rows.suffix(count)
+    let longest: Int = max(shown.map { max(length($0.fastProgress), length($0.classicProgress)) }.max() ?? 1, 1)
+    // Without a gap, the two bars of a proposal would merge with those of the next.
+    let gap: [StyledText] = lineCount + count - 1 <= height ? [StyledText()] : []
+    return shown.map { row in
+      let name: StyledText = StyledText(row.tag.cut(toColumns: 8, ellipsis: glyphs.ellipsis).padded(toColumns: 9), .text, .bold)
+      let origin: StyledText = StyledText("from \(nodeName(row.request.client))".padded(toColumns: 9), .dim)
+      let fast: StyledText = line("fast", row.fastProgress, .selfApproved, longest, room) + self.badge(for: row, columns: badge)
+      let classic: StyledText = line("classic", row.classicProgress, .leaderApproved, longest, room)
+      return (row == shown.first ? [] : gap) + [name + fast, origin + classic] + reasons(for: row, width: width)
+    }
   }
 
-  private func value(_ progress: RaceProgress) -> Int { unit == .time ? Int(progress.microseconds) : progress.delays ?? 0 }
+  private func length(_ progress: RaceProgress) -> Int { unit == .time ? Int(progress.microseconds) : progress.delays ?? 0 }
 
-  private func pair(_ row: RaceRow, longest: Int, columns: Int, badge: Int, thickness: Int) -> [StyledText] {
-    let name = row.tag.cut(toColumns: 8, ellipsis: glyphs.ellipsis).padded(toColumns: 9)
-    let fast = bar(row.fastProgress, .selfApproved, longest, columns)
-    let classic = bar(row.classicProgress, .leaderApproved, longest, columns)
-    let margin = StyledText("".padded(toColumns: Self.nameColumns))
-    return [
-      StyledText(name, .text, .bold) + StyledText("fast    ", .dim) + fast + value(row.fastProgress, row.fast)
-        + self.badge(for: row, columns: badge)
-    ] + Array(repeating: margin + fast, count: thickness - 1) + [
-      StyledText("from S\(row.request.client)".padded(toColumns: 9), .dim) + StyledText("classic ", .dim) + classic
-        + value(row.classicProgress, row.classic)
-    ] + Array(repeating: margin + classic, count: thickness - 1)
+  private func line(_ name: String, _ progress: RaceProgress, _ role: StyleRole, _ longest: Int, _ columns: Int) -> StyledText {
+    let delays: String = progress.wait != nil ? "waited" : progress.delays.map { counted($0, "delay") } ?? ""
+    let value: String = " " + delays.padded(toColumns: 9) + "\(progress.microseconds / 1000) ms".padded(toColumns: 7, .right)
+    return StyledText(name.padded(toColumns: 8), role, .bold) + bar(progress, role, longest, columns).padded(toColumns: columns)
+      + StyledText(value.padded(toColumns: Self.valueColumns), progress.isCommitted ? .text : .dim)
   }
 
-  /// A bar turns solid when its proposal commits, unless the proposal waited. Without a delay count it spans the whole axis.
+  /// One numbered block per message delay. A bar is hatched while its proposal is pending, and if it waited for a timer.
   private func bar(_ progress: RaceProgress, _ role: StyleRole, _ longest: Int, _ columns: Int) -> StyledText {
-    let color: StyleRole = progress.wait == nil ? role : .dim
-    if unit == .delays && progress.delays == nil { return StyledText(String(repeating: glyphs.barHalf, count: columns), color) }
-    let count = min(max(value(progress) * columns / longest, 1), columns)
-    let text = String(repeating: progress.isCommitted && progress.wait == nil ? glyphs.barFull : glyphs.barHalf, count: count)
-    return StyledText(text, color).padded(toColumns: columns)
-  }
-
-  private func value(_ progress: RaceProgress, _ result: ProposalResult) -> StyledText {
-    var text = " "
-    switch unit {
-    case .time: text += "\(progress.microseconds / 1000) ms"
-    case .delays: text += progress.delays.map { "\($0) delay\($0 == 1 ? "" : "s")" } ?? "waited"
+    let width: Int = unit == .delays && progress.delays == nil ? columns : min(max(length(progress) * columns / longest, 1), columns)
+    guard progress.isCommitted && progress.wait == nil else {
+      return StyledText(String(repeating: glyphs.barHalf, count: width), progress.wait == nil ? role : .dim)
     }
-    let mark = result.track == nil ? glyphs.ellipsis : glyphs.tick
-    return StyledText(
-      (text + " " + mark).padded(toColumns: Self.valueColumns), progress.isCommitted ? .text : .dim, progress.isCommitted ? .bold : [])
+    let delays: Int = progress.delays ?? 0
+    let isDivided: Bool = (unit == .delays || hasEqualDelays) && delays > 0 && width >= 2 * delays
+    let count: Int = isDivided ? delays : 1
+    var text: StyledText = StyledText()
+    for block in 1...count {
+      let size: Int = width * block / count - width * (block - 1) / count - (block < count ? 1 : 0)
+      let number: String = isDivided ? "\(block)" : ""
+      let prefix: String = isDivided ? number + " " : ""
+      let labels: [String] = (block == count ? [prefix + "committed", prefix + glyphs.tick] : []) + [number]
+      text.append((labels.first { $0.columns <= size } ?? "").padded(toColumns: size, .center), role, [.bold, .reverse])
+      if block < count { text.append(" ") }
+    }
+    return text
   }
 
   /// The winner and the margin, for example `FAST by 12 ms`.
@@ -103,7 +104,9 @@ struct RaceBars {
   private func reasons(for row: RaceRow, width: Int) -> [StyledText] {
     var lines: [String] = []
     if let waitText = row.waitText { lines.append(waitText) }
-    if row.fastProgress.wait == nil { lines += row.fast.fallBacks.map { "fell back: \($0.text)" } }
+    // An early decision does not prevent a fast commit.
+    let fallBacks: [FallBack] = row.fast.fallBacks.filter { $0.kind != .decidedAlone || row.fast.track != .fast }
+    if row.fastProgress.wait == nil { lines += fallBacks.map { "fell back: \($0.text)" } }
     return lines.flatMap { line in
       glyphs.show(StyledText("         \(line)", .dim)).wrapped(toColumns: max(width, 1), hangingIndent: 11)
     }

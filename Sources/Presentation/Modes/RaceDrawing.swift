@@ -20,30 +20,58 @@ struct RaceDrawing {
   mutating func draw(in whole: Rect) {
     drawStatus(in: whole.row(0))
     guard whole.width >= 40, whole.height >= 12 else { return }
-    drawRace(in: drawHeadline(in: whole.rows(1, count: whole.height - 3)))
+    var free: Rect = whole.rows(1, count: whole.height - 3)
+    drawOptions(in: free.takeTop(1))
+    if mode.isPresented && free.height >= 19 {
+      headline.draw(in: free.takeTop(3), on: &canvas)
+    } else {
+      let text: StyledText = StyledText(" " + headline.text + (headline.text.last == "?" ? " " : ". "), headline.role, .bold)
+      canvas.write(
+        StyledText.joining([text, StyledText(explanation)], separator: "", within: free.width, glyphs), row: 0, in: free.takeBottom(1))
+    }
+    drawRace(in: free)
     canvas.write(StyledText(" " + mode.notice, .prompt), row: whole.height - 2, in: whole)
   }
 
-  /// Draws the bars and, if there is room, the logs and messages of both lanes.
-  mutating func drawRace(in below: Rect) {
-    let laneRows = mode.race.fast.settings.nodeCount
-    // Show the logs, the messages or both, depending on the height left by the bars.
-    let hasBoth = below.height >= 46
-    let diagramRowsLeast = 2 * laneRows + 1
-    let hasDiagrams = hasBoth || (below.height >= diagramRowsLeast + 12) != mode.isSwapped
-    let logRows = below.height >= laneRows + 9 && (hasBoth || !hasDiagrams) ? laneRows + 3 : 0
-    let diagramRows = hasDiagrams ? min(4 * laneRows, max(below.height - logRows - 12, diagramRowsLeast), max(below.height - 6, 0)) : 0
-    drawBars(in: below.rows(0, count: below.height - logRows - diagramRows))
-    drawLogs(in: below.rows(below.height - logRows - diagramRows, count: logRows))
-    drawDiagrams(in: below.rows(below.height - diagramRows, count: diagramRows))
+  /// Draws both lanes' messages, their logs or both, above the bars.
+  mutating func drawRace(in area: Rect) {
+    var free: Rect = area
+    let nodeCount: Int = mode.race.fast.settings.nodeCount
+    let (logRows, diagramRows): (Int, Int) = (nodeCount + 3, 9)
+    let hasBoth: Bool = free.height >= logRows + diagramRows + 18
+    // A lane needs three columns per node, and room for a label.
+    let hasDiagrams: Bool = hasBoth || (free.width / 2 >= 3 * nodeCount + 24) != mode.isSwapped
+    let reserved: Int = hasBoth ? logRows + diagramRows + 6 : hasDiagrams ? diagramRows : logRows
+    drawBars(below: &free, heightLimit: max(free.height - reserved, 5))
+    if hasBoth || !hasDiagrams { drawLogs(in: free.takeBottom(hasDiagrams ? logRows : free.height)) }
+    if hasDiagrams { drawDiagrams(in: free) }
   }
 
-  /// Draws the banner in presenter mode, and returns the area below it.
-  private mutating func drawHeadline(in rect: Rect) -> Rect {
-    guard mode.isPresented, rect.height >= 20 else { return rect }
-    let banner: Banner = headline
-    banner.draw(in: rect.rows(0, count: 3), on: &canvas)
-    return rect.rows(4)
+  /// The conditions of the race, each with the key that changes it.
+  private mutating func drawOptions(in rect: Rect) {
+    let options: RaceOptions = mode.script.options
+    let items: [(action: Action, name: String, value: String)] = [
+      (.nextNetwork, "network", options.network?.title ?? "as in your run"), (.rowDown, "proposer", nodeName(mode.selectedNode)),
+      (.loseMore, "loss", "\(options.lossPermille / 10)%"), (.eagerAppend, "eager append", options.appendsEagerly ? "on" : "off"),
+    ]
+    var column: Int = 1
+    for item in items {
+      let keys: [Action] = item.action == .rowDown ? [.rowDown, .rowUp] : [item.action]
+      let text: StyledText =
+        StyledText(keys.map(canvas.keys.name).joined(separator: " "), .text, .bold) + StyledText(" \(item.name): ", .dim)
+        + StyledText(item.value)
+      canvas.write(text, row: 0, column: column, in: rect)
+      if let key = canvas.keys.keys(of: item.action).first { canvas.hit(rect.columns(column, count: text.columns), .key(key)) }
+      column += text.columns + (rect.width >= 90 ? 4 : 2)
+    }
+  }
+
+  /// Compares the message delays of the latest proposal, which need not agree with the time.
+  private var explanation: String {
+    guard !hasNews, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fast.delaysToCommit,
+      let classic = row.classic.delaysToCommit, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1
+    else { return "" }
+    return fast == classic ? "Both took \(counted(fast, "message delay"))." : "Message delays: fast \(fast), classic \(classic)."
   }
 
   private var headline: Banner {
@@ -122,7 +150,7 @@ struct RaceDrawing {
   }
 
   private var stateText: String {
-    "\(mode.lossPermille == 0 ? "" : "loss \(mode.lossPermille / 10) %   ")\(mode.play.isPlaying ? "playing \(mode.play.text)" : "paused")   \(mode.race.time / 1000) ms "
+    "\(mode.play.isPlaying ? "playing \(mode.play.text)" : "paused")   \(mode.race.time / 1000) ms "
   }
 
   /// Whether the overall result fits in the status line. If not, it goes above the bars.
@@ -135,27 +163,28 @@ struct RaceDrawing {
     LogsDrawing(view: view, selectedNode: mode.selectedNode).draw(in: room, on: &canvas)
   }
 
-  private mutating func drawBars(in rect: Rect) {
-    guard rect.height > 2 else { return }
-    let unit = mode.unit == .time ? "time until the leader commits" : "message delays until the leader commits"
-    let room = Panel("Proposals", note: "\(unit) (key \(canvas.keys.name(of: .changeLook)))").draw(
-      in: rect, glyphs: glyphs, on: &canvas.buffer)
+  /// Takes the rows that the bars need from the bottom of an area.
+  private mutating func drawBars(below area: inout Rect, heightLimit: Int) {
+    let (rows, width): ([RaceRow], Int) = (mode.race.rows, area.width - 4)
     var lines: [StyledText] = []
-    if !hasStandingInStatus { lines += glyphs.show(StyledText(standingText, .title, .bold)).wrapped(toColumns: room.width) }
-    if mode.race.rows.isEmpty {
-      let (start, step) = (canvas.keys.name(of: .playPause), canvas.keys.name(of: .forward))
-      lines.append(StyledText("\(start) or \(step) starts the race: \(nodeName(mode.selectedNode)) proposes a value in both lanes.", .text))
+    var title: String = mode.unit == .time ? "Time until the leader commits" : "Message delays until the leader commits"
+    if rows.isEmpty {
+      let (start, step): (String, String) = (canvas.keys.name(of: .playPause), canvas.keys.name(of: .forward))
+      lines = [StyledText("\(start) or \(step) starts the race: \(nodeName(mode.selectedNode)) proposes a value in both lanes.")]
     } else {
-      let traffic = mode.race.traffic
-      lines.append(StyledText("fast: \(traffic.fast.text)   classic: \(traffic.classic.text)   including elections", .dim))
-      let pairs = RaceBars(rows: mode.race.rows, unit: mode.unit, glyphs: glyphs).pairs(
-        width: room.width, height: room.height - lines.count)
+      if !hasStandingInStatus && rows.count > 1 { lines = glyphs.show(StyledText(standingText, .title, .bold)).wrapped(toColumns: width) }
+      let bars: RaceBars = RaceBars(
+        rows: rows, unit: mode.unit, hasEqualDelays: mode.race.fast.settings.latencyMatrix.isEmpty, glyphs: glyphs)
+      let pairs: [[StyledText]] = bars.pairs(width: width, height: heightLimit - 2 - lines.count)
       lines += pairs.joined()
-      if pairs.count < mode.race.rows.count {
-        canvas.write(
-          StyledText("Proposals: the last \(pairs.count) of \(mode.race.rows.count) ", .title, .bold), row: 0, column: 3, in: rect)
-      }
+      if pairs.count < rows.count { title += ": the last \(pairs.count) of \(rows.count)" }
     }
-    for (row, line) in lines.prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
+    let frame: Rect = area.takeBottom(min(max(lines.count, 2) + 2, heightLimit))
+    let room: Rect = Panel(title).draw(in: frame, glyphs: glyphs, on: &canvas.buffer)
+    for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: room) }
+    let traffic: (fast: RaceTraffic, classic: RaceTraffic) = mode.race.traffic
+    let unit: String = "\(canvas.keys.name(of: .changeLook)) \(mode.unit == .time ? "count delays" : "show time")"
+    let notes: [String] = ["sent in all: fast \(traffic.fast.text); classic \(traffic.classic.text)", unit]
+    canvas.writeLegend(notes.map { StyledText($0, .dim) }, below: frame)
   }
 }

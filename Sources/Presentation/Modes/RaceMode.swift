@@ -12,14 +12,16 @@ struct RaceMode: Component {
     KeyOffer(.leave, label: "back", help: "Return to the run, which is unchanged."),
     KeyOffer(.forward, label: "step", help: "Apply the next event in either lane."),
     KeyOffer(.playPause, label: "play", help: "Play or pause both lanes."),
-    KeyOffer(.nextMilestone, label: "settle", help: "Run until both lanes are idle."),
+    KeyOffer(.nextMilestone, label: "finish", help: "Run until both lanes are idle."),
     KeyOffer(.propose, label: "propose", help: "Propose a value at the selected node in both lanes."),
-    KeyOffer(.contend, label: "contend", help: "Two followers propose at once, in both lanes."),
-    KeyOffer(.loseMore, label: "loss", help: "Rerun the race with more message loss."),
+    KeyOffer(.contend, label: "two at once", help: "Two followers propose at once, in both lanes."),
     KeyOffer(.killLeader, label: "crash leader", help: "Crash the leader of each lane."),
+    KeyOffer(.nextNetwork, label: "network", help: "Rerun the race on another network.", place: .help),
+    KeyOffer(.loseMore, label: "loss", help: "Rerun the race with more message loss.", place: .help),
+    KeyOffer(.eagerAppend, label: "eager", help: "Rerun the race with eager append switched on or off.", place: .help),
     KeyOffer(.crash, label: "crash", help: "Crash the selected node in both lanes."),
     KeyOffer(.restart, label: "restart", help: "Restart the selected node."),
-    KeyOffer(.campaign, label: "elect", help: "Start an election at the selected node."), KeyOffer.rows("node"),
+    KeyOffer(.campaign, label: "elect", help: "Start an election at the selected node."), KeyOffer.rows("proposer", place: .help),
     KeyOffer(.changeLook, label: "ms/delays", help: "Count milliseconds or message delays."),
     KeyOffer(.enlarge, label: "logs/messages", help: "Show the logs or the messages, when there is no room for both."),
     KeyOffer(.start, label: "again", help: "Rerun the race from the start."),
@@ -29,7 +31,9 @@ struct RaceMode: Component {
     KeyOffer(.race, label: "back", help: "Return to the run.", place: .help), KeyOffer(.help, label: "help"),
   ]
   static let bindings = [
-    KeyBinding(onTop: [.character("d")], .loseMore, "In a race: rerun with more message loss.")
+    KeyBinding(onTop: [.character("d")], .loseMore, "In a race: rerun with more message loss."),
+    KeyBinding(onTop: [.character("n")], .nextNetwork, "In a race: rerun on another network."),
+    KeyBinding(onTop: [.character("f")], .eagerAppend, "In a race: switch eager append on or off."),
   ]
   static let opener = Opener(
     [.character("F")], .race, .cluster, "race", "Race the fast track against classic Raft with the same seed, network and proposals."
@@ -39,19 +43,11 @@ struct RaceMode: Component {
     return [.pause, .open(RaceMode(scene))]
   }
 
-  /// A user command, saved so that the race can be rerun.
-  private struct Act: Sendable {
-    var microseconds: UInt64
-    var command: Command
-  }
-
-  private(set) var race: Race
+  private(set) var script: RepeatableRace
   /// The node that makes the next proposal.
   private(set) var selectedNode: NodeID
   /// The last command, or the reason it failed.
   private(set) var notice: String
-  /// The number of messages lost per thousand on each link, in both lanes.
-  private(set) var lossPermille = 0
   /// The unit of the bars.
   private(set) var unit = RaceBars.Unit.time
   /// Whether presenter mode is on.
@@ -60,28 +56,25 @@ struct RaceMode: Component {
   private(set) var isSwapped = false
   private(set) var play = PlayState()
 
-  /// The run that the race started from.
-  private let run: Run
   private let proposeKey: String
   private let againKey: String
-  private var acts: [Act] = []
-  /// The commands still to be replayed in a rerun, oldest first.
-  private var pending: [Act] = []
+
+  var race: Race { script.race }
 
   /// The available loss rates, per thousand messages.
   private static let losses = [0, 50, 100, 200, 300]
+  private static let networks: [NetworkPlan?] = [nil, .regions, .farProposer]
 
   init(_ scene: Scene) {
-    run = scene.run
-    race = Race(replaying: run)
+    script = RepeatableRace(replaying: scene.run)
     selectedNode = scene.selectedNode
     let keys = scene.keys
     let (propose, step, playPause) = (keys.name(of: .propose), keys.name(of: .forward), keys.name(of: .playPause))
     (proposeKey, againKey) = (propose, keys.name(of: .start))
-    let count = race.omissions.count
+    let count = script.race.omissions.count
     notice =
       count == 0
-      ? (run.hasFaults ? "your run's faults apply here too   " : "")
+      ? (scene.run.hasFaults ? "your run's faults apply here too   " : "")
         + "\(playPause) plays   \(step) steps   \(propose) proposes at the selected node in both lanes"
       : "\(count) action\(count == 1 ? "" : "s") on single messages skipped; "
         + "\(propose) proposes, \(step) steps, \(playPause) plays"
@@ -91,7 +84,7 @@ struct RaceMode: Component {
   init(settled scene: Scene) {
     self.init(scene)
     proposeFirst()
-    settle()
+    script.settle()
   }
 
   var isWhole: Bool { true }
@@ -102,7 +95,7 @@ struct RaceMode: Component {
   mutating func elapse(milliseconds: Int) -> Bool {
     let due = play.elapse(milliseconds: milliseconds)
     for _ in 0..<due { playForward() }
-    if due > 0 && pending.isEmpty && race.isAtRest { stop() }
+    if due > 0 && script.isFinished { stop() }
     return due > 0
   }
 
@@ -121,16 +114,18 @@ struct RaceMode: Component {
       for _ in 0..<min(press.count ?? 1, 10_000) { playForward() }
     case .nextMilestone:
       proposeFirst()
-      settle()
+      script.settle()
     case .changeLook: unit = unit == .time ? .delays : .time
     case .enlarge: isSwapped.toggle()
-    case .start: runAgain(scene.keys)
+    case .start:
+      script.rewind()
+      notice = "race restarted; \(scene.keys.name(of: .forward)) steps, \(scene.keys.name(of: .playPause)) plays"
     case .playPause:
       proposeFirst()
       play.isPlaying.toggle()
     case .slower: play.changeSpeed(by: -1)
     case .faster: play.changeSpeed(by: 1)
-    case .rowDown: selectedNode = min(selectedNode.advanced(by: 1), NodeID(run.settings.nodeCount))
+    case .rowDown: selectedNode = min(selectedNode.advanced(by: 1), NodeID(race.fast.settings.nodeCount))
     case .rowUp: selectedNode = max(selectedNode.advanced(by: -1), 1)
     case .propose: perform(.propose(node, race.fast.suggestedValue))
     case .contend: contend()
@@ -139,7 +134,16 @@ struct RaceMode: Component {
     case .crash: perform(.crash(node, .now))
     case .campaign: perform(.campaign(node))
     case .heal: perform(.heal())
-    case .loseMore: loseMore(scene.keys)
+    case .loseMore:
+      script.change { $0.lossPermille = Self.next(after: $0.lossPermille, in: Self.losses) }
+      let loss: Int = script.options.lossPermille
+      notice = "race restarted: " + (loss == 0 ? "no messages are lost" : "\(loss / 10)% of all messages are lost")
+    case .nextNetwork:
+      script.change { $0.network = Self.next(after: $0.network, in: Self.networks) }
+      notice = "race restarted: " + (script.options.network?.title ?? "the network of your run")
+    case .eagerAppend:
+      script.change { $0.appendsEagerly.toggle() }
+      notice = "race restarted: the leader " + (script.options.appendsEagerly ? "appends a proposal at once" : "waits for votes first")
     case .export: return [.open(PromptOverlay(.command, text: "export html race.html"))]
     case .help: return nil
     // Ignore Enter, which users press out of habit after proposing.
@@ -156,43 +160,16 @@ struct RaceMode: Component {
 
   /// Makes the first proposal if there is none yet.
   private mutating func proposeFirst() {
-    if race.rows.isEmpty && pending.isEmpty { perform(.propose(.id(selectedNode), race.fast.suggestedValue)) }
+    if script.isEmpty { perform(.propose(.id(selectedNode), race.fast.suggestedValue)) }
   }
 
-  /// Replays the next command if it is due, and otherwise applies the next event.
   private mutating func playForward() {
-    if let act = pending.first, act.microseconds <= race.time {
-      pending.removeFirst()
-      try? race.perform(act.command)
-      notice = ":\(act.command)"
-    } else {
-      race.playForward()
-    }
+    if let command = script.playForward() { notice = ":\(command)" }
   }
 
-  private mutating func settle() {
-    if let act = pending.first {
-      race.play(until: act.microseconds)
-      playForward()
-    }
-    race.settle()
-  }
-
-  /// Restarts the race and replays the user's commands at their original times.
-  private mutating func runAgain(_ keys: KeyMap) {
-    race = Race(replaying: run, lossPermille: lossPermille)
-    pending = acts
-    notice = "race restarted; \(keys.name(of: .forward)) steps, \(keys.name(of: .playPause)) plays"
-  }
-
-  /// Runs a command in both lanes.
   private mutating func perform(_ command: Command) {
-    for act in pending { try? race.perform(act.command) }
-    pending = []
-    let time = race.time
     do {
-      try race.perform(command)
-      acts.append(Act(microseconds: time, command: command))
+      try script.perform(command)
       notice = ":\(command)"
     } catch { notice = "\(error)" }
   }
@@ -208,19 +185,8 @@ struct RaceMode: Component {
     perform(.contend(contenders))
   }
 
-  /// Reruns the race with the next loss rate, wrapping around to none.
-  private mutating func loseMore(_ keys: KeyMap) {
-    let position = Self.losses.firstIndex(of: lossPermille) ?? 0
-    lossPermille = Self.losses[(position + 1) % Self.losses.count]
-    race = Race(replaying: run, lossPermille: lossPermille)
-    pending = []
-    for act in acts {
-      race.play(until: act.microseconds)
-      // Skip commands that no longer apply, such as restarting a running node.
-      try? race.perform(act.command)
-    }
-    let loss = lossPermille == 0 ? "no messages are lost" : "\(lossPermille / 10) % of all messages are lost"
-    notice = "race restarted: \(loss); \(keys.name(of: .nextMilestone)) runs it to the end"
+  private static func next<Choice: Equatable>(after current: Choice, in choices: [Choice]) -> Choice {
+    choices[((choices.firstIndex(of: current) ?? 0) + 1) % choices.count]
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {

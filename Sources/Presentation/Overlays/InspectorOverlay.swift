@@ -14,5 +14,7 @@ struct InspectorOverlay: ReadingComponent {
   var scrolling = Scrolling()
 
   func title(_ glyphs: GlyphSet) -> String { "Inspector" }
-  func lines(width: Int, _ scene: Scene) -> [StyledText] { InspectorText(scene).lines(width: width) }
+  func lines(width: Int, _ scene: Scene) -> [StyledText] {
+    InspectorDrawing(view: scene.inspector(isBrief: false)).lines(width: width, scene.glyphs)
+  }
 }

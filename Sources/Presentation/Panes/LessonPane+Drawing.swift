@@ -17,7 +17,7 @@ extension LessonPane {
     let textRoom = room.rows(0, count: room.height - (hasHints ? 1 : 0))
     let first = min(scrolling.line, max(lines.count - textRoom.height, 0))
     for (row, line) in lines.dropFirst(first).prefix(textRoom.height).enumerated() { canvas.write(line, row: row, in: textRoom) }
-    // The text speaks of a moment that is over.
+    // The text describes a moment that has passed.
     if scene.isReadingOn { canvas.buffer.restyle(textRoom) { $0 = Style(.dim, on: $0.surface) } }
     canvas.drawMore(first: first, count: lines.count, beside: textRoom)
     let end = first + textRoom.height
@@ -31,12 +31,11 @@ extension LessonPane {
 
   private func drawHints(in rect: Rect, _ scene: Scene, on canvas: inout Canvas) {
     guard scene.isFocused else {
-      // The keys of the lesson are another pane's now.
-      canvas.writeHints([KeyOffer(.nextPane, label: "leads through the panes back to the lesson")], row: 0, in: rect)
+      canvas.writeHints([KeyOffer(.nextPane, label: "return to the lesson")], row: 0, in: rect)
       return
     }
     if scene.isReadingOn {
-      canvas.writeHints([KeyOffer(.choose, label: "shows the next text at once")], row: 0, in: rect)
+      canvas.writeHints([KeyOffer(.choose, label: "skip ahead")], row: 0, in: rect)
       return
     }
     canvas.writeHints(offers, keyStyle: Style(.text, .bold), row: 0, in: rect)
@@ -46,7 +45,7 @@ extension LessonPane {
     if columns + more.columns <= rect.width { canvas.write(more, row: 0, column: columns, in: rect) }
   }
 
-  /// The options of a question are its last lines; a click on one answers. Options that were broken into several lines are left to the keys.
+  /// Makes the options clickable. They are the last lines of the text.
   private func hitOptions(_ stop: LessonStop, lineCount: Int, first: Int, in room: Rect, on canvas: inout Canvas) {
     guard let question = stop.question, !question.isPointedAt else { return }
     for number in question.options.indices {
@@ -63,7 +62,7 @@ extension LessonPane {
       if question.isPointedAt {
         lines.append(
           StyledText("  \(glyphs.pointer) ", .title, .bold) + StyledText("your answer: \(nodeName(scene.selectedNode))", .text)
-            + StyledText("   (point at another node)", .dim))
+            + StyledText("   (select a node to change it)", .dim))
       } else {
         for (number, option) in question.options.enumerated() {
           let isChosen = answers[position] == number
@@ -73,7 +72,7 @@ extension LessonPane {
         }
       }
     } else if nextStop == nil, let nextLesson {
-      lines.append(StyledText("The next lesson: \(nextLesson.title)", .title, .bold))
+      lines.append(StyledText("Next lesson: \(nextLesson.title)", .title, .bold))
     }
     return lines.flatMap { glyphs.show($0).wrapped(toColumns: width) }
   }
@@ -84,7 +83,7 @@ extension LessonPane {
     return text
   }
 
-  /// Groups of nodes above each other; what they share stands out.
+  /// One line per group of nodes, with their overlap highlighted.
   private static func picture(of sets: LessonSets) -> [StyledText] {
     let lines = sets.lines
     return lines.enumerated().map { row, line in
@@ -92,9 +91,9 @@ extension LessonPane {
     }
   }
 
-  /// The question and all its answers, with signs at the right one and at the one that was chosen.
+  /// The question and all its answers, with the right one and the chosen one marked.
   private static func verdict(_ question: LessonQuestion, _ chosen: Int?, _ glyphs: GlyphSet) -> [StyledText] {
-    // What was told before the question itself is known by now.
+    // Repeat only the question's last sentence.
     let start = question.text.ranges(of: ". ").last?.upperBound ?? question.text.startIndex
     var line = StyledText()
     for (number, option) in question.options.enumerated() {

@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// The text of a lesson beside the cluster it speaks of. What is checked by running it is drawn stronger.
+/// A lesson's text, shown beside its cluster. Checked claims are highlighted.
 struct LessonPane: Component, Hashable {
   static let place = "a lesson"
   static let allOffers = [
@@ -16,19 +16,16 @@ struct LessonPane: Component, Hashable {
     KeyOffer(.end, label: "last page", place: .help),
   ]
 
-  /// What it is called.
   let title: String
-  /// Where the reader stops.
   let stops: [LessonStop]
-  /// The stop that is shown.
+  /// The index of the current stop.
   private(set) var position = 0
   /// The answers that were chosen, by stop.
   private(set) var answers: [Int: Int] = [:]
-  /// Which line of the text stands at the top.
   var scrolling = Scrolling()
-  /// The first line of the next page when it was drawn last; nil where the text ended.
+  /// The first line that did not fit in the last frame. Nil if the text ended.
   var nextPage: Int?
-  /// Whether the cluster was somewhere else when it was drawn last.
+  /// Whether the user had left the lesson in the last frame.
   var isAway = false
 
   init(_ playback: LessonPlayback) {
@@ -36,16 +33,14 @@ struct LessonPane: Component, Hashable {
     stops = playback.stops
   }
 
-  /// The stop that is shown.
   var stop: LessonStop? { stops.indices.contains(position) ? stops[position] : nil }
 
   /// Whether the text was longer than the pane. Otherwise the keys that would scroll it select a node.
   private var scrolls: Bool { nextPage != nil || scrolling.line > 0 }
 
-  /// The stop behind it, nil at the last one.
   var nextStop: LessonStop? { stops.indices.contains(position + 1) ? stops[position + 1] : nil }
 
-  /// The lesson that comes with the program and follows this one; nil for the last one and for those of one's own.
+  /// The next built-in lesson. Nil after the last one, and for lessons from a file.
   var nextLesson: BuiltInLesson? {
     BuiltInLesson.number(ofTitle: title).flatMap { BuiltInLesson.all.indices.contains($0) ? BuiltInLesson.all[$0] : nil }
   }
@@ -56,20 +51,20 @@ struct LessonPane: Component, Hashable {
     return (question, answers[position - 1])
   }
 
-  /// Shows a stop, or the nearest one that there is.
+  /// Shows a stop, clamped to those that exist.
   mutating func turn(to stop: Int) {
     position = min(max(stop, 0), stops.count - 1)
     scrolling = Scrolling()
     nextPage = nil
   }
 
-  /// Whether the cluster is somewhere else than where the lesson is read; on the way from one stop to the next it is not.
+  /// Whether the run has left the stretch between this stop and the next.
   func isAway(_ run: Run) -> Bool {
     guard let stop else { return false }
     return run.branch != 0 || !(stop.event...max(nextStop?.event ?? stop.event, stop.event)).contains(run.cursor)
   }
 
-  /// Whether a question waits for its answer where the cluster stands. Whoever plays on has seen it.
+  /// Whether the run is at an unanswered question.
   func isAsking(_ run: Run) -> Bool {
     stop?.question != nil && answers[position] == nil && run.branch == 0 && run.cursor == stop?.event
   }
@@ -101,12 +96,11 @@ struct LessonPane: Component, Hashable {
     question.options.indices.last.map { "a-\(letter(of: $0))" } ?? ""
   }
 
-  /// The letter of an answer.
   static func letter(of option: Int) -> Character { Character(Unicode.Scalar(UInt8(97 + min(option, 25)))) }
 
-  /// Reads on, answers and goes back. All other keys act on the cluster, and once they have, all but one do.
+  /// Handles navigation and answers. Other keys act on the cluster.
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
-    // It turns back only where a person has not bound it.
+    // Backspace goes back unless the user has bound it.
     let isBackspace = press.key == .backspace && press.action == nil && scene.keys.action(for: press.key, in: .lesson) == nil
     if isAway(scene.run) { return press.action == .choose || isBackspace ? [.turn(toStop: position)] : nil }
     if let question = stop?.question, let option = Self.option(press, question, scene) {
@@ -122,7 +116,7 @@ struct LessonPane: Component, Hashable {
     switch press.action {
     case .playPause where scene.isPlayingByItself: return nil
     case .choose where nextPage != nil:
-      // Nobody has read what lies below.
+      // Show the rest of the text before moving on.
       scrolling.line = nextPage ?? 0
       nextPage = nil
       return []
@@ -141,7 +135,7 @@ struct LessonPane: Component, Hashable {
     }
   }
 
-  /// The answer that a key gives: a letter, a number, or Enter for the node that is pointed at.
+  /// The answer that a key gives: a letter, a number, or Enter for the selected node.
   private static func option(_ press: Press, _ question: LessonQuestion, _ scene: Scene) -> Int? {
     if question.isPointedAt, press.action == .choose { return question.options.firstIndex { $0.text == nodeName(scene.selectedNode) } }
     var option = press.digit.map { $0 - 1 }

@@ -4,6 +4,11 @@ import TerminalUI
 
 // One colour has one meaning in every pane.
 
+extension Style {
+  /// The marks with which a lesson points at something.
+  static let pointer: Style = Style(.text, [.bold, .reverse])
+}
+
 extension NodeView.Role {
   var style: Style {
     switch self {

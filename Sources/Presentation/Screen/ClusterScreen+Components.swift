@@ -44,6 +44,9 @@ extension ClusterScreen {
     scene.isPlayingByItself = playback.autoplay.isOn
     scene.isReadingOn = lesson.passage != nil
     scene.isQuestionOpen = lesson.passage == nil && lesson.pane?.isAsking(run) == true
+    if let stop = lesson.pane?.stop, run.branch == 0, run.cursor == stop.event, playback.motion == nil {
+      scene.highlights = stop.highlights
+    }
     scene.lessonProgress = lesson.progress
     scene.repeats = repeats
     scene.isPresented = presenter.isOn

@@ -38,7 +38,7 @@ extension ClusterScreen {
 
   /// - Returns: The scene that was drawn.
   private mutating func drawMain(on canvas: inout Canvas) -> Scene {
-    let sight: CachedViewModel = sight(width: canvas.bounds.width)
+    let sight: CachedViewModel = sight(width: ScreenLayout.logsWidth(in: canvas.buffer.size))
     cache.sight = sight
     var scene: Scene = scene(sight)
     scene.glyphs = canvas.glyphs
@@ -53,14 +53,14 @@ extension ClusterScreen {
 
     StatusLine(
       view: sight.cluster, event: run.cursor, eventCount: run.eventCount, mode: modeText, isLive: run.isLive, count: input.count,
-      seed: run.settings.seed
+      seed: run.settings.isRecorded ? nil : run.settings.seed
     ).draw(in: layout.status, on: &canvas)
     for pane in Pane.allCases where !focus.showsWelcome || pane == .logs || pane == .cluster {
       draw(pane, in: layout[pane], scene, on: &canvas)
     }
-    if !layout.inspector.isEmpty { InspectorText(scene).draw(in: layout.inspector, on: &canvas) }
+    if !layout.inspector.isEmpty { InspectorDrawing(view: scene.inspector(isBrief: true)).drawPane(in: layout.inspector, on: &canvas) }
     if layout.kind == .tiny {
-      drawSizeNotice(in: layout.notice, on: &canvas)
+      canvas.drawSizeNotice(in: layout.notice)
       return scene
     }
     if focus.showsWelcome { WelcomePanel.draw(in: layout.lower, on: &canvas) } else { drawLines(layout, scene, on: &canvas) }
@@ -99,6 +99,8 @@ extension ClusterScreen {
   }
 
   /// The view model at the cursor, from the cache if nothing has changed.
+  ///
+  /// - Parameter width: The width of the logs.
   func sight(width: Int) -> CachedViewModel {
     let source: CachedViewModel.Source = CachedViewModel.Source(
       position: run.position, indexes: panes.logs.window(width: width, lastIndex: run.indexLast))
@@ -119,33 +121,13 @@ extension ClusterScreen {
       canvas.write(summary, row: 0, column: 1, in: layout.votesLine)
       canvas.hit(layout.votesLine, .pane(.votes))
     }
-    if layout.kind == .compact && !focus.enlargesMessages { drawTabs(above: layout[focus.lowerPane], on: &canvas) }
+    if layout.kind == .compact && !focus.enlargesMessages { canvas.drawTabs(besides: focus.lowerPane, on: layout[focus.lowerPane]) }
     let text: HeadlineText = HeadlineText(scene)
     Banner(text: text.headline.lead, role: text.headline.tone.role).draw(in: layout.banner, on: &canvas)
     text.draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &canvas)
-    Timeline(run: run, hidesFuture: lesson.pane != nil).draw(in: layout.timeline, on: &canvas)
-  }
-
-  /// Names the hidden panes on the visible one's frame.
-  private func drawTabs(above frame: Rect, on canvas: inout Canvas) {
-    let hidden: [Pane] = [Pane.messages, .votes, .events].filter { $0 != focus.lowerPane }
-    let key: String = " \(keyName(of: .nextPane)):"
-    var column: Int = frame.width - 3 - hidden.reduce(key.columns) { $0 + $1.title.count + 1 }
-    canvas.write(StyledText(key, .dim), row: 0, column: column, in: frame)
-    canvas.hit(frame.row(0).columns(column, count: key.columns), .action(.nextPane))
-    column += key.columns
-    for pane in hidden {
-      canvas.write(StyledText(" \(pane.title) ", .tab), row: 0, column: column, in: frame)
-      canvas.hit(frame.row(0).columns(column, count: pane.title.count + 1), .pane(pane))
-      column += pane.title.count + 1
-    }
-  }
-
-  private func drawSizeNotice(in rect: Rect, on canvas: inout Canvas) {
-    let size: Size = canvas.buffer.size
-    let quit: String = "\(keyName(of: .leave)) quits"
-    let forms: [String] = ["This terminal is \(size.width)x\(size.height). fastraft needs 80x24; \(quit)", "needs 80x24; \(quit)", "80x24"]
-    canvas.write(StyledText(forms.first { $0.columns <= size.width } ?? "", .warning), row: 0, in: rect)
+    guard !layout.timeline.isEmpty else { return }
+    Timeline(view: run.timeline(resolution: layout.timeline.width - 2, hidesFuture: lesson.pane != nil))
+      .draw(in: layout.timeline, on: &canvas)
   }
 
   private mutating func drawOverlay(_ position: Int, _ scene: Scene, on canvas: inout Canvas) {

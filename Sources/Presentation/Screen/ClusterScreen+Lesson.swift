@@ -3,6 +3,7 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 extension ClusterScreen {
   /// Opens a lesson at its first stop.
@@ -15,7 +16,7 @@ extension ClusterScreen {
     showStop()
   }
 
-  /// Shows a stop. After free play the first key leads back to where the reader was.
+  /// Shows a stop. After free play, it returns to the current stop instead.
   mutating func turn(toStop position: Int) {
     guard let page = lesson.pane else { return }
     if playback.autoplay.isOn { playback.autoplay.isPaused = true }
@@ -24,7 +25,7 @@ extension ClusterScreen {
     showStop()
   }
 
-  /// Goes on in the lesson, or back.
+  /// Moves forward or back in the lesson.
   mutating func read(_ step: LessonNavigation) {
     guard let page = lesson.pane, let stop = page.stop else { return }
     if playback.autoplay.isOn { playback.autoplay.isPaused = true }
@@ -53,7 +54,7 @@ extension ClusterScreen {
     showNextEvent(milliseconds: passage.interval * 7 / 10)
   }
 
-  /// Goes on with what plays up to the next text of the lesson.
+  /// Plays the next event on the way to the next stop.
   mutating func stepPassage() {
     guard let page = lesson.pane, let next = page.nextStop, run.cursor < next.event, !isAwayFromLesson else {
       lesson.passage = nil
@@ -70,10 +71,12 @@ extension ClusterScreen {
     showNewest()
   }
 
-  /// Opens a built-in lesson in place of what runs.
+  /// Replaces the run with a built-in lesson.
   mutating func openLesson(_ name: String) {
     guard let lesson = BuiltInLesson.named(name) else {
-      problem("\(name) is no lesson; there are \(BuiltInLesson.all.map(\.name).joined(separator: ", "))")
+      problem(
+        "unknown lesson \"\(name)\"; "
+          + Keyword.hint(for: name, in: BuiltInLesson.all.map(\.name), otherwise: "\(keyName(of: .gallery)) lists the lessons"))
       return
     }
     do {
@@ -99,10 +102,16 @@ extension ClusterScreen {
     keepProgress(in: page)
     run.checkout(0, at: stop.event)
     playback.play.isPlaying = false
+    focus.lowerPane =
+      switch stop.pane {
+      case .messages: .messages
+      case .votes: .votes
+      case .events: .events
+      }
     let commands = stop.commands.map { ":\($0)" }.joined(separator: "  ")
     notice = Notice(
       text: commands.isEmpty
-        ? "\(keyName(of: .choose)) plays on to the next text. Any other key acts on the cluster; \(keyName(of: .choose)) then returns to the lesson."
+        ? "Press \(keyName(of: .choose)) to continue. Other keys act on the cluster, and \(keyName(of: .choose)) returns."
         : commands, kind: .command)
     showNewest()
   }

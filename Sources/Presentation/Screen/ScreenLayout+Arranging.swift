@@ -36,11 +36,23 @@ extension ScreenLayout {
       timeline = free.takeBottom(1)
       headline = free.takeBottom(2)
       (self[.messages], lower) = (free, free)
-    } else if kind == .compact {
-      arrangeCompact(free, needs)
-    } else {
-      arrangeWide(free, needs)
+      return
     }
+    // In a very large cluster the logs scroll, so that the messages keep some rows.
+    var needs: Needs = needs
+    needs.logRows = min(needs.logRows, free.height - (kind == .compact ? 7 : 13))
+    if kind == .compact { arrangeCompact(free, needs) } else { arrangeWide(free, needs) }
+  }
+
+  /// The width of the logs, which is needed before the rest of the layout to decide how many indexes to show.
+  static func logsWidth(in size: Size) -> Int {
+    [.medium, .wide].contains(Kind(size)) ? splitTop(Rect(size), Kind(size))[1].width : size.width
+  }
+
+  /// The cluster, the logs and the inspector.
+  private static func splitTop(_ area: Rect, _ kind: Kind) -> [Rect] {
+    let clusterWidth: Int = min(max(area.width * 2 / 5 - 1, 47), 72)
+    return area.splitColumns([.exactly(clusterWidth), .share(1), .exactly(kind == .wide && area.width >= 200 ? 44 : 0)])
   }
 
   private mutating func arrangeCompact(_ area: Rect, _ needs: Needs) {
@@ -64,9 +76,7 @@ extension ScreenLayout {
   private mutating func arrangeWide(_ area: Rect, _ needs: Needs) {
     var free: Rect = area
     let topHeight: Int = max(min((free.height - 3) * 16 / 30, 16 + (free.height - 33) / 3), 13, needs.logRows + 3)
-    let clusterWidth: Int = min(max(free.width * 2 / 5 - 1, 47), 72)
-    let inspectorWidth: Int = kind == .wide && free.width >= 200 ? 44 : 0
-    let top: [Rect] = free.takeTop(topHeight).splitColumns([.exactly(clusterWidth), .share(1), .exactly(inspectorWidth)])
+    let top: [Rect] = Self.splitTop(free.takeTop(topHeight), kind)
     (self[.cluster], self[.logs], inspector) = (top[0], top[1], top[2])
     lower = free
     timeline = free.takeBottom(1)

@@ -17,6 +17,7 @@ public struct Lesson: Hashable, Sendable {
     case step(Scenario.Step)
     /// The rest of the page answers it.
     case question(LessonQuestion)
+    case cue(LessonCue)
   }
 
   public struct Paragraph: Hashable, Sendable {
@@ -53,6 +54,7 @@ public struct Lesson: Hashable, Sendable {
       case .paragraph(let paragraph): count + paragraph.spans.count { $0.claim != nil }
       case .step(let step): if step.command.claim != nil { count + 1 } else { count }
       case .question(let question): count + 1 + question.claims.count
+      case .cue: count
       }
     }
   }

@@ -27,6 +27,8 @@ struct LessonParser {
       parser.lesson.pages.append(Lesson.Page(line: parser.lineNumber, title: parser.plainText(title), items: []))
     },
     "teaches": { parser, text throws(CommandSyntaxError) in parser.lesson.teaches = parser.plainText(text) },
+    "show": { parser, pane throws(CommandSyntaxError) in try parser.add(.cue(.show(pane, line: parser.lineNumber))) },
+    "point": { parser, target throws(CommandSyntaxError) in try parser.add(.cue(.point(target, line: parser.lineNumber))) },
     "sets": { parser, groups throws(CommandSyntaxError) in
       try parser.add(.paragraph(Lesson.Paragraph(spans: [], sets: try LessonSets.parse(parser.plainText(groups)))))
     },
@@ -215,6 +217,7 @@ extension LessonParser {
       case .question(let question):
         hasClaim = true
         try check(question)
+      case .cue: break
       }
     }
     if hasCommand && !hasClaim {

@@ -3,18 +3,15 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// A lesson that was run: a run that holds all of it, and the places where the reader stops.
+/// A lesson that has been run and checked, with the stops at which the reader pauses.
 ///
-/// The whole lesson is recorded on the run's first branch. To show a stop, check that branch out at the stop's event. Whatever a person
-/// does there begins a branch of its own, so that free play never changes the lesson, and the way back is to check the stop out again.
+/// The lesson is recorded on the run's first branch. Free play forks a new branch, so it never changes the lesson.
 public struct LessonPlayback: Sendable {
-  /// The lesson.
   public let lesson: Lesson
-  /// The run; its cursor is at the first stop.
+  /// The cursor is at the first stop.
   public private(set) var run: Run
-  /// The stops, in order.
   public private(set) var stops: [LessonStop] = []
-  /// How many claims were checked, and held.
+  /// The number of claims that were checked.
   public private(set) var claimCount = 0
 
   private let file: String
@@ -26,9 +23,8 @@ public struct LessonPlayback: Sendable {
 
   /// Runs a lesson and checks every claim that it makes.
   ///
-  /// - Parameter file: the name that errors give for it.
-  /// - Throws: ``ScenarioFailure``, naming file and line of the first sentence, expectation or answer that is wrong, command that is
-  ///   impossible, or safety property that breaks without being announced by `break=` and `expect violation`.
+  /// - Parameter file: The name to use in errors.
+  /// - Throws: ``ScenarioFailure`` at the first false claim, impossible command or undeclared safety violation.
   public init(_ lesson: Lesson, file: String, checksProse: Bool = false) throws(ScenarioFailure) {
     self.lesson = lesson
     self.file = file
@@ -43,41 +39,22 @@ public struct LessonPlayback: Sendable {
   public func stop(at event: Int) -> Int? { stops.lastIndex { $0.event <= event } }
 }
 
-/// A place where the reader of a lesson stops.
-public struct LessonStop: Hashable, Sendable {
-  /// The event of the lesson's branch.
-  public var event: Int
-  /// The page's title.
-  public var title: String
-  /// The page, counted from 1.
-  public var pageNumber: Int
-  /// How many pages there are.
-  public var pageCount: Int
-  /// The commands that lead here from the stop before.
-  public var commands: [String] { commandLines.map(MessageNames.current.translating) }
-  var commandLines: [String]
-  /// The narration.
-  public var paragraphs: [Lesson.Paragraph]
-  /// Whether it answers the question of the stop before.
-  public var isReveal: Bool
-  /// What to think about before going on.
-  public var question: LessonQuestion?
-}
-
 extension LessonPlayback {
   private mutating func play(_ page: Lesson.Page, number: Int) throws(ScenarioFailure) {
     var stop = emptyStop(page, number)
+    var cues: [LessonCue] = []
     for item in page.items {
       switch item {
+      case .cue(let cue): cues.append(cue)
       case .paragraph(var paragraph):
         try judgePending()
+        try apply(&cues, to: &stop)
         try check(paragraph.spans)
         try drawSets(of: &paragraph, line: page.line)
         stop.paragraphs.append(run.typeset(paragraph))
         checkNumbers(in: paragraph.text, line: paragraph.spans.first?.line ?? page.line, of: stop)
       case .step(let step):
-        if step.command.claim != nil {
-        } else if !stop.paragraphs.isEmpty {
+        if step.command.claim == nil && !stop.paragraphs.isEmpty {
           close(stop)
           stop = emptyStop(page, number)
         }
@@ -85,6 +62,7 @@ extension LessonPlayback {
         if step.command.claim == nil { stop.commandLines.append(step.text) }
       case .question(var question):
         try judgePending()
+        try apply(&cues, to: &stop)
         try check(question.claims)
         checkNumbers(in: question.text, line: question.line, of: stop, claims: question.claims)
         if question.isPointedAt { question.options = run.nodeIDs.map { LessonQuestion.Option(text: nodeName($0), isRight: false) } }
@@ -105,7 +83,15 @@ extension LessonPlayback {
   private func emptyStop(_ page: Lesson.Page, _ number: Int) -> LessonStop {
     LessonStop(
       event: run.cursor, title: page.title, pageNumber: number, pageCount: lesson.pages.count, commandLines: [], paragraphs: [],
-      isReveal: false, question: nil)
+      isReveal: false, question: nil, pane: stops.last.flatMap { $0.pageNumber == number ? $0.pane : nil } ?? .messages)
+  }
+
+  private func apply(_ cues: inout [LessonCue], to stop: inout LessonStop) throws(ScenarioFailure) {
+    for cue in cues {
+      stop.pane = cue.pane ?? stop.pane
+      do throws(CommandFailure) { stop.highlights.formUnion(try cue.highlights(in: run)) } catch { throw failure(cue.line, error.message) }
+    }
+    cues = []
   }
 
   private mutating func close(_ stop: LessonStop) {
@@ -132,7 +118,7 @@ extension LessonPlayback {
     }
   }
 
-  /// Holds what no claim covers against the run: nodes, indexes, terms, values at indexes, sizes of groups.
+  /// Checks the prose outside claims: nodes, indexes, terms, values at indexes and sizes of groups.
   private mutating func checkNumbers(in text: String, line: Int, of stop: LessonStop, claims: [Lesson.Span] = []) {
     guard numbers != nil else { return }
     numbers?.look(at: run.cluster, groupSizes: run.groupSizes)
@@ -141,7 +127,7 @@ extension LessonPlayback {
     proseWarnings.append(FileWarning(line: line, message: problem))
   }
 
-  /// Judges the options of the question that was asked last, once what answers it has been done: where the narration goes on.
+  /// Checks the options of the last question. The commands after it have run, so its answer is now known.
   private mutating func judgePending() throws(ScenarioFailure) {
     guard let question = pending else { return }
     pending = nil
@@ -154,17 +140,17 @@ extension LessonPlayback {
     claimCount += 1
   }
 
-  /// The node that was to be pointed at, as the run has it.
+  /// Marks the node that answers the question.
   private mutating func takeAnswer(_ answer: String, to question: LessonQuestion) throws(ScenarioFailure) {
     guard let right = question.options.firstIndex(where: { $0.text == answer }), let stop = stops.indices.last else {
       throw failure(
-        question.line, "a reader can point at one node, but the answer is \"\(answer)\"; expected options, + before the right one")
+        question.line, "the reader can select only one node, but the answer is \"\(answer)\"; list options with - and +")
     }
     stops[stop].question?.options[right].isRight = true
     claimCount += 1
   }
 
-  /// Finds out who is in the groups of a picture, and whether those that are called a quorum are one.
+  /// Resolves the groups of a diagram, and checks that those named as quorums are large enough.
   private func drawSets(of paragraph: inout Lesson.Paragraph, line: Int) throws(ScenarioFailure) {
     guard var sets = paragraph.sets else { return }
     sets.nodes = run.nodeIDs

@@ -22,6 +22,7 @@ public struct Race: Sendable {
     settings.fastPath = true
     fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     settings.fastPath = false
+    settings.appendsEagerly = false
     settings.mutants = []
     classicLane = RaceLane(settings: settings, lossPermille: lossPermille)
   }
@@ -103,17 +104,25 @@ extension Race {
 extension Race {
   /// Starts a race that repeats a run's proposals, faults, elections and membership changes in both lanes at their original times.
   /// Messages are delivered automatically. Where the run dropped one, both lanes lose the messages on that link.
-  public init(replaying run: Run, lossPermille: Int = 0) {
-    self.init(settings: run.settings, lossPermille: lossPermille)
+  public init(replaying run: Run, options: RaceOptions? = nil) {
+    let options: RaceOptions = options ?? RaceOptions(for: run.settings)
+    self.init(settings: options.applied(to: run.settings), lossPermille: options.lossPermille)
+    // On a slower network the lanes fall behind the run by this much.
+    var lag: UInt64 = 0
     var replay = run
     replay.seek(to: 0)
     while let input = replay.input(of: replay.cursor + 1) {
       let before = replay.cluster
       let record = replay.stepForward()
       if case .impossible? = record.facts.first { continue }
-      play(until: before.time)
+      play(until: before.time + lag)
+      if options.network != nil && before.isSettled && before.eventCount > 0 {
+        settle()
+        lag = max(time, before.time + lag) - before.time
+      }
       transfer(input, from: before)
     }
+    if options.network != nil && replay.cluster.isSettled { settle() }
   }
 
   private mutating func transfer(_ input: Input, from state: Cluster) {

@@ -28,7 +28,7 @@ public struct ShownText: Hashable, Sendable {
 extension ShownText {
   /// Every sentence, question and answer of a lesson.
   ///
-  /// - Throws: ``ScenarioFailure`` where the lesson does not hold: its values are those of its run.
+  /// - Throws: ``ScenarioFailure`` if the lesson fails its checks. It is run to learn its values.
   public static func all(in lesson: Lesson, file: String) throws(ScenarioFailure) -> [ShownText] {
     var run = try LessonPlayback(lesson, file: file).run
     run.seek(to: run.eventCount)
@@ -42,13 +42,13 @@ extension ShownText {
             let place = "\(file):\(paragraph.spans.first?.line ?? page.line)"
             return paragraph.sets == nil ? [ShownText(place, paragraph.text, values: values)] : []
           case .question(let question): return [ShownText("\(file):\(question.line)", question.text, values: values)]
-          case .step: return []
+          case .step, .cue: return []
           }
         }
       }
   }
 
-  /// The comments of a scenario, those that stand together as one text.
+  /// A scenario's comments. Adjacent lines form one text.
   public static func comments(ofScenario text: String, file: String) -> [ShownText] {
     var texts: [ShownText] = []
     var isOpen = false

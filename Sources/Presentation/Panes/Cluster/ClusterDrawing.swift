@@ -7,9 +7,22 @@ struct ClusterDrawing {
   let view: ClusterView
   var selectedNode: NodeID?
   var travel: Travel?
+  var highlights: Set<Highlight> = []
 
   /// With more messages than this, a broadcast gets one label instead of one per receiver.
   private static let singleLabelLimit: Int = 6
+  /// More labels than this could not be read, even if they fit.
+  private static let labelLimit: Int = 24
+
+  /// Draws the pane with its frame and key.
+  func drawPane(in rect: Rect, on canvas: inout Canvas) {
+    Panel(StyledText("Cluster", .title, .bold)).draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
+    canvas.hit(rect, .pane(.logs))
+    let hidden: Int = draw(in: rect.inset(), on: &canvas)
+    var key: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more in flight", .warning)] : []
+    if view.nodes.contains(where: { $0.timer != nil }) { key.append(StyledText("━━", .text) + StyledText(" election timer", .dim)) }
+    canvas.writeLegend(key + [StyledText("▸ selected", .dim)], below: rect)
+  }
 
   /// - Returns: How many messages in flight found no room.
   func draw(in room: Rect, on canvas: inout Canvas) -> Int {
@@ -74,6 +87,7 @@ struct ClusterDrawing {
     let word: String = (words.first { $0.count <= inside.width } ?? "").padded(toColumns: inside.width, .center)
     let wordStyle: Style = isLeader ? Style(.leader, [.bold, .reverse]) : node.role == .crashed ? Style(.fault, .bold) : node.role.style
     canvas.write(StyledText(word, wordStyle), row: 0, in: inside)
+    if highlights.contains(.node(node.id)) { canvas.point(at: 1..<box.width - 1, in: box.row(1)) }
     if let timer = node.timerBar(width: inside.width, emptyRole: .dim) { canvas.write(timer, row: 2, column: 1, in: box) }
   }
 
@@ -88,7 +102,11 @@ struct ClusterDrawing {
       }
     var hidden: Int = 0
     var moving: (text: StyledText, start: Point, message: MessageView)?
-    for group in groups {
+    for (position, group) in groups.enumerated() {
+      guard position < Self.labelLimit || group.messages.contains(where: { $0.number == travel?.message }) else {
+        hidden += group.messages.count
+        continue
+      }
       var text: StyledText = label(group, canvas.glyphs)
       let points: [Point] = group.messages.compactMap { geometry.point(from: $0.from, to: $0.to, fraction: 0.5) }
       let count: Int = max(points.count, 1)

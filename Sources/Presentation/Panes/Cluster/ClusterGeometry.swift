@@ -24,7 +24,7 @@ struct ClusterGeometry {
   /// Clockwise from the top: a top band, one box at the right, a bottom band, one box at the left.
   private mutating func placeRing(_ nodes: [NodeID], _ width: Int, in room: Rect) -> Bool {
     let bands: [Int: (top: Int, bottom: Int)] = [
-      1: (1, 0), 2: (1, 1), 3: (1, 2), 4: (1, 1), 5: (1, 2), 6: (2, 2), 7: (2, 3), 8: (3, 3), 9: (3, 4),
+      1: (1, 0), 2: (1, 1), 3: (1, 2), 4: (1, 1), 5: (1, 2), 6: (2, 2), 7: (2, 3), 8: (3, 3), 9: (3, 4), 10: (4, 4),
     ]
     guard let (top, bottom) = bands[nodes.count], max(bottom, 3) * width <= room.width, 3 * Self.boxHeight <= room.height else {
       return false

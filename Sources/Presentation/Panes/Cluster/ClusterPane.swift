@@ -18,11 +18,7 @@ struct ClusterPane: Component, Hashable {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    Panel(StyledText("Cluster", .title, .bold)).draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
-    canvas.hit(rect, .pane(.logs))
-    let hidden: Int = ClusterDrawing(view: scene.cluster, selectedNode: scene.selectedNode, travel: scene.travel)
-      .draw(in: rect.inset(), on: &canvas)
-    let more: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more in flight", .warning)] : []
-    canvas.writeLegend(more + [StyledText("━━", .text) + StyledText(" election timer", .dim), StyledText("▸ selected", .dim)], below: rect)
+    ClusterDrawing(view: scene.cluster, selectedNode: scene.selectedNode, travel: scene.travel, highlights: scene.highlights).drawPane(
+      in: rect, on: &canvas)
   }
 }

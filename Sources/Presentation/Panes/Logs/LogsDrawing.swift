@@ -9,6 +9,7 @@ struct LogsDrawing {
   var isFocused: Bool = false
   /// Whether the rows also carry each node's term and timer, because there is no cluster pane.
   var showsTimers: Bool = false
+  var highlights: Set<Highlight> = []
 
   private static let timerWidth: Int = 4
 
@@ -24,6 +25,20 @@ struct LogsDrawing {
     if view.network.impairedLinkCount > 0 { faults.append("Slow, lossy or filtered links: \(view.network.impairedLinkCount)") }
     if !faults.isEmpty { notes.append(StyledText(" " + faults.joined(separator: "   "), .linkCut)) }
     return notes
+  }
+
+  /// Draws the pane. Beside the cluster pane it has a frame. Alone, it shows the timers instead.
+  func drawPane(in rect: Rect, hasFrame: Bool, on canvas: inout Canvas) {
+    var drawing: LogsDrawing = self
+    var room: Rect = rect
+    if hasFrame {
+      room = canvas.panel(.logs, StyledText("Logs", .title, .bold), isFocused: isFocused, in: rect)
+      room = Rect(x: room.x - 1, y: room.y, width: room.width + 1, height: room.height)
+    } else {
+      canvas.hit(rect, .pane(.logs))
+      drawing.showsTimers = rect.width >= 60
+    }
+    drawing.draw(in: room, on: &canvas)
   }
 
   func draw(in rect: Rect, on canvas: inout Canvas) {
@@ -43,9 +58,14 @@ struct LogsDrawing {
 
     var line: Int = headerHeight + (spare >= 5 ? 1 : 0)
     var nodes: ArraySlice<NodeView> = view.nodesBySide[...]
-    // On a tiny terminal the rows scroll to keep the selection visible.
-    if let selected = nodes.firstIndex(where: { $0.id == selectedNode }) {
-      nodes = nodes.dropFirst(max(selected + line + 1 - rect.height, 0))
+    var footer: [StyledText] = Self.notes(view) + (hasKey ? [key(width: rect.width, canvas.glyphs)] : [])
+    let rowCount: Int = rect.height - line - Self.wallCount(view)
+    if nodes.count > rowCount {
+      // Scroll to keep the selection visible.
+      let count: Int = max(rowCount - 1, 1)
+      nodes = nodes.dropFirst(max((nodes.firstIndex { $0.id == selectedNode } ?? 0) + 1 - count, 0)).prefix(count)
+      let keys: String = "\(canvas.keys.name(of: .rowDown)) and \(canvas.keys.name(of: .rowUp))"
+      footer = [StyledText(" \(nodes.count) of \(view.nodes.count) nodes; \(keys) scroll", .warning)]
     }
     for node in nodes {
       if node.id != nodes.first?.id {
@@ -61,7 +81,6 @@ struct LogsDrawing {
       drawBlocks(of: position, columns, labelWidth: labelWidth, in: rect.row(line), on: &canvas)
       line += 1
     }
-    let footer: [StyledText] = Self.notes(view) + (hasKey ? [key(width: rect.width, canvas.glyphs)] : [])
     for (offset, text) in footer.enumerated() { canvas.write(text, row: max(rect.height - footer.count, line) + offset, in: rect) }
   }
 
@@ -69,9 +88,10 @@ struct LogsDrawing {
     let roles: [String] = view.nodes.map { $0.role == .leader ? "LEADER" : $0.role.rawValue }
     let roleWidth: Int = max(roles.map(\.count).max() ?? 0, 9)
     let termWidth: Int = view.nodes.map { "\($0.term)".count }.max() ?? 1
+    let nameWidth: Int = view.nodes.map(\.name.columns).max() ?? 0
     return zip(view.nodes, roles).map { node, role in
       var text: StyledText = StyledText(node.id == selectedNode ? glyphs.pointer : " ", .borderFocused, .bold)
-      text.append(node.name + " ", node.isRunning ? Style(.text, .bold) : Style(.crashed))
+      text.append(node.name.padded(toColumns: nameWidth + 1), node.isRunning ? Style(.text, .bold) : Style(.crashed))
       text.append(role.padded(toColumns: roleWidth), node.role == .follower ? Style(.dim) : node.role.style)
       guard showsTimers else { return text }
       text.append(" t" + "\(node.term)".padded(toColumns: termWidth) + " ", .dim)
@@ -88,8 +108,12 @@ struct LogsDrawing {
         width: column.width, isRunning: node.isRunning, coloursByTerm: view.fastTrack == .unsupported)
       canvas.buffer.write(text, row: 0, column: x, in: row)
       canvas.hit(row.columns(x, count: column.width), .cell(node.id, view.columns[column.position].index))
+      if !highlights.isEmpty, highlights.contains(.cell(node.id, view.columns[column.position].index)) {
+        canvas.point(at: x..<x + column.width, in: row)
+      }
       x += column.width + 1
     }
+    if highlights.contains(.node(node.id)) { canvas.point(at: 1..<1 + node.name.columns, in: row) }
     if isFocused && node.id == selectedNode { canvas.buffer.select(row.columns(1, count: node.name.columns)) }
   }
 

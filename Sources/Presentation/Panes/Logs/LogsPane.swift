@@ -40,21 +40,12 @@ struct LogsPane: Component, Hashable {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    let hasFrame: Bool = scene.layout?[.cluster].isEmpty == false
-    var room: Rect = rect
-    if hasFrame {
-      room = canvas.panel(.logs, StyledText("Logs", .title, .bold), isFocused: scene.isFocused, in: rect)
-      room = Rect(x: room.x - 1, y: room.y, width: room.width + 1, height: room.height)
-    } else {
-      canvas.hit(rect, .pane(.logs))
-    }
-    LogsDrawing(
-      view: scene.cluster, selectedNode: scene.selectedNode, isFocused: scene.isFocused, showsTimers: !hasFrame && rect.width >= 60
-    )
-    .draw(in: room, on: &canvas)
+    LogsDrawing(view: scene.cluster, selectedNode: scene.selectedNode, isFocused: scene.isFocused, highlights: scene.highlights)
+      .drawPane(in: rect, hasFrame: scene.layout?[.cluster].isEmpty == false, on: &canvas)
   }
 
-  private static func describe(_ id: NodeID, _ index: LogIndex, in view: ClusterView) -> String {
+  /// One sentence about a cell.
+  static func describe(_ id: NodeID, _ index: LogIndex, in view: ClusterView) -> String {
     guard let node = view.nodes.first(where: { $0.id == id }), let position = view.columns.firstIndex(where: { $0.index == index }) else {
       return ""
     }

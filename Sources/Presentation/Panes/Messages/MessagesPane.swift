@@ -131,19 +131,14 @@ struct MessagesPane: Component, Hashable {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    let counts: [String] = [MessageView.Status.inFlight, .held, .blocked].compactMap { status in
-      let count: Int = scene.cluster.messages.count { $0.status == status }
-      return count > 0 ? "\(count) \(status.word)" : nil
-    }
-    let title: String =
-      (mode == .queue ? "Message queue: " : "Messages: ") + (counts.isEmpty ? "none in flight" : counts.joined(separator: ", "))
-    let room: Rect = canvas.panel(.messages, StyledText(title, .title, .bold), isFocused: scene.isFocused, in: rect)
     var drawing: SequenceDrawing = SequenceDrawing(scene)
     (drawing.mode, drawing.selected, drawing.allowsSpacers) = (mode, scene.isFocused ? selected : nil, !isDense)
-    drawing.draw(in: room, framedBy: rect, on: &canvas)
+    drawing.drawPane(in: rect, isFocused: scene.isFocused, on: &canvas)
   }
 }
 
 extension SequenceDrawing {
-  init(_ scene: Scene) { self.init(view: scene.cluster, names: scene.names, prefersNames: scene.prefersNames, travel: scene.travel) }
+  init(_ scene: Scene) {
+    self.init(view: scene.cluster, names: scene.names, prefersNames: scene.prefersNames, travel: scene.travel, highlights: scene.highlights)
+  }
 }

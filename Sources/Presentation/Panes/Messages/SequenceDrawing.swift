@@ -14,6 +14,7 @@ struct SequenceDrawing {
   var allowsSpacers: Bool = true
   var dimsOldRows: Bool = true
   var travel: Travel?
+  var highlights: Set<Highlight> = []
 
   /// The columns of the lifelines.
   private struct Lanes {
@@ -25,12 +26,25 @@ struct SequenceDrawing {
       let (count, label): (Int, Int) = (max(view.nodes.count, 1), max(view.nodes.count > 7 ? 36 : 38, width / 2 - 4))
       gutter = (width - 8 - label) / count >= 5 ? 8 : 3
       spacing = min(max((width - gutter - label) / count, 3), 10)
-      nodes = view.nodes.map(\.id)
+      // In a very large cluster the last nodes have no lifeline. The labels still name them.
+      nodes = view.nodes.prefix(max((width - gutter - 24) / spacing, 9)).map(\.id)
     }
 
     var labelColumn: Int { gutter + 4 + (nodes.count - 1) * spacing }
 
     func column(of node: NodeID) -> Int? { nodes.firstIndex(of: node).map { gutter + 1 + $0 * spacing } }
+  }
+
+  /// Draws the pane, with the number of pending messages in its title.
+  func drawPane(in rect: Rect, isFocused: Bool, on canvas: inout Canvas) {
+    let counts: [String] = [MessageView.Status.inFlight, .held, .blocked].compactMap { status in
+      let count: Int = view.messages.count { $0.status == status }
+      return count > 0 ? "\(count) \(status.word)" : nil
+    }
+    let title: String =
+      (mode == .queue ? "Message queue: " : "Messages: ") + (counts.isEmpty ? "none in flight" : counts.joined(separator: ", "))
+    let room: Rect = canvas.panel(.messages, StyledText(title, .title, .bold), isFocused: isFocused, in: rect)
+    draw(in: room, framedBy: rect, on: &canvas)
   }
 
   /// Draws the diagram inside a frame that has already been drawn, with its key on the frame's lower edge.
@@ -52,15 +66,18 @@ struct SequenceDrawing {
   func draw(in room: Rect, on canvas: inout Canvas) -> [SequenceLine] {
     guard room.height > 1 else { return [] }
     let lanes: Lanes = Lanes(view, width: room.width)
+    // Names such as server-3 are shortened to the part that differs.
+    let common: Int = view.nodes.contains { $0.name.columns >= lanes.spacing } ? view.commonNamePrefixCount : 0
     for node in view.nodes {
       guard let column = lanes.column(of: node.id) else { continue }
+      let name: String = String(node.name.dropFirst(common)).cut(toColumns: lanes.spacing - 1)
       let style: Style =
         node.role == .leader ? Style(.leader, [.bold, .reverse]) : node.role == .follower ? Style(.text, .bold) : node.role.style
-      canvas.write(StyledText(node.name, style), row: 0, column: column - 1, in: room)
+      canvas.write(StyledText(name, style), row: 0, column: column - min(name.columns / 2, 1), in: room)
       canvas.hit(room.row(0).columns(column - 1, count: 2), .node(node.id))
     }
     let lines: [SequenceLine] = SequenceLines(view, mode: mode, unfolding: selected)
-      .visible(height: room.height - 1, selected: selected, allowsSpacers: allowsSpacers)
+      .visible(height: room.height - 1, selected: selected, highlights: highlights, allowsSpacers: allowsSpacers)
     let future: SequenceLine = SequenceLine(
       content: .spacer, downNodes: view.nodes.filter { !$0.isRunning }.map(\.id), hasWall: !view.network.sides.isEmpty)
     for row in 0..<room.height - 1 { draw(row < lines.count ? lines[row] : future, lanes, in: room.row(row + 1), on: &canvas) }
@@ -88,6 +105,7 @@ struct SequenceDrawing {
     }
     if line.followsGap { canvas.write(StyledText("⋮", .dim), row: 0, column: lanes.gutter - 1, in: row) }
     if line.isOld && dimsOldRows { canvas.buffer.restyle(row) { $0 = Style(.dim) } }
+    if line.isHighlighted(by: highlights) { canvas.put("»", .pointer, column: lanes.labelColumn - 1, in: row) }
     if let selected, line.items == [selected] { canvas.buffer.select(label) }
   }
 
@@ -169,5 +187,13 @@ struct SequenceDrawing {
     case .violation: ("!!", .error)
     case .other: ("·", .text)
     }
+  }
+}
+
+extension ClusterView {
+  /// How many leading characters all node names share, leaving at least one.
+  fileprivate var commonNamePrefixCount: Int {
+    guard let first = nodes.first?.name else { return 0 }
+    return nodes.map { min(zip($0.name, first).prefix { $0 == $1 }.count, max($0.name.count - 1, 0)) }.min() ?? 0
   }
 }

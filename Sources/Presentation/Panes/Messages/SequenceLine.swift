@@ -42,6 +42,10 @@ struct SequenceLine {
     return messages.map { .message($0.number) }
   }
 
+  func isHighlighted(by highlights: Set<Highlight>) -> Bool {
+    !highlights.isEmpty && messages.contains { highlights.contains(.message($0.number)) }
+  }
+
   var isPending: Bool {
     if case .write = content { return true }
     return messages.contains(where: \.status.isPending)
@@ -106,12 +110,13 @@ struct SequenceLines {
   }
 
   /// The lines to draw in a height. Messages in flight go before blocked ones, those before finished ones, and new before old.
-  func visible(height: Int, selected: SequenceItem?, allowsSpacers: Bool) -> [SequenceLine] {
+  func visible(height: Int, selected: SequenceItem?, highlights: Set<Highlight> = [], allowsSpacers: Bool) -> [SequenceLine] {
     guard height > 0 else { return [] }
     let lines: [SequenceLine] = allowsSpacers ? spaced(height: height) : lines
     if lines.count <= height { return lines }
     func rank(_ line: SequenceLine) -> Int {
       guard line.isPending else { return 2 }
+      if line.isHighlighted(by: highlights) { return -1 }
       return line.messages.contains { $0.status == .blocked } && !line.messages.contains { $0.status == .inFlight } ? 1 : 0
     }
     let ranks: [Int] = lines.map(rank)

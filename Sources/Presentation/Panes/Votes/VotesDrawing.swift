@@ -58,6 +58,7 @@ struct VotesDrawing {
   private func result(_ option: VoteTally.Option, of tally: VoteTally) -> StyledText {
     switch tally.outcome {
     case .open: StyledText("\(option.count) of \(option.marks.count)", .text, .bold)
+    case .reached where option.hasLost: StyledText()
     case .reached(let word): StyledText(word.count > Self.resultWidth ? glyphs.tick : word, .reached, .bold)
     case .failed(let word): StyledText(word, .dim)
     }

@@ -24,7 +24,7 @@ struct VotesPane: Component, Hashable {
     if case .closed(let reason?) = scene.cluster.fastTrack {
       closing = scene.glyphs.show(StyledText("The leader has closed the fast track: \(reason).", .dim)).wrapped(toColumns: size.width)
     }
-    if closing.count > size.height / 3 { closing = [] }
+    if closing.count > size.height / 4 { closing = [] }
     return VotesDrawing(view: scene.cluster, glyphs: scene.glyphs).lines(width: size.width, height: size.height - closing.count) + closing
   }
 }

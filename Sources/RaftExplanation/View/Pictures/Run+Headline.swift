@@ -37,24 +37,6 @@ extension Run {
   func splitsCluster(_ links: [Link]) -> Bool {
     !NetworkView(nodes: nodeIDs, isCut: { links.contains(Link(from: $0, to: $1)) }, hasQuorum: { _ in false }).sides.isEmpty
   }
-
-  /// A word or two for the timeline, such as `S1 elected`. Milestones after the cursor get a generic label.
-  public func label(of milestone: Milestone) -> String {
-    switch (milestone.kind, input(of: milestone.event)) {
-    case (.election, _):
-      let election: Election? = cluster.elections.elections.last { $0.outcome == .won(event: milestone.event) }
-      return election.map { "\(nodeName($0.candidate)) elected" } ?? "election"
-    case (.commitFast, _), (.commitClassic, _):
-      guard let commit = cluster.commits.last(madeIn: milestone.event) else { return "commit" }
-      return ValueLabels([commit.value.displayText], length: 10)[commit.value.displayText] + " committed"
-    case (.fault, .crash(let node, _)?): return "\(nodeName(node)) crashed"
-    case (.fault, .cut(let links)?): return splitsCluster(links) ? "partition" : "link cut"
-    case (.heal, .restart(let node)?): return "\(nodeName(node)) restarted"
-    case (.heal, .heal?), (.heal, .mend?): return "healed"
-    case (.membership, _): return "new members"
-    default: return milestone.kind.name
-    }
-  }
 }
 
 extension CommitHistory {

@@ -15,12 +15,16 @@ struct TallyViewBuilder {
     let elections: [VoteTally] = counts.filter(\.isElection).map(tally)
     let fast: [VoteTally] = details.tallies.filter { cluster.commits[$0.index] == nil }.map(tally)
     let others: [VoteTally] = counts.filter { !$0.isElection }.compactMap(withoutCommittedIndexes).map(tally)
-    return elections + fast + others + decided
+    let reports: ReportTallyBuilder = ReportTallyBuilder(cluster: cluster, values: values)
+    let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
+    // A recovery stays on top until the new leader has committed its result.
+    guard recovered.isCommitted else { return elections + reports.open + recovered.tallies + fast + others + decided(with: []) }
+    return elections + reports.open + fast + others + decided(with: recovered.tallies.map { (recovered.event, $0) })
   }
 
   /// The recent commits, the last election and the last read, newest first.
-  private var decided: [VoteTally] {
-    var found: [(event: Int, tally: VoteTally)] = details.counts.finished.map { ($0.event, tally($0)) }
+  private func decided(with reports: [(event: Int, tally: VoteTally)]) -> [VoteTally] {
+    var found: [(event: Int, tally: VoteTally)] = details.counts.finished.map { ($0.event, tally($0)) } + reports
     var index: LogIndex = cluster.commits.lastIndex
     while cluster.commits.lastIndex - index < LogIndex(Self.recentCommitCount), let commit = cluster.commits[index] {
       if let tally = tally(commit) { found.append((commit.event, tally)) }

@@ -1,0 +1,34 @@
+import ClusterView
+import TerminalUI
+
+/// Formats the details of the selected node and message.
+struct InspectorDrawing {
+  let view: InspectorView
+
+  /// - Parameter limit: Stop after this many lines.
+  func lines(width: Int, limit: Int = .max, _ glyphs: GlyphSet) -> [StyledText] {
+    var lines: [StyledText] = []
+    for section in view.sections {
+      if !lines.isEmpty { lines.append(StyledText()) }
+      let title: StyledText =
+        StyledText(section.title, .heading, .bold) + StyledText(section.subtitle.isEmpty ? "" : "  " + section.subtitle)
+      for text in [title] + section.rows.map(Self.text) where lines.count < limit {
+        lines += glyphs.show(text).wrapped(toColumns: max(width, 1), hangingIndent: 2)
+      }
+    }
+    return Array(lines.prefix(limit))
+  }
+
+  /// Draws the inspector as a side panel, truncated to fit.
+  func drawPane(in rect: Rect, on canvas: inout Canvas) {
+    let room: Rect = Panel("Inspector").draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
+    for (row, line) in lines(width: room.width, limit: room.height, canvas.glyphs).enumerated() { canvas.write(line, row: row, in: room) }
+  }
+
+  private static func text(of row: InspectorView.Row) -> StyledText {
+    switch row {
+    case .field(let name, let value): StyledText(name + "  ", .dim) + StyledText(value)
+    case .remark(let text, let tone): StyledText(text, tone.role)
+    }
+  }
+}

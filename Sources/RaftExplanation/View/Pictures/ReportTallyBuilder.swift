@@ -1,0 +1,77 @@
+import ClusterView
+import Raft
+import RaftSimulation
+
+/// Shows what the voters in an election report beyond the candidate's log, from which a new leader recovers values.
+struct ReportTallyBuilder {
+  let cluster: Cluster
+  let values: ValueNames
+
+  private static let indexCount: Int = 3
+
+  private typealias Report = (voter: NodeID, content: ContentID?, mark: VoteTally.Mark)
+
+  /// The reports that candidates have received so far, and those in flight.
+  var open: [VoteTally] {
+    cluster.elections.elections.suffix(cluster.nodes.count).filter(\.isRunning).flatMap { election -> [VoteTally] in
+      let grants: [Message] = cluster.network.messages.map(\.message).filter {
+        $0.kind == .voteResponse && $0.to == election.candidate && $0.term == election.term && !$0.reject
+      }
+      let own: [Entry] = cluster.node(election.candidate)?.raft.map { Array($0.replica.slots.entries) } ?? []
+      let indexes: Set<LogIndex> = Set(election.answers.flatMap(\.indexes) + (grants.flatMap(\.entries) + own).map(\.index))
+      return indexes.sorted().prefix(Self.indexCount).map { index in
+        var reports: [Report] = election.grants.map { voter in
+          let entries: [Entry] = voter == election.candidate ? own : election.source(of: voter, at: index)?.entries ?? []
+          return (voter, entries.first { $0.index == index }?.content, voter == election.candidate ? .own : .counted)
+        }
+        for grant in grants where !election.grants.contains(grant.from) {
+          if let entry = grant.entries.first(where: { $0.index == index }) { reports.append((grant.from, entry.content, .inFlight)) }
+        }
+        return tally(reports, at: index, in: election, entries: own + grants.flatMap(\.entries))
+      }
+    }
+  }
+
+  /// The reports from which the latest leader recovered values, with the event of its election.
+  var decided: (event: Int, isCommitted: Bool, tallies: [VoteTally]) {
+    guard let election = cluster.elections.elections.last(where: \.isWon), case .won(let event) = election.outcome else {
+      return (0, true, [])
+    }
+    let tallies: [VoteTally] = election.recoveries.prefix(Self.indexCount).map { recovery in
+      let reports: [Report] = recovery.reports.map {
+        ($0.voter, $0.content == .none && $0.term == 0 ? nil : $0.content, $0.voter == election.candidate ? .own : .counted)
+      }
+      var tally: VoteTally = tally(reports, at: recovery.index, in: election, chosen: recovery.content)
+      let needed: String = counted(QuorumSize.reports(grants: reports.count), "equal report")
+      tally.thresholds = [VoteTally.Threshold("\(needed) to force a value", isReached: recovery.isByMajority)]
+      tally.outcome = .reached("kept")
+      return tally
+    }
+    return (event, cluster.commits.lastIndex >= election.endIndex ?? 0, tallies)
+  }
+
+  /// - Parameter entries: Entries, besides the answers, in which to look up the values.
+  private func tally(_ reports: [Report], at index: LogIndex, in election: Election, entries: [Entry] = [], chosen: ContentID? = nil)
+    -> VoteTally
+  {
+    var tally: VoteTally = VoteTally(title: "report \(index)", purpose: .election)
+    let voters: [NodeID] = election.count?.halves.flatMap(\.voters) ?? reports.map(\.voter)
+    let known: [Entry] = entries + election.answers.flatMap(\.entries)
+    var contents: [ContentID?] = []
+    for report in reports where !contents.contains(report.content) { contents.append(report.content) }
+    tally.options = (contents.filter { $0 != nil } + contents.filter { $0 == nil }).map { content in
+      let marks: [(NodeID, VoteTally.Mark)] =
+        reports.filter { $0.content == content }.map { ($0.voter, $0.mark) } + voters.map { ($0, .missing) }
+      let label: String? = content.map { content in
+        let value: EntryValue? =
+          known.first { $0.index == index && $0.content == content }.map { EntryValue($0) } ?? cluster.values.value(of: content)
+        return value.map { values.label($0.displayText) } ?? "a value"
+      }
+      var option: VoteTally.Option = VoteTally.Option(label: label ?? "empty", marks: Dictionary(marks) { first, _ in first })
+      option.hasLost = chosen != nil && content != chosen
+      return option
+    }
+    tally.note = "what \(nodeName(election.candidate))'s voters had at index \(index)"
+    return tally
+  }
+}

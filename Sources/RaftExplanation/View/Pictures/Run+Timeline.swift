@@ -1,0 +1,60 @@
+import ClusterView
+import RaftSession
+import RaftSimulation
+
+extension Run {
+  /// - Parameter hidesFuture: Whether to leave out the milestones after the cursor, which would answer a lesson's question.
+  public func timeline(resolution: Int, hidesFuture: Bool = false) -> TimelineView {
+    let milestones: [Milestone] = milestones
+    let shown: ArraySlice<Milestone> = hidesFuture ? milestones.prefix { $0.event <= cursor } : milestones[...]
+    var view: TimelineView = TimelineView(
+      eventCount: eventCount, cursor: cursor, milestones: shown.lazy.map { TimelineView.Mark(event: $0.event, kind: $0.kind.mark) },
+      resolution: resolution, label: { label(of: $0) })
+    view.branch = branches.count > 1 ? branches[branch].name : nil
+    return view
+  }
+
+  /// A word or two, such as `S1 elected`. Milestones after the cursor get a generic label.
+  public func label(of milestone: Milestone) -> String { label(of: TimelineView.Mark(event: milestone.event, kind: milestone.kind.mark)) }
+
+  private func label(of mark: TimelineView.Mark) -> String {
+    switch mark.kind {
+    case .election:
+      let election: Election? = cluster.elections.elections.last { $0.outcome == .won(event: mark.event) }
+      return election.map { "\(nodeName($0.candidate)) elected" } ?? "election"
+    case .fastCommit, .classicCommit:
+      guard let value = cluster.commits.last(madeIn: mark.event)?.value.displayText else { return "commit" }
+      return ValueLabels([value], length: 10)[value] + " committed"
+    case .fault, .heal:
+      switch input(of: mark.event) {
+      case .crash(let node, _)?: return "\(nodeName(node)) crashed"
+      case .cut(let links)?: return splitsCluster(links) ? "partition" : "link cut"
+      case .restart(let node)?: return "\(nodeName(node)) restarted"
+      case .heal?, .mend?: return "healed"
+      default: return mark.kind == .fault ? "fault" : "repair"
+      }
+    case .membership: return "new members"
+    case .violation: return "violation"
+    case .recovery: return "recovery"
+    case .snapshot: return "snapshot"
+    case .decision: return "decision"
+    }
+  }
+}
+
+extension MilestoneKind {
+  fileprivate var mark: TimelineView.Kind {
+    switch self {
+    case .election: .election
+    case .decision: .decision
+    case .recovery: .recovery
+    case .commitFast: .fastCommit
+    case .commitClassic: .classicCommit
+    case .fault: .fault
+    case .heal: .heal
+    case .snapshot: .snapshot
+    case .membership: .membership
+    case .violation: .violation
+    }
+  }
+}

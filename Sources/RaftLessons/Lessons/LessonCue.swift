@@ -1,0 +1,77 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// A pane that a lesson can bring into view.
+public enum LessonPaneChoice: String, Hashable, Sendable, CaseIterable {
+  case messages, votes, events
+}
+
+/// A `show` or `point` line. It applies to the text or question that follows it.
+public struct LessonCue: Hashable, Sendable {
+  enum Target: Hashable, Sendable {
+    case pane(LessonPaneChoice)
+    case node(NodeSelector)
+    /// The entry at an index, on one node or on all that have one.
+    case entry(NodeSelector?, LogIndex)
+    case messages(MessagePattern)
+  }
+
+  var line: Int
+  var target: Target
+
+  /// Parses the rest of `show votes`.
+  static func show(_ text: String, line: Int) throws(CommandSyntaxError) -> LessonCue {
+    var reader: TokenReader = TokenReader(try Token.words(of: text))
+    guard let pane = LessonPaneChoice.allCases.first(where: { reader.take($0.rawValue) }) else {
+      throw reader.unexpected("messages, votes or events")
+    }
+    try reader.end()
+    return LessonCue(line: line, target: .pane(pane))
+  }
+
+  /// Parses the rest of `point S2`, `point S2 index 3`, `point index 3` or `point messages MsgVote from 2`.
+  static func point(_ text: String, line: Int) throws(CommandSyntaxError) -> LessonCue {
+    var reader: TokenReader = TokenReader(try Token.words(of: text))
+    _ = reader.take("at")
+    let target: Target
+    if reader.take("messages") || reader.take("message") {
+      var pattern: MessagePattern = MessagePattern()
+      try pattern.readParts(from: &reader)
+      target = .messages(pattern)
+    } else if reader.take("index") {
+      target = .entry(nil, try reader.index())
+    } else {
+      let node: NodeSelector = try reader.node()
+      target = reader.take("index") ? .entry(node, try reader.index()) : .node(node)
+    }
+    try reader.end()
+    return LessonCue(line: line, target: target)
+  }
+
+  var pane: LessonPaneChoice? { if case .pane(let pane) = target { pane } else { nil } }
+
+  /// - Throws: If the cue points at something that is not there.
+  func highlights(in run: Run) throws(CommandFailure) -> [Highlight] {
+    switch target {
+    case .pane: return []
+    case .node(let node): return [.node(try run.known(node))]
+    case .entry(let node?, let index):
+      let id: NodeID = try run.known(node)
+      guard index <= run.indexLast else { throw CommandFailure(.impossible, "no log reaches index \(index)") }
+      return [.cell(id, index)]
+    case .entry(nil, let index):
+      var holders: [Highlight] = []
+      for id in run.nodeIDs where try run.answer(.held(.id(id), index)) != "nothing" { holders.append(.cell(id, index)) }
+      guard !holders.isEmpty else { throw CommandFailure(.impossible, "no node has an entry at index \(index)") }
+      return holders
+    case .messages(let pattern):
+      let messages: [InFlightMessage] = try run.fitting(pattern)
+      guard !messages.isEmpty else { throw CommandFailure(.impossible, "no such message is in flight") }
+      return messages.map { .message($0.number) }
+    }
+  }
+}

@@ -1,0 +1,88 @@
+import RaftSession
+import RaftSimulation
+
+/// A race that remembers the user's commands, so that it can repeat them from the start or under other conditions.
+public struct RepeatableRace: Sendable {
+  private struct Step: Sendable {
+    var command: Command
+    /// The time since the previous command, in microseconds.
+    var gap: UInt64
+    /// Whether the user waited for both lanes to become idle. That takes longer on another network.
+    var followedIdle: Bool
+  }
+
+  public private(set) var race: Race
+  public private(set) var options: RaceOptions
+  private let origin: Run
+  private var steps: [Step] = []
+  /// The steps that a rerun has not reached yet.
+  private var pending: ArraySlice<Step> = []
+  private var lastStepTime: UInt64
+
+  public init(replaying run: Run) {
+    origin = run
+    options = RaceOptions(for: run.settings)
+    race = Race(replaying: run, options: options)
+    lastStepTime = race.time
+  }
+
+  /// Whether there is no proposal, and none is still to be repeated.
+  public var isEmpty: Bool { pending.isEmpty && race.rows.isEmpty }
+  /// Whether only ticks remain.
+  public var isFinished: Bool { pending.isEmpty && race.isAtRest }
+
+  /// Runs a command in both lanes, after the steps that are still to be repeated.
+  public mutating func perform(_ command: Command) throws(CommandFailure) {
+    while !pending.isEmpty { skipToNextStep() }
+    let step: Step = Step(command: command, gap: race.time - lastStepTime, followedIdle: race.isAtRest)
+    try race.perform(command)
+    steps.append(step)
+    lastStepTime = race.time
+  }
+
+  /// Repeats the next command if it is due, and otherwise applies the next event.
+  ///
+  /// - Returns: The command that was repeated.
+  public mutating func playForward() -> Command? {
+    guard let step = pending.first, race.time >= lastStepTime + step.gap, race.isAtRest || !step.followedIdle else {
+      race.playForward()
+      return nil
+    }
+    repeatNextStep()
+    return step.command
+  }
+
+  /// Repeats the next command, if any, and plays until both lanes are idle.
+  public mutating func settle() {
+    skipToNextStep()
+    race.settle()
+  }
+
+  /// Goes back to the start. Playing forward repeats the commands.
+  public mutating func rewind() {
+    race = Race(replaying: origin, options: options)
+    (pending, lastStepTime) = (steps[...], race.time)
+  }
+
+  /// Repeats all commands under other conditions. A race that had finished runs to its end again.
+  public mutating func change(_ change: (inout RaceOptions) -> Void) {
+    let wasFinished: Bool = isFinished
+    change(&options)
+    rewind()
+    while !pending.isEmpty { skipToNextStep() }
+    if wasFinished { race.settle() }
+  }
+
+  private mutating func skipToNextStep() {
+    guard let step = pending.first else { return }
+    race.play(until: lastStepTime + step.gap)
+    if step.followedIdle { race.settle() }
+    repeatNextStep()
+  }
+
+  private mutating func repeatNextStep() {
+    // A command may no longer apply, such as restarting a node that is running.
+    try? race.perform(pending.removeFirst().command)
+    lastStepTime = race.time
+  }
+}

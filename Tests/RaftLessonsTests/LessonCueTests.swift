@@ -1,0 +1,31 @@
+import ClusterView
+import RaftLessons
+import RaftSession
+import Testing
+
+@Suite("Lessons choose a pane and point at things") struct LessonCueTests {
+  private func play(_ body: String) throws -> LessonPlayback {
+    let text = "# T\nteaches t\ncluster nodes=3 fast\npage P\ncampaign 1\nsettle\npropose 2 x\nexpect leader 1\n" + body
+    return try LessonPlayback(Lesson.parse(text, file: "l"), file: "l")
+  }
+
+  @Test("A pane stays until the end of the page, and a pointer for one text") func scope() throws {
+    let stops = try play("show Votes\npoint at S2 index 2\n| one\nsettle\npoint 3\n| two\npage Q\npoint index 2\n| three").stops
+    #expect(stops.map(\.pane) == [.votes, .votes, .messages])
+    #expect(stops.map(\.highlights) == [[.cell(2, 2)], [.node(3)], [.cell(1, 2), .cell(2, 2), .cell(3, 2)]])
+  }
+
+  @Test func pointsAtMatchingMessages() throws {
+    let playback = try play("point messages MsgFastProp to 3\n| one")
+    let message = try #require(playback.run.cluster.network.messages.first { $0.message.to == 3 })
+    #expect(playback.stops[0].highlights == [.message(message.number)])
+  }
+
+  @Test(
+    "Pointing at something that is not there is an error with its line",
+    arguments: ["point S7", "point index 3", "point S1 index 9", "point messages MsgSnap", "point", "show cluster"])
+  func missing(line: String) {
+    let error = #expect(throws: (any Error).self) { try play(line + "\n| text") }
+    #expect("\(error.map { "\($0)" } ?? "")".hasPrefix("l:9:"))
+  }
+}
