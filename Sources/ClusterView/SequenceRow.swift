@@ -67,18 +67,15 @@ public struct MessageGroup: Hashable, Sendable {
   }
 
   fileprivate func accepts(_ message: MessageView) -> Bool {
-    guard message.delay == delay, message.content.kind == messages[0].content.kind, message.content == messages[0].content,
-      (isReply ? message.to : message.from) == hub, !messages.contains(where: { peer(of: $0) == peer(of: message) })
-    else { return false }
+    guard message.delay == delay, message.content.kind == messages[0].content.kind else { return false }
+    let isReply: Bool = isReply
     // A later message with delay 1 is a retry, not a part of the first broadcast.
-    return isReply || delay > 1 || message.sentIn == messages[0].sentIn
+    guard isReply ? message.to == messages[0].to : message.from == messages[0].from && (delay > 1 || message.sentIn == messages[0].sentIn)
+    else { return false }
+    return message.content == messages[0].content && !messages.contains { $0.from == message.from && $0.to == message.to }
   }
 
-  fileprivate func adding(_ message: MessageView) -> MessageGroup {
-    var group: MessageGroup = self
-    group.messages.append(message)
-    return group
-  }
+  fileprivate mutating func append(_ message: MessageView) { messages.append(message) }
 }
 
 extension ClusterView {
@@ -105,7 +102,10 @@ extension SequenceRow {
   public static func rows(messages: [MessageView], notes: [SequenceNote]) -> [SequenceRow] {
     var rows: [SequenceRow] = []
     var notes: ArraySlice<SequenceNote> = notes[...]
-    for message in messages.sorted(by: { ($0.sentIn, $0.number) < ($1.sentIn, $1.number) }) {
+    // Sorting small keys is much cheaper than moving the messages.
+    let order: [(sentIn: Int, number: Int, position: Int)] = messages.indices.map { (messages[$0].sentIn, messages[$0].number, $0) }
+    for key in order.sorted(by: <) {
+      let message: MessageView = messages[key.position]
       while let note = notes.first, note.event <= message.sentIn { insert(notes.removeFirst(), into: &rows) }
       if !merge(message, into: &rows) { rows.append(.messages(MessageGroup(message))) }
     }
@@ -116,9 +116,12 @@ extension SequenceRow {
   private static func merge(_ message: MessageView, into rows: inout [SequenceRow]) -> Bool {
     for position in rows.indices.suffix(lookBack).reversed() {
       switch rows[position] {
-      case .messages(let group):
+      case .messages(var group):
         guard group.accepts(message) else { continue }
-        rows[position] = .messages(group.adding(message))
+        // Removed first, so that appending does not copy the group.
+        rows.remove(at: position)
+        group.append(message)
+        rows.insert(.messages(group), at: position)
         return true
       case .note(let note):
         // A message sent after a fault must not appear above it.

@@ -4,6 +4,7 @@ public struct TimelineView: Hashable, Sendable {
     case violation, election, fault, heal, fastCommit, classicCommit, membership, recovery, snapshot, decision
 
     /// Decides which milestone is shown where several compete for a place.
+    @inlinable
     public var importance: Int {
       switch self {
       case .violation: 4
@@ -37,21 +38,26 @@ public struct TimelineView: Hashable, Sendable {
   private static let labelCount: Int = 24
 
   /// - Parameter resolution: The number of places on the line. Each keeps only its most important milestone.
+  @inlinable
   public init(eventCount: Int, cursor: Int, milestones: some Sequence<Mark>, resolution: Int, label: (Mark) -> String) {
-    self.eventCount = eventCount
-    self.cursor = cursor
-    marks = []
+    // A long run has tens of thousands of milestones, so this loop must be specialized for the caller's sequence.
     var places: [(event: Int, kind: Kind)?] = Array(repeating: nil, count: max(resolution, 1))
     for mark in milestones {
-      let place: Int = place(of: mark.event, among: places.count)
+      let place: Int = eventCount == 0 ? 0 : min(mark.event * (places.count - 1) / eventCount, places.count - 1)
       if mark.kind.importance >= places[place]?.kind.importance ?? 0 { places[place] = (mark.event, mark.kind) }
     }
-    marks = places.compactMap { $0.map { Mark(event: $0.event, kind: $0.kind) } }
-    marks.sort { (-$0.kind.importance, abs($0.event - cursor)) < (-$1.kind.importance, abs($1.event - cursor)) }
+    self.init(eventCount: eventCount, cursor: cursor, shown: places.compactMap { $0 }, label: label)
+  }
+
+  @usableFromInline
+  init(eventCount: Int, cursor: Int, shown: [(event: Int, kind: Kind)], label: (Mark) -> String) {
+    self.eventCount = eventCount
+    self.cursor = cursor
+    marks = shown.sorted { (-$0.kind.importance, abs($0.event - cursor)) < (-$1.kind.importance, abs($1.event - cursor)) }
+      .map { Mark(event: $0.event, kind: $0.kind) }
     for position in marks.indices.prefix(Self.labelCount) { marks[position].label = label(marks[position]) }
   }
 
   /// The position of an event on a line with `count` places.
-  @inlinable
   public func place(of event: Int, among count: Int) -> Int { eventCount == 0 ? 0 : min(event * (count - 1) / eventCount, count - 1) }
 }

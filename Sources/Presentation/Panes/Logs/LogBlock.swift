@@ -28,7 +28,12 @@ struct LogBlock {
     return cell.isDurable ? ("[", "]") : ("{", "}")
   }
 
-  var width: Int { core.columns + 2 * brackets.open.count + (isPadded ? 2 : 0) }
+  /// Wide enough for the entry once it is leader-approved and committed too, so that the columns stay put as it changes state.
+  func width(latestTerm: Term) -> Int {
+    let term: Int = showsTerm ? " t\(cell.term ?? latestTerm)".utf8.count : 0
+    let stable: Int = cell.hasEntry ? label.columns + term + (showsTerm ? 2 : 0) : 0
+    return max(core.columns + 2 * brackets.open.count, stable) + (isPadded ? 2 : 0)
+  }
 
   func text(width: Int, isRunning: Bool, coloursByTerm: Bool) -> StyledText {
     let (open, close): (String, String) = brackets

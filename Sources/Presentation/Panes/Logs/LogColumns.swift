@@ -55,13 +55,15 @@ struct LogColumns {
         return LogBlock(cell: cell, label: labels[cell.value], isPadded: density.isPadded, showsTerm: !isBrief, glyphs: glyphs)
       }
       let least: Int = max(isBrief ? 3 : density.minimumWidth, "\(view.columns[position].index)".count)
-      return Column(position: position, width: blocks.reduce(least) { max($0, $1.width) }, blocks: blocks)
+      return Column(position: position, width: blocks.reduce(least) { max($0, $1.width(latestTerm: view.term)) }, blocks: blocks)
     }
   }
 
-  /// Whether the column is committed, and every entry in it has the term of the entry that follows it.
+  /// Whether the column is committed, and all of its entries have the term that a node has in the next column.
   private static func continuesTerm(at position: Int, _ view: ClusterView) -> Bool {
-    view.columns[position].track != nil
-      && view.nodes.allSatisfy { !$0.cells[position].hasEntry || $0.cells[position].term == $0.cells[position + 1].term }
+    guard view.columns[position].track != nil, let term = view.nodes.lazy.compactMap({ $0.cells[position + 1].term }).first else {
+      return false
+    }
+    return view.nodes.allSatisfy { $0.cells[position].term ?? term == term && $0.cells[position + 1].term ?? term == term }
   }
 }

@@ -6,6 +6,17 @@ struct CountBuilder {
   let cluster: Cluster
   /// The running leader with the highest term.
   let leader: SimulatedNode?
+  /// The positions of the messages in flight on each link. Thousands can pile up, and every ballot searches two links.
+  private var positions: [Link: [Int]] = [:]
+
+  init(cluster: Cluster, leader: SimulatedNode?) {
+    self.cluster = cluster
+    self.leader = leader
+    let messages: [InFlightMessage] = cluster.network.messages
+    for position in messages.indices {
+      positions[Link(from: messages[position].message.from, to: messages[position].message.to), default: []].append(position)
+    }
+  }
 
   /// The elections, reads and entries that are waiting for more responses, in that order.
   var open: [CountView] { elections + reads + entries }
@@ -30,10 +41,11 @@ extension CountBuilder {
   private func state(
     of voter: NodeID, countedBy counter: NodeID, answer: (Message) -> Bool, request: (Message) -> Bool
   ) -> Ballot.State {
-    let messages = cluster.network.messages
-    if let item = messages.first(where: { $0.message.from == voter && $0.message.to == counter && answer($0.message) }),
-      cluster.network.passage(of: item) == .inFlight
-    {
+    func first(from: NodeID, to: NodeID, where matches: (Message) -> Bool) -> InFlightMessage? {
+      let messages: [InFlightMessage] = cluster.network.messages
+      return positions[Link(from: from, to: to)]?.first { matches(messages[$0].message) }.map { messages[$0] }
+    }
+    if let item = first(from: voter, to: counter, where: answer), cluster.network.passage(of: item) == .inFlight {
       return .answers(item.number, agrees: !item.message.reject)
     }
     guard let node = cluster.node(voter), node.isAlive else {
@@ -45,7 +57,7 @@ extension CountBuilder {
     if cluster.network.isCut(Link(from: counter, to: voter)) || cluster.network.isCut(Link(from: voter, to: counter)) {
       return .silent("link cut")
     }
-    if let item = messages.first(where: { $0.message.from == counter && $0.message.to == voter && request($0.message) }) {
+    if let item = first(from: counter, to: voter, where: request) {
       return .asked(item.number)
     }
     return .silent("no answer")

@@ -13,10 +13,11 @@ struct ReportTallyBuilder {
 
   /// The reports that candidates have received so far, and those in flight.
   var open: [VoteTally] {
-    cluster.elections.elections.suffix(cluster.nodes.count).filter(\.isRunning).flatMap { election -> [VoteTally] in
-      let grants: [Message] = cluster.network.messages.map(\.message).filter {
-        $0.kind == .voteResponse && $0.to == election.candidate && $0.term == election.term && !$0.reject
-      }
+    let running: [Election] = cluster.elections.elections.suffix(cluster.nodes.count).filter(\.isRunning)
+    guard !running.isEmpty else { return [] }
+    let responses: [Message] = cluster.network.messages.compactMap { $0.message.kind == .voteResponse ? $0.message : nil }
+    return running.flatMap { election -> [VoteTally] in
+      let grants: [Message] = responses.filter { $0.to == election.candidate && $0.term == election.term && !$0.reject }
       let own: [Entry] = cluster.node(election.candidate)?.raft.map { Array($0.replica.slots.entries) } ?? []
       let indexes: Set<LogIndex> = Set(election.answers.flatMap(\.indexes) + (grants.flatMap(\.entries) + own).map(\.index))
       return indexes.sorted().prefix(Self.indexCount).map { index in

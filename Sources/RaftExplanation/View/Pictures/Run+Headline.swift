@@ -42,13 +42,12 @@ extension Run {
 extension CommitHistory {
   /// The highest index that was first committed in the event.
   func last(madeIn event: Int) -> CommitRecord? {
-    guard var low = records.first?.index else { return nil }
-    var high: LogIndex = lastIndex
+    var (low, high): (Int, Int) = (records.startIndex, records.endIndex)
     while low < high {
-      let middle: LogIndex = high - (high - low) / 2
-      if self[middle]?.event ?? 0 <= event { low = middle } else { high = middle - 1 }
+      let middle: Int = (low + high) / 2
+      if records[middle].event <= event { low = middle + 1 } else { high = middle }
     }
-    return self[low].flatMap { $0.event == event ? $0 : nil }
+    return low > records.startIndex && records[low - 1].event == event ? records[low - 1] : nil
   }
 }
 

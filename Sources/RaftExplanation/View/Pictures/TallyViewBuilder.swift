@@ -11,20 +11,23 @@ struct TallyViewBuilder {
   private var cluster: Cluster { details.cluster }
 
   var tallies: [VoteTally] {
-    let counts: [CountView] = details.counts.open
+    let builder: CountBuilder = details.counts
+    let counts: [CountView] = builder.open
     let elections: [VoteTally] = counts.filter(\.isElection).map(tally)
     let fast: [VoteTally] = details.tallies.filter { cluster.commits[$0.index] == nil }.map(tally)
     let others: [VoteTally] = counts.filter { !$0.isElection }.compactMap(withoutCommittedIndexes).map(tally)
     let reports: ReportTallyBuilder = ReportTallyBuilder(cluster: cluster, values: values)
     let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
     // A recovery stays on top until the new leader has committed its result.
-    guard recovered.isCommitted else { return elections + reports.open + recovered.tallies + fast + others + decided(with: []) }
-    return elections + reports.open + fast + others + decided(with: recovered.tallies.map { (recovered.event, $0) })
+    guard recovered.isCommitted else {
+      return elections + reports.open + recovered.tallies + fast + others + decided(builder.finished, with: [])
+    }
+    return elections + reports.open + fast + others + decided(builder.finished, with: recovered.tallies.map { (recovered.event, $0) })
   }
 
   /// The recent commits, the last election and the last read, newest first.
-  private func decided(with reports: [(event: Int, tally: VoteTally)]) -> [VoteTally] {
-    var found: [(event: Int, tally: VoteTally)] = details.counts.finished.map { ($0.event, tally($0)) } + reports
+  private func decided(_ finished: [CountView], with reports: [(event: Int, tally: VoteTally)]) -> [VoteTally] {
+    var found: [(event: Int, tally: VoteTally)] = finished.map { ($0.event, tally($0)) } + reports
     var index: LogIndex = cluster.commits.lastIndex
     while cluster.commits.lastIndex - index < LogIndex(Self.recentCommitCount), let commit = cluster.commits[index] {
       if let tally = tally(commit) { found.append((commit.event, tally)) }
