@@ -15,6 +15,11 @@ import Testing
     #expect(stops.map(\.highlights) == [[.cell(2, 2)], [.node(3)], [.cell(1, 2), .cell(2, 2), .cell(3, 2)]])
   }
 
+  @Test("A pointer can precede a question, whose wrong answers may be bullets") func question() throws {
+    let stop = try play("point 1\n? leader: Who?\n• S2\n+ S1\n| one").stops[0]
+    #expect(stop.highlights == [.node(1)] && stop.question?.options.map(\.isRight) == [false, true])
+  }
+
   @Test func pointsAtMatchingMessages() throws {
     let playback = try play("point messages MsgFastProp to 3\n| one")
     let message = try #require(playback.run.cluster.network.messages.first { $0.message.to == 3 })

@@ -47,8 +47,8 @@ struct LessonParser {
     defer { isInParagraph = line.first == "|" && line.count > 1 }
     let word: Scalars = line.prefix { !SourceText.isSpace($0) && $0 != ":" }
     let keyword: String = Keyword.folded(String(String.UnicodeScalarView(word)))
-    // Word processors turn the hyphen of an option into a dash.
-    let marker: Unicode.Scalar? = keyword.unicodeScalars.first
+    // Word processors turn the hyphen of an option into a dash or a bullet.
+    let marker: Unicode.Scalar? = line.first == "•" ? "-" : keyword.unicodeScalars.first
     let directive: Directive? = Self.directives[keyword]
     guard directive != nil || ["|", "?", "-", "+"].contains(marker) else { return try readCommand(rawLine, keyword: keyword) }
     if commands.openBlockLine != nil { throw CommandSyntaxError("only commands can be repeated", expected: "end before this line") }

@@ -31,7 +31,7 @@ struct LogBlock {
   /// Wide enough for the entry once it is leader-approved and committed too, so that the columns stay put as it changes state.
   func width(latestTerm: Term) -> Int {
     let term: Int = showsTerm ? " t\(cell.term ?? latestTerm)".utf8.count : 0
-    let stable: Int = cell.hasEntry ? label.columns + term + (showsTerm ? 2 : 0) : 0
+    let stable: Int = cell.hasEntry ? label.columns + term + 2 : 0
     return max(core.columns + 2 * brackets.open.count, stable) + (isPadded ? 2 : 0)
   }
 

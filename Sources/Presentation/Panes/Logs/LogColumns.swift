@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Fits the log columns into a width. Cells lose their padding first, then the common part of long values, then the terms of old committed
+/// Fits the log columns into a width. Cells lose their padding first, then the common part of long values, then the terms of older
 /// entries. Only then do the oldest indexes scroll away.
 struct LogColumns {
   struct Column {
@@ -59,11 +59,10 @@ struct LogColumns {
     }
   }
 
-  /// Whether the column is committed, and all of its entries have the term that a node has in the next column.
+  /// Whether all entries of the column have the same term as those that follow, so that the reader can tell it from them.
   private static func continuesTerm(at position: Int, _ view: ClusterView) -> Bool {
-    guard view.columns[position].track != nil, let term = view.nodes.lazy.compactMap({ $0.cells[position + 1].term }).first else {
-      return false
-    }
-    return view.nodes.allSatisfy { $0.cells[position].term ?? term == term && $0.cells[position + 1].term ?? term == term }
+    let next: Int? = view.columns.indices[(position + 1)...].first { later in view.nodes.contains { $0.cells[later].term != nil } }
+    let terms: [Term] = next.map { next in view.nodes.compactMap { $0.cells[next].term } } ?? [view.term]
+    return (terms + view.nodes.compactMap { $0.cells[position].term }).allSatisfy { $0 == terms[0] }
   }
 }
