@@ -3,8 +3,8 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
-@Suite("Searching on from the state under the cursor") struct ExploreScreenTests {
-  /// A scenario with a rule switched off, some events before the damage.
+@Suite("Searching from the state at the cursor") struct ExploreScreenTests {
+  /// A scenario with a rule switched off, a few events before the violation.
   private func stage(eventsBefore count: Int) throws -> Stage {
     let stage = try Stage()
     stage.command("open break-m2")
@@ -14,12 +14,12 @@ import Testing
     return stage
   }
 
-  /// Lets the search go on to its end, as the program does while nobody presses a key.
+  /// Runs the search to completion, as the program does between key presses.
   private func letItRun(_ stage: Stage) {
     while stage.application.wakeAfterMilliseconds == 1 { _ = stage.application.elapse(milliseconds: 1) }
   }
 
-  @Test("A schedule that breaks a property is shown step by step; Enter goes there on a branch of its own, and the old future stays")
+  @Test("A counterexample is listed step by step, and Enter replays it on a new branch")
   func findsAndFollows() throws {
     let stage = try stage(eventsBefore: 3)
     let end = stage.application.run.eventCount
@@ -35,7 +35,7 @@ import Testing
     #expect(stage.shows("leader-completeness was already violated at event"))
   }
 
-  @Test("A search that comes to its end says so, and one that does not says what it has met")
+  @Test("A search reports whether it was exhaustive, or which limit it hit")
   func findsNothing() throws {
     let stage = try Stage()
     stage.command("explore steps=1")
@@ -52,7 +52,7 @@ import Testing
     #expect(!stage.shows("Search incomplete"))
   }
 
-  @Test("Esc stops a search, and the run is as it was")
+  @Test("Esc stops a search and leaves the run unchanged")
   func stops() throws {
     let stage = try Stage()
     let digest = stage.application.run.cluster.digest
@@ -64,7 +64,7 @@ import Testing
     #expect(stage.application.run.cluster.digest == digest && stage.application.run.isAtHead)
   }
 
-  @Test("A word that sets nothing is named with what was expected; the palette completes the settings")
+  @Test("An unknown setting is reported, and the palette completes valid ones")
   func objections() throws {
     let stage = try Stage()
     stage.command("explore deep")

@@ -7,10 +7,10 @@ import TerminalUI
 import Testing
 
 @Suite("A first hour without the manual: the screen says what to press next") struct FirstHourTests {
-  /// Whether the smallest whole screen shows a text.
+  /// Whether the 80x24 screen shows a text.
   private func shows(_ stage: Stage, _ text: String) -> Bool { stage.picture(80, 24).contains(text) }
 
-  @Test("from the first screen to a fast commit, a dead leader, the microscope, and a branch")
+  @Test("from the first screen to a fast commit, a crashed leader, the recovery view and a branch")
   func story() throws {
     let stage = try Stage()
     #expect(stage.shows("Press p to propose a value at S2"))
@@ -42,7 +42,7 @@ import Testing
     #expect(stage.shows("Press t to start an election at S2") && stage.keyBar.contains("X restart"))
   }
 
-  @Test("a key without a meaning says so, also in a race; one for a message leads to the messages before it does anything")
+  @Test("an unbound key is reported, also in a race, and a message key focuses the messages first")
   func unboundKeys() throws {
     let stage = try Stage()
     stage.type("Z")
@@ -62,7 +62,7 @@ import Testing
     #expect(shows(stage, "Z does nothing in a race"))
   }
 
-  @Test("d runs the same race on a network that loses messages; what fell back says why")
+  @Test("d reruns the race with message loss, and each fallback has a reason")
   func lossyRace() throws {
     let stage = try Stage()
     stage.type("FpLPLd")
@@ -90,7 +90,7 @@ import Testing
     #expect(text?.hasPrefix("# Two values at once\n") == true)
   }
 
-  @Test("in a narrow pane of events every sentence is there from its beginning to its end, and so is what cites the rule")
+  @Test("a narrow events pane wraps sentences and rule citations instead of truncating them")
   func wholeSentences() throws {
     let stage = try Stage()
     stage.type("p")
@@ -126,7 +126,7 @@ import Testing
     #expect(other.effects() == [.quit])
   }
 
-  @Test("Another scenario or lesson asks before it takes the place of what is not saved, from the gallery too")
+  @Test("Opening another scenario or lesson asks before discarding unsaved work, also from the gallery")
   func openingAsks() throws {
     let stage = try Stage()
     stage.type("K")

@@ -1,7 +1,7 @@
 import Presentation
 import Testing
 
-@Suite("Keys of one's own") struct KeyMapTests {
+@Suite("Custom key bindings") struct KeyMapTests {
   private func problem(_ changes: [(String, [String])]) -> String {
     var map = KeyMap.standard
     do {
@@ -14,7 +14,7 @@ import Testing
   @Test("the built-in table binds no key twice in one pane")
   func standard() { #expect(problem([]) == "none") }
 
-  @Test("a key that was given up may do something else")
+  @Test("a freed key can be bound to another action")
   func rebinding() { #expect(problem([("search-next", []), ("forward", ["n", "Ctrl-f", "F5", "Right"])]) == "none") }
 
   @Test("a key that the user binds twice is refused, naming both actions")

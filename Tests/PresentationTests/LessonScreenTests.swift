@@ -67,7 +67,7 @@ import Testing
     #expect(picture(&application).contains(/report 2 x +·  ·  ●  ●  ◆ +kept/))
   }
 
-  @Test("While a question is open, votes, W and R are covered; the answer, playing on and free play uncover them")
+  @Test("An open question hides the votes, W and R until the reader answers or moves on")
   func covers() throws {
     let stage = Stage(try application("figure-8"))
     while stage.application.lesson.pane?.stop?.question == nil { stage.type("L") }
@@ -91,7 +91,7 @@ import Testing
     #expect(!stage.picture(180, 50).contains(cover), "it was answered")
   }
 
-  @Test("Where a node is asked for, the reader points at it")
+  @Test("The reader answers a question about a node by selecting it")
   func pointing() throws {
     var application = try application("split-votes-and-timers")
     while !picture(&application).contains("your answer: S") { application.handle(.enter) }
@@ -101,7 +101,7 @@ import Testing
     #expect(picture(&application).contains("S4   ✓ S5"))
   }
 
-  @Test("Enter plays what happens event by event, and shows the text at once when it is pressed again")
+  @Test("Enter plays the events one by one, and a second Enter skips to the text")
   func playing() throws {
     var application = try application("leader-election")
     application.hasMotion = true
@@ -116,7 +116,7 @@ import Testing
     application.handle(.enter)
     #expect(picture(&application).contains("3 of"))
     #expect(application.wakeAfterMilliseconds == nil)
-    // Any other key stops it, and what it does begins a branch.
+    // Any other key stops the playback and acts on a new branch.
     application.handle(.character("a"))
     let event = application.run.cursor
     application.handle(.character("x"))
@@ -127,7 +127,7 @@ import Testing
     #expect(application.run.branch == 0)
   }
 
-  @Test("A lesson ends with the next one, and the gallery tells how far each was read")
+  @Test("A lesson leads to the next one, and the gallery shows the progress in each")
   func course() throws {
     var application = try application("what-is-a-log")
     application.handle(.character("G"))
@@ -150,7 +150,7 @@ import Testing
     #expect(picture(&application).contains("Snapshots"))
   }
 
-  @Test("free play in another pane, and back again to where the reader was")
+  @Test("after free play in another pane, the reader returns to the same page")
   func freePlay() throws {
     var application = try application("leader-election")
     application.handle(.enter)
@@ -165,13 +165,13 @@ import Testing
   }
 
   @Test(
-    "every text of every lesson is seen whole, at 80×24 too; where it is not, an arrow says that there is more",
+    "all text of every lesson can be read at 80×24, with an arrow where it continues",
     arguments: BuiltInLesson.all.map(\.name))
   func fits(_ name: String) throws {
     let lesson = try #require(BuiltInLesson.named(name))
     let playback = try LessonPlayback(try lesson.lesson(), file: name)
     var application = try application(name)
-    // The smallest at each stop, the others by turns: a picture costs more than the stop.
+    // Drawing is slow, so check the smallest size at every stop and the others in turn.
     let others = [(120, 36), (200, 60), (40, 10)]
     for (position, stop) in playback.stops.enumerated() {
       let question = stop.question.map { $0.isPointedAt ? $0.text : $0.options.last?.text ?? "" }
@@ -186,13 +186,13 @@ import Testing
         #expect(isWhole || saysMore, "\(width)×\(height): …\(last.suffix(40))")
       }
       application.handle(.enter)
-      // Where there was more to read, the first press showed it.
+      // If the text continued, the first press only scrolled.
       if application.lesson.pane?.position == position { application.handle(.enter) }
     }
     #expect(application.run.branch == 0)
   }
 
-  @Test("Enter shows the rest of a long text before it plays on, and messages that had the whole screen give the keys back")
+  @Test("Enter scrolls a long text before continuing, and closing the enlarged messages refocuses the lesson")
   func readingOn() throws {
     let text =
       try #require(BuiltInLesson.named("leader-election")).text + "| "
@@ -212,7 +212,7 @@ import Testing
     #expect(stage.shows("return to the lesson"))
   }
 
-  @Test("q in a lesson asks first, and leads to the other lessons as well")
+  @Test("q in a lesson asks for confirmation and offers the other lessons")
   func leavingLesson() throws {
     let stage = try Stage()
     stage.command("lesson reads")

@@ -7,8 +7,8 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
-@Suite("Messages are called as the Raft paper does, or as etcd/raft does") struct MessageNamesTests {
-  @Test("J goes from one to the other, on the whole screen") func key() throws {
+@Suite("Message names follow the Raft paper or etcd/raft") struct MessageNamesTests {
+  @Test("J switches the names on the whole screen") func key() throws {
     let stage = try Stage(isFast: false)
     stage.command("propose 1 x")
     #expect(stage.shows("MsgApp ") && !stage.shows("AppendEntries"))
@@ -20,7 +20,7 @@ import Testing
     #expect(stage.shows("AppendEntries"))
   }
 
-  @Test("A lesson begins with the paper's names, and keeps those that its reader chose") func lessons() throws {
+  @Test("A lesson starts with the paper's names unless the reader chose others") func lessons() throws {
     let lesson = try #require(BuiltInLesson.named("replication-and-commit"))
     let playback = try LessonPlayback(try lesson.lesson(), file: lesson.name)
     var screen = ClusterScreen(lesson: playback, themeName: "dark", themeNames: ["dark"], isMouseOn: false, keyMap: .standard)
@@ -40,7 +40,7 @@ import Testing
     #expect(stage.shows("MsgApp") && stage.shows("AppendEntries"))
   }
 
-  @Test("Commands take every name of every kind that travels", arguments: MessageNames.allCases) func commands(names: MessageNames) throws {
+  @Test("Commands accept every name of every network message", arguments: MessageNames.allCases) func commands(names: MessageNames) throws {
     for kind in MessageKind.travelling {
       let command = try #require(try Command.parse("drop all \(names.name(of: kind))"))
       #expect("\(command)" == "drop all \(kind)")

@@ -2,8 +2,8 @@ import Presentation
 import TerminalUI
 import Testing
 
-@Suite("A step is seen while it happens, and nobody waits for it") struct MotionTests {
-  /// Two screens with a proposal on its way: one where messages are seen to travel, and one where they are not.
+@Suite("Deliveries are animated without blocking input") struct MotionTests {
+  /// Two screens with a proposal in flight, one with animation and one without.
   private func stages() throws -> (moving: Stage, still: Stage) {
     let (moving, still) = (try Stage(), try Stage())
     moving.application.hasMotion = true
@@ -15,7 +15,7 @@ import Testing
     return (moving, still)
   }
 
-  @Test("the message travels while all else is as it was; then what came of it is there")
+  @Test("the message moves first, and its effects appear when it arrives")
   func travels() throws {
     let (moving, still) = try stages()
     moving.type("l")
@@ -28,12 +28,12 @@ import Testing
       pictures.append(moving.picture(120, 36))
     }
     #expect(Set(pictures).count > 4 && pictures.last == after)
-    // Only the diagram moves: the logs change in the last picture.
+    // Only the diagram moves. The logs change in the last frame.
     let logs = pictures.map { $0.split(separator: "\n")[2..<8].joined() }
     #expect(Set(logs.dropLast()).count == 1 && logs.last != logs.first)
   }
 
-  @Test("a key ends it at once, and does what it does without it")
+  @Test("a key cancels the animation and has its usual effect")
   func keysGoFirst() throws {
     let (moving, still) = try stages()
     for key in "lllhlKtll" {
@@ -46,7 +46,7 @@ import Testing
     #expect(moving.application.wakeAfterMilliseconds == nil)
   }
 
-  @Test("play mode keeps its pace, and at a speed at which nothing could be seen nothing travels")
+  @Test("playback keeps its pace, and skips the animation at high speeds")
   func playing() throws {
     let stage = try stages().moving
     stage.type(" ")

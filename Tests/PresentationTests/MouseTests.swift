@@ -6,7 +6,7 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
-/// A stage with a mouse: clicks go where a text stands on the screen that was drawn last.
+/// A stage with a mouse. Clicks are aimed at text in the last frame.
 private struct Pointer {
   let stage: Stage
   var size = Size(width: 120, height: 36)
@@ -18,7 +18,7 @@ private struct Pointer {
 
   func picture() -> String { stage.application.frame(size: size, glyphs: .unicode).picture() }
 
-  /// The place of a text's first letter: the lowest on the screen, where most hints are.
+  /// The position of a text's lowest occurrence, because most hints are at the bottom.
   func place(of text: String) -> Point? {
     let wanted = Array(text)
     for (y, row) in cells().enumerated().reversed() {
@@ -45,7 +45,7 @@ private struct Pointer {
   }
 }
 
-@Suite("The mouse, when it is on, reaches everything") struct MouseTests {
+@Suite("Everything can be reached with the mouse") struct MouseTests {
   private func pointer(_ keys: String = "") throws -> Pointer {
     let stage = try Stage()
     stage.type(keys)
@@ -116,7 +116,7 @@ private struct Pointer {
     #expect(pointer.picture().contains("╭─ Help"))
   }
 
-  @Test("the timeline: every mark goes to its event, and a drag takes the run along, wherever the pointer strays")
+  @Test("the timeline: a click on a mark goes to its event, and a drag seeks even outside the line")
   func timeline() throws {
     let stage = try Stage()
     try stage.application.load(scenario: try #require(BuiltInScenario.named("leader-dies-after-fast-commit")).text, from: "s")
@@ -167,7 +167,7 @@ private struct Pointer {
     #expect(pointer.stage.application.run.branch == 1, "the second one goes there")
   }
 
-  @Test("the link matrix: a click cuts that direction, another mends it; hints and Esc are there too")
+  @Test("the link matrix: a click cuts a direction, a second heals it, and the hints are clickable")
   func links() throws {
     let pointer = try pointer("c")
     let corner = try #require(pointer.place(of: "╭─ Links"))
@@ -184,7 +184,7 @@ private struct Pointer {
     #expect(!pointer.picture().contains("╭─ Links"))
   }
 
-  @Test("lists: themes show at the first click, members do at the second, a click beside closes")
+  @Test("lists: a theme applies on the first click, a membership change on the second, and a click outside closes")
   func lists() throws {
     let pointer = try pointer("T")
     pointer.click("│ light", offset: 2)
@@ -201,7 +201,7 @@ private struct Pointer {
     #expect(!pointer.picture().contains("▸S1"), "what lies below a text is not reached")
   }
 
-  @Test("reasons: lines, causes, subjects and what the notes name")
+  @Test("explanations: lines, causes, subjects and notes are clickable")
   func reasons() throws {
     let pointer = try pointer("p")
     pointer.stage.press(.enter)
@@ -222,7 +222,7 @@ private struct Pointer {
     #expect(pointer.picture().contains(":deliver"))
   }
 
-  @Test("a lesson: options answer, hints go on and back")
+  @Test("a lesson: options and hints are clickable")
   func lesson() throws {
     let playback = try LessonPlayback(try #require(BuiltInLesson.named("the-fast-track")).lesson(), file: "l")
     let stage = try Stage()
@@ -248,7 +248,7 @@ private struct Pointer {
     #expect(pointer.picture().contains("─ Messages"))
   }
 
-  @Test("the wheel scrolls what lies on top, or the pane under the pointer")
+  @Test("the wheel scrolls the topmost overlay, or the pane under the pointer")
   func wheel() throws {
     let pointer = try pointer("?")
     let before = pointer.picture()
@@ -262,7 +262,7 @@ private struct Pointer {
     #expect(pointer.picture().contains("▸S3"))
   }
 
-  @Test("a text that is scrolled beyond its end comes back with one key")
+  @Test("after scrolling past the end, one key scrolls back")
   func scrolling() throws {
     let pointer = try pointer("?")
     for _ in 0..<200 {
@@ -291,7 +291,7 @@ private struct Pointer {
 }
 
 extension String {
-  /// The parts between runs of two and more spaces.
+  /// The parts between runs of two or more spaces.
   fileprivate var hints: [String] {
     var parts: [String] = [""]
     var spaces = 0

@@ -2,8 +2,8 @@ import Presentation
 import TerminalUI
 import Testing
 
-@Suite("Pasted text is text, and a question before it is anything else") struct PasteTests {
-  @Test("on the main screen and on what lies on top it does nothing but say so")
+@Suite("Pasted text never acts as keys, and runs only after confirmation") struct PasteTests {
+  @Test("outside a prompt, a paste only shows a notice")
   func noKeys() throws {
     for opener in ["", "c", "W", "F", "m", "5"] {
       let stage = try Stage()
@@ -15,7 +15,7 @@ import Testing
     }
   }
 
-  @Test("one line is typed and not run; several run after a question, until one cannot be")
+  @Test("one line is typed but not run, and several run after confirmation until one fails")
   func palette() throws {
     let stage = try Stage()
     stage.type(":cr")
@@ -36,7 +36,7 @@ import Testing
     #expect(stage.shows("Stopped at line 2 of 3, skipping the rest"))
   }
 
-  @Test("100 KB cost no more than they weigh, typed or pasted")
+  @Test("100 KB of typed or pasted text takes linear time")
   func long() throws {
     let text = String(repeating: "The quick brown fox. ", count: 5000)
     let stage = try Stage()
@@ -49,7 +49,7 @@ import Testing
       stage.type(":" + text)
       _ = stage.picture(80, 24)
     }
-    // Whatever grows with the square takes minutes.
+    // Quadratic behaviour would take minutes here.
     #expect(time < .seconds(60))
     #expect(stage.shows("fox."))
   }

@@ -6,14 +6,14 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
-@Suite("Before an audience") struct PresenterTests {
+@Suite("Presenter mode") struct PresenterTests {
   private func opened(_ scenario: String) throws -> Stage {
     let stage = try Stage()
     try stage.application.load(scenario: try #require(BuiltInScenario.named(scenario)).text, from: scenario)
     return stage
   }
 
-  /// Lets as much time pass as the program would sleep, again and again, until nothing moves by itself any more.
+  /// Advances time by each requested sleep until the screen is idle.
   private func playToEnd(_ stage: Stage, stepsMax: Int = 10_000) -> Int {
     var milliseconds = 0
     for _ in 0..<stepsMax {
@@ -24,7 +24,7 @@ import Testing
     return milliseconds
   }
 
-  @Test("v: large words, fewer panes, and the keys with what they do; v again leaves it")
+  @Test("v toggles the banner, the simpler layout and the key display")
   func keysAreShown() throws {
     let stage = try Stage()
     let before = stage.picture(120, 36)
@@ -42,7 +42,7 @@ import Testing
     #expect(before.contains("? help"))
   }
 
-  @Test("what is typed is not told as keys")
+  @Test("typed text is not shown in the key display")
   func typing() throws {
     let stage = try Stage()
     stage.type("v:crash 3")
@@ -67,7 +67,7 @@ import Testing
     #expect(stage.shows("the end;"))
   }
 
-  @Test("Space pauses and goes on; whoever acts has the floor; what lies on top makes it wait")
+  @Test("Space pauses and resumes autoplay, a user action pauses it, and an overlay holds it")
   func pausing() throws {
     let stage = try opened("fast-commit")
     stage.type("A ")
@@ -101,7 +101,7 @@ import Testing
     #expect(stages[0].application.run.cursor > 0)
   }
 
-  @Test("a lesson plays to its end: every text stays long enough to be read, and between them the events go by one by one")
+  @Test("autoplay shows each text of a lesson long enough to read, and plays the events between them")
   func lesson() throws {
     let playback = try LessonPlayback(try #require(BuiltInLesson.named("the-fast-track")).lesson(), file: "l")
     let stage = try Stage()
@@ -123,7 +123,7 @@ import Testing
     #expect(stage.shows("the end of the lesson"))
   }
 
-  @Test("a new cluster replays what has happened so far; one without events says what is missing")
+  @Test("autoplay replays a new cluster's events, and reports an error if there are none")
   func nothingToPlay() throws {
     let stage = try Stage()
     stage.command("autoplay on")
@@ -135,7 +135,7 @@ import Testing
     #expect(other.shows("nothing is recorded"))
   }
 
-  @Test("a joint configuration is drawn with both halves, as far as there is room; plain members take no line")
+  @Test("a joint configuration shows both halves, and an ordinary one takes no line")
   func membership() throws {
     let stage = try Stage()
     stage.command("present")
@@ -150,7 +150,7 @@ import Testing
     #expect(plain.split(separator: "\n").count == stage.picture(80, 24).split(separator: "\n").count)
   }
 
-  @Test(":present, :autoplay and :mouse go the other way without a word, and what is no word is refused")
+  @Test(":present, :autoplay and :mouse toggle without an argument, and reject an invalid one")
   func switches() throws {
     let stage = try opened("fast-commit")
     stage.command("present")
@@ -188,7 +188,7 @@ import Testing
     }
   }
 
-  @Test("The banner tells of what has begun, not of what was committed before it")
+  @Test("The banner describes the latest event, not an earlier commit")
   func banner() throws {
     let stage = try Stage()
     stage.type("v")
@@ -205,7 +205,7 @@ import Testing
     #expect(stage.picture(100, 30).split(separator: "\n")[1...3] != proposed)
   }
 
-  @Test("A race that is over stops by itself")
+  @Test("A finished race stops playing")
   func race() throws {
     let stage = try Stage()
     stage.type("F ")

@@ -1,11 +1,11 @@
 import Foundation
 import Testing
 
-/// Compares texts with recorded ones. `FASTRAFT_RECORD=1` writes them anew; read the difference before you commit it.
+/// Compares texts with recorded ones. `FASTRAFT_RECORD=1` records them again; review the diff before you commit it.
 enum Recording {
   static let isOn = ProcessInfo.processInfo.environment["FASTRAFT_RECORD"] == "1"
 
-  /// The package's root, seen from this file.
+  /// The package's root directory.
   static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
   /// Expects the text that was recorded as `Screens/NAME.txt`.

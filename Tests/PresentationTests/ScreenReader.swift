@@ -60,7 +60,7 @@ struct ScreenReader {
     var to: NodeID
   }
 
-  /// Every message that has a pending mark on a lifeline and is named by its row's label, and how many more the frame admits to.
+  /// Every message that has a pending mark and is named by its row's label, and the number that the frame says are hidden.
   var pendingMessages: (drawn: [PendingMessage], hidden: Int) {
     guard let title = find("─ Messages: "), let right = rows[title.y][title.x...].firstIndex(of: "╮") else { return ([], 0) }
     let lanes = words(title.y + 1, title.x..<right).compactMap { word in NodeID(word.text.dropFirst()).map { (node: $0, x: word.x + 1) } }

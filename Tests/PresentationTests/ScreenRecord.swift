@@ -1,11 +1,11 @@
 import TerminalUI
 
-/// A screen with its looks, in few bytes: the text in Unicode, then the looks in the dark theme and without colours, then what ASCII changes.
+/// A compact record of a screen: its Unicode text, its styles in the dark and monochrome themes, and its differences in ASCII.
 ///
-/// The first and the last row, which are much the same on all screens, are left out: ``SharedRows`` has them of all screens.
+/// The first and last rows are nearly the same on all screens, so ``SharedRows`` records them instead.
 ///
-/// A look is a letter; a row's looks are run lengths, such as `.2A13B`, and rows of plain text are left out. Of the ASCII screen those rows are
-/// kept that differ from the Unicode ones by more than a stand-in of one column for each character.
+/// Each style is a letter, and each row is run-length encoded, such as `.2A13B`. Unstyled rows are omitted. An ASCII row is recorded only
+/// if it differs from the Unicode row by more than single-column substitutions.
 struct ScreenRecord {
   var unicode: CellBuffer
   var ascii: CellBuffer
@@ -25,7 +25,7 @@ struct ScreenRecord {
     return parts.joined(separator: "\n") + "\n"
   }
 
-  /// The letters with what they stand for, then the rows.
+  /// The key to the letters, then the rows.
   private func looks(_ theme: Theme, at depth: ColorDepth) -> [String] {
     var names: [String] = []
     var lines: [String] = []

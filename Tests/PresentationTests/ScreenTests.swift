@@ -12,18 +12,18 @@ import UserFiles
   enum Moment: String, CaseIterable {
     case first, votes, fastCommit, contention, leaderKilled, partition, help, links, palette, inspector, branches, recovery, why, whyNot,
       race
-    // Overlays and modes beside those of a first session.
+    // Other overlays and modes.
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
       events, split, presenter, lesson, lessonPresented,
       comparison, explore, opening, pasted
-    // Messages in time and space.
+    // Sequence diagrams.
     case diagram, diagramInTime
-    // Members who are not just voters.
+    // Learners and joint configurations.
     case joint, barrier
-    // What has to be cut and scrolled.
+    // Content that must be truncated or scrolled.
     case nineNodes, longValues, wideValues
 
-    /// The sizes at which it is recorded: one, and all where the layout is what is looked at.
+    /// The sizes to record: one, or all if the layout is under test.
     var recordedSizes: [(Int, Int)] {
       switch self {
       case .first, .diagram, .joint, .lesson, .presenter, .lessonPresented, .race: ScreenTests.sizes
@@ -38,7 +38,7 @@ import UserFiles
     }
   }
 
-  /// The screen at each moment, brought there once for all tests.
+  /// The screen at each moment, built once for all tests.
   private static let screens = Result {
     try Dictionary(uniqueKeysWithValues: Moment.allCases.map { ($0, try ScreenTests().screen(at: $0)) })
   }
@@ -190,7 +190,7 @@ import UserFiles
     stage.type("12l")
   }
 
-  /// A message of every fate: arrived, on its way, held, lost, stopped by a cut link and by a node that is down.
+  /// A message in each state: received, in flight, held, lost, and blocked by a cut link or a crashed node.
   private func diagramInTime(_ stage: Stage) {
     stage.type("P3l")
     stage.command("hold 2>1")
@@ -200,7 +200,7 @@ import UserFiles
     stage.type("2lEa")
   }
 
-  /// Values that are wide, long, combining, and not for a screen at all.
+  /// Values that are wide, long, combining or unprintable.
   private func longValues(_ stage: Stage) {
     for value in ["界界界界", "e\u{301}e\u{301}", String(repeating: "long", count: 40), "a\u{7}\u{1B}[31mb", "👩‍👩‍👧"] {
       stage.type("p\(value)")
@@ -220,7 +220,7 @@ import UserFiles
     }
   }
 
-  @Test("each moment, from the second row to the last but one; the status lines and the bars of keys of all in one record each")
+  @Test("each moment matches its recorded screen, status line and footer")
   func golden() throws {
     let screens = try Moment.allCases.flatMap { try self.screens(of: $0) }
     for (name, record) in screens { try Recording.expect(record.text, as: name) }
@@ -228,11 +228,11 @@ import UserFiles
     try Recording.expect(SharedRows(screens) { $0.unicode.size.height - 1 }.record.text, as: "keys")
   }
 
-  @Test("every pane, every overlay and both other modes are among these moments: whoever adds one adds its screens")
+  @Test("every pane, overlay and mode has a recorded screen")
   func complete() throws {
     let stages = try Moment.allCases.map { try stage(at: $0) }
     #expect(Set(stages.compactMap(\.application.nameOnTop)) == Components.names)
-    // The matrix is never hidden; what a small screen shows below it is one of the others.
+    // The logs are never hidden, and a small screen shows one other pane below them.
     let panes = Set(stages.filter { $0.application.nameOnTop == nil }.map(\.application.visiblePane)).union([.logs, .cluster])
     #expect(panes == Set(Pane.allCases))
   }
@@ -247,7 +247,7 @@ import UserFiles
     }
   }
 
-  @Test("every size from nothing to huge is drawn without a fall")
+  @Test("every size from zero to huge is drawn without a crash")
   func sizes() throws {
     for moment in [Moment.contention, .help, .links, .palette] {
       let stage = try stage(at: moment)
@@ -260,7 +260,7 @@ import UserFiles
     }
   }
 
-  @Test("a resize under whatever lies on top lays it out anew, down to nothing and back", arguments: Moment.allCases)
+  @Test("every overlay survives a resize to zero and back", arguments: Moment.allCases)
   func resizing(_ moment: Moment) throws {
     let stage = try stage(at: moment)
     let before = stage.picture(80, 24)
@@ -280,7 +280,7 @@ import UserFiles
     #expect(stage.block(1, 11) == "anoth…t1✓")
   }
 
-  @Test("the recovery microscope says whose value came too late to count") func lateReport() throws {
+  @Test("the recovery view names the reports that arrived too late to count") func lateReport() throws {
     let stage = try Stage()
     try stage.application.load(
       scenario: try #require(BuiltInScenario.named("leader-dies-after-fast-commit")).text, from: "leader-dies-after-fast-commit")
@@ -289,7 +289,7 @@ import UserFiles
     #expect(rows.contains { $0.contains("S2  ( x )  self-approved") && $0.contains("too late to count") })
   }
 
-  @Test("a small terminal shows the nodes and says which size is wanted")
+  @Test("a tiny terminal shows the nodes and the required size")
   func small() throws {
     let stage = try Stage()
     let text = stage.picture(40, 10)

@@ -7,7 +7,7 @@ import TerminalUI
 import Testing
 
 @Suite("A session at the keyboard") struct SessionTests {
-  @Test("p, Enter, l…: a follower's proposal is kept self-approved, voted for, and commits fast")
+  @Test("p, Enter, l…: a follower's proposal is self-approved, voted for and committed fast")
   func fastCommit() throws {
     let stage = try Stage()
     stage.type("p")
@@ -67,7 +67,7 @@ import Testing
     #expect(stage.application.run.cursor == old)
   }
 
-  @Test("The link matrix marks links that lose, delay or stop messages, and says what is wrong on the selected one")
+  @Test("The link matrix marks lossy, slow and blocked links, and describes the selected one")
   func impairedLinks() throws {
     let stage = try Stage()
     for line in ["loss 1>2 30", "latency 1>2 250", "cut 1>2 MsgApp", "loss 3>4 10"] { stage.command(line) }
@@ -98,7 +98,7 @@ import Testing
     #expect(!stage.shows("Cut: S1↔S2"))
   }
 
-  @Test("d drops, D duplicates, s holds and lets go the selected message")
+  @Test("d drops, D duplicates, and s holds and releases the selected message")
   func messages() throws {
     let stage = try Stage()
     stage.type("p")
@@ -167,7 +167,7 @@ import Testing
     #expect(stage.shows("term 1"))
   }
 
-  @Test("F races both tracks: the uncontended proposal is one delay ahead, the contended one says why it fell back; q comes back")
+  @Test("F races both tracks: an uncontended proposal wins by one delay, and a contended one says why it fell back")
   func race() throws {
     let stage = try Stage()
     let digest = stage.application.run.stateDigest()
@@ -177,12 +177,12 @@ import Testing
     #expect(stage.shows("fell back"))
     stage.type("q")
     #expect(stage.application.run.stateDigest() == digest)
-    // A race that nobody has proposed anything in begins with a proposal.
+    // An empty race starts with a proposal.
     stage.type("FL")
     #expect(stage.shows(":propose 2 x") && stage.shows("FAST by 11 ms"))
   }
 
-  @Test("y gives a token that rebuilds the very state; :explain explains words and rules; :export writes files")
+  @Test("y gives a token that restores the state, :explain defines words and rules, and :export writes files")
   func sharing() throws {
     let stage = try Stage()
     stage.type("p")
@@ -275,7 +275,7 @@ import Testing
     #expect(stage.shows("unknown lesson \"nothing\""))
   }
 
-  @Test("marks, search, milestones and undo find their way through time")
+  @Test("marks, search, milestones and undo move through time")
   func travel() throws {
     let stage = try Stage()
     stage.type("ma")
@@ -296,7 +296,7 @@ import Testing
     #expect(stage.application.run.cursor == marked + 1)
   }
 
-  @Test("A search goes around: behind the last event it begins at the first again, and says so")
+  @Test("A search wraps around at the last event, and says so")
   func searchAround() throws {
     let stage = try Stage()
     stage.type("p")
@@ -317,7 +317,7 @@ import Testing
     #expect(stage.shows(", wrapped to the end"))
   }
 
-  @Test("L at the end goes on until something has happened, and a cluster without a quorum says that nothing does")
+  @Test("L at the end runs until the next milestone, and reports when there is no quorum")
   func milestonesAhead() throws {
     let stage = try Stage()
     stage.type("p")
@@ -337,7 +337,7 @@ import Testing
     #expect(stage.shows("There is no earlier milestone"))
   }
 
-  @Test("play mode goes on by itself, at the speed asked for, and any travel pauses it")
+  @Test("playback runs at the chosen speed, and any jump pauses it")
   func play() throws {
     let stage = try Stage()
     stage.type(" ")

@@ -1,6 +1,6 @@
 import TerminalUI
 
-/// One row of many screens, a line for each behind its name: a word that changes on the status line changes one record.
+/// One row from each of many screens, so that a change to the status line changes only one record.
 struct SharedRows {
   let record: ScreenRecord
 

@@ -18,10 +18,10 @@ final class Stage {
     application = ClusterScreen(run: run, themeNames: ["dark", "light", "mono"], keyMap: try map.checked())
   }
 
-  /// An application as it was brought somewhere before.
+  /// Wraps an existing screen.
   init(_ application: ClusterScreen) { self.application = application }
 
-  /// Presses keys, one a character.
+  /// Presses one key per character.
   func type(_ keys: String) {
     for character in keys { application.handle(.character(character)) }
   }
@@ -38,7 +38,7 @@ final class Stage {
     press(.enter)
   }
 
-  /// What the application asks of the world outside.
+  /// Takes the pending effects.
   func effects() -> [ScreenEffect] { application.takeEffects() }
 
   /// The screen as text.
@@ -46,7 +46,7 @@ final class Stage {
     application.frame(size: Size(width: width, height: height), glyphs: glyphs).picture() + "\n"
   }
 
-  /// The bar of keys at 120×36.
+  /// The footer at 120×36.
   var keyBar: String { picture(120, 36).split(separator: "\n").last.map(String.init) ?? "" }
 
   /// Whether the screen at 120×36 shows a text.

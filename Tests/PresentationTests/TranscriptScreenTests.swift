@@ -33,7 +33,7 @@ import Testing
     try TranscriptScreen(try TranscriptFile(parsing: text, name: "example.txt"))
   }
 
-  @Test("the directive that differs is found, and both outputs stand side by side")
+  @Test("the first differing directive is found, and both outputs are shown side by side")
   func differing() throws {
     var application = try application()
     application.handle(.character("n"))
@@ -42,7 +42,7 @@ import Testing
     #expect(picture.contains("1 differ"))
   }
 
-  @Test("Ctrl-c quits, whatever a person has bound")
+  @Test("Ctrl-c quits regardless of the key bindings")
   func interrupt() throws {
     var keys = KeyMap.standard
     try keys.rebind("quit", to: ["Z"])
@@ -51,14 +51,14 @@ import Testing
     #expect(application.takeEffects() == [.quit])
   }
 
-  @Test("in the help, many keys do not run into what they do")
+  @Test("in the help, long key lists do not overlap their descriptions")
   func manyKeys() throws {
     var application = try application()
     application.handle(.character("?"))
     #expect(application.frame(size: Size(width: 100, height: 24), glyphs: .unicode).picture().contains("g Home G End start, end"))
   }
 
-  @Test("forth and back: the cluster is drawn as it was after each directive")
+  @Test("stepping shows the cluster as it was after each directive")
   func stepping() throws {
     var application = try application()
     let size = Size(width: 100, height: 24)
@@ -73,7 +73,7 @@ import Testing
     #expect(effects == [.quit])
   }
 
-  /// A step with many lines, of which one is missing, one is changed, and one is too much.
+  /// A step with many lines, of which one is missing, one is changed, and one is extra.
   private func long() throws -> TranscriptScreen {
     let setup = "add-nodes 9 voters=(1,2,3,4,5,6,7,8,9) index=2\n----\n"
     var lines = try TranscriptRunner.run(setup, name: "t").outcomes[0].actual.split(separator: "\n").map(String.init)
@@ -83,7 +83,7 @@ import Testing
     return try TranscriptScreen(try TranscriptFile(parsing: setup + lines.joined(separator: "\n") + "\n", name: "long.txt"))
   }
 
-  @Test("what is the same stands on one row, long lines go on below, and scrolling ends at the end")
+  @Test("equal lines share a row, long lines wrap, and scrolling stops at the end")
   func aligned() throws {
     var application = try long()
     let size = Size(width: 80, height: 24)
@@ -96,7 +96,7 @@ import Testing
     #expect(!before.contains("and no more"))
   }
 
-  @Test("a difference out of sight is scrolled to, and what is in flight is told")
+  @Test("the view scrolls to the difference, and lists the messages in flight")
   func inSight() throws {
     let setup = "add-nodes 3 voters=(1,2,3) index=2\n----\n\ncampaign 1\n----\n\nprocess-ready 1\n----\n\n"
     let outputs = try TranscriptRunner.run(setup + "stabilize\n----\n", name: "t").outcomes.map(\.actual)

@@ -5,7 +5,7 @@ import TerminalUI
 import Testing
 
 @Suite("Branches, comparisons, the network and members at the keyboard") struct TravelTests {
-  /// Two branches behind event 28: S4 crashed on the second.
+  /// Two branches that fork at event 28. S4 crashes on the second.
   private func branched() throws -> Stage {
     let stage = try Stage()
     stage.type("p")
@@ -15,7 +15,7 @@ import Testing
     return stage
   }
 
-  @Test("= in the branches compares with another: where they part, the first difference named; Enter goes there")
+  @Test("= compares two branches and names their first difference, and Enter goes there")
   func compareBranches() throws {
     let stage = try branched()
     stage.type("Bk=")
@@ -33,7 +33,7 @@ import Testing
     #expect(stage.shows("This is the current branch"))
   }
 
-  @Test(":compare takes two events, or a branch by name or number, and says what is wrong with anything else")
+  @Test(":compare takes two events or a branch, and rejects anything else")
   func compareByCommand() throws {
     let stage = try branched()
     stage.command("compare 27 28")
@@ -83,7 +83,7 @@ import Testing
     #expect(reached == reached.sorted() && Set(reached).count == 4)
   }
 
-  @Test("u takes back one intervention after the other, Ctrl-r does them again, and acting between them loses nothing")
+  @Test("u undoes one action at a time, Ctrl-r redoes it, and acting in between loses nothing")
   func undo() throws {
     let stage = try Stage()
     let start = stage.application.run.cursor
@@ -142,7 +142,7 @@ import Testing
     #expect(stage.application.run.view().flow.allSatisfy { $0.from != 2 || $0.to != 1 && $0.to != 3 })
   }
 
-  @Test("a joint configuration shows both halves, who comes, who goes and how it ends; a learner and the fast barrier are drawn")
+  @Test("a joint configuration shows both halves and how it ends, with learners and the fast barrier")
   func membership() throws {
     let stage = try Stage()
     stage.command("joint add 6 remove 2 explicit")
@@ -158,7 +158,7 @@ import Testing
     #expect(stage.shows("not a member"))
   }
 
-  @Test("a learner and the barrier behind a change are seen at every size")
+  @Test("a learner and the barrier after a change are visible at every size")
   func learnerAndBarrier() throws {
     for (width, height) in ScreenTests.sizes {
       let stage = try Stage()
@@ -174,7 +174,7 @@ import Testing
     }
   }
 
-  @Test("reasons that are longer than a small screen are scrolled with Space to the rule at their end")
+  @Test("Space scrolls a long explanation to the rule at its end")
   func longReasons() throws {
     let stage = try Stage()
     stage.type("p")
@@ -193,7 +193,7 @@ import Testing
     #expect(stage.picture(80, 24).contains("R3, the leader's gate"))
   }
 
-  @Test("in the recovery microscope a digit leads to that node's answer, and each election is kept")
+  @Test("in the recovery view a digit goes to that node's response, and every election is listed")
   func answers() throws {
     let stage = try Stage()
     stage.type("p")
@@ -221,7 +221,7 @@ import Testing
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
     #expect(text.contains("committed: fast 3, classic 3 of 3   overall, classic leads by"))
     #expect(text.contains("the last 2 of 3") && text.contains("CLASSIC by 42 ms") && stage.shows("FAST by 11 ms"))
-    // The same in message delays; then the whole race once more from its start.
+    // The same in message delays, then a rerun from the start.
     stage.type("a")
     #expect(stage.picture(80, 24).contains("Message delays until") && stage.shows("FAST by 1 delay"))
     stage.type("ag")

@@ -16,7 +16,7 @@ import Testing
     try #require(BuiltInLesson.named(name)).text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
   }
 
-  @Test("They are a course, Raft first; each says what it teaches, asks something, and makes claims on its pages") func catalogue() throws {
+  @Test("Lessons on classic Raft come first, and each has a summary, a question and claims") func catalogue() throws {
     #expect(BuiltInLesson.all.count == 23)
     #expect(Self.names.first == "what-is-a-log" && Self.names.last == "tour")
     let isFast = try BuiltInLesson.all.prefix(19).map { try $0.lesson().settings.fastPath }
@@ -40,7 +40,7 @@ import Testing
     #expect(playback.run.cursor == playback.stops[0].event)
   }
 
-  @Test("No question is answered by the cluster beside it: it is about what comes, and no refusal is on its way", arguments: names)
+  @Test("The cluster on the screen does not give away the answer to any question", arguments: names)
   func openQuestions(name: String) throws {
     let playback = try LessonPlayback(try #require(BuiltInLesson.named(name)).lesson(), file: name)
     var run = playback.run
@@ -54,7 +54,7 @@ import Testing
     }
   }
 
-  @Test("Any sentence that is made wrong fails, and is named by its line", arguments: names) func wrongSentence(name: String) throws {
+  @Test("Falsifying any claim fails the check at its line", arguments: names) func wrongSentence(name: String) throws {
     let lines = try lines(of: name)
     var (met, changed) = (0, 0)
     for (position, line) in lines.enumerated() where line.hasPrefix("|") {
@@ -62,7 +62,7 @@ import Testing
       while let open = line[from...].firstIndex(of: "{"), let bar = line[open...].firstIndex(of: "|") {
         met += 1
         from = line.index(after: bar)
-        // Each one means a whole lesson: every third is enough to catch a kind of claim that is not looked at.
+        // Each change reruns the whole lesson. Every third claim is enough to catch an unchecked kind.
         guard met % 3 == 1 else { continue }
         var wrong = lines
         wrong[position] = line.replacingText(line.index(after: open)..<bar, with: "seventeen")
@@ -75,10 +75,10 @@ import Testing
     #expect(met >= 10 && changed >= 4)
   }
 
-  @Test("A question whose right option is another one fails", arguments: names) func wrongOption(name: String) throws {
+  @Test("Marking the wrong option as right fails the check", arguments: names) func wrongOption(name: String) throws {
     let lines = try lines(of: name)
     for (position, line) in lines.enumerated() where line.hasPrefix("- ") {
-      // The option above or below in the same question that was right.
+      // A neighbouring option of the same question.
       var wrong = lines
       var other = position
       while lines[other].hasPrefix("-") || lines[other].hasPrefix("+") { other -= 1 }
@@ -91,7 +91,7 @@ import Testing
     }
   }
 
-  @Test("A command left out makes a lesson fail", arguments: names) func missingCommand(name: String) throws {
+  @Test("Omitting a command fails the check", arguments: names) func missingCommand(name: String) throws {
     let lines = try lines(of: name)
     let position = try #require(lines.firstIndex { $0.hasPrefix("campaign") })
     var wrong = lines
@@ -99,7 +99,7 @@ import Testing
     #expect(throws: ScenarioFailure.self) { try play(wrong.joined(separator: "\n")) }
   }
 
-  @Test("Free play is possible at any stop, and the way back leads to the lesson unchanged") func freePlay() throws {
+  @Test("Free play at any stop leaves the lesson unchanged") func freePlay() throws {
     let lesson = try #require(BuiltInLesson.named("the-fast-track")).lesson()
     let playback = try LessonPlayback(lesson, file: "the-fast-track")
     var run = playback.run
@@ -120,7 +120,7 @@ import Testing
     #expect(playback.stop(at: playback.stops[2].event) == 2)
   }
 
-  @Test("Stops come after narration and at questions, and the stop behind a question reveals its answer") func stops() throws {
+  @Test("A lesson stops after text and at questions, and the next stop reveals the answer") func stops() throws {
     let playback = try play(
       """
       # Short
@@ -152,7 +152,7 @@ import Testing
     #expect(playback.claimCount == 4)
   }
 
-  @Test("Groups of nodes are drawn above each other; one that is called a majority has to be one") func sets() throws {
+  @Test("Groups of nodes are drawn one per line, and a group called a majority must be one") func sets() throws {
     func lesson(_ groups: String) -> String {
       "# T\nteaches x\ncluster nodes=5 seed=7 classic\npage P\ncampaign 1\nsettle\nsets \(groups)\n| {S1|leader} leads."
     }
@@ -170,7 +170,7 @@ import Testing
     #expect(throws: ScenarioError.self) { try play(lesson("one: 1 2")) }
   }
 
-  @Test("A question whose answer is a node needs no options: the run says who is right") func pointedQuestion() throws {
+  @Test("A question about a node needs no options, because the run determines the answer") func pointedQuestion() throws {
     let text = "# T\nteaches x\ncluster nodes=3 seed=7 classic\npage P\n| t\n? leader: Who wins?\ncampaign 2\nsettle\n| {S2|leader}."
     let question = try #require(try play(text).stops[0].question)
     #expect(question.isPointedAt && question.options.map(\.text) == ["S1", "S2", "S3"])
@@ -182,7 +182,7 @@ import Testing
   }
 
   @Test(
-    "A file that is no lesson gets one line that names file, line and what was expected",
+    "An invalid lesson gets a one-line error with the file, the line and what was expected",
     arguments: [
       ("# T\nteaches x\n| text", 3, "page TITLE first"),
       ("# T\nteaches x\npage P\n| {two|delay}", 4, "did you mean \"delays\"?"),

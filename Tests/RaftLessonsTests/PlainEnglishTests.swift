@@ -5,7 +5,9 @@ import RaftSimulation
 import Testing
 
 @Suite("Texts are in plain English") struct PlainEnglishTests {
-  @Test("One question at a time, and it ends with a question mark", arguments: BuiltInLesson.all.map(\.name)) func questions(name: String)
+  @Test("A text asks at most one question, which ends with a question mark", arguments: BuiltInLesson.all.map(\.name)) func questions(
+    name: String
+  )
     throws
   {
     let lesson = try #require(BuiltInLesson.named(name)).lesson()
@@ -14,7 +16,7 @@ import Testing
     }
   }
 
-  @Test("A lesson's texts know their lines and the values of its run, a scenario's are its comments") func places() throws {
+  @Test("Texts are extracted from lessons and scenario comments with their line numbers") func places() throws {
     let lesson = try #require(BuiltInLesson.named("leader-election"))
     let texts = try ShownText.all(in: lesson.lesson(), file: "e")
     let text = try #require(texts.first { $0.text.contains("wins the next election") })
@@ -25,7 +27,7 @@ import Testing
     #expect(comments.map(\.text) == ["One two", "three"] && comments.map(\.place) == ["s:1", "s:5"])
   }
 
-  @Test("A run's events are notes, their reasons are sentences, and each is there once") func events() throws {
+  @Test("A run yields each event and each reason once") func events() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 7))
     for line in ["campaign 1", "settle", "propose 2 x", "settle"] { try run.perform(line: line) }
     var known: Set<String> = []
@@ -38,7 +40,7 @@ import Testing
   }
 
   @Test(
-    "Sentences that this program once had are refused",
+    "Sentences with known bad habits are rejected",
     arguments: [
       "Somebody who has a wins: S3.",
       "Two such groups always share a node, so whoever is elected later has been told of x by somebody who holds it.",

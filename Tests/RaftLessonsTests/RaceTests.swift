@@ -81,7 +81,7 @@ import Testing
     #expect(race.standing.fallBackCount > 0)
   }
 
-  @Test("With a voter too few a fast quorum cannot come, and the row names who is missing") func missingVoters() throws {
+  @Test("Without a fast quorum of live voters, the row names the missing ones") func missingVoters() throws {
     let race = try race(
       """
       campaign 1
@@ -113,7 +113,7 @@ import Testing
     #expect(race.fast.cluster.violations.isEmpty && race.classic.cluster.violations.isEmpty)
   }
 
-  @Test("A session is raced again: the same proposals and faults in both lanes, and the fast lane does what the session did") func replays()
+  @Test("A race replays a session's proposals and faults in both lanes, and the fast lane matches the session") func replays()
     throws
   {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named("first-steps")).scenario(), file: "first-steps")
@@ -154,7 +154,7 @@ import Testing
       fallBackCount += rows.reduce(0) { $0 + $1.fast.fallBacks.count }
       #expect(rows.allSatisfy { $0.fast.track != .classic || !$0.fast.fallBacks.isEmpty }, "seed \(seed)")
     }
-    // Nothing above passes by there being nothing to compare.
+    // Guard against passing vacuously.
     #expect(comparedCount > 50 && fastCount > 20 && fallBackCount > 20, "\(comparedCount), \(fastCount) fast, \(fallBackCount)")
   }
 
@@ -209,7 +209,7 @@ private struct RandomRace {
     randomness = Randomness(seed: seed)
   }
 
-  /// The race after one event more; nil at its end.
+  /// The race after one more event, or nil at its end.
   mutating func next() -> Race? {
     stepCount += 1
     if stepCount > 140 { return nil }

@@ -3,10 +3,10 @@ import RaftLessons
 import RaftSession
 import RaftSimulation
 
-/// Follows one lane of a race by itself: what the cores recorded of commits, and along which messages each proposal travelled. It looks at
-/// neither the lane's results nor the simulation's history of commits.
+/// An independent check of one lane, from the cores' recorded commits and the messages that each proposal travelled in. It uses
+/// neither the lane's results nor the simulation's commit history.
 struct RaceWitness {
-  /// What became of a proposal, as the cores tell it.
+  /// A proposal's outcome according to the cores.
   struct Fate {
     var proposedByEvent: Int
     var proposedAt: UInt64
@@ -22,7 +22,7 @@ struct RaceWitness {
   private typealias Path = (request: RequestID?, delay: Int)
 
   private(set) var fates: [RequestID: Fate] = [:]
-  /// The path that each event was on: what it sent is one message delay further.
+  /// The causal path of each event. The messages that it sent are one delay further along.
   private var paths: [Int: Path] = [:]
   private var live: Set<NodeID>
   private var frontiers: [NodeID: LogIndex] = [:]
@@ -33,7 +33,7 @@ struct RaceWitness {
 
   init(nodeCount: Int) { live = Set(1...NodeID(nodeCount)) }
 
-  /// Looks at everything that has happened since it looked last.
+  /// Processes the events since the last call.
   mutating func see(_ run: Run) {
     while seen < run.cursor, let record = run.record(of: seen + 1) {
       seen += 1
@@ -82,12 +82,12 @@ struct RaceWitness {
     }
   }
 
-  /// A core says that everything up to an index is committed.
+  /// Records that a core committed everything up to an index.
   private mutating func learn(
     _ reach: LogIndex, _ track: CommitTrack, at node: NodeID, _ path: Path, _ record: EventRecord, _ cluster: Cluster
   ) {
     let first = frontiers[node, default: 0] + 1
-    // What is acknowledged by a quorum in the same event in which the last vote comes counts as classic.
+    // A commit counts as classic if a quorum acknowledges it in the same event as the last vote.
     if track == .classic {
       for (request, fate) in fates where fate.event == record.number && fate.index ?? .max <= reach { fates[request]?.track = .classic }
     }

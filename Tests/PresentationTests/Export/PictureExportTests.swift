@@ -53,8 +53,7 @@ import Testing
     #expect(text.contains("fill-opacity=\"0.5\"") && text.contains("fill-opacity=\"0.25\""))
   }
 
-  @Test("One part of the screen is a picture as large as what it shows", arguments: ScreenPart.allCases) func parts(part: ScreenPart) throws
-  {
+  @Test("An exported part of the screen is cropped to its contents", arguments: ScreenPart.allCases) func parts(part: ScreenPart) throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named("fast-commit")).scenario(), file: "f")
     runner.runToEnd()
     let model = ClusterScreen(run: runner.run)
@@ -112,7 +111,7 @@ import Testing
     #expect(stage.shows("saved, but stopped after event 3000"))
   }
 
-  @Test("SVG: a whole screen has the words that the screen has") func wholeScreen() throws {
+  @Test("SVG: a whole screen contains the same text as the terminal") func wholeScreen() throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named("fast-commit")).scenario(), file: "f")
     runner.runToEnd()
     var model = ClusterScreen(run: runner.run)
@@ -124,7 +123,7 @@ import Testing
     for word in words where word.count > 3 && word.allSatisfy(\.isLetter) { #expect(drawn.contains(word), "\(word)") }
   }
 
-  @Test("A recording that is played shows at each moment the screen that was recorded") func played() throws {
+  @Test("Playing a recording reproduces each recorded screen") func played() throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named("fast-commit")).scenario(), file: "f")
     runner.runToEnd()
     let size = Size(width: 80, height: 24)

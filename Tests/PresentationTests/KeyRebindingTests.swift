@@ -3,8 +3,8 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
-@Suite("Keys are told and taken as whatever has them takes them, with a person's own bindings") struct OwnKeysTests {
-  @Test("drop on z: the pane, the bar and the link matrix say z, z drops, and d does nothing")
+@Suite("Hints and key handling follow the user's bindings") struct KeyRebindingTests {
+  @Test("with drop bound to z, all hints name z, z drops, and d does nothing")
   func messages() throws {
     let stage = try Stage(keys: [("drop", ["z"])])
     stage.type("p")
@@ -23,7 +23,7 @@ import Testing
     #expect(stage.shows(":drop all from 1 to 3"))
   }
 
-  @Test("a race takes a person's own keys, and its bar and its help tell them")
+  @Test("a race uses the user's keys, and its footer and help name them")
   func race() throws {
     let stage = try Stage(keys: [("propose", ["z"]), ("next-milestone", ["U"]), ("leave", ["Z"])])
     stage.type("Fp")
@@ -54,7 +54,7 @@ import Testing
     #expect(candidates == 2, "one in each lane")
   }
 
-  @Test("the bar of keys is that of what lies on top, and of what lay below once it is closed")
+  @Test("the footer belongs to the topmost overlay, and is restored when that closes")
   func overlays() throws {
     let stage = try Stage()
     let main = stage.keyBar
@@ -70,7 +70,7 @@ import Testing
     }
   }
 
-  @Test("? opens the help of what lies on top, and closing it leads back there")
+  @Test("? opens the help of the topmost overlay, and closing it returns there")
   func help() throws {
     for key in ["c", "w", "W", "R", "B", "M", "O", "I", "F"] {
       let stage = try Stage()
@@ -81,7 +81,7 @@ import Testing
     }
   }
 
-  @Test("a key that would do two things in what lies on top is refused, naming both and the place")
+  @Test("a key with two actions in one overlay is rejected, naming both and the overlay")
   func conflicts() throws {
     var map = KeyMap.standard
     try map.rebind("heal", to: ["e"])
@@ -91,7 +91,7 @@ import Testing
     }
   }
 
-  @Test("messages name a person's own keys")
+  @Test("notices name the user's keys")
   func messagesNameKeys() throws {
     let stage = try Stage(keys: [("campaign", ["z"]), ("restart", ["Z"]), ("branches", ["b"])])
     stage.type("KK")
@@ -102,14 +102,14 @@ import Testing
     #expect(stage.shows("press b to list them"))
   }
 
-  @Test("an action without a key is not called by a command that does not exist")
+  @Test("an action without a key is not described as a nonexistent command")
   func unbound() throws {
     let stage = try Stage(keys: [("branches", [])])
     stage.type("h.")
     #expect(stage.shows("[branches: no key]"))
   }
 
-  @Test("the help tells each key once, with what it does in the pane that has the keys")
+  @Test("the help lists each key once, with its action in the focused pane")
   func helpOfPanes() throws {
     func help(after prepare: (Stage) -> Void) throws -> String {
       let stage = try Stage()
@@ -124,7 +124,7 @@ import Testing
     #expect(lesson.contains("Play the events up to the next page") && !lesson.contains("Jump to the next election"))
   }
 
-  @Test("in a lesson the help says what Enter does at this very stop")
+  @Test("in a lesson the help says what Enter does at the current stop")
   func helpAtLastStop() throws {
     let stage = try Stage()
     stage.command("lesson what-is-a-log")
@@ -136,7 +136,7 @@ import Testing
     #expect(!help.contains("Play the events up to the next page"))
   }
 
-  @Test("while a list is searched, letters are letters, and the bar tells the keys that are left", arguments: ["O", "V"])
+  @Test("while a list is being filtered, letters are text, and the footer lists the remaining keys", arguments: ["O", "V"])
   func filter(key: String) throws {
     let stage = try Stage(keys: [("choose", ["z"])])
     stage.type(key + "/log")
@@ -145,14 +145,14 @@ import Testing
     #expect(stage.application.nameOnTop == nil)
   }
 
-  @Test("while a mark waits for its letter, the bar says so")
+  @Test("the footer prompts for a mark's letter")
   func mark() throws {
     let stage = try Stage()
     stage.type("m")
     #expect(stage.keyBar.contains("a-z set mark  Esc cancel") && !stage.keyBar.contains("propose"))
   }
 
-  @Test("the wheel scrolls and a click beside a question answers it, whatever keys do that")
+  @Test("the wheel and clicks outside a confirmation work with rebound keys")
   func mouse() throws {
     let stage = try Stage(keys: [("row-down", ["j"]), ("stay", ["z"])])
     stage.type("?")
@@ -179,7 +179,7 @@ import Testing
     }
   }
 
-  @Test("a message that is held on its way to a node that is down cannot arrive, and says so")
+  @Test("delivering a held message to a crashed node is refused with the reason")
   func heldToDown() throws {
     let stage = try Stage()
     stage.type("p")

@@ -5,10 +5,10 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
-@Suite("What is kept of the last pictures never shows") struct KeptPictureTests {
+@Suite("The pane cache never changes what is drawn") struct PaneCacheTests {
   private static let sizes = [Size(width: 80, height: 24), Size(width: 120, height: 36), Size(width: 200, height: 60)]
 
-  /// Two screens that take the same keys, clicks and time. One draws what has changed, the other all of it each time.
+  /// Two screens that get the same input. One uses its caches, and the other redraws everything.
   private struct Pair {
     var keeping: ClusterScreen
     var forgetting: ClusterScreen
@@ -25,7 +25,7 @@ import Testing
       forgetting.handle(key)
     }
 
-    /// Whether both look the same after so much time.
+    /// Whether both look the same after the given time.
     mutating func isSame(after milliseconds: Int, size: Size) -> Bool {
       _ = keeping.elapse(milliseconds: milliseconds)
       _ = forgetting.elapse(milliseconds: milliseconds)
@@ -34,7 +34,7 @@ import Testing
     }
   }
 
-  /// Keys of every kind, those that go on and those that move about more often than others.
+  /// Keys of every kind, weighted towards stepping and navigation.
   private static let keys: [KeyEvent] =
     Array("llllllhhjjjkkkLHgG[]  <>0123456789pPKxXtfzv+-bBMmou?iwW.TFAN").map(KeyEvent.character)
     + [.tab, .tab, .tab, .backTab, .enter, .enter, .enter, .escape, .escape, .escape, .escape, .up, .down, .left, .right]
@@ -59,12 +59,12 @@ import Testing
 
   private static let seedCount = ProcessInfo.processInfo.environment["FASTRAFT_SEEDS"].flatMap(UInt64.init) ?? 6
 
-  @Test("a screen that draws only what has changed looks like one that draws everything, whatever the keys, clicks, steps and sizes")
+  @Test("cached frames equal uncached ones for random keys, clicks, steps and sizes")
   func clusters() throws {
     for seed in 1...Self.seedCount { expectSame(try Stage(seed: seed).application, seed: seed, stepCount: 40) }
   }
 
-  @Test("while a message travels only the messages are drawn, and a cursor that moves leaves the votes and the events alone")
+  @Test("an animation redraws only the messages, and moving the selection does not redraw the votes or events")
   func drawings() throws {
     let stage = try Stage()
     stage.application.hasMotion = true
@@ -84,14 +84,14 @@ import Testing
     #expect(drawings { _ = stage.application.elapse(milliseconds: 400) } == 4)
   }
 
-  @Test("so does one with a lesson") func lessons() throws {
+  @Test("cached frames equal uncached ones in a lesson") func lessons() throws {
     let stage = try Stage()
     stage.command("lesson leader-election")
     for seed in 1...max(Self.seedCount / 3, 1) { expectSame(stage.application, seed: seed, stepCount: 40) }
   }
 }
 
-/// Numbers that follow from a seed.
+/// A seeded random number generator.
 private struct SeededKeys {
   private var state: UInt64
 

@@ -2,8 +2,8 @@ import Presentation
 import TerminalUI
 import Testing
 
-@Suite("What an audience sees is so") struct OnStageTests {
-  @Test("A race that contention has lost is lost on both axes, by what its rows add up to", arguments: ["vFPL", "vFPLa"])
+@Suite("What an audience sees is accurate") struct AudienceTests {
+  @Test("The result of a contended race is the sum of its rows, in both units", arguments: ["vFPL", "vFPLa"])
   func lostRace(keys: String) throws {
     let stage = try Stage()
     stage.type(keys)
@@ -11,7 +11,7 @@ import Testing
     #expect(picture.contains("CLASSIC by 217 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
   }
 
-  @Test("A race on a projector has its messages, or its logs") func raceDiagrams() throws {
+  @Test("A presented race shows its messages or its logs") func raceDiagrams() throws {
     let stage = try Stage()
     stage.type("vFL")
     #expect(stage.picture(100, 30).contains("S2→all propose") && !stage.picture(100, 30).contains("x t1"))
@@ -19,39 +19,39 @@ import Testing
     #expect(stage.picture(100, 30).contains("x t1"))
   }
 
-  @Test("Both diagrams of a race begin at the last proposal, also behind a change of the leader") func inStep() throws {
+  @Test("Both diagrams of a race start at the last proposal, also after a leader change") func inStep() throws {
     let stage = try Stage()
     stage.type("vFpLKLPLpL")
     #expect(stage.picture(100, 30).ranges(of: "S2 proposes u").count == 2)
   }
 
-  @Test("The count that has confirmed a read stays, whoever answers later", arguments: [1, 2]) func readStays(node: Int) throws {
+  @Test("The tally that confirmed a read is not changed by later responses", arguments: [1, 2]) func readStays(node: Int) throws {
     let stage = try Stage()
     for line in ["put 1 k v", "settle", "read \(node) k", "settle"] { stage.command(line) }
     #expect(stage.shows("3 acks to confirm the read ✓"))
   }
 
-  @Test("A value has its own colour, also in ASCII and where it stands in parts", arguments: [GlyphSet.unicode, .ascii])
+  @Test("A value has its own colour, also in ASCII and across spans", arguments: [GlyphSet.unicode, .ascii])
   func values(glyphs: GlyphSet) {
     let text = glyphs.show(StyledText("S1's vote is for ‘") + StyledText("x", .match, .bold) + "’ now")
     #expect(text.spans.filter { $0.style.role == .value }.map(\.text).joined() == glyphs.show("‘x’"))
   }
 
-  @Test("The inspector of a classic cluster has no word of the fast track") func classicInspector() throws {
+  @Test("The inspector of a classic cluster does not mention the fast track") func classicInspector() throws {
     let stage = try Stage(isFast: false)
     stage.command("propose 1 x")
     stage.type("ki")
     #expect(stage.picture(120, 60).contains("quorum  3") && !stage.shows("approved") && !stage.shows(" fast "))
   }
 
-  @Test("A token stands on the screen with nothing between its parts") func token() throws {
+  @Test("A share token is displayed without anything between its lines") func token() throws {
     let stage = try Stage()
     stage.type("PLLLLy")
     guard case .copy(let line)? = stage.effects().first else { throw CancellationError() }
     #expect(line.count > 80 && stage.picture(80, 24).filter { $0 != "\n" }.contains(line))
   }
 
-  @Test("A race says what became of its export") func raceExport() throws {
+  @Test("A race reports the result of its export") func raceExport() throws {
     let stage = try Stage()
     stage.type("FLe")
     #expect(stage.shows("export html race.html"))
@@ -62,7 +62,7 @@ import Testing
     #expect(!stage.shows("the file's name is missing"))
   }
 
-  @Test("The vote that wins an election stays in sight", arguments: [true, false]) func elected(isFast: Bool) throws {
+  @Test("The tally that won an election stays visible", arguments: [true, false]) func elected(isFast: Bool) throws {
     let stage = try Stage(isFast: isFast)
     stage.type("KtL")
     #expect(stage.picture(120, 36).contains(/term \d +S\d +[◆●·× ]+elected/), "\(stage.picture(120, 36))")

@@ -4,9 +4,9 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// What long runs of the monkey have found.
-@Suite("Too many nodes, and too many messages") struct CrowdTests {
-  @Test("A full cluster is offered no tenth node, and takes none") func tenthNode() throws {
+/// Regressions that the screen monkey found.
+@Suite("Too many nodes, and too many messages") struct LargeClusterTests {
+  @Test("A cluster of nine neither offers nor accepts a tenth node") func tenthNode() throws {
     let stage = try Stage(nodes: 9)
     stage.type("M")
     #expect(stage.shows("remove S2") && !stage.shows("S10"))
@@ -15,7 +15,7 @@ import Testing
     #expect(record.facts == [.impossible(reason: "a simulated cluster has the nodes S1 to S9 only")])
   }
 
-  @Test("Ticks do not pile messages up without end, and W does not search the pile") func pile() throws {
+  @Test("Ticks cannot pile up messages without bound, and W does not search a huge backlog") func pile() throws {
     let stage = try Stage(nodes: 9)
     stage.command("tick 100000")
     #expect(stage.shows("stopped after 816 events: 10016 messages and writes are waiting"))
