@@ -2,7 +2,7 @@ import RaftSession
 import RaftSimulation
 
 extension ClusterScreen {
-  /// Lets what is recorded play by itself from the cursor on, or from its start when the cursor is at the end; or stops that.
+  /// Starts or stops autoplay. It begins at the cursor, or at the start if the cursor is at the end.
   public mutating func autoplay(_ isOn: Bool) {
     playback.play.isPlaying = false
     playback.autoplay = Autoplay()
@@ -26,7 +26,7 @@ extension ClusterScreen {
       + "\(keyName(of: .autoplay)) ends it"
   }
 
-  /// Pauses, or goes on.
+  /// Pauses or resumes autoplay.
   mutating func toggleAutoplayPause() {
     playback.autoplay.isPaused.toggle()
     notice = Notice(
@@ -34,7 +34,7 @@ extension ClusterScreen {
     if !playback.autoplay.isPaused { waitForAutoplay() }
   }
 
-  /// A person who acts has the floor: what plays by itself waits.
+  /// Pauses autoplay because the user has acted.
   mutating func pauseAutoplay(for action: Action) {
     guard playback.autoplay.isRunning else { return }
     switch action {
@@ -45,7 +45,7 @@ extension ClusterScreen {
     }
   }
 
-  /// Whether the cluster is somewhere else than where the lesson is read.
+  /// Whether the user has moved the run away from the lesson.
   var isAwayFromLesson: Bool { lesson.pane?.isAway(run) ?? false }
 
   /// Takes the next step that is due.
@@ -68,7 +68,7 @@ extension ClusterScreen {
     }
   }
 
-  /// Between two stops event by event; at a stop its text.
+  /// Plays one event between two stops, or shows the text at a stop.
   private mutating func stepLesson() {
     guard let page = lesson.pane, let stop = page.stop else { return }
     if isAwayFromLesson {
@@ -92,7 +92,7 @@ extension ClusterScreen {
     notice = Notice(text: text, kind: .information)
   }
 
-  /// Waits as long as what is on the screen now needs.
+  /// Pauses long enough to read what is on the screen.
   private mutating func waitForAutoplay() { playback.autoplay.wait(stay, eventsPerSecond: playback.play.eventsPerSecond) }
 
   private var stay: Autoplay.Stay {
@@ -105,7 +105,7 @@ extension ClusterScreen {
     return isBrief ? .brief : .event
   }
 
-  /// Whether the event under the cursor can pass quickly: what leads to the first leader, messages that are lost, and whatever tells nothing.
+  /// Whether the current event can pass quickly: the first election, lost messages, and events with nothing to report.
   private var isBrief: Bool {
     guard run.milestones.first.map({ $0.event < run.cursor }) == true else { return run.cursor > 0 }
     if case .drop? = run.input(of: run.cursor) { return true }

@@ -4,7 +4,7 @@ extension KeyMap {
   /// The built-in table.
   public static let standard = KeyMap(KeyBinding.table)
 
-  /// The names of all actions, as a configuration file spells them, with their keys and what they do.
+  /// The name of each action in a configuration file, with its keys and help text.
   public static var catalogue: [(name: String, keys: [String], help: String)] {
     KeyBinding.table.map { ($0.action.name, $0.keys.map(KeyName.text), $0.help) }
   }
@@ -48,7 +48,7 @@ extension KeyMap {
     return try map.checked()
   }
 
-  /// The built-in table lets a pane's own binding go before a general one with the same key.
+  /// In the built-in table, a pane's own binding takes precedence over a general one with the same key.
   private func isBuiltIn(_ key: KeyEvent, _ first: Action, _ second: Action) -> Bool {
     let owners = KeyBinding.table.filter { $0.keys.contains(key) }.map(\.action)
     return owners.contains(first) && owners.contains(second)

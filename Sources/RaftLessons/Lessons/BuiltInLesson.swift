@@ -1,10 +1,10 @@
 import RaftSession
 
-/// A lesson that comes with the program.
+/// A lesson that is embedded in the program.
 public struct BuiltInLesson: Hashable, Sendable {
-  /// The name by which it is opened, such as `leader-election`.
+  /// The name on the command line, such as `leader-election`.
   public var name: String
-  /// Its text, as a file would hold it.
+  /// The contents of its file.
   public var text: String
 
   private init(_ name: String, _ bytes: [UInt8]) {
@@ -12,13 +12,12 @@ public struct BuiltInLesson: Hashable, Sendable {
     text = String(decoding: bytes, as: UTF8.self)
   }
 
-  /// What one knows after it, in one line.
+  /// A one-line summary of what the reader learns.
   public var teaches: String { (try? lesson().teaches) ?? "" }
 
-  /// What it is called.
   public var title: String { (try? lesson().title) ?? "" }
 
-  /// The lesson. Those that come with the program are all well formed; a test sees to it.
+  /// Parses the lesson. A test checks that all built-in lessons are valid.
   ///
   /// - Throws: ``ScenarioError``.
   public func lesson() throws(ScenarioError) -> Lesson { try Lesson.parse(text, file: "\(name).lesson") }
@@ -52,9 +51,8 @@ public struct BuiltInLesson: Hashable, Sendable {
 
   private static let titles = all.map(\.title)
 
-  /// The number in the course of the lesson with this title, from 1 on.
+  /// The lesson's position in the course, counted from 1.
   public static func number(ofTitle title: String) -> Int? { titles.firstIndex(of: title).map { $0 + 1 } }
 
-  /// The one with this name.
   public static func named(_ name: String) -> BuiltInLesson? { all.first { $0.name == name } }
 }

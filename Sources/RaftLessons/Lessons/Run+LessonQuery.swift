@@ -6,7 +6,7 @@ import RaftSimulation
 extension Run {
   /// The answer at the cursor.
   ///
-  /// - Throws: ``CommandFailure`` when it is asked about a node that does not exist, or about a leader while nobody leads.
+  /// - Throws: ``CommandFailure`` if the query names a node that does not exist, or the leader when there is none.
   public func answer(_ query: LessonQuery) throws(CommandFailure) -> String {
     switch query {
     case .leader: return cluster.leader.map(nodeName) ?? "nobody"
@@ -67,7 +67,7 @@ extension Run {
 }
 
 extension Run {
-  /// How many nodes there are, live, vote, voted in the latest election, or are enough.
+  /// The group sizes that a text may mention: all nodes, live nodes, voters, the last election's votes and the quorums.
   var groupSizes: Set<Int> {
     let members = membership
     return [

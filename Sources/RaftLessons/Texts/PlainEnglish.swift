@@ -1,6 +1,6 @@
-/// Habits that make a text hard to read. Each was found in this program's own texts. Each is refused where a program can be certain of it.
+/// Mechanical checks for text that is hard to read.
 public enum PlainEnglish {
-  /// Wordings that say in a roundabout way what has a plain word, with what to write.
+  /// Roundabout phrases and their replacements.
   private static let wordings: [(said: String, instead: String)] = [
     ("whoever", "name who: a node that …"), ("whatever", "name what"), ("somebody who", "a node that"), ("who has", "a node that has"),
     ("told by", "say who tells"), ("told of", "hears of, knows"), ("as far as it may", "as far as allowed"),
@@ -11,14 +11,14 @@ public enum PlainEnglish {
     ("the other way", "switches"), ("leads back", "goes back"),
   ]
 
-  /// The most words in a sentence; longer ones hold more than one idea.
+  /// The maximum number of words in a sentence.
   private static let wordsMax = 32
 
-  /// What is wrong with a text, one line for each; empty for a plain one.
+  /// Returns one line per problem.
   ///
   /// - Parameters:
-  ///   - values: values of a run. Without quotation marks they read as English words.
-  ///   - isNote: whether it is a line of a log, which may have several parts with a semicolon between them.
+  ///   - values: A run's values, which read as English words unless they are quoted.
+  ///   - isNote: Whether the text is an event line, whose parts may be separated by semicolons.
   public static func problems(in text: String, values: Set<String> = [], isNote: Bool = false) -> [String] {
     var problems: [String] = []
     let folded = " " + text.lowercased().map { $0.isLetter || $0 == "'" ? String($0) : " " }.joined() + " "
@@ -35,7 +35,7 @@ public enum PlainEnglish {
     return problems
   }
 
-  /// Splits a text where a sentence ends: behind a point, question or exclamation mark that a space follows.
+  /// Splits a text after each full stop, question mark or exclamation mark that is followed by a space.
   private static func sentences(of text: String) -> [String] {
     var sentences: [String] = []
     var sentence = ""

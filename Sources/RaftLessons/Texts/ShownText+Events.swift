@@ -2,9 +2,9 @@ import RaftSession
 import RaftSimulation
 
 extension ShownText {
-  /// What a run tells of its events, and why they happened: each sentence once, whatever nodes and numbers are in it.
+  /// The events of a run and their explanations. Sentences that differ only in numbers appear once.
   ///
-  /// - Parameter known: the forms of the sentences that were met before; they are left out.
+  /// - Parameter known: The sentence patterns seen so far, which are skipped.
   public static func told(in run: Run, file: String, known: inout Set<String>) -> [ShownText] {
     let values = Set(run.cluster.requests.map(\.value.tag).filter { !$0.contains("=") })
     var texts: [ShownText] = []

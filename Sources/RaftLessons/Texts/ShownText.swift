@@ -2,18 +2,16 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// A text that a person sees, with where it stands, so that all of them can be read in one go and checked.
+/// A user-visible text and its source, for reviewing the program's wording.
 public struct ShownText: Hashable, Sendable {
-  /// Where it stands: `key l`, `glossary: quorum`, `the-fast-track.lesson:12`.
+  /// The source, such as `key l`, `glossary: quorum` or `the-fast-track.lesson:12`.
   public var place: String
-  /// The text.
   public var text: String
-  /// The values that clients propose there. In a sentence they need quotation marks.
+  /// The values proposed in that context. A sentence must quote them.
   public var values: Set<String>
-  /// Whether it is a line of the events, in their own notation: `COMMITS 2 = x`.
+  /// Whether it is a line of the event list rather than a full sentence.
   public var isNote: Bool
 
-  /// A text with where it stands.
   public init(_ place: String, _ text: String, values: Set<String> = [], isNote: Bool = false) {
     self.place = place
     self.text = text
@@ -21,7 +19,7 @@ public struct ShownText: Hashable, Sendable {
     self.isNote = isNote
   }
 
-  /// What makes it hard to read, one line for each habit; empty for a plain text.
+  /// The readability problems, one per line.
   public var problems: [String] { PlainEnglish.problems(in: text, values: values, isNote: isNote) }
 }
 
