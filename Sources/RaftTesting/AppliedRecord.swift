@@ -18,7 +18,7 @@ struct AppliedRecord {
   mutating func note(_ entry: Entry, state: [UInt8], by node: NodeID) throws(Flaw) {
     lastIndex = max(lastIndex, entry.index)
     if let payload = payloads[entry.index], payload != entry.data {
-      throw Flaw(kind: .entriesDiffer, node: node, detail: "at \(entry.index) another node has applied something else")
+      throw Flaw(kind: .entriesDiffer, node: node, detail: "another node applied a different entry at index \(entry.index)")
     }
     payloads[entry.index] = entry.data
     try compare(state, at: entry.index, by: node, .statesDiffer)

@@ -19,7 +19,7 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     do {
       for _ in 0..<steps {
         try step()
-        try carryOut()
+        try processReadies()
       }
       try runUntilConverged()
       return nil
@@ -29,15 +29,15 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
   }
 
   private mutating func step() throws {
-    let place = random.draw(below: nodes.count)
+    let position = random.draw(below: nodes.count)
     switch random.draw(below: 100) {
-    case 0: try nodes[place].restart(after: random.draw(below: 2) == 0 ? .process : .power, &record)
-    case 1...3: nodes[place].captureSnapshotDraft()
+    case 0: try nodes[position].restart(after: random.draw(below: 2) == 0 ? .process : .power, &record)
+    case 1...3: nodes[position].captureSnapshotDraft()
     case 4...13:
       proposalCount += 1
       // The proposal is rejected if there is no leader, as it would be for a real client.
-      _ = try? nodes[place].raw.propose(Machine.payload(proposalCount))
-    case 14...38: nodes[place].raw.tick()
+      _ = try? nodes[position].raw.propose(Machine.payload(proposalCount))
+    case 14...38: nodes[position].raw.tick()
     default: try deliverOne()
     }
   }
@@ -58,20 +58,20 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     if message.kind == .snapshot { nodes[Int(message.from) - 1].raw.reportSnapshot(message.to, succeeded: !isLost) }
   }
 
-  private mutating func carryOut() throws {
-    for place in nodes.indices { inFlight += try nodes[place].carryOut(&record) }
+  private mutating func processReadies() throws {
+    for position in nodes.indices { inFlight += try nodes[position].processReadies(&record) }
   }
 
   /// Runs the cluster without faults until all nodes converge.
   private mutating func runUntilConverged() throws {
     for _ in 0..<400 {
-      for place in nodes.indices { nodes[place].raw.tick() }
-      try carryOut()
+      for position in nodes.indices { nodes[position].raw.tick() }
+      try processReadies()
       try deliverAll()
-      let isLed = nodes.contains { $0.raw.basicStatus.softState.role == .leader }
-      if isLed && nodes.allSatisfy({ $0.appliedIndex == record.lastIndex }) { return }
+      let hasLeader = nodes.contains { $0.raw.basicStatus.softState.role == .leader }
+      if hasLeader && nodes.allSatisfy({ $0.appliedIndex == record.lastIndex }) { return }
     }
-    throw unrest("another node up to \(record.lastIndex)")
+    throw convergenceFailure("but another node has applied up to \(record.lastIndex)")
   }
 
   /// Delivers messages until none are in flight. The loop is bounded, because nodes that lost acknowledged data can exchange messages
@@ -82,13 +82,13 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
       let messages = inFlight
       inFlight = []
       for message in messages { deliver(message) }
-      try carryOut()
+      try processReadies()
     }
-    throw unrest("and messages go to and fro without an end")
+    throw convergenceFailure("and the nodes exchange messages forever")
   }
 
-  private func unrest(_ words: String) -> AppliedRecord.Flaw {
+  private func convergenceFailure(_ reason: String) -> AppliedRecord.Flaw {
     let slowest = nodes.min { $0.appliedIndex < $1.appliedIndex } ?? nodes[0]
-    return AppliedRecord.Flaw(kind: .noRest, node: slowest.id, detail: "it has applied up to \(slowest.appliedIndex), \(words)")
+    return AppliedRecord.Flaw(kind: .noRest, node: slowest.id, detail: "it has applied up to \(slowest.appliedIndex), \(reason)")
   }
 }

@@ -117,9 +117,9 @@ struct StorageTrial<Subject: StorageUnderTest> {
     let (write, mustSync) = nextWrite()
     do { try storage.write(write, mustSync: mustSync) } catch {
       _ = Subject.breakDisk(of: &storage, false)
-      return difference(from: model).map { flaw(.tornWrite, "after a write that failed: \($0.detail)") }
+      return difference(from: model).map { flaw(.tornWrite, "after a failed write: \($0.detail)") }
     }
-    return flaw(.hiddenFailure, "the disk was full, and nothing was thrown")
+    return flaw(.hiddenFailure, "the disk was full, but the write did not throw")
   }
 
   private func flaw(_ kind: StorageFlaw.Kind, _ detail: String) -> StorageFlaw {
@@ -138,10 +138,12 @@ extension StorageTrial {
       if state.slots != model.slots {
         return (.wrongRead, "the slots are at \(state.slots.map(\.index)), not at \(model.slots.map(\.index))")
       }
-      if state.confState != model.initialState().confState { return (.wrongRead, "the membership is not the latest snapshot's") }
+      if state.confState != model.initialState().confState {
+        return (.wrongRead, "the membership differs from that of the latest snapshot")
+      }
       let latest = try storage.snapshot()
       if latest != model.snapshot() {
-        return (.wrongRead, "the latest snapshot is of index \(latest.index), not \(model.snapshot().index)")
+        return (.wrongRead, "the latest snapshot is at index \(latest.index), not \(model.snapshot().index)")
       }
     } catch {
       return (.wrongError, "the state cannot be read: \(error)")
@@ -161,7 +163,7 @@ extension StorageTrial {
       case (.success(let term), .success(let other)) where term == other: continue
       case (.failure(let error as StorageError), .failure(let other as StorageError)) where error == other: continue
       case (.success, .success): return (.wrongRead, "the term at \(index) is \(found), not \(expected)")
-      default: return (.wrongError, "the term at \(index) gives \(found), not \(expected)")
+      default: return (.wrongError, "reading the term at \(index) gives \(found), not \(expected)")
       }
     }
     return nil
@@ -170,7 +172,7 @@ extension StorageTrial {
   private func entryDifference(from model: MemoryStorage) -> Difference? {
     let (first, last) = (model.firstIndex(), model.lastIndex())
     if first > 1, (try? storage.entries(from: first - 1, to: first, sizeInBytesMax: .max)) != nil {
-      return (.wrongError, "the entry at \(first - 1) is compacted, and is given all the same")
+      return (.wrongError, "the entry at \(first - 1) was compacted, but can still be read")
     }
     guard first <= last else { return nil }
     for limit: UInt64 in [0, 30, .max] {
@@ -179,7 +181,7 @@ extension StorageTrial {
       if found != expected {
         return (
           .wrongRead,
-          "within \(limit) bytes it gives \(found.map { "\($0.map(\.index))" } ?? "nothing"), not \((expected ?? []).map(\.index)) as written"
+          "reading up to \(limit) bytes returns \(found.map { "\($0.map(\.index))" } ?? "nothing"), not \((expected ?? []).map(\.index))"
         )
       }
     }

@@ -30,7 +30,7 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     let storage = try Subject.reopen(raw.storage, crash: crash)
     config.seed &+= 1_000_000
     do { raw = try Self.start(config, storage) } catch {
-      throw AppliedRecord.Flaw(kind: .nodeStopped, node: id, detail: "it does not start \(crash.words): \(error)")
+      throw AppliedRecord.Flaw(kind: .nodeStopped, node: id, detail: "it failed to start \(crash.words): \(error)")
     }
     (machine, appliedIndex, members, drafts) = (Machine(), 0, ConfState(), SnapshotDrafts())
     let latest = try storage.snapshot()
@@ -45,7 +45,7 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
   /// Processes every pending `Ready`.
   ///
   /// - Returns: The messages to send to other nodes.
-  mutating func carryOut(_ record: inout AppliedRecord) throws -> [Message] {
+  mutating func processReadies(_ record: inout AppliedRecord) throws -> [Message] {
     var messages: [Message] = []
     while raw.hasReady() {
       let ready = raw.ready()

@@ -2,9 +2,9 @@ import NcursesTerminal
 import TerminalUI
 import Testing
 
-@Suite("Colours have the numbers of the terminal at hand")
+@Suite("Terminal colour numbers")
 struct ColorNumbersTests {
-  @Test("24 bits are used only where the terminal's description has them")
+  @Test("24-bit colour is used only if terminfo supports it")
   func depths() {
     #expect(ColorNumbers(count: 1 << 24, isDirect: true).depth(wanted: .trueColor) == .trueColor)
     #expect(ColorNumbers(count: 256, isDirect: false).depth(wanted: .trueColor) == .indexed256)
@@ -12,7 +12,7 @@ struct ColorNumbersTests {
     #expect(ColorNumbers(count: 256, isDirect: false).depth(wanted: .monochrome) == .monochrome)
   }
 
-  @Test("direct colours keep clear of the numbers that mean something else")
+  @Test("Direct colours avoid the numbers reserved for ANSI colours")
   func direct() {
     let numbers = ColorNumbers(count: 1 << 24, isDirect: true)
     #expect(numbers.background(.rgb(RGB(hex: "#E69F00")!)).number == 0xE69F00)
@@ -21,7 +21,7 @@ struct ColorNumbersTests {
     #expect(numbers.background(.terminalDefault).number == -1)
   }
 
-  @Test("eight colours stand for sixteen, and grey never vanishes into its background")
+  @Test("Bright colours fall back to the eight basic ones, and grey stays visible on its background")
   func eightColors() {
     let numbers = ColorNumbers(count: 8, isDirect: false)
     #expect(numbers.background(.ansi(.brightCyan)).number == 6)

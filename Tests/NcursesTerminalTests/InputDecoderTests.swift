@@ -2,7 +2,7 @@ import NcursesTerminal
 import TerminalUI
 import Testing
 
-@Suite("Bytes become keys, and what is no key becomes nothing")
+@Suite("Decoding terminal input")
 struct InputDecoderTests {
   private static let known: [(String, KeyEvent)] = [
     // Cursor keys in normal and application mode and with modifiers, as sent by xterm, rxvt, the Linux console and PuTTY.
@@ -55,7 +55,7 @@ struct InputDecoderTests {
     return keys
   }
 
-  @Test("each key is itself, however its bytes are split", arguments: known)
+  @Test("Each key is decoded however its bytes are split", arguments: known)
   func splitting(sequence: String, key: KeyEvent) {
     let bytes = Array(sequence.utf8)
     #expect(keys([bytes]) == [key])
@@ -63,14 +63,14 @@ struct InputDecoderTests {
     for cut in 1..<max(bytes.count, 2) { #expect(keys([bytes[..<cut], bytes[cut...]]) == [key], "cut at \(cut)") }
   }
 
-  @Test("what is no key is nothing, however it is split, and the key after it is heard", arguments: nothing)
+  @Test("Sequences that are not keys are ignored however they are split, and the next key is decoded", arguments: nothing)
   func swallowing(sequence: String) {
     let bytes = Array((sequence + "z").utf8)
     #expect(keys([bytes]) == [.character("z")])
     #expect(keys(bytes.map { [$0] }) == [.character("z")])
   }
 
-  @Test("with a long pause behind the Escape there is an Escape, and then the same key, or nothing")
+  @Test("A long pause after Escape yields Escape, followed by the sequence's key if it has one")
   func pausing() {
     let sequences = Self.known.map { ($0.0, [$0.1]) } + Self.nothing.map { ($0, []) }
     // Skip the sequences that can't be distinguished from typed input.
@@ -88,7 +88,7 @@ struct InputDecoderTests {
     }
   }
 
-  @Test("Escape alone is a key once nothing follows; keys that a person presses behind it are keys")
+  @Test("A lone Escape is a key after the timeout, and so are the keys typed after it")
   func escape() {
     var decoder = InputDecoder()
     for text in ["[", "O", "P", "]", "l"] {
@@ -104,8 +104,8 @@ struct InputDecoderTests {
     #expect([decoder.next(), decoder.next(), decoder.next()] == [.escape, .escape, nil])
   }
 
-  @Test("out of a string or a paste whose end got lost lead Escape and Ctrl-C", arguments: ["\u{1B}]0;x", "\u{1B}Pabc", "\u{1B}[200~abc"])
-  func waysOut(start: String) {
+  @Test("Escape and Ctrl-C end an unterminated control string or paste", arguments: ["\u{1B}]0;x", "\u{1B}Pabc", "\u{1B}[200~abc"])
+  func unterminatedSequences(start: String) {
     for (byte, key) in [(0x1B, KeyEvent.escape), (0x03, .control("c"))] as [(UInt8, KeyEvent)] {
       var decoder = InputDecoder()
       decoder.feed(start.utf8)
@@ -119,7 +119,7 @@ struct InputDecoderTests {
     }
   }
 
-  @Test("the terminal's answers are understood")
+  @Test("Terminal reports are parsed")
   func reports() {
     var decoder = InputDecoder()
     decoder.feed("\u{1B}]11;rgb:ffff/8080/0000\u{1B}\\".utf8)
@@ -131,8 +131,8 @@ struct InputDecoderTests {
     #expect(decoder.next() == nil)
   }
 
-  @Test("100 KB of anything are read in no time, and leave the decoder usable")
-  func anything() {
+  @Test("The decoder still works after 100 KB of random bytes")
+  func randomBytes() {
     var value: UInt64 = 1
     var bytes: [UInt8] = []
     for _ in 0..<100_000 {
@@ -151,7 +151,7 @@ struct InputDecoderTests {
     #expect(decoder.next() == .character("z"))
   }
 
-  @Test("dark and light are told from a colour and from COLORFGBG")
+  @Test("Brightness is derived from a background colour or from COLORFGBG")
   func brightness() {
     #expect(RGB(hex: "#FDF6E3").map(Brightness.init(of:)) == .light)
     #expect(RGB(hex: "#002B36").map(Brightness.init(of:)) == .dark)

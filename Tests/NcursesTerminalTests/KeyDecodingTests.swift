@@ -2,7 +2,7 @@ import NcursesTerminal
 import TerminalUI
 import Testing
 
-@Suite("Characters are the keys that send them")
+@Suite("Mapping characters to keys")
 struct KeyDecodingTests {
   @Test(
     "control characters", arguments: [(0, "@"), (1, "a"), (3, "c"), (18, "r"), (26, "z"), (28, "\\"), (31, "_")] as [(UInt32, Character)])
@@ -10,7 +10,7 @@ struct KeyDecodingTests {
     #expect(KeyEvent(scalar: value) == .control(letter))
   }
 
-  @Test("keys with names of their own")
+  @Test("Named keys")
   func named() {
     #expect(KeyEvent(scalar: 9) == .tab)
     #expect(KeyEvent(scalar: 10) == .enter)
@@ -20,7 +20,7 @@ struct KeyDecodingTests {
     #expect(KeyEvent(scalar: 27) == .escape)
   }
 
-  @Test("everything else is text, and what no key sends is nothing")
+  @Test("Other characters are text, except C1 controls and surrogates")
   func text() {
     #expect(KeyEvent(scalar: 0x20) == .character(" "))
     #expect(KeyEvent(scalar: 0x754C) == .character("界"))

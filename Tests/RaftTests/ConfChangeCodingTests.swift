@@ -1,9 +1,9 @@
 import Raft
 import Testing
 
-@Suite("Configuration changes as bytes and as text")
+@Suite("Encoding and parsing configuration changes")
 struct ConfChangeCodingTests {
-  @Test("The first version is encoded as etcd/raft does it: kind and node always, an identifier only if there is one")
+  @Test("ConfChange is encoded as in etcd/raft: the kind and node always, the ID only if it is set")
   func version1() throws {
     let change = ConfChange(id: 1, kind: .removeNode, node: 300, context: [0x61])
     #expect(change.encoded() == [0x08, 1, 0x10, 1, 0x18, 0xac, 0x02, 0x22, 1, 0x61])
@@ -13,7 +13,7 @@ struct ConfChangeCodingTests {
     #expect(try ConfChange(decoding: []) == ConfChange(kind: .addNode, node: 0))
   }
 
-  @Test("The second version is encoded as etcd/raft does it; leaving a joint configuration takes two bytes, or none")
+  @Test("ConfChangeV2 is encoded as in etcd/raft; leaving a joint configuration is two bytes or empty")
   func version2() throws {
     let change = ConfChangeV2(
       transition: .jointExplicit,
@@ -32,7 +32,7 @@ struct ConfChangeCodingTests {
   }
 
   @Test(
-    "Bytes that are no change are refused",
+    "Malformed bytes are rejected",
     arguments: [
       [0x08], [0x08, 0xff], [0x10, 4], [0x10, 0x80, 0x02], [0x0a, 1, 1], [0x22, 5, 1],
       [0x22, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1],
@@ -42,8 +42,8 @@ struct ConfChangeCodingTests {
     #expect(throws: RaftError.self) { try ConfChange(decoding: bytes) }
   }
 
-  @Test("Every prefix and every single changed byte of an encoding is accepted or refused, and nothing else")
-  func robust() {
+  @Test("Decoding a truncated or corrupted change never crashes")
+  func corruption() {
     let bytes = ConfChangeV2(changes: [ConfChangeSingle(kind: .removeNode, node: NodeID(1 << 60))], context: [1, 2, 3]).encoded()
     var refused = 0
     for length in 0...bytes.count {
@@ -59,7 +59,7 @@ struct ConfChangeCodingTests {
     #expect(refused > 0)
   }
 
-  @Test("An entry carries a change by its kind")
+  @Test("An entry's kind determines how its change is decoded")
   func entries() throws {
     let change = AnyConfChange.v1(ConfChange(kind: .updateNode, node: 3))
     let (kind, data) = change.encoded()
@@ -68,8 +68,8 @@ struct ConfChangeCodingTests {
     #expect(try Entry(kind: .confChangeV2).confChange() == .v2(ConfChangeV2()))
   }
 
-  @Test("Steps are written as words")
-  func words() throws {
+  @Test("A list of changes round-trips through its text form")
+  func textRoundTrip() throws {
     let changes = try ConfChangeSingle.list(parsing: "  r1 v4 l2 u5\n")
     #expect(changes.map(\.kind) == [.removeNode, .addNode, .addLearnerNode, .updateNode])
     #expect(changes.text == "r1 v4 l2 u5")
@@ -77,19 +77,19 @@ struct ConfChangeCodingTests {
   }
 
   @Test(
-    "What is no step is named, in etcd/raft's and Go's words",
+    "An invalid list of changes gets the same error as in etcd/raft",
     arguments: [
       ("v", "unknown token v"), ("v1  v2", "unknown token "), ("x3", "unknown input: x3"),
       ("v-1", "strconv.ParseUint: parsing \"-1\": invalid syntax"), ("v+1", "strconv.ParseUint: parsing \"+1\": invalid syntax"),
       ("v1\nv2", "strconv.ParseUint: parsing \"1\\nv2\": invalid syntax"),
       ("v18446744073709551616", "strconv.ParseUint: parsing \"18446744073709551616\": value out of range"),
     ])
-  func noSteps(text: String, message: String) {
+  func invalidText(text: String, message: String) {
     let error = #expect(throws: RaftError.self) { try ConfChangeSingle.list(parsing: text) }
     #expect(error?.description == message)
   }
 
-  @Test("The text form names the fields in the schema's order")
+  @Test("The description lists the fields in schema order")
   func textForm() {
     let change = ConfChange(id: 5, kind: .addLearnerNode, node: 3, context: [0x78])
     #expect(change.description == "type:ConfChangeAddLearnerNode node_id:3 context:\"x\" id:5")

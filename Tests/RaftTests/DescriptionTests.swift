@@ -1,12 +1,12 @@
 import Raft
 import Testing
 
-@Suite("Text forms")
+@Suite("Descriptions")
 struct DescriptionTests {
   private func entry(_ index: LogIndex, _ text: String) -> Entry { Entry(term: 1, index: index, data: Array(text.utf8)) }
 
   @Test(
-    "Payloads are quoted so that any terminal can show them",
+    "Payloads are escaped so that they are safe to print",
     arguments: [
       ("", #""""#), ("a\"b\\", #""a\"b\\""#), ("\u{7}\u{8}\u{c}\n\r\t\u{b}", #""\a\b\f\n\r\t\v""#), ("\u{1}\u{7f}", #""\x01\x7f""#),
       ("é世😀", "\"é世😀\""), ("\u{a0}\u{ad}\u{e000}", #""\u00a0\u00ad\ue000""#), ("\u{10ffff}", #""\U0010ffff""#),
@@ -15,13 +15,13 @@ struct DescriptionTests {
     #expect(quotedText(Array(text.utf8)) == quoted)
   }
 
-  @Test("Bytes that are no text are shown one by one")
+  @Test("Invalid UTF-8 is escaped byte by byte")
   func quotingBytes() {
     #expect(quotedText([0x61, 0xff, 0xc3]) == #""a\xff\xc3""#)
     #expect(quotedText([0xe4, 0xb8, 0x41, 0xc0, 0x80, 0xed, 0xa0, 0x80]) == #""\xe4\xb8A\xc0\x80\xed\xa0\x80""#)
   }
 
-  @Test("Entries show their payload, or the change they carry, or why it cannot be read")
+  @Test("An entry shows its payload, its configuration change or a decoding error")
   func entries() {
     #expect(entry(2, "x").describe() == #"1/2 EntryNormal "x""#)
     #expect(entry(2, "x").describe { "\($0.count) bytes" } == "1/2 EntryNormal 1 bytes")
@@ -33,7 +33,7 @@ struct DescriptionTests {
     #expect(fast.describe() == #"1/5 EntryNormal "" id=2.1.7"#)
   }
 
-  @Test("Messages name what they carry, on one line as long as that is one thing")
+  @Test("A message fits on one line unless it has several entries")
   func messages() {
     var message = Message(kind: .append, to: 2, from: 1, term: 1, logTerm: 1, index: 3, entries: [entry(4, "x")], commit: 3)
     #expect(message.describe() == #"1->2 MsgApp Term:1 Log:1/3 Commit:3 Entries:[1/4 EntryNormal "x"]"#)
@@ -49,7 +49,7 @@ struct DescriptionTests {
     #expect(refusal.description == "a->1a MsgAppResp Term:1 Log:0/3 Rejected (Hint: 2)")
   }
 
-  @Test("Work for a storage thread shows its responses, indented")
+  @Test("A storage message shows its responses, indented")
   func responses() {
     var message = Message(kind: .storageAppend, to: .localAppendThread, from: 1, term: 1, commit: 10)
     message.vote = 1
@@ -66,7 +66,7 @@ struct DescriptionTests {
         """)
   }
 
-  @Test("What the fast track adds is shown where it is present")
+  @Test("Fast-track fields appear only when they are set")
   func fastTrack() {
     var message = Message(kind: .storageAppend, to: .localAppendThread, from: 1, term: 1, commit: 3, fastCommit: 5)
     message.incarnation = 2
@@ -84,7 +84,7 @@ struct DescriptionTests {
     #expect(message.describe() == "2->1 MsgVoteResp Term:2 Log:0/0 Hints:2/3")
   }
 
-  @Test("A ready lists what is to be done, in order")
+  @Test("A Ready lists its work in order")
   func ready() {
     var ready = Ready()
     #expect(ready.describe() == "<empty Ready>")

@@ -1,10 +1,10 @@
 import Raft
 import Testing
 
-@Suite("The window of messages in flight")
+@Suite("Inflights")
 struct InflightsTests {
-  @Test("It is full at its number of messages, and acknowledgements open it from the oldest on")
-  func number() {
+  @Test("The window fills at the message limit, and acknowledgements free the oldest messages")
+  func messageLimit() {
     var window = Inflights(messagesMax: 3)
     for index in 1...3 { window.add(index: LogIndex(index), bytes: 10) }
     #expect(window.isFull)
@@ -16,8 +16,8 @@ struct InflightsTests {
     #expect(window.count == 0 && window.bytes == 0)
   }
 
-  @Test("It is full at its number of bytes, which the last message may exceed")
-  func bytes() {
+  @Test("The window fills at the byte limit, which the last message may exceed")
+  func byteLimit() {
     var window = Inflights(messagesMax: 10, bytesMax: 100)
     window.add(index: 1, bytes: 99)
     #expect(!window.isFull)
@@ -29,7 +29,7 @@ struct InflightsTests {
     #expect(!window.isFull)
   }
 
-  @Test("It goes around its ring many times and forgets nothing")
+  @Test("The ring buffer stays correct after wrapping around many times")
   func ring() {
     var window = Inflights(messagesMax: 5)
     var open: [LogIndex] = []
@@ -50,7 +50,7 @@ struct InflightsTests {
     }
   }
 
-  @Test("Two windows are equal by what is in flight, not by where the ring starts")
+  @Test("Equality depends on the messages in flight, not on their position in the ring")
   func equality() {
     var left = Inflights(messagesMax: 2)
     left.add(index: 1, bytes: 1)

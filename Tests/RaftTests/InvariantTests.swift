@@ -3,7 +3,7 @@ import Testing
 
 /// Checks the message with which each type reports a broken invariant, including the offending values. The invalid states are built by hand
 /// or by a mutant.
-@Suite("States check themselves", .enabled(if: BrokenRules.underTest.isEmpty)) struct InvariantTests {
+@Suite("Invariant checks", .enabled(if: BrokenRules.underTest.isEmpty)) struct InvariantTests {
   private func objection(_ check: () throws(BrokenInvariant) -> Void) -> String? {
     do throws(BrokenInvariant) { try check() } catch { return error.description }
     return nil
@@ -54,7 +54,7 @@ import Testing
     #expect(objection(unnamed.checkInvariants) == "the slot at index 2 holds an entry without a content identifier")
   }
 
-  @Test("What is in flight") func inflights() {
+  @Test("Inflights") func inflights() {
     var inflights = Inflights(messagesMax: 4)
     inflights.add(index: 5, bytes: 1)
     #expect(objection(inflights.checkInvariants) == nil)
@@ -78,7 +78,7 @@ import Testing
     #expect(objection(progress.checkInvariants) == "the message up to index 6 is in flight, but 5 is sent next")
   }
 
-  @Test("All members") func tracker() throws {
+  @Test("The progress tracker") func tracker() throws {
     var tracker = try Changer(tracker: ProgressTracker(inflightMessagesMax: 8), lastIndex: 4).restore(ConfState(voters: [1, 2]))
     #expect(objection(tracker.checkInvariants) == nil)
     tracker.withProgress(2) { $0.match = 7 }
@@ -87,7 +87,7 @@ import Testing
     #expect(objection(tracker.checkInvariants)?.contains("2 is in Learners and Voters[0]") == true)
   }
 
-  @Test("A node whose state breaks stops, and says why") func stops() throws {
+  @Test("A node halts with a reason when an invariant fails") func halts() throws {
     var cluster = try Classic.led(3)
     #expect(cluster[1].replica.checksItself)
     cluster[1].replica.log.committed = 1
@@ -101,11 +101,11 @@ import Testing
     #expect(cluster[2].haltReason == "its commit index fell from 2 to 1")
   }
 
-  @Test("A program's own nodes check nothing") func usersNode() throws {
+  @Test("Nodes created through the public API skip the checks") func checksAreOffByDefault() throws {
     #expect(try !RawNode(config: Config(id: 1), storage: MemoryStorage()).replica.checksItself)
   }
 
-  @Test("R2: a slot that the log covers") func coveredSlot() throws {
+  @Test("R2: a slot at an index that the log already covers") func coveredSlot() throws {
     var stage = try Stage(3, mutants: [.coveredSlotFilled])
     try stage.propose("1x", to: .b)
     #expect(stage[.b].haltReason == "the slot at index 1 is filled, but the log covers it up to 1")
@@ -128,7 +128,7 @@ import Testing
     #expect(stage[.a].haltReason == "commits index 3 fast, but the one before it is not committed (R5)")
   }
 
-  @Test("R10: what a majority reports") func majority() throws {
+  @Test("R10: recovery ignores the value that a majority reported") func majority() throws {
     var stage = try Stage(5, mutants: [.ownSlotWins])
     try stage.propose("2x", to: .b, .c)
     try stage.propose("2y", to: .d)
@@ -140,7 +140,7 @@ import Testing
     #expect(stage[.d].haltReason?.contains("but more than half of the 3 voters that granted report") == true)
   }
 
-  @Test("R15: a fast frontier that falls") func frontierFalls() throws {
+  @Test("R15: the fast frontier moves backwards") func frontierFalls() throws {
     var stage = try Stage(3, mutants: [.fastFrontierFalls])
     try stage.propose("2x", to: .a, .b, .c)
     try stage.votes(from: .b, .c, to: .a)

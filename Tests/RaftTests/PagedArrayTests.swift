@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@Suite("Arrays in pages") struct PagedArrayTests {
+@Suite("PagedArray") struct PagedArrayTests {
   /// A minimal deterministic random number generator.
   private struct Draws {
     var state: UInt64
@@ -12,7 +12,7 @@ import Testing
     }
   }
 
-  @Test("They behave as arrays do, through appending, cutting at both ends and changing; copies stay as they were", arguments: 1...20)
+  @Test("Behaves like Array under random edits, and copies are unaffected", arguments: 1...20)
   func likeAnArray(seed: UInt64) {
     var draws = Draws(state: seed)
     var model: [Int] = []

@@ -1,13 +1,13 @@
 import Raft
 import Testing
 
-@Suite("What a leader knows of a peer")
+@Suite("PeerProgress")
 struct ProgressTests {
   private func progress(match: LogIndex, next: LogIndex, inflights: Int = 3) -> PeerProgress {
     PeerProgress(match: match, next: next, inflights: Inflights(messagesMax: inflights), recentActive: true)
   }
 
-  @Test("A probe waits for its answer; replication runs ahead until the window is full")
+  @Test("Probing waits for a response; replication pipelines until the window is full")
   func flow() {
     var peer = progress(match: 0, next: 1)
     peer.sentEntries(0, bytes: 0)
@@ -23,11 +23,11 @@ struct ProgressTests {
     for _ in 0..<3 { peer.sentEntries(2, bytes: 8) }
     #expect(peer.description == "StateReplicate match=4 next=11 paused inflight=3[full]")
     peer.inflights.freeTo(6)
-    #expect(peer.isPaused, "only an answer lets the flow go on")
+    #expect(peer.isPaused, "only a response resumes sending")
   }
 
-  @Test("A refused probe steps back to the peer's hint, but never below what matches; a stale refusal changes nothing")
-  func refusedProbe() {
+  @Test("A rejected probe backs off to the hint but not below the match index; a stale rejection is ignored")
+  func rejectedProbe() {
     var peer = progress(match: 3, next: 20)
     let stale = peer.maybeDecrease(rejected: 18, matchHint: 5)
     #expect(!stale)
@@ -40,8 +40,8 @@ struct ProgressTests {
     #expect(absurdHint && fresh.next == 4)
   }
 
-  @Test("A refusal in replication goes back to what matches")
-  func refusedReplication() {
+  @Test("A rejection during replication falls back to the match index")
+  func rejectedReplication() {
     var peer = progress(match: 5, next: 6)
     peer.becomeReplicate()
     peer.sentEntries(3, bytes: 0)
@@ -51,7 +51,7 @@ struct ProgressTests {
     #expect(current && peer.next == 6)
   }
 
-  @Test("After a snapshot, probing starts behind it, whether or not its arrival is known")
+  @Test("Probing resumes after the snapshot's index, whether or not the snapshot was acknowledged")
   func snapshot() {
     var peer = progress(match: 1, next: 2)
     peer.becomeSnapshot(10)
@@ -64,7 +64,7 @@ struct ProgressTests {
     #expect(peer.next == 13)
   }
 
-  @Test("A commit index is sent on its own only while it can still raise the peer's")
+  @Test("A commit index is sent on its own only if it can raise the follower's")
   func frontiers() {
     var peer = progress(match: 0, next: 5)
     peer.becomeReplicate()
@@ -80,7 +80,7 @@ struct ProgressTests {
     #expect(peer.sentCommit == 7 && peer.sentFastCommit == 7)
   }
 
-  @Test("Its text is etcd/raft's")
+  @Test("The description matches etcd/raft's")
   func text() {
     let learner = PeerProgress(next: 14, inflights: Inflights(messagesMax: 1), isLearner: true, recentActive: true)
     #expect(learner.description == "StateProbe match=0 next=14 learner")

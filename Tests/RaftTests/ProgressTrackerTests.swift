@@ -1,13 +1,13 @@
 import Raft
 import Testing
 
-@Suite("The tracker of all members")
+@Suite("ProgressTracker")
 struct ProgressTrackerTests {
   private func tracker(_ state: ConfState) throws -> ProgressTracker {
     try Changer(tracker: ProgressTracker(inflightMessagesMax: 8), lastIndex: 4).restore(state)
   }
 
-  @Test("Voters commit and decide, learners do not")
+  @Test("Only voters count towards commits and elections")
   func learnersDoNotCount() throws {
     var tracker = try tracker(ConfState(voters: [1, 2, 5], learners: [3]))
     tracker.updateEach { id, progress in _ = progress.maybeUpdate(id.value * 10) }
@@ -30,7 +30,7 @@ struct ProgressTrackerTests {
     #expect(!tracker.isSingleton)
   }
 
-  @Test("A quorum is active when most voters were heard of")
+  @Test("A quorum is active when a majority of voters was heard from recently")
   func activity() throws {
     var tracker = try tracker(ConfState(voters: [1, 2, 3], learners: [4]))
     #expect(tracker.quorumActive)
@@ -42,7 +42,7 @@ struct ProgressTrackerTests {
     #expect(unknown == nil)
   }
 
-  @Test("A membership that was stored comes back, whatever changes led to it")
+  @Test("A stored ConfState is restored exactly")
   func restore() throws {
     let states = [
       ConfState(), ConfState(voters: [1]), ConfState(voters: [1, 2, 3], learners: [4, 5]),
@@ -54,12 +54,12 @@ struct ProgressTrackerTests {
     }
   }
 
-  @Test("A membership that no changes lead to is refused")
+  @Test("A ConfState without voters is rejected")
   func impossible() {
     #expect(throws: RaftError.invalidConfChange("removed all voters")) { try self.tracker(ConfState(learners: [1])) }
   }
 
-  @Test("New members are probed from the last index on, learners marked")
+  @Test("New members are probed from the last index, and learners are marked")
   func newMembers() throws {
     let tracker = try tracker(ConfState(voters: [1], learners: [2]))
     #expect(tracker.progress.description == "1: StateProbe match=0 next=4\n2: StateProbe match=0 next=4 learner\n")

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Quorums")
 struct QuorumTests {
-  @Test("A majority commits what more than half of its voters acknowledged, in whatever order they did")
+  @Test("The committed index is the highest that a majority has acknowledged")
   func majorityCommits() {
     let config = MajorityConfig([5, 1, 3, 2, 4])
     let acknowledged: [NodeID: LogIndex] = [1: 7, 2: 3, 3: 9, 4: 1]
@@ -13,7 +13,7 @@ struct QuorumTests {
     #expect(MajorityConfig().committedIndex { _ in 0 } == .max)
   }
 
-  @Test("The committed index is the highest that a count of acknowledgements supports, for every small configuration")
+  @Test("The committed index matches a brute-force count for every small configuration")
   func majorityAgreesWithCounting() {
     for count in 1...7 {
       for code in 0..<Int(pow(4, count)) {
@@ -27,13 +27,13 @@ struct QuorumTests {
 
   private func pow(_ base: Int, _ exponent: Int) -> Int { (0..<exponent).reduce(1) { value, _ in value * base } }
 
-  @Test("More voters than fit the stack are counted all the same")
+  @Test("Configurations too large for the stack buffer are counted correctly")
   func manyVoters() {
     let config = MajorityConfig((1...NodeID(301)))
     #expect(config.committedIndex { $0.value } == 151)
   }
 
-  @Test("A vote is won by a majority of grants, lost once none can come, and open in between")
+  @Test("A vote is won with a majority, lost once a majority is impossible, and pending otherwise")
   func votes() {
     let config = MajorityConfig([1, 2, 3])
     #expect(config.voteResult { [1: true][$0] } == .pending)
@@ -43,7 +43,7 @@ struct QuorumTests {
     #expect(MajorityConfig().voteResult { _ in nil } == .won)
   }
 
-  @Test("Both halves of a joint configuration have to agree")
+  @Test("Both halves of a joint configuration must agree")
   func joint() {
     let config = JointConfig(incoming: MajorityConfig([2, 3, 4]), outgoing: MajorityConfig([1]))
     let acknowledged: [NodeID: LogIndex] = [1: 5, 2: 9, 3: 8]
@@ -56,8 +56,8 @@ struct QuorumTests {
     #expect(JointConfig(incoming: MajorityConfig([1])).description == "(1)")
   }
 
-  @Test("A picture shows how far ahead each voter is")
-  func picture() {
+  @Test("The description charts each voter's progress")
+  func chart() {
     let text = MajorityConfig([1, 2, 3]).describe { [1: 100, 2: 101][$0] }
     #expect(text == "       idx\nx>     100    (id=1)\nxx>    101    (id=2)\n?        0    (id=3)\n")
     #expect(MajorityConfig().describe { _ in nil } == "<empty majority quorum>")

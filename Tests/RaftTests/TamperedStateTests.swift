@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// Corrupts states by hand to trigger the invariant checks that no mutant triggers.
-@Suite("States that were tampered with say so", .enabled(if: BrokenRules.underTest.isEmpty)) struct TamperedStateTests {
+@Suite("Invariant checks detect corrupted states", .enabled(if: BrokenRules.underTest.isEmpty)) struct TamperedStateTests {
   private func objection(_ check: () throws(BrokenInvariant) -> Void) -> String? {
     do throws(BrokenInvariant) { try check() } catch { return error.description }
     return nil
@@ -21,7 +21,7 @@ import Testing
     return stage
   }
 
-  @Test func parts() throws {
+  @Test func components() throws {
     var inflights = Inflights(messagesMax: 4)
     inflights.add(index: 5, bytes: 1)
     #expect(objection(try tampered(inflights, "messagesMax", 0).checkInvariants) == "1 messages are in flight, but no more than 0 may be")
@@ -34,7 +34,7 @@ import Testing
     #expect(objection(log.checkInvariants) == "the entry at index 1 is remembered with term 7, but stored with term 1")
   }
 
-  @Test("R4: the votes that a leader has counted") func votes() throws {
+  @Test("R4: the leader's vote tallies") func votes() throws {
     let counted = try #require(voting()[.a].replica.leadership).fast.possibleEntries
     let tally = try #require(counted.tallies.first)
     func objection(to tallies: PossibleEntries.Tally...) throws -> String? {
@@ -81,7 +81,7 @@ import Testing
     #expect(objection(of: unwritten) == "counts itself as holding index 1, which was not even handed to its disk (R11)")
   }
 
-  @Test("R5: what a fast commit needs") func fastCommit() throws {
+  @Test("R5: the preconditions of a fast commit") func fastCommit() throws {
     let leader = try voting()[.a].replica
     let counted = try #require(leader.leadership).fast.possibleEntries
     func objection(inTerm term: Term) -> String? {
@@ -93,7 +93,7 @@ import Testing
     #expect(objection(inTerm: 1) == "commits index 2 fast, but 1 voters hold its value, and 3 have to (R5)")
   }
 
-  @Test("What a step must not do") func steps() throws {
+  @Test("State that must not move backwards in a step") func monotonicState() throws {
     let stage = try Stage(3)
     func haltReason(of id: NodeID, after change: (inout Replica) throws -> Void) rethrows -> String? {
       var node = stage[id]

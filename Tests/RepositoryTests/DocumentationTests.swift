@@ -10,12 +10,12 @@ import Testing
     for path in try products.flatMap({ try SourceTree.files(below: "Sources/\($0)", suffix: ".swift") }) {
       let declarations = PublicDeclarations(in: try SourceTree.text(path))
       count += declarations.all.count
-      for missing in declarations.undocumented { Issue.record("\(path):\(missing.line): no comment says what this means: \(missing.text)") }
+      for missing in declarations.undocumented { Issue.record("\(path):\(missing.line): missing documentation comment: \(missing.text)") }
     }
     #expect(count > 1_000)
   }
 
-  @Test("What is missing is found: types, members, cases, requirements; what is not public, and switches, do not count")
+  @Test("The scanner finds undocumented types, members, cases and requirements, and skips switches and internal code")
   func scanner() {
     let source = """
       /// A type.
@@ -46,7 +46,7 @@ import Testing
     #expect(declarations.undocumented.map(\.line) == [5, 14, 17, 20])
   }
 
-  @Test("The library imports nothing, and its target depends on nothing")
+  @Test("The Raft module has no imports and no dependencies")
   func standsAlone() throws {
     for path in try SourceTree.files(below: "Sources/Raft", suffix: ".swift") {
       for (number, line) in try SourceTree.text(path).split(separator: "\n", omittingEmptySubsequences: false).enumerated() {
@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test(
-    "The example in an article is the file that was compiled",
+    "Each article's example matches a compiled file",
     arguments: [
       ("ThreeNodes", "ThreeNodes"), ("DrivingANode", "Server"), ("AsynchronousStorageWrites", "AsynchronousServer"),
       ("StorageAndAtomicWrites", "RecordStorage"),
@@ -76,14 +76,14 @@ import Testing
     #expect(blocks.first == (try SourceTree.text("Tests/\(folder)/\(file).swift")))
   }
 
-  @Test("The key-value server in the manual is the one that is run")
+  @Test("The manual's key-value server matches the compiled one")
   func serverIsCompiled() throws {
     let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/RaftServer/RaftServer.docc/RaftServer.md"))
     let file = try SourceTree.text("RealNodes/Sources/key-value-server/KeyValueServer.swift")
     #expect(blocks.first == file && file.split(separator: "\n").count < 60)
   }
 
-  @Test("Every article is reachable from the landing page, and every page that is linked is there")
+  @Test("Every article is linked from the landing page, and every link resolves")
   func articles() throws {
     let catalogue = "Sources/Raft/Raft.docc"
     let names = try SourceTree.files(below: catalogue, suffix: ".md").map { String($0.dropFirst(catalogue.count + 1).dropLast(3)) }
@@ -91,12 +91,12 @@ import Testing
     for name in names where name != "Raft" { #expect(landing.contains("<doc:\(name)>"), "\(name) is not on the landing page") }
     for name in names {
       for link in try SourceTree.text("\(catalogue)/\(name).md").matches(of: /<doc:([A-Za-z]+)>/) {
-        #expect(names.contains(String(link.output.1)), "\(name) links to \(link.output.1), which is not there")
+        #expect(names.contains(String(link.output.1)), "\(name) links to \(link.output.1), which does not exist")
       }
     }
   }
 
-  /// The contents of the blocks of Swift in an article.
+  /// The Swift code blocks of an article.
   private static func codeBlocks(of article: String) -> [String] {
     article.components(separatedBy: "```swift\n").dropFirst().compactMap { $0.components(separatedBy: "```").first }
   }

@@ -2,21 +2,20 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The build keeps the modules' arrows downwards. What it cannot see is a circle of folders inside a module: this looks at who names whose
-/// types there.
+/// The compiler rejects cycles between modules, but not between the folders of one module. These tests check the folders' type references.
 @Suite struct FolderArrowTests {
   @Test(arguments: try FileManager.default.contentsOfDirectory(atPath: SourceTree.root.appending(path: "Sources").path).sorted())
-  func foldersOfAModuleMakeNoCircle(module: String) throws {
+  func foldersHaveNoCycles(module: String) throws {
     let arrows = try FolderArrows(module: module)
     #expect(arrows.circle == nil)
   }
 
-  /// Many modules have one folder, so a reader that finds nothing would pass above.
-  @Test func theArrowsOfRealFoldersAreSeen() throws {
+  /// Many modules have only one folder, so the test above would pass even if no references were found.
+  @Test func realDependenciesAreFound() throws {
     #expect(try FolderArrows(module: "RaftSimulation").arrows["Cluster"]?.contains("Network") == true)
   }
 
-  @Test func aCircleIsFound() {
+  @Test func aCycleIsFound() {
     var arrows = FolderArrows(files: [
       "Disk/Disk.swift": "public struct Disk { var node: Node }", "Node/Node.swift": "struct Node {}\n// a Disk in a comment is no arrow",
     ])

@@ -1,11 +1,11 @@
 import Foundation
 import TestSupport
 
-/// Which folders of a module name types of which others.
+/// The dependencies between the folders of a module, based on the types that they refer to.
 struct FolderArrows {
-  /// The folders that hold code, sorted.
+  /// The folders that contain code, sorted.
   let folders: [String]
-  /// For each folder, those whose types it names, sorted.
+  /// For each folder, the folders that it depends on, sorted.
   let arrows: [String: [String]]
 
   init(module: String) throws {
@@ -19,7 +19,7 @@ struct FolderArrows {
 
   /// - Parameter files: the text of each file, by its path within the module.
   init(files: [String: String]) {
-    // Neither a comment nor a plain text names a type.
+    // Ignore comments and string literals.
     let code = files.mapValues { $0.replacing(#/(?m)//.*$|"[^"\\\n]*"/#, with: "") }
     var homes: [Substring: String] = [:]
     for (path, text) in code {
@@ -28,10 +28,10 @@ struct FolderArrows {
       }
     }
     var found: [String: Set<String>] = [:]
-    // The core calls its recorder back with a whole node, which is the one arrow that is meant to point up.
+    // The core passes a whole node to its recorder. That is the one intended upward dependency.
     for (path, text) in code where path != "Replica/InputRecorder.swift" {
       let folder = Self.folder(of: path)
-      // A type within another may have a name that somebody else's has too.
+      // A nested type may have the same name as a type in another folder.
       let own = Set(text.matches(of: #/(?:struct|enum|class|protocol|actor|typealias|case) (\w+)/#).map(\.1))
       let named = text.matches(of: #/\b[A-Z]\w*/#.wordBoundaryKind(.simple)).filter { !own.contains($0.0) }.compactMap { homes[$0.0] }
       found[folder, default: []].formUnion(named.filter { $0 != folder })
@@ -48,7 +48,7 @@ struct FolderArrows {
     return folder == "FastTrack" ? "Replica" : folder
   }
 
-  /// Folders that lead back to the first of them; nil when there are none.
+  /// The folders of a dependency cycle, or nil if there is none.
   var circle: [String]? {
     var cleared: Set<String> = []
     for folder in folders {

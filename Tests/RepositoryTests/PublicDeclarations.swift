@@ -1,21 +1,19 @@
-/// Finds the public declarations in a source file, and those of them that no comment documents. An initializer may go without: its type and its
-/// parameters say what it makes. It relies on the formatter: a member is indented by two blanks more than its type.
+/// Finds the public declarations in a source file, and those without a documentation comment. Initializers are exempt. It relies on the
+/// formatter indenting members by two spaces.
 struct PublicDeclarations {
-  /// A declaration.
   struct Declaration: Equatable {
-    /// Its line, counted from 1.
+    /// Starts at 1.
     var line: Int
     /// Its first line, without indentation.
     var text: String
   }
 
-  /// All of them, in order.
+  /// In source order.
   private(set) var all: [Declaration] = []
-  /// Those without a comment.
   private(set) var undocumented: [Declaration] = []
 
   private let lines: [Substring]
-  /// The indentation of the public enumeration or protocol that is open, and whether it is a protocol.
+  /// The enclosing public enum or protocol, if any.
   private var open: (indentation: Int, isProtocol: Bool)?
 
   init(in source: String) {
@@ -45,7 +43,7 @@ struct PublicDeclarations {
     ["func ", "mutating func ", "static ", "var ", "init", "associatedtype ", "subscript"].contains { text.hasPrefix($0) }
   }
 
-  /// Whether a comment stands above the declaration, with nothing but attributes between.
+  /// Whether a documentation comment precedes the declaration, ignoring attributes.
   private func isDocumented(_ position: Int) -> Bool {
     var above = position - 1
     while above >= 0 {

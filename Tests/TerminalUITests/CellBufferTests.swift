@@ -1,9 +1,9 @@
 import TerminalUI
 import Testing
 
-@Suite("A buffer holds a screen that is not painted yet")
+@Suite("CellBuffer")
 struct CellBufferTests {
-  @Test("text is clipped to its rectangle on every side and tells where it would end")
+  @Test("Text is clipped to its rectangle on every side, and its end column is returned")
   func clipping() {
     var buffer = CellBuffer(size: Size(width: 10, height: 3))
     let room = Rect(x: 2, y: 1, width: 5, height: 1)
@@ -13,7 +13,7 @@ struct CellBufferTests {
     #expect(buffer.picture() == "\n  bcdef\n")
   }
 
-  @Test("a wide character that an edge would halve leaves a blank")
+  @Test("A wide character split by an edge becomes a space")
   func wideAtEdges() {
     var buffer = CellBuffer(size: Size(width: 7, height: 2))
     let room = Rect(x: 1, y: 0, width: 5, height: 2)
@@ -32,14 +32,14 @@ struct CellBufferTests {
     #expect((0..<6).allSatisfy { buffer[$0, 0].width != 0 || buffer[$0 - 1, 0].width == 2 })
   }
 
-  @Test("nothing that could move the terminal's cursor gets into a cell")
+  @Test("Control characters never reach a cell")
   func controlCharacters() {
     var buffer = CellBuffer(size: Size(width: 12, height: 1))
     buffer.write("a\u{1B}[2J\tb\u{202E}\r\nc", row: 0, in: buffer.bounds)
     #expect(buffer.picture() == "a\u{FFFD}[2J b c")
   }
 
-  @Test("marks sit on their base, and a tower of them is cut")
+  @Test("Combining marks stay with their base character, up to a limit")
   func marks() {
     var buffer = CellBuffer(size: Size(width: 4, height: 1))
     buffer.write("e" + String(repeating: "\u{301}", count: 40) + "x", row: 0, in: buffer.bounds)
@@ -47,7 +47,7 @@ struct CellBufferTests {
     #expect(buffer[1, 0].character == "x")
   }
 
-  @Test("a cut line ends in its ellipsis")
+  @Test("A truncated line ends in an ellipsis")
   func ellipsis() {
     var buffer = CellBuffer(size: Size(width: 6, height: 2))
     buffer.write("leader dies", row: 0, in: buffer.bounds, ellipsis: "…")
@@ -55,7 +55,7 @@ struct CellBufferTests {
     #expect(buffer.picture() == "leade…\nleader")
   }
 
-  @Test("text keeps the surface that it is written on, and a fill replaces it")
+  @Test("Text keeps the surface below it, and a fill replaces it")
   func surfaces() {
     var buffer = CellBuffer(size: Size(width: 8, height: 2))
     buffer.fill(buffer.bounds.row(0), surface: .statusBar)
@@ -68,7 +68,7 @@ struct CellBufferTests {
     #expect(buffer == CellBuffer(size: buffer.size))
   }
 
-  @Test("the cursor's row keeps its bold and underline")
+  @Test("The selected row keeps its bold and underline")
   func selection() {
     var buffer = CellBuffer(size: Size(width: 4, height: 1))
     buffer.write("[a]", .committedFast, [.bold, .underline], row: 0, in: buffer.bounds)
@@ -77,7 +77,7 @@ struct CellBufferTests {
     #expect(buffer.attributePicture() == "333")
   }
 
-  @Test("every role has a letter of its own")
+  @Test("Every role has a unique letter")
   func letters() {
     #expect(Set(StyleRole.allCases.map(\.letter)).count == StyleRole.allCases.count)
     #expect(StyleRole.text.letter == ".")

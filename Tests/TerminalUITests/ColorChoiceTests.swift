@@ -1,13 +1,13 @@
 import TerminalUI
 import Testing
 
-@Suite("How many colours there are to draw with")
+@Suite("Choosing the colour depth")
 struct ColorChoiceTests {
   private func depth(_ choice: ColorChoice, _ variables: [String: String] = [:], colors: Int) -> ColorDepth {
     choice.depth(environment: { variables[$0] }, terminalColorCount: colors)
   }
 
-  @Test("by itself as many as the terminal has")
+  @Test("auto uses the terminal's depth")
   func automatic() {
     #expect(depth(.auto, colors: -1) == .monochrome)
     #expect(depth(.auto, colors: 8) == .ansi16)
@@ -18,7 +18,7 @@ struct ColorChoiceTests {
     #expect(depth(.auto, ["COLORTERM": "truecolor"], colors: 8) == .ansi16)
   }
 
-  @Test("NO_COLOR takes them away unless it is empty or the command line says otherwise")
+  @Test("NO_COLOR disables colour unless it is empty or overridden by the option")
   func noColor() {
     #expect(depth(.auto, ["NO_COLOR": "1"], colors: 256) == .monochrome)
     #expect(depth(.auto, ["NO_COLOR": ""], colors: 256) == .indexed256)
@@ -26,7 +26,7 @@ struct ColorChoiceTests {
     #expect(depth(.ansi16, ["NO_COLOR": "1"], colors: 256) == .ansi16)
   }
 
-  @Test("a choice is a ceiling, and a terminal without colours stays without")
+  @Test("The option is an upper limit, and cannot add colour to a monochrome terminal")
   func choices() {
     #expect(depth(.never, colors: 256) == .monochrome)
     #expect(depth(.ansi16, ["COLORTERM": "truecolor"], colors: 256) == .ansi16)
@@ -36,7 +36,7 @@ struct ColorChoiceTests {
     #expect(depth(.trueColor, colors: 0) == .monochrome)
   }
 
-  @Test("an unknown choice is told what is accepted")
+  @Test("An unknown choice is rejected with the accepted values")
   func unknown() throws {
     #expect(try ColorChoice(parsing: "256") == .indexed256)
     let error = #expect(throws: ColorChoiceError.self) { try ColorChoice(parsing: "blue") }

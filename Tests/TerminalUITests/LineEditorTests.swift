@@ -1,7 +1,7 @@
 import TerminalUI
 import Testing
 
-@Suite("A line is edited")
+@Suite("LineEditor")
 struct LineEditorTests {
   private func editor(_ text: String, _ keys: [KeyEvent]) -> LineEditor {
     var editor = LineEditor(text: text)
@@ -9,7 +9,7 @@ struct LineEditorTests {
     return editor
   }
 
-  @Test("characters go in at the cursor and out on either side of it")
+  @Test("Characters are inserted and deleted at the cursor")
   func inserting() {
     #expect(editor("drp", [.left, .character("o")]).text == "drop")
     #expect(editor("drop", [.backspace]).text == "dro")
@@ -18,7 +18,7 @@ struct LineEditorTests {
     #expect(editor("e", [.character("\u{301}"), .backspace]).text == "")
   }
 
-  @Test("control keys do what they do in a shell")
+  @Test("Control keys work as in a shell")
   func controlKeys() {
     #expect(editor("deliver 14", [.control("w")]).text == "deliver ")
     #expect(editor("deliver 14", [.control("a"), .control("k")]).text == "")
@@ -26,7 +26,7 @@ struct LineEditorTests {
     #expect(editor("ab", [.control("a"), .control("f"), .character("x")]).text == "axb")
   }
 
-  @Test("history is walked with the arrows and comes back to the draft")
+  @Test("The arrow keys browse the history and return to the draft")
   func history() {
     var line = LineEditor(history: ["crash leader", "heal"])
     _ = line.handle(.character("t"))
@@ -40,7 +40,7 @@ struct LineEditorTests {
     #expect(line.text == "t")
   }
 
-  @Test("Enter hands the line over, and remembering it clears it")
+  @Test("Enter submits the line, and adding it to the history clears it")
   func submitting() {
     var line = editor("heal", [])
     #expect(line.handle(.enter) == .submitted("heal"))

@@ -1,11 +1,11 @@
 import TerminalUI
 import Testing
 
-@Suite("A rectangle is split into parts")
+@Suite("Splitting a rectangle")
 struct RectSplittingTests {
   let screen = Rect(x: 0, y: 0, width: 120, height: 36)
 
-  @Test("fixed parts keep their length and shares take the rest in proportion")
+  @Test("Fixed parts keep their length, and shares divide the rest proportionally")
   func sharesTakeTheRest() {
     let parts = screen.splitRows([.exactly(1), .share(2), .share(1), .exactly(1)])
     #expect(parts.map(\.height) == [1, 23, 11, 1])
@@ -13,7 +13,7 @@ struct RectSplittingTests {
     #expect(parts.allSatisfy { $0.width == 120 })
   }
 
-  @Test("when there is too little room the earlier parts are served first, and none reaches outside")
+  @Test("When space runs out, earlier parts have priority and none overflows")
   func earlierPartsFirst() {
     let parts = Rect(x: 5, y: 5, width: 10, height: 3).splitRows([.exactly(2), .exactly(4), .share(1)])
     #expect(parts.map(\.height) == [2, 1, 0])
@@ -33,7 +33,7 @@ struct RectSplittingTests {
     #expect(parts.reduce(0) { $0 + $1.width } == width)
   }
 
-  @Test("insets and rows stop at nothing instead of turning inside out")
+  @Test("Insets and rows never have a negative size")
   func degenerate() {
     #expect(Rect(x: 0, y: 0, width: 1, height: 1).inset().isEmpty)
     #expect(screen.row(99).isEmpty)

@@ -1,10 +1,10 @@
 import TerminalUI
 import Testing
 
-@Suite("Text takes the columns that a terminal gives it")
+@Suite("Text width")
 struct TextColumnsTests {
   @Test(
-    "each character is as wide as terminals draw it",
+    "Character widths match those of terminals",
     arguments: [
       ("a", 1), ("é", 1), ("e\u{301}", 1), ("界", 2), ("한", 2), ("ｗ", 2), ("→", 1), ("█", 1), ("⌈", 1), ("⚡", 2), ("\u{200B}", 0),
       ("\u{1B}", 1), ("\u{E000}", 1), ("か\u{3099}", 2), ("\u{1100}\u{1161}", 2), ("❤\u{FE0F}", 1), ("🇫🇷", 2), ("", 0),
@@ -13,7 +13,7 @@ struct TextColumnsTests {
     #expect(text.columns == columns)
   }
 
-  @Test("text is cut between characters, with an ellipsis where there is room for one")
+  @Test("Text is truncated between characters, with an ellipsis if it fits")
   func cutting() {
     #expect("committed".cut(toColumns: 6, ellipsis: "…") == "commi…")
     #expect("界界界".cut(toColumns: 5) == "界界")
@@ -23,7 +23,7 @@ struct TextColumnsTests {
     #expect("ab".cut(toColumns: 0, ellipsis: "…") == "")
   }
 
-  @Test("padding fills to the exact width on the side that the alignment leaves")
+  @Test("Padding fills to the exact width according to the alignment")
   func padding() {
     #expect("ab".padded(toColumns: 5) == "ab   ")
     #expect("ab".padded(toColumns: 5, .right) == "   ab")
@@ -31,8 +31,8 @@ struct TextColumnsTests {
     #expect("界界".padded(toColumns: 3) == "界 ")
   }
 
-  @Test("the ASCII set says in ASCII what the Unicode one says, and never reads a product as a fraction")
-  func standIns() {
+  @Test("The ASCII set transliterates symbols, and keeps multiplication distinct from a decimal point")
+  func asciiReplacements() {
     #expect(GlyphSet.ascii.show("fast quorum is ⌈3·5/4⌉ = 4") == "fast quorum is ceil(3*5/4) = 4")
     #expect(GlyphSet.ascii.show("classic quorum is ⌊5/2⌋+1 · S1 → S2") == "classic quorum is floor(5/2)+1 . S1 > S2")
     #expect(GlyphSet.ascii.show("界ñ") == "???")
@@ -40,7 +40,7 @@ struct TextColumnsTests {
     #expect(GlyphSet.unicode.show("⌈3·5/4⌉") == "⌈3·5/4⌉")
   }
 
-  @Test("every glyph of the sets takes one column, and the ASCII ones are ASCII")
+  @Test("Every glyph is one column wide, and the ASCII set contains only ASCII")
   func glyphSetsAgree() {
     for set in [GlyphSet.unicode, .ascii] {
       let glyphs = [

@@ -1,7 +1,7 @@
 import TerminalUI
 import Testing
 
-@Suite("A theme gives each meaning its look")
+@Suite("Themes")
 struct ThemeTests {
   let orange = ThemeColor(trueColor: RGB(hex: "#E69F00"), indexed: 214, ansi: .yellow)
   let grey = ThemeColor(trueColor: RGB(hex: "#303030"), indexed: 236, ansi: .brightBlack)
@@ -15,7 +15,7 @@ struct ThemeTests {
       ])
   }
 
-  @Test("each depth gets the answer made for it")
+  @Test("Each colour depth uses its own variant")
   func depths() {
     let style = Style(.selfApproved, .bold)
     #expect(theme.resolve(style, at: .trueColor) == ResolvedStyle(foreground: .rgb(RGB(hex: "#E69F00")!), attributes: .bold))
@@ -24,7 +24,7 @@ struct ThemeTests {
     #expect(theme.resolve(style, at: .monochrome) == ResolvedStyle(attributes: [.bold, .underline]))
   }
 
-  @Test("text on a surface takes its background and its reversal, not its weight")
+  @Test("Text on a surface inherits its background and reverse video, but not bold")
   func surfaces() {
     let style = Style(.selfApproved, on: .statusBar)
     #expect(theme.resolve(style, at: .indexed256) == ResolvedStyle(foreground: .indexed(214), background: .indexed(236)))
@@ -32,7 +32,7 @@ struct ThemeTests {
     #expect(theme.resolve(Style(.statusBar, on: .statusBar), at: .ansi16).attributes == .bold)
   }
 
-  @Test("a colour given by its value alone has the nearest ones beside it")
+  @Test("An RGB colour gets the nearest indexed and ANSI colours")
   func nearest() {
     let color = ThemeColor(RGB(hex: "#56B4E9")!)
     #expect(color.indexed == 74)

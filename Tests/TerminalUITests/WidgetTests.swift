@@ -1,9 +1,9 @@
 import TerminalUI
 import Testing
 
-@Suite("Widgets draw as text pictures")
+@Suite("Widgets")
 struct WidgetTests {
-  @Test("a panel frames its room, with title and note, in both glyph sets")
+  @Test("A panel draws its border, title and note in both glyph sets")
   func panel() {
     var buffer = CellBuffer(size: Size(width: 24, height: 4))
     let room = Panel("Votes · index 7", note: "1/9", isFocused: true).draw(in: buffer.bounds, glyphs: .unicode, on: &buffer)
@@ -26,14 +26,14 @@ struct WidgetTests {
         """)
   }
 
-  @Test("a panel of any size draws without harm", arguments: 0...6, 0...4)
+  @Test("A panel of any size stays within its bounds", arguments: 0...6, 0...4)
   func smallPanels(width: Int, height: Int) {
     var buffer = CellBuffer(size: Size(width: width, height: height))
     let room = Panel("Title", note: "note").draw(in: buffer.bounds, glyphs: .unicode, on: &buffer)
     #expect(room.intersection(buffer.bounds) == room || room.isEmpty)
   }
 
-  @Test("a list's window follows the selection and moves no more than it must")
+  @Test("A list scrolls only as far as needed to show the selection")
   func listWindow() {
     var cursor = ListCursor()
     cursor.move(by: 5, count: 10)
@@ -49,7 +49,7 @@ struct WidgetTests {
     #expect(cursor.window(count: 0, height: 4).isEmpty)
   }
 
-  @Test("a list shows what is visible, the selected row, and that there is more")
+  @Test("A list shows its visible rows, the selection and scroll indicators")
   func list() {
     var buffer = CellBuffer(size: Size(width: 8, height: 3))
     let rows = (0..<9).map { StyledText("row \($0)") }
@@ -58,14 +58,14 @@ struct WidgetTests {
     #expect(buffer.rolePicture().split(separator: "\n")[1] == Substring(String(repeating: StyleRole.selection.letter, count: 8)))
   }
 
-  @Test("a gauge shows votes in, on their way and missing, and never more than there can be")
+  @Test("A gauge shows counted, pending and missing votes, capped at the total")
   func gauge() {
     #expect(Gauge(filled: 2, pending: 1, total: 5).text(glyphs: .unicode).plain == "██▒░░")
     #expect(Gauge(filled: 2, pending: 1, total: 5).text(glyphs: .ascii).plain == "##+..")
     #expect(Gauge(filled: 7, pending: 3, total: 5).text(glyphs: .unicode).plain == "█████")
   }
 
-  @Test("a bar gives the right end its room and cuts the left")
+  @Test("A bar truncates its left text to make room for the right")
   func bar() {
     var buffer = CellBuffer(size: Size(width: 20, height: 1))
     Bar(.statusBar, left: "fastraft  term 2", right: "seed 42").draw(in: buffer.bounds, glyphs: .unicode, on: &buffer)
@@ -73,7 +73,7 @@ struct WidgetTests {
     #expect(buffer.surfacePicture() == String(repeating: StyleRole.statusBar.letter, count: 20))
   }
 
-  @Test("hints that do not fit whole are left out")
+  @Test("Hints that do not fit completely are omitted")
   func keyHints() {
     var buffer = CellBuffer(size: Size(width: 24, height: 1))
     let hints = [KeyHint("l", "step"), KeyHint("h", "back"), KeyHint("Space", "play")]
@@ -82,7 +82,7 @@ struct WidgetTests {
     #expect(places == [Rect(x: 1, y: 0, width: 6, height: 1), Rect(x: 9, y: 0, width: 6, height: 1)])
   }
 
-  @Test("a paragraph scrolls and says how long it is")
+  @Test("A paragraph scrolls and returns its line count")
   func paragraph() {
     var buffer = CellBuffer(size: Size(width: 10, height: 2))
     let text = Paragraph("one two three four five six")

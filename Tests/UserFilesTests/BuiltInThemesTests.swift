@@ -7,7 +7,7 @@ import UserFiles
 struct BuiltInThemesTests {
   private func theme(_ name: String) throws -> Theme { try ThemeLibrary { _ in nil }.theme(named: name) }
 
-  @Test("say how every role looks, themselves", arguments: ThemeLibrary.builtInNames)
+  @Test("Each theme defines every role without inheriting", arguments: ThemeLibrary.builtInNames)
   func complete(name: String) throws {
     let text = try String(contentsOf: Self.directory.appendingPathComponent("\(name).toml"), encoding: .utf8)
     // User themes inherit from mono, so mono leaves the optional roles to their fallbacks.
@@ -19,19 +19,19 @@ struct BuiltInThemesTests {
     #expect(roles.allSatisfy(theme.defines))
   }
 
-  @Test("are in the program byte for byte as they are in the repository", arguments: ThemeLibrary.builtInNames)
+  @Test("The embedded themes equal the files in the repository", arguments: ThemeLibrary.builtInNames)
   func embedded(name: String) throws {
     let file = Self.directory.appendingPathComponent("\(name).toml").path
     #expect(try ThemeLibrary { _ in nil }.theme(named: file) == theme(name))
   }
 
-  @Test("are all the files that there are")
+  @Test("Every theme file is built in")
   func noOthers() throws {
     let files = try FileManager.default.contentsOfDirectory(atPath: Self.directory.path).filter { $0.hasSuffix(".toml") }
     #expect(files.map { String($0.dropLast(5)) }.sorted() == ThemeLibrary.builtInNames)
   }
 
-  @Test("reverse the cursor and nothing else, and leave underline in the log to what changed", arguments: ThemeLibrary.builtInNames)
+  @Test("Only the cursor is reversed, and log cells are not underlined", arguments: ThemeLibrary.builtInNames)
   func attributes(name: String) throws {
     let theme = try theme(name)
     for depth in ColorDepth.allCases {
@@ -45,7 +45,7 @@ struct BuiltInThemesTests {
   }
 
   @Test(
-    "show self, leader and conflict in three colours at every depth that has colours",
+    "Self-approved, leader-approved and conflicting entries have distinct colours at every colour depth",
     arguments: ThemeLibrary.builtInNames.filter { $0 != "mono" })
   func distinct(name: String) throws {
     let theme = try theme(name)
@@ -55,7 +55,7 @@ struct BuiltInThemesTests {
     }
   }
 
-  @Test("are what the design asks for, in the default one")
+  @Test("The default theme uses the documented palette")
   func palette() throws {
     let dark = try theme("dark")
     func color(_ role: StyleRole) -> ThemeColor { dark[role].foreground }
@@ -65,26 +65,26 @@ struct BuiltInThemesTests {
   }
 
   @Test(
-    "can be read: contrast with the background, and on the bars",
+    "Text has enough contrast with the background and the bars",
     arguments: [("dark", 3.5), ("light", 4.5), ("colorblind", 3.5), ("high-contrast", 7)])
-  func contrast(name: String, least: Double) throws {
+  func contrast(name: String, minimum: Double) throws {
     let theme = try theme(name)
-    let ground = theme[.text].background.trueColor ?? RGB(hex: "#101014")!
+    let background = theme[.text].background.trueColor ?? RGB(hex: "#101014")!
     let readable = StyleRole.allCases.filter { ![.border, .borderFocused, .selection, .statusBar, .keyHint].contains($0) }
     for role in readable {
       guard let color = theme[role].foreground.trueColor else { continue }
-      #expect(Contrast.ratio(color, ground) >= least, "\(role) on the ground")
+      #expect(Contrast.ratio(color, background) >= minimum, "\(role) on the background")
     }
     for (role, surface) in [
       (StyleRole.statusBar, StyleRole.statusBar), (.statusBarStrong, .statusBar), (.warning, .statusBar), (.keyHint, .keyHint),
       (.key, .keyHint),
     ] {
       let bar = try #require(theme[surface].background.trueColor)
-      #expect(Contrast.ratio(theme[role].foreground.trueColor!, bar) >= least, "\(role) on its bar")
+      #expect(Contrast.ratio(theme[role].foreground.trueColor!, bar) >= minimum, "\(role) on its bar")
     }
   }
 
-  @Test("can be seen on a light terminal too, in the default one: nothing that stands on the terminal's own ground is nearly white")
+  @Test("The default theme stays readable on a white terminal")
   func onWhite() throws {
     let theme = try theme("dark")
     let onBars = [StyleRole.statusBar, .statusBarStrong, .keyHint, .key]
@@ -95,7 +95,7 @@ struct BuiltInThemesTests {
     }
   }
 
-  @Test("have no colours in mono")
+  @Test("The mono theme has no colours")
   func monochrome() throws {
     let mono = try theme("mono")
     for role in StyleRole.allCases { #expect(mono[role].foreground == .terminalDefault && mono[role].background == .terminalDefault) }

@@ -27,7 +27,7 @@ import UserFiles
     #expect(configuration.bindings == [Configuration.Binding(action: "forward", keys: ["n", "Right"])])
   }
 
-  @Test("each mistake is one line that names the file, the line and what is accepted")
+  @Test("Each error is one line with the file, the line and the accepted values")
   func mistakes() {
     #expect(problem("nodes = 12") == "config.toml:1: nodes is 12; expected an integer from 1 to 9")
     #expect(problem("nodes = -1") == "config.toml:1: nodes is -1; expected an integer from 1 to 9")
@@ -45,8 +45,8 @@ import UserFiles
     #expect(pasted.theme == "light" && pasted.mouse == true && pasted.bindings == [Configuration.Binding(action: "undo", keys: ["J"])])
   }
 
-  @Test("the file is looked for at the XDG place")
-  func place() {
+  @Test("The path follows the XDG convention")
+  func path() {
     #expect(Configuration.path { ["XDG_CONFIG_HOME": "/x"][$0] } == "/x/fastraft/config.toml")
     #expect(Configuration.path { ["HOME": "/home/a"][$0] } == "/home/a/.config/fastraft/config.toml")
     #expect(Configuration.path { _ in nil } == nil)

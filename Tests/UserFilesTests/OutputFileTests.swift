@@ -2,7 +2,7 @@ import Foundation
 import Testing
 import UserFiles
 
-@Suite("What a person has in a file stays there until they say otherwise")
+@Suite("Output files never overwrite data without permission")
 struct OutputFileTests {
   private let directory: URL
 
@@ -17,11 +17,11 @@ struct OutputFileTests {
 
   private func text(_ name: String) -> String? { try? String(contentsOf: directory.appendingPathComponent(name), encoding: .utf8) }
 
-  private func tidy() { try? FileManager.default.removeItem(at: directory) }
+  private func cleanUp() { try? FileManager.default.removeItem(at: directory) }
 
-  @Test("~ is the home that the environment names, in looking and in writing alike")
+  @Test("A tilde expands to the same home directory for checking and for writing")
   func home() throws {
-    defer { tidy() }
+    defer { cleanUp() }
     try file("~/keep.txt").create("mine")
     #expect(text("keep.txt") == "mine")
     #expect(throws: OutputFileError.exists) { try file("~/keep.txt").create("yours") }
@@ -33,9 +33,9 @@ struct OutputFileTests {
     #expect(UserPath.expanded("a~b") { _ in "/home/x" } == "a~b")
   }
 
-  @Test("replacing keeps the link, the permissions, and the old text until the new one is whole")
+  @Test("Replacing a file is atomic and preserves symbolic links and permissions")
   func replacing() throws {
-    defer { tidy() }
+    defer { cleanUp() }
     try file("~/real.txt").create("old")
     chmod(directory.appendingPathComponent("real.txt").path, 0o640)
     try FileManager.default.createSymbolicLink(
@@ -48,9 +48,9 @@ struct OutputFileTests {
     #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path).sorted() == ["link.txt", "real.txt"])
   }
 
-  @Test("names that no file can have are refused, and so is a link that leads nowhere")
-  func refusing() throws {
-    defer { tidy() }
+  @Test("Invalid names and dangling links are rejected")
+  func invalidNames() throws {
+    defer { cleanUp() }
     #expect(throws: OutputFileError.nameIsEmpty) { try file("") }
     #expect(throws: OutputFileError.nameIsEmpty) { try file("  ") }
     #expect(throws: OutputFileError.nameIsHidden) { try file("a\nb") }
@@ -64,19 +64,19 @@ struct OutputFileTests {
     try file("/dev/null").create("x")
   }
 
-  @Test("what was done outlives the process, is found once, and goes when it is saved")
+  @Test("An unsaved session survives a crash, is recovered once, and is removed when saved")
   func sessions() throws {
-    defer { tidy() }
+    defer { cleanUp() }
     let environment = { (name: String) in name == "XDG_STATE_HOME" ? directory.path : nil }
     var running = SessionFiles(environment: environment)
     running.write(branch: 0, "one\n")
     running.append("two\n")
     let path = try #require(running.path)
     #expect(try String(contentsOfFile: path, encoding: .utf8) == "one\ntwo\n")
-    #expect(SessionFiles.takeLeft(environment: environment) == nil, "a running program's files are its own")
+    #expect(SessionFiles.takeLeft(environment: environment) == nil, "the files of a running process must not be recovered")
     running.remove()
     #expect(!FileManager.default.fileExists(atPath: path))
-    // One that has died holds no lock.
+    // A process that has died holds no lock.
     try "left\n".write(toFile: directory.path + "/fastraft/session-1.fastraft", atomically: false, encoding: .utf8)
     let left = try #require(SessionFiles.takeLeft(environment: environment))
     #expect(try String(contentsOfFile: left, encoding: .utf8) == "left\n")

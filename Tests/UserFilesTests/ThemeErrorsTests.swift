@@ -3,7 +3,7 @@ import TerminalUI
 import Testing
 import UserFiles
 
-@Suite("A theme that cannot be used gets one clear line")
+@Suite("Theme errors and warnings")
 struct ThemeErrorsTests {
   private func problem(_ text: String) -> String? {
     do {

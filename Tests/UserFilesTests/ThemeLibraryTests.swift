@@ -3,9 +3,9 @@ import TerminalUI
 import Testing
 import UserFiles
 
-@Suite("A person's own themes")
+@Suite("User themes")
 struct ThemeLibraryTests {
-  /// Runs a body with a configuration directory in which there are some themes.
+  /// Runs `body` with a temporary configuration directory that contains `themes`.
   private func withThemes(_ themes: [String: String], _ body: (ThemeLibrary, String) throws -> Void) throws {
     let root = FileManager.default.temporaryDirectory.appendingPathComponent("fastraft-library-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: root) }
@@ -15,7 +15,7 @@ struct ThemeLibraryTests {
     try body(ThemeLibrary { $0 == "XDG_CONFIG_HOME" ? root.path : nil }, directory.path)
   }
 
-  @Test("are found by name, listed, and go before the built-in ones")
+  @Test("User themes are found by name, are listed, and override built-in themes")
   func found() throws {
     try withThemes(["mine": "summary = \"my own\"", "dark": "summary = \"my dark\""]) { library, directory in
       #expect(library.names == ["colorblind", "dark", "high-contrast", "light", "mine", "mono"])
@@ -30,7 +30,7 @@ struct ThemeLibraryTests {
     }
   }
 
-  @Test("inherit from a built-in one and change a single colour of it")
+  @Test("A theme can inherit from a built-in theme and change one colour")
   func inheriting() throws {
     let theme = try ThemeLibrary.read(
       "inherits = \"dark\"\n[colors]\nself = \"#FF00FF\"\n[roles]\ntitle = { color = \"leader\" }", file: "my.toml")
@@ -40,8 +40,8 @@ struct ThemeLibraryTests {
     #expect(theme[.title] == RoleStyle(foreground: dark[.leaderApproved].foreground))
   }
 
-  @Test("show what they leave out as mono does")
-  func leavingOut() throws {
+  @Test("Undefined roles fall back to the mono theme")
+  func undefinedRoles() throws {
     let theme = try ThemeLibrary.read(
       "[colors]\nx = \"#123456\"\n[roles]\ntext = { color = \"x\", monochrome = [\"dim\"] }", file: "my.toml")
     let mono = try ThemeLibrary { _ in nil }.theme(named: "mono")
@@ -49,7 +49,7 @@ struct ThemeLibraryTests {
     #expect(theme[.text].monochromeAttributes == .dim && theme[.text].attributes == [])
   }
 
-  @Test("are looked for below the home directory unless the environment says where")
+  @Test("Themes are loaded from the home directory unless XDG_CONFIG_HOME is set")
   func directories() {
     #expect(ThemeLibrary { $0 == "HOME" ? "/home/ada" : nil }.userDirectory == "/home/ada/.config/fastraft/themes")
     #expect(ThemeLibrary { ["HOME": "/home/ada", "XDG_CONFIG_HOME": "/etc/ada"][$0] }.userDirectory == "/etc/ada/fastraft/themes")

@@ -3,8 +3,8 @@ import Testing
 
 /// Checks details where etcd/raft made one of several reasonable choices. The transcript tests compare whole clusters, and these tests
 /// cover what transcripts cannot express.
-@Suite("Agreement with etcd/raft in small things") struct AgreementTests {
-  @Test("an entry's size is that of etcd/raft's encoding: a plain entry does not name its kind") func sizes() {
+@Suite("Agreement with etcd/raft in the details") struct AgreementTests {
+  @Test("Entry sizes match etcd/raft's encoding, which omits the kind of a normal entry") func sizes() {
     let plain = Entry(term: 1, index: 127)
     #expect(plain.sizeInBytes == 4)
     #expect(Entry(term: 128, index: 1 << 14).sizeInBytes == 7)
@@ -18,7 +18,7 @@ import Testing
     #expect(named.sizeInBytes == plain.sizeInBytes)
   }
 
-  @Test("the empty entry in place of a refused change names its kind, on every node") func refusedChange() throws {
+  @Test("The empty entry that replaces a rejected change encodes its kind on every node") func rejectedChange() throws {
     var cluster = try Classic.led(2)
     let change = AnyConfChange.v2(ConfChangeV2(changes: [ConfChangeSingle(kind: .addLearnerNode, node: 3)]))
     for _ in 0..<2 { try cluster[1].proposeConfChange(change) }
@@ -32,7 +32,8 @@ import Testing
     }
   }
 
-  @Test("a read that waits for the first commit outlasts a change of role, and the next leadership answers it") func postponedRead() throws
+  @Test("A read waiting for the first commit survives a role change and is answered in the node's next term as leader") func postponedRead()
+    throws
   {
     var cluster = try Classic.unled(3)
     cluster.isLost = { $0.kind == .appendResponse }
@@ -56,7 +57,7 @@ import Testing
     #expect(cluster.readStates[2] == [ReadState(index: 5, requestContext: [3])])
   }
 
-  @Test("a restart forgets reads that wait") func postponedReadAndRestart() throws {
+  @Test("A restart drops pending reads") func postponedReadAndRestart() throws {
     var cluster = try Classic.unled(3)
     cluster.isLost = { $0.kind == .appendResponse }
     try cluster[1].campaign()
@@ -70,7 +71,7 @@ import Testing
     #expect(cluster.role(1) == .leader && cluster.readStates[0].isEmpty)
   }
 
-  @Test("an acknowledgement beyond the log is a match, and calls for a snapshot; the fast track refuses it", arguments: [false, true])
+  @Test("An acknowledgement beyond the log counts as a match and triggers a snapshot; the fast track rejects it", arguments: [false, true])
   func acknowledgementBeyondTheLog(fast: Bool) throws {
     var cluster = try Ensemble(3, fast: fast)
     try cluster[1].campaign()
@@ -93,7 +94,7 @@ import Testing
     #expect(cluster.commit(1) == last)
   }
 
-  @Test("a snapshot without a term is refused by a node in a term, unless it is told to do as etcd/raft does", arguments: [false, true])
+  @Test("A snapshot without a term is rejected unless takesTermlessMessages is set", arguments: [false, true])
   func termless(takes: Bool) throws {
     var cluster = try Classic.unled(3) { $0.takesTermlessMessages = takes }
     try cluster[2].campaign()
@@ -105,7 +106,8 @@ import Testing
     #expect(cluster[2].basicStatus.hardState == (takes ? HardState(commit: 1) : HardState(term: 2, vote: 2, commit: 1)))
   }
 
-  @Test("behind a snapshot that is not installed the log ends with it, whatever was acknowledged") func refusedWrite() throws {
+  @Test("While a snapshot is not persisted, the log ends at the snapshot even if later entries were acknowledged")
+  func failedSnapshotWrite() throws {
     var cluster = try Classic.led(3) { $0.asyncStorageWrites = true }
     cluster.isolate(3)
     try cluster.receive(.snapshot, from: 1, to: 3, term: 2) {

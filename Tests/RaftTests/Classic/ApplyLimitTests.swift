@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// `committedSizePerReadyMax` limits the total size of unapplied entries across all outstanding `Ready`s.
-@Suite("How much is handed out to apply") struct ApplyLimitTests {
+@Suite("The limit on committed entries per Ready") struct ApplyLimitTests {
   /// A single voter whose entries 3 to 7 are committed but not yet returned in a `Ready`. Each has a ten-byte payload.
   private func node(asynchronous: Bool, limit: UInt64) throws -> RawNode<MemoryStorage> {
     var config = Config(id: 1)
@@ -16,7 +16,7 @@ import Testing
 
   private var entrySize: UInt64 { Entry(term: 1, index: 3, data: Array(repeating: 3, count: 10)).sizeInBytes }
 
-  @Test("each ready has as many as fit, and at least one", arguments: [(0, 1), (1, 1), (2, 2), (3, 3), (9, 5)] as [(UInt64, Int)])
+  @Test("Each Ready has as many entries as fit, and at least one", arguments: [(0, 1), (1, 1), (2, 2), (3, 3), (9, 5)] as [(UInt64, Int)])
   func pages(entries: UInt64, count: Int) throws {
     // Leave some room, but not enough for another entry.
     var node = try node(asynchronous: false, limit: max(1, entries * entrySize + entrySize / 2))
@@ -29,7 +29,7 @@ import Testing
     #expect(sizes.dropLast().allSatisfy { $0 == count })
   }
 
-  @Test("what is handed out and not applied counts, and a page that is applied makes room for another") func outstanding() throws {
+  @Test("Unapplied entries count towards the limit, and applying them makes room for more") func outstanding() throws {
     var node = try node(asynchronous: true, limit: 2 * entrySize)
     let first = node.ready()
     #expect(first.committedEntries.map(\.index) == [3, 4] && !node.hasReady())
@@ -40,7 +40,7 @@ import Testing
     #expect(node.ready().committedEntries.map(\.index) == [5, 6])
   }
 
-  @Test("an entry larger than the limit goes alone, and blocks those behind it until it is applied") func oversized() throws {
+  @Test("An oversized entry is returned alone and blocks later entries until it is applied") func oversized() throws {
     var node = try node(asynchronous: true, limit: 1)
     for index in LogIndex(3)...7 {
       let ready = node.ready()
@@ -50,7 +50,7 @@ import Testing
     #expect(!node.hasReady() && node.basicStatus.applied == 7)
   }
 
-  @Test("with asynchronous writes nothing is applied that is not written") func onlyWritten() throws {
+  @Test("With asynchronous writes, entries are applied only after they are persisted") func onlyPersisted() throws {
     var cluster = try Classic.led(1) { $0.asyncStorageWrites = true }
     try cluster[1].propose([7])
     let ready = cluster[1].ready()
@@ -61,7 +61,7 @@ import Testing
     #expect(cluster[1].ready().committedEntries.map(\.data) == [[7]])
   }
 
-  @Test("zero stands for the limit of a message") func zero() throws {
+  @Test("A limit of zero defaults to the message size limit") func zero() throws {
     var config = Config(id: 1, sizePerMessageMax: entrySize)
     config.committedSizePerReadyMax = 0
     var node = try RawNode(underTest: config, storage: try node(asynchronous: false, limit: 1).storage)

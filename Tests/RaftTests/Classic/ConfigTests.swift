@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@Suite("Configurations that no node can have") struct ConfigTests {
+@Suite("Config validation") struct ConfigTests {
   struct Wrong: CustomTestStringConvertible, Sendable {
     var field: String
     var change: @Sendable (inout Config) -> Void
@@ -40,14 +40,14 @@ import Testing
     },
   ]
 
-  @Test("are refused, and the field is named", arguments: wrong) func refused(_ wrong: Wrong) throws {
+  @Test("An invalid value is rejected, and the error names its field", arguments: wrong) func rejected(_ wrong: Wrong) throws {
     var config = Config(id: 1)
     wrong.change(&config)
     let error = #expect(throws: ConfigError.self) { try RawNode(underTest: config, storage: MemoryStorage()) }
     #expect(error?.field == wrong.field && error?.description.hasPrefix("\(wrong.field) ") == true)
   }
 
-  @Test("the limits themselves are allowed") func limits() throws {
+  @Test("Boundary values are accepted") func limits() throws {
     var config = Config(id: 1, electionTicks: 2, heartbeatTicks: 1, sizePerMessageMax: 10, inflightMessagesMax: 1)
     config.inflightBytesMax = 10
     config.checkQuorum = true
@@ -55,7 +55,7 @@ import Testing
     _ = try RawNode(underTest: config, storage: MemoryStorage())
   }
 
-  @Test("nothing can have been applied that is not there") func applied() throws {
+  @Test("An applied index beyond the log is rejected") func applied() throws {
     var config = Config(id: 1)
     config.applied = 2
     let snapshot = Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1)
@@ -63,7 +63,7 @@ import Testing
     #expect(throws: RaftError.self) { try RawNode(underTest: config, storage: storage) }
   }
 
-  @Test("a commit index beyond the stored log is refused, and one below its snapshot too", arguments: [0, 3] as [LogIndex])
+  @Test("A commit index beyond the stored log or below its snapshot is rejected", arguments: [0, 3] as [LogIndex])
   func commit(_ commit: LogIndex) throws {
     let snapshot = Snapshot(confState: ConfState(voters: [1]), index: 2, term: 1)
     let storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: commit))

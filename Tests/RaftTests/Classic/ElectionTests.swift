@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 @Suite("Elections on the classic track") struct ElectionTests {
-  @Test("timeouts are drawn from one to two election timeouts, all of them") func timeouts() throws {
+  @Test("Randomized timeouts cover the range from one to two election timeouts") func timeouts() throws {
     var cluster = try Classic.unled(1)
     var seen: Set<Int> = []
     for term in 2..<500 {
@@ -12,7 +12,7 @@ import Testing
     #expect(seen == Set(10..<20))
   }
 
-  @Test("a heartbeat or an append puts a campaign off, a learner's or an old leader's message does not") func putOff() throws {
+  @Test("A heartbeat or an append resets the election timer; a message from an old term does not") func timerReset() throws {
     var cluster = try Classic.led(3)
     cluster[2].replica.randomizedElectionTimeout = 12
     for kind in [MessageKind.heartbeat, .append] {
@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test(
-    "votes go to whoever is up to date: a higher last term, or the same and an index as high",
+    "A vote requires a higher last term, or the same term and at least the same index",
     arguments: [(1, 9, false), (2, 2, false), (2, 3, true), (2, 4, true), (3, 1, true)] as [(Term, LogIndex, Bool)])
   func upToDate(term: Term, index: LogIndex, granted: Bool) throws {
     var cluster = try Classic.led(3)
@@ -44,7 +44,7 @@ import Testing
     }
   }
 
-  @Test("a vote is given once a term, to the same candidate again") func once() throws {
+  @Test("A node votes once per term, and repeats its vote for the same candidate") func oneVotePerTerm() throws {
     var cluster = try Classic.unled(3)
     for (candidate, granted) in [(2, true), (2, true), (3, false)] as [(NodeID, Bool)] {
       try cluster.receive(.vote, from: candidate, to: 1, term: 2) {
@@ -57,7 +57,7 @@ import Testing
     }
   }
 
-  @Test("a candidate follows whoever leads its term, and gives up when a quorum refuses") func givesUp() throws {
+  @Test("A candidate follows the leader of its term, and steps down when a quorum rejects it") func candidateStepsDown() throws {
     var cluster = try Classic.unled(3)
     try cluster[1].campaign()
     try cluster.receive(.append, from: 2, to: 1, term: 2) {
@@ -76,13 +76,13 @@ import Testing
     #expect(refused.role(1) == .follower && refused.term(1) == 2)
   }
 
-  @Test("a leader is not disturbed by being asked to campaign") func leaderCampaigns() throws {
+  @Test("A leader ignores a request to campaign") func leaderCampaigns() throws {
     var cluster = try Classic.led(3)
     try cluster[1].campaign()
     #expect(cluster.role(1) == .leader && cluster.term(1) == 2)
   }
 
-  @Test("a single voter elects itself, once its vote is written") func single() throws {
+  @Test("A single voter elects itself once its vote is persisted") func single() throws {
     var cluster = try Classic.unled(1)
     try cluster[1].campaign()
     #expect(cluster.role(1) == .candidate)
@@ -92,7 +92,7 @@ import Testing
 }
 
 @Suite("Learners in elections") struct LearnerElectionTests {
-  @Test("a learner never campaigns, until it is promoted") func promotion() throws {
+  @Test("A learner does not campaign until it is promoted") func promotion() throws {
     var cluster = try Classic.led(2, learners: 1)
     for _ in 0..<50 { cluster[3].tick() }
     #expect(cluster.role(3) == .follower)
@@ -105,7 +105,7 @@ import Testing
     #expect(cluster.role(3) == .leader && cluster.leader(1) == 3)
   }
 
-  @Test("a learner grants votes, since the candidate may know that it was promoted") func grants() throws {
+  @Test("A learner grants votes, since the candidate may know that it was promoted") func grants() throws {
     var cluster = try Classic.unled(1, learners: 1)
     try cluster.receive(.vote, from: 1, to: 2, term: 3) {
       $0.logTerm = 2
@@ -114,7 +114,7 @@ import Testing
     #expect(try cluster.outbox(.voteResponse).map(\.reject) == [false])
   }
 
-  @Test("a learner takes the log like anyone else, and commits nothing") func replicates() throws {
+  @Test("A learner replicates the log but does not count towards a commit") func replicates() throws {
     var cluster = try Classic.led(3, learners: 1)
     cluster.isLost = { $0.from == 2 || $0.from == 3 }
     try cluster[1].propose([7])
@@ -134,7 +134,7 @@ import Testing
     }
   }
 
-  @Test("one that was cut off neither raises its term nor disturbs the others when it comes back") func cutOff() throws {
+  @Test("A partitioned node keeps its term and does not disrupt the cluster when it rejoins") func partitionedNode() throws {
     var cluster = try led(3)
     cluster.isolate(3)
     for _ in 0..<60 { cluster[3].tick() }
@@ -147,14 +147,14 @@ import Testing
     #expect(cluster.role(1) == .leader && cluster.role(3) == .follower && cluster.term(1) == 2)
   }
 
-  @Test("a refusal with a higher term is followed") func higherTerm() throws {
+  @Test("A rejection with a higher term makes the pre-candidate adopt that term") func higherTerm() throws {
     var cluster = try led(3)
     try cluster[3].campaign()
     try cluster.receive(.preVoteResponse, from: 2, to: 3, term: 7) { $0.reject = true }
     #expect(cluster.role(3) == .follower && cluster.term(3) == 7)
   }
 
-  @Test("a request of a lower term is refused with the own term, so that the sender learns it") func lowerTerm() throws {
+  @Test("A request with a lower term is rejected with the current term, so that the sender learns it") func lowerTerm() throws {
     var cluster = try led(3)
     try cluster[3].campaign()
     try cluster.settle()
@@ -167,7 +167,7 @@ import Testing
     #expect(answers.map(\.reject) == [true] && answers[0].term == term)
   }
 
-  @Test("a granted pre-vote carries the term that was asked for, and leaves term and vote alone") func granted() throws {
+  @Test("A granted pre-vote carries the requested term, and changes neither the voter's term nor its vote") func granted() throws {
     var cluster = try led(3)
     try cluster.receive(.preVote, from: 3, to: 2, term: 9) {
       $0.logTerm = 2
@@ -178,7 +178,7 @@ import Testing
     #expect(cluster.term(2) == 2 && cluster[2].basicStatus.hardState.vote == 1)
   }
 
-  @Test("a candidate of a higher term stuck behind pre-voters is freed by the leader's next message") func stuck() throws {
+  @Test("A candidate with a higher term among pre-voting nodes rejoins after the leader's next message") func stuck() throws {
     // Node 3 has pre-vote disabled.
     var cluster = try Ensemble(3, fast: false) { $0.preVote = $0.id != 3 }
     try cluster[1].campaign()
@@ -195,7 +195,7 @@ import Testing
   }
 }
 
-@Suite("A leader that checks its quorum") struct CheckQuorumTests {
+@Suite("CheckQuorum") struct CheckQuorumTests {
   private func led(_ count: Int, preVote: Bool = false) throws -> Ensemble {
     try Classic.led(count) {
       $0.checkQuorum = true
@@ -203,7 +203,7 @@ import Testing
     }
   }
 
-  @Test("it steps down after an election timeout without one, and keeps its term") func stepsDown() throws {
+  @Test("A leader without a quorum steps down after an election timeout and keeps its term") func stepsDown() throws {
     var cluster = try led(3)
     for _ in 0..<30 { try cluster.tick() }
     #expect(cluster.role(1) == .leader)
@@ -213,13 +213,13 @@ import Testing
     #expect(cluster.role(1) == .follower && cluster.leader(1) == noNode && cluster.term(1) == 2)
   }
 
-  @Test("without the check it leads on") func unchecked() throws {
+  @Test("Without CheckQuorum, the leader stays in place") func unchecked() throws {
     var cluster = try Classic.led(3)
     for _ in 0..<100 { cluster[1].tick() }
     #expect(cluster.role(1) == .leader)
   }
 
-  @Test("followers within the lease ignore a campaign, term and all; afterwards they take part") func lease() throws {
+  @Test("Followers ignore vote requests and their terms until the leader's lease expires") func lease() throws {
     var cluster = try led(3)
     cluster[3].replica.randomizedElectionTimeout = 10
     try cluster[3].campaign()
@@ -232,7 +232,7 @@ import Testing
     #expect((NodeID(1)...3).count { cluster.role($0) == .leader } == 1)
   }
 
-  @Test("a follower that forgot its leader takes part at once, and learns the leader anew from its next message") func forgotten() throws {
+  @Test("A follower that forgot its leader votes at once, and learns the leader again from its next message") func forgotten() throws {
     var cluster = try led(3, preVote: true)
     try cluster[2].forgetLeader()
     #expect(cluster.leader(2) == noNode && cluster.term(2) == 2)
@@ -247,7 +247,7 @@ import Testing
     #expect(cluster.leader(1) == 1 && cluster.role(1) == .leader)
   }
 
-  @Test("with lease-based reads a leader cannot be forgotten") func unforgettable() throws {
+  @Test("With lease-based reads, forgetLeader has no effect") func forgetLeaderWithLeases() throws {
     var cluster = try Classic.led(3) {
       $0.checkQuorum = true
       $0.readOnlyOption = .leaseBased
@@ -256,7 +256,7 @@ import Testing
     #expect(cluster.leader(2) == 1)
   }
 
-  @Test("a member that may not campaign waits for the leader, however long") func unpromotable() throws {
+  @Test("A node that cannot be promoted never campaigns") func unpromotable() throws {
     var cluster = try Classic.led(2, learners: 1) { $0.checkQuorum = true }
     cluster.isolate(3)
     for _ in 0..<100 { cluster[3].tick() }

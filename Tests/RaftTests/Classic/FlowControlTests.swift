@@ -7,7 +7,7 @@ import Testing
     try Classic.led(2, configure: configure)
   }
 
-  @Test("messages go out until the window is full, then none; each answer lets one more through") func window() throws {
+  @Test("Appends are sent until the window is full, and each acknowledgement allows one more") func window() throws {
     var cluster = try replicating { $0.inflightMessagesMax = 3 }
     for number in UInt8(1)...5 {
       try cluster[1].propose([number])
@@ -25,7 +25,7 @@ import Testing
     }
   }
 
-  @Test("an answer for the middle of the window frees all before it") func freesUpTo() throws {
+  @Test("An acknowledgement frees all earlier messages in the window") func freesUpTo() throws {
     var cluster = try replicating { $0.inflightMessagesMax = 3 }
     for number in UInt8(1)...3 {
       try cluster[1].propose([number])
@@ -38,7 +38,7 @@ import Testing
     #expect(cluster[1].status.progress[2]?.inflights.count == 1)
   }
 
-  @Test("a heartbeat's answer lets a single empty message through a full window") func heartbeat() throws {
+  @Test("A heartbeat response allows one empty append even if the window is full") func heartbeat() throws {
     var cluster = try replicating { $0.inflightMessagesMax = 1 }
     try cluster[1].propose([1])
     try cluster[1].propose([2])
@@ -54,7 +54,7 @@ import Testing
     }
   }
 
-  @Test("the window has a limit of bytes too, which the last message may exceed") func bytes() throws {
+  @Test("The window also has a byte limit, which the last message may exceed") func bytes() throws {
     var cluster = try replicating {
       $0.sizePerMessageMax = 20
       $0.inflightBytesMax = 25
@@ -70,7 +70,7 @@ import Testing
     #expect(try cluster.outbox(.append).flatMap(\.entries).map(\.index) == [6])
   }
 
-  @Test("a probe is one message; a rejection or a heartbeat's answer lets the next one go") func probe() throws {
+  @Test("Only one probe is outstanding; a response to it or to a heartbeat allows the next") func probe() throws {
     var cluster = try replicating { _ in }
     cluster[1].reportUnreachable(2)
     #expect(cluster[1].status.progress[2]?.state == .probe)
@@ -84,7 +84,7 @@ import Testing
     #expect(cluster[1].status.progress[2]?.state == .replicate)
   }
 
-  @Test("a message carries no more bytes than it may, and at least one entry") func messageSize() throws {
+  @Test("An append respects the size limit, but has at least one entry") func messageSize() throws {
     for (limit, counts) in [(0, [1, 1, 1, 1]), (40, [2, 2]), (1 << 20, [4])] as [(UInt64, [Int])] {
       var cluster = try replicating { $0.sizePerMessageMax = limit }
       cluster[1].reportUnreachable(2)

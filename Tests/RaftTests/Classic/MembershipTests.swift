@@ -4,7 +4,7 @@ import Testing
 @Suite("Membership changes on the classic track") struct ClassicMembershipTests {
   private func add(_ node: NodeID) -> AnyConfChange { .v1(ConfChange(kind: .addNode, node: node)) }
 
-  @Test("a new leader admits none before its whole log is applied") func pendingOnStart() throws {
+  @Test("Only one change is accepted at a time, once the new leader's earlier entries are applied") func pendingOnStart() throws {
     var cluster = try Classic.unled(3)
     cluster.isLost = { $0.kind == .appendResponse }
     try cluster[1].campaign()
@@ -14,7 +14,7 @@ import Testing
     try cluster[1].proposeConfChange(add(4))
     try cluster[1].proposeConfChange(add(5))
     let kinds = cluster[1].replica.log.allEntries.suffix(2).map(\.kind)
-    #expect(kinds == [.confChange, .normal], "the second one gives way to an empty entry")
+    #expect(kinds == [.confChange, .normal], "the second change is replaced by an empty entry")
     cluster.isLost = { _ in false }
     try cluster.tick()
     #expect(cluster[1].replica.tracker.voterNodes == [1, 2, 3, 4])
@@ -22,7 +22,7 @@ import Testing
     #expect(cluster[1].replica.log.allEntries.last?.kind == .confChange)
   }
 
-  @Test("removing a voter commits what the rest of them holds") func commitAfterRemove() throws {
+  @Test("Removing a voter commits the entries that the remaining voters have") func commitAfterRemove() throws {
     var cluster = try Classic.led(2)
     cluster.isLost = { $0.kind == .appendResponse && $0.index > 3 }
     try cluster[1].proposeConfChange(.v1(ConfChange(kind: .removeNode, node: 2)))
@@ -32,7 +32,7 @@ import Testing
     #expect(cluster.commit(1) == 4 && cluster.payloads(1) == [[7]])
   }
 
-  @Test("adding, promoting, demoting and removing are each one change") func changes() throws {
+  @Test("Adding, promoting, demoting and removing a node each take one change") func changes() throws {
     var cluster = try Classic.led(3)
     func change(_ kind: ConfChangeKind, _ node: NodeID) throws -> ConfState {
       try cluster[1].proposeConfChange(.v1(ConfChange(kind: kind, node: node)))
@@ -56,7 +56,7 @@ import Testing
     #expect(error?.description == "removed all voters" && cluster[1].replica.tracker.voterNodes == [1])
   }
 
-  @Test("a member that is added counts as heard of, so that it does not cost the leader its quorum") func addedIsActive() throws {
+  @Test("A new member counts as recently active, so that the leader keeps its quorum") func addedIsActive() throws {
     var cluster = try Classic.led(1) { $0.checkQuorum = true }
     try cluster[1].proposeConfChange(add(2))
     try cluster.drain()
@@ -66,8 +66,8 @@ import Testing
     #expect(cluster.role(1) == .follower)
   }
 
-  @Test("a leader that is removed or demoted steps down if it is to, else it leads on without a vote", arguments: [true, false])
-  func leaderGone(_ stepsDown: Bool) throws {
+  @Test("A removed or demoted leader steps down only with stepDownOnRemoval", arguments: [true, false])
+  func removedLeader(_ stepsDown: Bool) throws {
     for kind in [ConfChangeKind.removeNode, .addLearnerNode] {
       var cluster = try Classic.led(3) { $0.stepDownOnRemoval = stepsDown }
       try cluster[1].proposeConfChange(.v1(ConfChange(kind: kind, node: 1)))
@@ -79,7 +79,7 @@ import Testing
     }
   }
 
-  @Test("an automatic joint change is left by the leader itself, an explicit one is not") func leaving() throws {
+  @Test("The leader leaves an automatic joint configuration by itself, but not an explicit one") func leaving() throws {
     for transition in [ConfChangeTransition.auto, .jointImplicit, .jointExplicit] {
       var cluster = try Classic.led(3)
       let steps = [ConfChangeSingle(kind: .removeNode, node: 3), ConfChangeSingle(kind: .addNode, node: 4)]
@@ -95,7 +95,7 @@ import Testing
     }
   }
 
-  @Test("a node that knows of a committed change that it has not applied does not campaign, not even as a successor")
+  @Test("A node with an unapplied committed change does not campaign, even during a leadership transfer")
   func unapplied() throws {
     var cluster = try Classic.led(3)
     try cluster[1].proposeConfChange(add(4))
@@ -115,7 +115,7 @@ import Testing
 }
 
 @Suite("Bootstrapping a node") struct BootstrapTests {
-  @Test("the first members are committed changes of term 1") func members() throws {
+  @Test("The initial members are committed changes in term 1") func members() throws {
     var node = try RawNode(underTest: Config(id: 2), storage: MemoryStorage())
     try node.bootstrap(peers: [Peer(id: 1, context: [5]), Peer(id: 2)])
     let ready = node.ready()
@@ -125,7 +125,7 @@ import Testing
     #expect(node.replica.tracker.voterNodes == [1, 2])
   }
 
-  @Test("without members, or on storage that holds something, it is refused, and says so") func refused() throws {
+  @Test("Bootstrapping fails without peers or with non-empty storage") func invalid() throws {
     var node = try RawNode(underTest: Config(id: 1), storage: MemoryStorage())
     let none = #expect(throws: RaftError.self) { try node.bootstrap(peers: []) }
     #expect(none == .invalidBootstrap("must provide at least one peer to Bootstrap"))

@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// A node that joins after the latest snapshot was taken is missing from that snapshot's configuration.
-@Suite("A snapshot that is older than a member") struct OutgrownSnapshotTests {
+@Suite("A snapshot that predates a member") struct OutgrownSnapshotTests {
   /// A three-node cluster whose leader, node 1, compacts its log and then proposes adding node 4.
   private func joined(asEtcd: Bool = false) throws -> Ensemble {
     var cluster = try Classic.led(3) { $0.sendsOutgrownSnapshots = asEtcd }
@@ -34,7 +34,7 @@ import Testing
     return (cluster.snapshotRequests, snapshots)
   }
 
-  @Test("stays where it is; the application is asked once for a newer one, which is sent as soon as it is there") func withheld() throws {
+  @Test("It is withheld, and the application is asked once for a newer one, which is then sent") func withheld() throws {
     var cluster = try joined()
     let before = try settle(&cluster, ticks: 50)
     #expect(before.requests == [SnapshotRequest(node: 4, newerThan: 6)] && before.snapshots == 0)
@@ -45,7 +45,7 @@ import Testing
     #expect(cluster.commit(4) == cluster.commit(1) && cluster[4].replica.tracker.confState == state)
   }
 
-  @Test("is sent again and again where a node does as etcd/raft does") func asEtcd() throws {
+  @Test("With sendsOutgrownSnapshots it is resent indefinitely, as in etcd/raft") func asEtcd() throws {
     var cluster = try joined(asEtcd: true)
     let after = try settle(&cluster, ticks: 50)
     #expect(after.requests.isEmpty && after.snapshots > 20 && cluster.commit(4) == 0)

@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test(
-    "an election is won, lost or open by the votes of a majority",
+    "A majority of votes decides an election",
     arguments: [
       (1, [], .leader), (3, [true], .leader), (3, [true, true], .leader), (5, [true, true], .leader), (5, [true, true, true], .leader),
       (3, [false, false], .follower), (5, [false, false, false], .follower), (5, [false, false, false, false], .follower),
@@ -37,7 +37,7 @@ import Testing
     #expect(cluster.role(1) == outcome && cluster.term(1) == 2)
   }
 
-  @Test("entries of earlier terms commit only with one of the leader's own", arguments: [2, 3, 4] as [LogIndex])
+  @Test("Entries of earlier terms commit only together with an entry of the leader's term", arguments: [2, 3, 4] as [LogIndex])
   func ownTermOnly(_ acknowledged: LogIndex) throws {
     // Node 1 leads term 3. Entry 2 is from term 1, entry 3 is from term 2, and entry 4 is the no-op.
     var cluster = try cluster([[1, 2], [], []], term: 2)
@@ -50,7 +50,7 @@ import Testing
     #expect(cluster.commit(1) == (acknowledged == 4 ? 4 : 1))
   }
 
-  @Test("an entry commits with a majority's acknowledgements, and what stands before it too")
+  @Test("An entry commits once a majority has acknowledged it")
   func acknowledgements() throws {
     for (count, acknowledgers) in [(3, 1), (3, 2), (5, 1), (5, 2), (5, 4)] {
       var cluster = try Classic.led(count)
@@ -62,11 +62,11 @@ import Testing
   }
 
   @Test(
-    "a follower takes entries behind a matching position, and refuses others with a hint",
+    "A follower accepts an append whose previous entry matches, and rejects others with a hint",
     arguments: [
       ((1, 1), nil), ((1, 2), nil), ((2, 3), nil), ((1, 3), (1, 2)), ((2, 4), (2, 3)), ((1, 9), (1, 2)),
     ] as [((Term, LogIndex), (Term, LogIndex)?)])
-  func checks(previous: (Term, LogIndex), hint: (Term, LogIndex)?) throws {
+  func consistencyCheck(previous: (Term, LogIndex), hint: (Term, LogIndex)?) throws {
     var cluster = try cluster([[1, 2], []], term: 2)
     try cluster.receive(.append, from: 2, to: 1, term: 3) {
       $0.logTerm = previous.0
@@ -78,7 +78,7 @@ import Testing
   }
 
   @Test(
-    "a follower's log becomes the leader's where they part, and nothing is cut that agrees",
+    "A follower truncates its log only at the first conflict",
     arguments: [
       (3, [3], [1, 2, 3]), (2, [3, 4], [1, 3, 4]), (1, [1], [1, 2]), (1, [3], [3]), (1, [1, 2], [1, 2]), (1, [1, 2, 3], [1, 2, 3]),
     ] as [(LogIndex, [Term], [Term])])
@@ -96,12 +96,12 @@ import Testing
   }
 
   @Test(
-    "whatever the follower holds, in the end it holds what the leader does",
+    "Any follower's log converges to the leader's",
     arguments: [
       [1, 1, 1, 4, 4, 5, 5, 6, 6], [1, 1, 1, 4], [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
       [1, 1, 1, 4, 4, 4, 4], [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], [],
     ] as [[Term]])
-  func syncs(_ follower: [Term]) throws {
+  func convergence(_ follower: [Term]) throws {
     let leader: [Term] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
     // The third node has the leader's log, so the leader is elected however the follower votes.
     var cluster = try cluster([leader, follower, leader], term: 8)
@@ -113,7 +113,7 @@ import Testing
     #expect(cluster[2].replica.log.allEntries == cluster[1].replica.log.allEntries)
   }
 
-  @Test("a leader sends heartbeats at its interval, with no more than a follower is known to hold")
+  @Test("A heartbeat's commit index is capped at the follower's match index")
   func heartbeats() throws {
     var cluster = try Classic.led(3)
     cluster.isolate(3)

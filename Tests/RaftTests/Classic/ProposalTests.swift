@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 @Suite("Proposals on the classic track") struct ProposalTests {
-  @Test("a follower forwards to its leader, who appends") func forwarding() throws {
+  @Test("A follower forwards a proposal to the leader") func forwarding() throws {
     var cluster = try Classic.led(3)
     try cluster[2].propose([7])
     let forwarded = try cluster.outbox(.propose)
@@ -11,7 +11,7 @@ import Testing
     #expect((NodeID(1)...3).allSatisfy { cluster.payloads($0) == [[7]] })
   }
 
-  @Test("a follower that must not forward drops what it is given; the leader is not concerned") func forwardingDisabled() throws {
+  @Test("With forwarding disabled, followers drop proposals and the leader still accepts them") func forwardingDisabled() throws {
     var cluster = try Classic.led(3) { $0.disableProposalForwarding = true }
     #expect(throws: RaftError.proposalDropped(.forwardingDisabled(leader: 1))) { try cluster[2].propose([7]) }
     #expect(try cluster.outbox(.propose).isEmpty)
@@ -20,7 +20,7 @@ import Testing
     #expect(cluster.payloads(2) == [[8]])
   }
 
-  @Test("without a leader, follower and candidate drop it") func noLeader() throws {
+  @Test("Followers and candidates drop proposals when there is no leader") func noLeader() throws {
     var cluster = try Classic.unled(3)
     #expect(throws: RaftError.proposalDropped(.noLeader)) { try cluster[2].propose([7]) }
     try cluster[2].campaign()
@@ -28,7 +28,7 @@ import Testing
     #expect(throws: RaftError.proposalDropped(.noLeader)) { try cluster[2].proposeConfChange(.v1(ConfChange(kind: .addNode, node: 9))) }
   }
 
-  @Test("a leader that was removed appends nothing more") func removedLeader() throws {
+  @Test("A removed leader drops proposals") func removedLeader() throws {
     var cluster = try Classic.led(3)
     try cluster[1].proposeConfChange(.v1(ConfChange(kind: .removeNode, node: 1)))
     try cluster.settle()
@@ -36,7 +36,7 @@ import Testing
     #expect(throws: RaftError.proposalDropped(.removed)) { try cluster[1].propose([7]) }
   }
 
-  @Test("several payloads take consecutive indexes in one message") func batch() throws {
+  @Test("A batch gets consecutive indexes and is sent in one append") func batch() throws {
     var cluster = try Classic.led(3)
     try cluster[2].propose(batch: [[1], [2], [3]])
     try cluster.drain()
@@ -46,14 +46,14 @@ import Testing
     #expect(cluster.payloads(3) == [[1], [2], [3]])
   }
 
-  @Test("an empty message of proposals is refused, and changes nothing") func empty() throws {
+  @Test("A proposal message without entries is rejected") func empty() throws {
     var cluster = try Classic.led(1)
     #expect(throws: RaftError.self) { try cluster[1].step(Message(kind: .propose, from: 1)) }
     #expect(cluster[1].replica.log.lastIndex == 2)
   }
 }
 
-@Suite("The limit of the uncommitted tail") struct UncommittedSizeTests {
+@Suite("The limit on uncommitted entries") struct UncommittedSizeTests {
   /// A cluster whose leader, node 1, is partitioned and cannot commit.
   private func stuck(_ limit: UInt64) throws -> Ensemble {
     var cluster = try Classic.led(3) { $0.uncommittedEntriesSizeMax = limit }
@@ -61,7 +61,7 @@ import Testing
     return cluster
   }
 
-  @Test("proposals beyond it are dropped, until what is before them is applied") func limit() throws {
+  @Test("Proposals beyond the limit are dropped until earlier ones are applied") func limit() throws {
     var cluster = try stuck(30)
     for _ in 0..<3 { try cluster[1].propose(Array(repeating: 7, count: 10)) }
     #expect(throws: RaftError.proposalDropped(.uncommittedTailFull(sizeInBytesMax: 30))) { try cluster[1].propose([8]) }
@@ -74,7 +74,7 @@ import Testing
     #expect(cluster.payloads(2).last == [8])
   }
 
-  @Test("payloads without bytes pass it, as does an empty change that leaves a joint configuration") func emptyPayloads() throws {
+  @Test("Empty payloads are exempt, including the change that leaves a joint configuration") func emptyPayloads() throws {
     var cluster = try stuck(5)
     try cluster[1].propose([1, 2, 3, 4, 5])
     for _ in 0..<10 { try cluster[1].propose([]) }
@@ -83,13 +83,13 @@ import Testing
     #expect(throws: RaftError.proposalDropped(.uncommittedTailFull(sizeInBytesMax: 5))) { try cluster[1].propose([6]) }
   }
 
-  @Test("a single proposal may exceed it when nothing else is there, no second one") func oversized() throws {
+  @Test("One proposal may exceed the limit if nothing else is uncommitted") func oversized() throws {
     var cluster = try stuck(5)
     try cluster[1].propose(Array(repeating: 7, count: 1_000))
     #expect(throws: RaftError.proposalDropped(.uncommittedTailFull(sizeInBytesMax: 5))) { try cluster[1].propose([8]) }
   }
 
-  @Test("a new leader starts to count anew, and what a former one appended takes nothing away") func newLeader() throws {
+  @Test("A new leader starts counting from zero, and inherited entries don't reduce its count") func newLeader() throws {
     var cluster = try Classic.led(3) { $0.uncommittedEntriesSizeMax = 20 }
     cluster.isLost = { $0.kind == .appendResponse }
     for _ in 0..<2 { try cluster[1].propose(Array(repeating: 7, count: 10)) }
@@ -103,7 +103,7 @@ import Testing
     #expect(throws: RaftError.proposalDropped(.uncommittedTailFull(sizeInBytesMax: 20))) { try cluster[2].propose([9]) }
   }
 
-  @Test("zero sets no limit") func unlimited() throws {
+  @Test("Zero means no limit") func unlimited() throws {
     var cluster = try stuck(0)
     for _ in 0..<100 { try cluster[1].propose(Array(repeating: 7, count: 1_000)) }
     #expect(cluster[1].replica.log.lastIndex == 102)

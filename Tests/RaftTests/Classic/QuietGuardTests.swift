@@ -2,8 +2,8 @@ import Raft
 import Testing
 
 /// Covers safety checks that, according to `fastraft mutants`, no other test exercises.
-@Suite("Guards that nothing else looks at") struct QuietGuardTests {
-  @Test("In a joint configuration a majority of all together elects nobody") func unionElects() throws {
+@Suite("Safety checks that no other test covers") struct QuietGuardTests {
+  @Test("In a joint configuration, a majority of the union does not win an election") func unionDoesNotElect() throws {
     let members = ConfState(voters: [1, 4, 5], votersOutgoing: [1, 2, 3])
     let disk = MemoryStorage(snapshot: Snapshot(confState: members, index: 1, term: 1), hardState: HardState(term: 1, commit: 1))
     var node = try RawNode(underTest: Config(id: 1), storage: disk)
@@ -18,7 +18,7 @@ import Testing
     #expect(node.basicStatus.softState.role == .leader)
   }
 
-  @Test("An acknowledgement of an older term says nothing to one who leads again") func olderAcknowledgement() throws {
+  @Test("A re-elected leader ignores acknowledgements from its earlier term") func olderAcknowledgement() throws {
     var stage = try Stage(3)
     try stage.lead(.a, appends: "2x")
     try stage.deliver(.append, from: .a, to: .b)
@@ -30,7 +30,7 @@ import Testing
     #expect(stage[.a].replica.tracker.progress[.b]?.match == 0)
   }
 
-  @Test("R9: reports of an older campaign are forgotten") func olderReports() throws {
+  @Test("R9: a new campaign discards the reports of the previous one") func olderReports() throws {
     var stage = try Stage(4)
     try stage.propose("2x", to: .c)
     try stage.campaign(.d)
@@ -45,8 +45,7 @@ import Testing
     Entry(term: term, index: index, insertedBy: .leader, content: ContentID(node: NodeID(term.value), incarnation: 1, sequence: index))
   }
 
-  @Test("What is written says nothing of what has replaced it, though the term rose before the write was asked for") func replaced() throws
-  {
+  @Test("Completing a write does not mark its replacement as stable, even if the term rose before the write began") func replaced() throws {
     var disk = try SlowDisk(3, of: 3)
     try disk.writeAll()
     let first = Message(kind: .append, to: 3, from: 1, term: 1, entries: [entry(1, 1), entry(2, 1)], fastPath: true)
@@ -57,7 +56,7 @@ import Testing
     #expect(disk.node.replica.log.entry(at: 2)?.content.node == 2)
   }
 
-  @Test("What is committed is applied only once this node has written it, where the application does not wait for the disk")
+  @Test("With asynchronous writes, a committed entry is applied only after it is persisted locally")
   func unwritten()
     throws
   {

@@ -1,22 +1,22 @@
 import Raft
 import Testing
 
-@Suite("A node as a value") struct RawNodeTests {
-  @Test("local messages are refused unless a storage thread sends them", arguments: MessageKind.allCases.filter(\.isLocal))
+@Suite("RawNode") struct RawNodeTests {
+  @Test("Local messages are rejected unless they come from a storage thread", arguments: MessageKind.allCases.filter(\.isLocal))
   func local(_ kind: MessageKind) throws {
     var cluster = try Classic.led(3)
     #expect(throws: RaftError.stepLocalMessage) { try cluster[1].step(Message(kind: kind, to: 1, from: 2, term: 2)) }
     #expect(throws: Never.self) { try cluster[1].step(Message(kind: kind, to: 1, from: .localAppendThread)) }
   }
 
-  @Test("answers from strangers are refused", arguments: MessageKind.allCases.filter { $0.isResponse && !$0.isLocal })
-  func strangers(_ kind: MessageKind) throws {
+  @Test("Responses from unknown peers are rejected", arguments: MessageKind.allCases.filter { $0.isResponse && !$0.isLocal })
+  func unknownPeers(_ kind: MessageKind) throws {
     var cluster = try Classic.led(3)
     #expect(throws: RaftError.stepPeerNotFound) { try cluster[1].step(Message(kind: kind, to: 1, from: 9, term: 2)) }
   }
 
-  @Test("requests and appends of strangers are heard, since a member may not know yet that they are members")
-  func strangersRequests() throws {
+  @Test("Requests from unknown peers are accepted, since this node's configuration may be out of date")
+  func requestsFromUnknownPeers() throws {
     var cluster = try Classic.led(3)
     try cluster.receive(.append, from: 9, to: 2, term: 5) {
       $0.logTerm = 2
@@ -25,8 +25,8 @@ import Testing
     #expect(cluster.leader(2) == 9 && cluster.term(2) == 5)
   }
 
-  @Test("numbers that no cluster reaches are refused and change nothing", arguments: [1 << 62, 1 << 63, .max] as [UInt64])
-  func absurdNumbers(_ number: UInt64) throws {
+  @Test("Implausibly large terms and indexes are rejected without changing any state", arguments: [1 << 62, 1 << 63, .max] as [UInt64])
+  func hugeNumbers(_ number: UInt64) throws {
     var cluster = try Classic.led(3)
     let fields: [WritableKeyPath<Message, UInt64>] = [\.term.value, \.logTerm.value, \.index, \.commit, \.rejectHint]
     for kind in MessageKind.allCases where !kind.isLocal && kind != .fastProposal && kind != .fastVote {
@@ -41,7 +41,7 @@ import Testing
     #expect(cluster.term(1) == 2 && cluster.role(1) == .leader && !cluster[1].hasReady() && !cluster[2].hasReady())
   }
 
-  @Test("at the edge of the numbers that are heard, a node lives on") func edge() throws {
+  @Test("A node keeps working at the largest accepted term and index") func largestNumbers() throws {
     let edge: UInt64 = (1 << 62) - 1
     var cluster = try Classic.led(3)
     try cluster.receive(.snapshot, from: 3, to: 2, term: Term(edge)) {
@@ -61,7 +61,7 @@ import Testing
     #expect(cluster.term(2) > Term(edge) && cluster[2].haltReason == nil)
   }
 
-  @Test("a first ready is empty when nothing is new, also after a restart from a log and from a snapshot") func restarts() throws {
+  @Test("After a restart, a Ready contains only the unapplied entries") func restarts() throws {
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2]), index: 2, term: 1)
     let storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 2))
     #expect(try !RawNode(underTest: Config(id: 1), storage: storage).hasReady())
@@ -79,7 +79,7 @@ import Testing
     #expect(try !RawNode(underTest: config, storage: longer).hasReady())
   }
 
-  @Test("entries and votes must be synced, a commit index need not be") func mustSync() throws {
+  @Test("New entries require a sync; a new commit index does not") func mustSync() throws {
     var cluster = try Classic.led(1)
     try cluster[1].propose([7])
     let append = cluster[1].ready()
@@ -91,7 +91,7 @@ import Testing
     cluster[1].advance()
   }
 
-  @Test("a change of the membership goes through the log in the version that it was proposed in") func versions() throws {
+  @Test("A membership change keeps the version that it was proposed in") func versions() throws {
     var cluster = try Classic.led(1)
     let first = AnyConfChange.v1(ConfChange(kind: .addLearnerNode, node: 2, context: [5]))
     let second = AnyConfChange.v2(ConfChangeV2(changes: [ConfChangeSingle(kind: .addLearnerNode, node: 3)], context: [6]))
@@ -106,8 +106,8 @@ import Testing
   }
 }
 
-@Suite("Random changes of the membership") struct RandomChangesTests {
-  @Test("lead to the same members one by one as through a joint configuration, and what is stored comes back")
+@Suite("Random membership changes") struct RandomChangesTests {
+  @Test("Single and joint changes reach the same configuration, which can be restored from its ConfState")
   func sameMembers() throws {
     for seed in UInt64(0)..<300 {
       var random = SeededRandom(seed: seed)

@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 @Suite("Linearizable reads on the classic track") struct ReadTests {
-  @Test("a leader answers once a quorum has answered its heartbeat, with the commit index of the request") func safe() throws {
+  @Test("The leader returns its commit index once a quorum has acknowledged its heartbeat") func safe() throws {
     var cluster = try Classic.led(3)
     cluster[1].readIndex(context: [7])
     try cluster.drain()
@@ -11,7 +11,7 @@ import Testing
     #expect(cluster.readStates[0] == [ReadState(index: 2, requestContext: [7])])
   }
 
-  @Test("a removed leader asks the one voter that is left, unless it is to do as etcd/raft does", arguments: [false, true])
+  @Test("A removed leader confirms a read with the remaining voter, unless answersReadsOfLoneVoterAtOnce is set", arguments: [false, true])
   func removed(asEtcd: Bool) throws {
     var cluster = try Classic.led(2) { $0.answersReadsOfLoneVoterAtOnce = asEtcd }
     try cluster[1].proposeConfChange(.v1(ConfChange(kind: .removeNode, node: 1)))
@@ -23,7 +23,7 @@ import Testing
     #expect(cluster.readStates[0].count == 1)
   }
 
-  @Test("a follower asks the leader; without one it forgets the request") func forwarded() throws {
+  @Test("A follower forwards a read to the leader, and drops it if there is none") func forwarded() throws {
     var cluster = try Classic.led(3)
     cluster[3].readIndex(context: [8])
     let requests = try cluster.outbox(.readIndex)
@@ -38,7 +38,7 @@ import Testing
     #expect(try leaderless.outbox(.readIndex).isEmpty)
   }
 
-  @Test("an answer that does not carry one request is ignored") func malformedAnswer() throws {
+  @Test("A response without exactly one request context is ignored") func malformedResponse() throws {
     var cluster = try Classic.led(3)
     for count in [0, 2] {
       try cluster.receive(.readIndexResponse, from: 1, to: 2, term: 2) {
@@ -50,7 +50,7 @@ import Testing
     #expect(cluster.readStates[1].isEmpty)
   }
 
-  @Test("before an entry of the leader's own term is committed, requests wait, and are answered afterwards") func postponed() throws {
+  @Test("Reads wait until an entry of the leader's term is committed") func postponed() throws {
     var cluster = try Classic.unled(3)
     cluster.isLost = { $0.kind == .appendResponse }
     try cluster[1].campaign()
@@ -66,7 +66,7 @@ import Testing
     #expect(cluster.readStates[1] == [ReadState(index: 2, requestContext: [2])])
   }
 
-  @Test("requests that wait are gone with the leadership") func steppedDown() throws {
+  @Test("Pending reads are dropped when the leader steps down") func steppedDown() throws {
     var cluster = try Classic.led(3)
     cluster.isolate(1)
     cluster[1].readIndex(context: [1])
@@ -78,7 +78,7 @@ import Testing
     #expect(cluster.role(1) == .follower && cluster.readStates[0].isEmpty)
   }
 
-  @Test("one confirmation answers all requests before it, though their own heartbeats were lost") func monotone() throws {
+  @Test("One confirmation completes all earlier reads, even if their heartbeats were lost") func laterConfirmation() throws {
     var cluster = try Classic.led(3)
     cluster.isLost = { $0.kind == .heartbeat }
     for number in UInt8(1)...3 {
@@ -91,7 +91,7 @@ import Testing
     #expect(cluster.readStates[0].map(\.requestContext) == [[1], [2], [3]])
   }
 
-  @Test("answers that nobody was asked for confirm nothing") func inventedAnswers() throws {
+  @Test("Unsolicited heartbeat responses confirm nothing") func unsolicitedResponses() throws {
     var cluster = try Classic.led(3)
     cluster.isLost = { _ in true }
     cluster[1].readIndex(context: [1])
@@ -105,7 +105,7 @@ import Testing
     #expect(cluster.readStates[0].isEmpty)
   }
 
-  @Test("a learner's answer does not count towards the quorum") func learner() throws {
+  @Test("A learner's response does not count towards the quorum") func learner() throws {
     var cluster = try Classic.led(3, learners: 1)
     cluster.isLost = { $0.from == 2 || $0.from == 3 }
     cluster[1].readIndex(context: [1])
@@ -113,7 +113,7 @@ import Testing
     #expect(cluster.readStates[0].isEmpty)
   }
 
-  @Test("with a lease nobody is asked, at the leader as for a follower") func lease() throws {
+  @Test("Lease-based reads need no heartbeats") func lease() throws {
     var cluster = try Classic.led(3) {
       $0.checkQuorum = true
       $0.readOnlyOption = .leaseBased
@@ -126,7 +126,7 @@ import Testing
     #expect(cluster.readStates[1] == [ReadState(index: 2, requestContext: [2])])
   }
 
-  @Test("a single voter asks nobody, and serves its learners too") func single() throws {
+  @Test("A single voter answers reads at once, including those of its learners") func single() throws {
     var cluster = try Classic.led(1, learners: 1)
     cluster[1].readIndex(context: [1])
     cluster[2].readIndex(context: [2])

@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// Covers the etcd/raft features that its transcripts have no command for.
-@Suite("Reports, forwarding, bytes in flight and the first members, as etcd/raft documents them") struct ReportsAndLimitsTests {
+@Suite("Snapshot reports, forwarding, flow control and bootstrap match etcd/raft's documentation") struct ReportsAndLimitsTests {
   /// A cluster in which node 1 leads and node 2 is waiting for a snapshot at index 6.
   private func waiting() throws -> Ensemble {
     var cluster = try Classic.led(3)
@@ -18,7 +18,8 @@ import Testing
     return cluster
   }
 
-  @Test("a report that a snapshot failed starts over from what was known; one that it arrived goes on behind it") func snapshotReports()
+  @Test("After a failed snapshot the leader probes from the match index, and after a successful one from the snapshot's index")
+  func snapshotReports()
     throws
   {
     for succeeded in [false, true] {
@@ -39,7 +40,7 @@ import Testing
     }
   }
 
-  @Test("a report about a stranger, or to one who does not lead, changes nothing") func emptyReports() throws {
+  @Test("A report is ignored unless a leader has a snapshot in flight to that peer") func ignoredReports() throws {
     var cluster = try waiting()
     for (reporter, peer) in [(1, 9), (1, 3), (2, 1), (3, 2)] as [(NodeID, NodeID)] {
       let before = cluster[reporter].status
@@ -48,7 +49,8 @@ import Testing
     }
   }
 
-  @Test("a follower that must not forward drops changes too, and says so; reads and transfers it passes on") func forwarding() throws {
+  @Test("With forwarding disabled, a follower drops and logs configuration changes but still forwards reads and transfers")
+  func forwarding() throws {
     var cluster = try Classic.led(3) { $0.disableProposalForwarding = true }
     let lines = Lines()
     cluster[2].logger = lines
@@ -67,7 +69,8 @@ import Testing
     #expect(cluster[1].status.config.learners.ids == [4])
   }
 
-  @Test("bytes in flight are those of payloads; a full window lets one empty message a sign of life through") func bytesInFlight() throws {
+  @Test("Only payload bytes count as in flight, and a heartbeat response allows one empty append through a full window")
+  func bytesInFlight() throws {
     var cluster = try Classic.led(2) {
       $0.sizePerMessageMax = 8
       $0.inflightBytesMax = 8
@@ -88,8 +91,7 @@ import Testing
     #expect(try cluster.outbox(.append).flatMap(\.entries).map(\.index) == [10])
   }
 
-  @Test("first members are committed changes of term 1, in their order, with what the application adds to them") func firstMembers() throws
-  {
+  @Test("Bootstrap commits one change per peer in term 1, in order and with its context") func initialMembers() throws {
     var node = try RawNode(config: Config(id: 3), storage: MemoryStorage())
     try node.bootstrap(peers: [Peer(id: 3, context: [7]), Peer(id: 300), Peer(id: 3)])
     #expect(node.basicStatus.softState == SoftState(leader: nil, role: .follower))
@@ -106,16 +108,16 @@ import Testing
     #expect(node.ready().messages.map(\.to) == [300])
   }
 
-  @Test("a first member may campaign before its application has applied the members' changes only once it has") func campaignTooEarly()
+  @Test("A bootstrapped node cannot campaign until it has applied the initial changes") func campaignTooEarly()
     throws
   {
     var node = try RawNode(config: Config(id: 1), storage: MemoryStorage())
     try node.bootstrap(peers: [Peer(id: 1)])
     try node.campaign()
-    #expect(node.basicStatus.softState.role == .follower, "the changes are committed and not applied")
+    #expect(node.basicStatus.softState.role == .follower, "the changes are committed but not applied")
   }
 
-  @Test("a node as an actor passes reports on, and drops what it must not forward") func actor() async throws {
+  @Test("The Node actor passes on reports and respects disabled forwarding") func actor() async throws {
     var config = Config(id: 2)
     config.disableProposalForwarding = true
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2]), index: 1, term: 1)

@@ -23,7 +23,7 @@ import Testing
     return cluster
   }
 
-  @Test("one beyond the log replaces it, with membership and frontiers, and is acknowledged") func restores() throws {
+  @Test("A snapshot beyond the log replaces the log, the membership and the commit index, and is acknowledged") func restores() throws {
     var cluster = try Classic.led(3)
     let state = ConfState(voters: [1, 2, 3, 5], learners: [4])
     let answer = try send(Self.snapshot(10, state), to: 2, of: &cluster)
@@ -32,7 +32,7 @@ import Testing
     #expect(cluster[2].replica.tracker.confState == state && cluster[2].basicStatus.applied == 10)
   }
 
-  @Test("while it is on its way to disk the node does not campaign, and applies nothing") func pending() throws {
+  @Test("While a snapshot is being persisted, the node neither campaigns nor applies entries") func pending() throws {
     var cluster = try Classic.led(3)
     try cluster.receive(.snapshot, from: 1, to: 2, term: 2) { $0.snapshot = Self.snapshot(10) }
     try cluster[2].campaign()
@@ -45,7 +45,7 @@ import Testing
     #expect(cluster.role(2) == .candidate)
   }
 
-  @Test("one at or below the commit index is ignored, and the commit index is acknowledged") func old() throws {
+  @Test("A snapshot at or below the commit index is ignored, and the commit index is acknowledged") func old() throws {
     var cluster = try Classic.led(3)
     for index in LogIndex(1)...2 {
       #expect(try send(Self.snapshot(index), to: 2, of: &cluster)?.index == 2)
@@ -57,7 +57,7 @@ import Testing
     #expect(try cluster.outbox(.appendResponse).last?.index == 2)
   }
 
-  @Test("one that the log matches only raises the commit index") func matching() throws {
+  @Test("A snapshot that matches the log only advances the commit index") func matching() throws {
     var cluster = try Classic.led(3)
     cluster.isLost = { $0.kind == .appendResponse }
     for number in UInt8(1)...3 { try cluster[1].propose([number]) }
@@ -67,13 +67,13 @@ import Testing
     #expect(cluster.commit(2) == 4 && cluster[2].replica.log.lastIndex == 5 && cluster[2].replica.log.firstIndex == 2)
   }
 
-  @Test("one without the node among its members is ignored") func stranger() throws {
+  @Test("A snapshot whose configuration excludes the node is ignored") func notAMember() throws {
     var cluster = try Classic.led(3)
     #expect(try send(Self.snapshot(10, ConfState(voters: [1, 3])), to: 2, of: &cluster)?.index == 2)
     #expect(cluster[2].replica.log.lastIndex == 2)
   }
 
-  @Test("a learner restores it, and may come out of it as a voter; so may a voter as a learner") func learners() throws {
+  @Test("A snapshot can promote a learner or demote a voter") func learners() throws {
     var cluster = try Classic.led(3, learners: 1)
     _ = try send(Self.snapshot(10, ConfState(voters: [1, 2, 3], learners: [4])), to: 4, of: &cluster)
     #expect(cluster[4].replica.isLearner && cluster[4].basicStatus.applied == 10)
@@ -83,14 +83,14 @@ import Testing
     #expect(cluster[2].replica.isLearner)
   }
 
-  @Test("a voter of the outgoing half alone restores it") func outgoing() throws {
+  @Test("A voter that is only in the outgoing configuration restores a snapshot") func outgoing() throws {
     var cluster = try Classic.led(3)
     let state = ConfState(voters: [1, 3], votersOutgoing: [1, 2, 3], autoLeave: true)
     #expect(try send(Self.snapshot(10, state), to: 2, of: &cluster)?.index == 10)
     #expect(cluster[2].replica.tracker.confState == state)
   }
 
-  @Test("a follower that lacks what is compacted gets one, and nothing else until it has it") func provided() throws {
+  @Test("A follower that needs compacted entries gets a snapshot, and no appends until it is installed") func provided() throws {
     var cluster = try behind()
     try cluster.receive(.appendResponse, from: 2, to: 1, term: 2) {
       $0.index = 6
@@ -106,7 +106,7 @@ import Testing
     #expect(cluster[1].status.progress[2]?.state == .replicate && cluster.commit(2) == 7)
   }
 
-  @Test("a follower that was not heard of lately gets none") func inactive() throws {
+  @Test("A follower that is not recently active gets no snapshot") func inactive() throws {
     var cluster = try behind(checkQuorum: true)
     cluster.isolate(2)
     // The first quorum check finds every node active and clears the flags. After that, only node 3 responds.
@@ -119,7 +119,7 @@ import Testing
     #expect(try cluster.outbox(.snapshot).isEmpty)
   }
 
-  @Test("after success the next message is for behind it, after failure for behind what is known; either waits for a sign of life")
+  @Test("Probing resumes after the snapshot on success and after the match index on failure, once the follower responds")
   func reported() throws {
     for succeeded in [true, false] {
       var cluster = try behind()
@@ -138,7 +138,7 @@ import Testing
     }
   }
 
-  @Test("an answer from the entries' side ends the wait, whatever became of the snapshot") func overtaken() throws {
+  @Test("An acknowledgement within the leader's log resumes replication, even if the snapshot was lost") func overtaken() throws {
     var cluster = try behind()
     cluster.isLost = { $0.kind == .snapshot }
     try cluster.tick()
@@ -167,8 +167,8 @@ private struct SlowSnapshotStorage: Storage {
   }
 }
 
-@Suite("A snapshot that is being prepared") struct BusySnapshotTests {
-  @Test("is asked for again with the next sign of life") func busy() throws {
+@Suite("A temporarily unavailable snapshot") struct BusySnapshotTests {
+  @Test("It is requested again at the next heartbeat response") func busy() throws {
     let snapshot = Snapshot(confState: ConfState(voters: [1], learners: [2]), index: 5, term: 1)
     let disk = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 5))
     var node = try RawNode(underTest: Config(id: 1), storage: SlowSnapshotStorage(disk: disk))

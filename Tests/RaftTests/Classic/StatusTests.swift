@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-@Suite("The status of a node") struct StatusTests {
-  @Test("a leader's has its members' progress, ascending, others' has none") func json() throws {
+@Suite("Node status") struct StatusTests {
+  @Test("Only a leader's status includes progress, sorted by ID") func json() throws {
     var cluster = try Classic.led(2, learners: 1)
     cluster[1].reportUnreachable(2)
     cluster[1].transferLeader(to: 2)
@@ -15,13 +15,13 @@ import Testing
         + #""progress":{},"leadtransferee":"0"}"#)
   }
 
-  @Test("nodes are named in hexadecimal") func hexadecimal() throws {
+  @Test("Node IDs are printed in hexadecimal") func hexadecimal() throws {
     let snapshot = Snapshot(confState: ConfState(voters: [255]), index: 1, term: 1)
     let storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1))
     #expect(try RawNode(underTest: Config(id: 255), storage: storage).status.json.hasPrefix(#"{"id":"ff","term":1,"vote":"0","#))
   }
 
-  @Test("progress can be gone through without a copy, at a leader and at a follower") func withProgress() throws {
+  @Test("withProgress visits every member, at a leader and at a follower") func withProgress() throws {
     let cluster = try Classic.led(2, learners: 1)
     var seen: [String] = []
     cluster[1].withProgress { id, progress in seen.append("\(id) \(progress.match) \(progress.isLearner)") }
@@ -31,7 +31,7 @@ import Testing
     #expect(count == 3)
   }
 
-  @Test("a quiesced node's ticks bring its campaign nearer, and nothing else happens") func quiesced() throws {
+  @Test("tickQuiesced advances the election timer and does nothing else") func quiesced() throws {
     var cluster = try Classic.unled(1)
     for _ in 0..<100 { cluster[1].tickQuiesced() }
     #expect(!cluster[1].hasReady() && cluster.role(1) == .follower)

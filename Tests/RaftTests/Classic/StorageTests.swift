@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// The fixture has entries 4 and 5, of terms 4 and 5, after a snapshot at index 3, term 3.
-@Suite("Storage in memory") struct StorageTests {
+@Suite("MemoryStorage") struct StorageTests {
   private let state = ConfState(voters: [1, 2, 3])
 
   private func storage() throws -> MemoryStorage {
@@ -19,7 +19,7 @@ import Testing
 
   private func positions(_ entries: [Entry]) -> [String] { entries.map { "\($0.term)/\($0.index)" } }
 
-  @Test("a term is known from the compacted position on to the last entry") func term() throws {
+  @Test("Terms are available from the compaction point to the last entry") func term() throws {
     let storage = try storage()
     #expect(throws: StorageError.compacted) { try storage.term(at: 2) }
     #expect(try (LogIndex(3)...5).map { try storage.term(at: $0) } == [3, 4, 5])
@@ -27,7 +27,7 @@ import Testing
     #expect(throws: StorageError.unavailable) { try storage.term(at: .max) }
   }
 
-  @Test("entries are read within their limits, at least one") func entries() throws {
+  @Test("Reads respect the size limit, but return at least one entry") func entries() throws {
     let storage = try storage()
     for first in LogIndex(0)...3 {
       #expect(throws: StorageError.compacted) { try storage.entries(from: first, to: 5, sizeInBytesMax: .max) }
@@ -41,7 +41,7 @@ import Testing
     #expect(try storage.entries(from: 5, to: 5, sizeInBytesMax: .max).isEmpty)
   }
 
-  @Test("compaction moves the first index, not below itself and not beyond the log") func compact() throws {
+  @Test("Compaction advances the first index, within the bounds of the log") func compact() throws {
     for index in LogIndex(2)...3 {
       #expect(throws: StorageError.compacted) { try compacted(to: index) }
     }
@@ -53,7 +53,7 @@ import Testing
     #expect(throws: StorageError.unavailable) { try compacted(to: 6) }
   }
 
-  @Test("a snapshot is made of what is there, once; the log stays") func createSnapshot() throws {
+  @Test("Creating a snapshot needs a newer index within the log, and keeps the log") func createSnapshot() throws {
     var storage = try storage()
     #expect(try storage.createSnapshot(at: 4, confState: nil, data: [1]) == Snapshot(data: [1], confState: state, index: 4, term: 4))
     #expect(throws: StorageError.snapshotOutOfDate) { try storage.createSnapshot(at: 4, confState: nil, data: []) }
@@ -63,7 +63,7 @@ import Testing
     #expect(storage.firstIndex() == 4 && storage.snapshot().index == 5 && storage.initialState().confState == other)
   }
 
-  @Test("a snapshot that is applied replaces the log, unless it is out of date") func applySnapshot() throws {
+  @Test("Applying a snapshot replaces the log, unless the snapshot is out of date") func applySnapshot() throws {
     var storage = try storage()
     try storage.applySnapshot(Snapshot(confState: ConfState(voters: [9]), index: 4, term: 7))
     #expect(storage.firstIndex() == 5 && storage.lastIndex() == 4 && storage.initialState().confState.voters == [9])
@@ -73,7 +73,7 @@ import Testing
     }
   }
 
-  @Test("what is appended replaces what stands from its first index on, save for what is compacted") func append() throws {
+  @Test("An append replaces the log from its first index on, and skips compacted entries") func append() throws {
     func after(_ terms: [Term], from first: LogIndex) throws -> [String] {
       var storage = try storage()
       try storage.append(terms.enumerated().map { Entry(term: $1, index: first + LogIndex($0)) })
@@ -90,7 +90,7 @@ import Testing
     #expect(throws: StorageError.gap(last: 5, first: 7)) { try after([5], from: 7) }
   }
 
-  @Test("errors are said in etcd/raft's words") func texts() {
+  @Test("Error messages match etcd/raft's") func texts() {
     #expect("\(StorageError.compacted)" == "requested index is unavailable due to compaction")
     #expect("\(StorageError.unavailable)" == "requested entry at index is unavailable")
     #expect("\(StorageError.snapshotOutOfDate)" == "requested index is older than the existing snapshot")

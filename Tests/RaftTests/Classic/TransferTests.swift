@@ -1,8 +1,8 @@
 import Raft
 import Testing
 
-@Suite("Handing the leadership over") struct TransferTests {
-  @Test("to a member that is up to date: it is told at once, and leads") func upToDate() throws {
+@Suite("Leadership transfer") struct TransferTests {
+  @Test("An up-to-date transferee gets MsgTimeoutNow at once and becomes the leader") func upToDate() throws {
     var cluster = try Classic.led(3)
     cluster[1].transferLeader(to: 2)
     #expect(try cluster.outbox(.timeoutNow).map(\.to) == [2])
@@ -10,7 +10,7 @@ import Testing
     #expect(cluster.role(2) == .leader && cluster.role(1) == .follower && cluster.leader(1) == 2)
   }
 
-  @Test("the request may come through a follower, its own included", arguments: [2, 3] as [NodeID])
+  @Test("A follower forwards the request, even if it is the transferee", arguments: [2, 3] as [NodeID])
   func throughFollower(_ asked: NodeID) throws {
     var cluster = try Classic.led(3)
     cluster[asked].transferLeader(to: 2)
@@ -18,7 +18,7 @@ import Testing
     #expect(cluster.role(2) == .leader)
   }
 
-  @Test("it works within the lease, and without a pre-vote") func lease() throws {
+  @Test("A transfer bypasses the lease and the pre-vote") func lease() throws {
     var cluster = try Classic.led(3) {
       $0.checkQuorum = true
       $0.preVote = true
@@ -31,7 +31,7 @@ import Testing
     #expect(cluster.role(3) == .leader)
   }
 
-  @Test("a member behind gets what it lacks first, a snapshot too") func behind() throws {
+  @Test("A lagging transferee catches up first, by snapshot if necessary") func lagging() throws {
     for compacts in [false, true] {
       var cluster = try Classic.led(3)
       cluster.isolate(3)
@@ -49,7 +49,7 @@ import Testing
     }
   }
 
-  @Test("to itself, to a learner, and to one that is unknown: nothing happens") func nowhere() throws {
+  @Test("A transfer to the leader itself, a learner or an unknown node does nothing") func invalidTransferee() throws {
     var cluster = try Classic.led(2, learners: 1)
     for target in [1, 3, 9] as [NodeID] {
       cluster[1].transferLeader(to: target)
@@ -61,7 +61,7 @@ import Testing
     #expect(cluster.role(3) == .follower && cluster.term(3) == 2)
   }
 
-  @Test("meanwhile proposals are dropped; after an election timeout the leader goes on") func timeout() throws {
+  @Test("Proposals are dropped during a transfer, which is aborted after an election timeout") func timeout() throws {
     var cluster = try Classic.led(3)
     cluster.isolate(3)
     cluster[1].transferLeader(to: 3)
@@ -71,7 +71,7 @@ import Testing
     try cluster[1].propose([7])
   }
 
-  @Test("asked again for the same one it changes nothing, for another one it turns to that") func again() throws {
+  @Test("A repeated request changes nothing, and a request for another node replaces the transfer") func again() throws {
     var cluster = try Classic.led(3)
     cluster.isolate(3)
     cluster[1].transferLeader(to: 3)
@@ -86,7 +86,7 @@ import Testing
     #expect(cluster.role(2) == .leader)
   }
 
-  @Test("for itself in the middle of a transfer: the transfer is given up") func toSelfMeanwhile() throws {
+  @Test("A transfer to the leader itself aborts the one in progress") func abortedBySelfTransfer() throws {
     var cluster = try Classic.led(3)
     cluster.isolate(3)
     cluster[1].transferLeader(to: 3)
@@ -96,7 +96,8 @@ import Testing
   }
 
   @Test(
-    "a higher term ends it, and so does the removal or demotion of the successor", arguments: [ConfChangeKind.removeNode, .addLearnerNode])
+    "A higher term aborts the transfer, as does removing or demoting the transferee",
+    arguments: [ConfChangeKind.removeNode, .addLearnerNode])
   func ended(_ kind: ConfChangeKind) throws {
     var cluster = try Classic.led(3)
     try cluster[1].proposeConfChange(.v1(ConfChange(kind: kind, node: 3)))
@@ -110,7 +111,7 @@ import Testing
     #expect(cluster.role(1) == .follower && cluster[1].basicStatus.leadTransferee == nil)
   }
 
-  @Test("one that was removed does not campaign when it is told to") func removed() throws {
+  @Test("A removed node ignores MsgTimeoutNow") func removed() throws {
     var cluster = try Classic.led(3)
     try cluster[1].proposeConfChange(.v1(ConfChange(kind: .removeNode, node: 3)))
     try cluster.settle()
@@ -118,7 +119,7 @@ import Testing
     #expect(cluster.role(3) == .follower && cluster.term(3) == 2)
   }
 
-  @Test("a second follower that asks for itself meanwhile is the new successor") func second() throws {
+  @Test("A follower that requests a transfer to itself replaces the current transferee") func second() throws {
     var cluster = try Classic.led(4)
     cluster.isolate(3)
     cluster[1].transferLeader(to: 3)

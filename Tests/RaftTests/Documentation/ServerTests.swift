@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// Runs the example loops from the documentation on a custom storage.
-@Suite("The documented loops") struct ServerTests {
+@Suite("The example loops from the documentation") struct ServerTests {
   private static func config(_ id: NodeID, fast: Bool, life: UInt64 = 0) -> Config {
     var config = Config(id: id)
     config.enableFastPath = fast
@@ -37,7 +37,7 @@ import Testing
     }
   }
 
-  @Test("commits, answers, cuts its log and brings up a newcomer", arguments: [false, true])
+  @Test("The loop commits, responds, compacts the log and catches up a new node", arguments: [false, true])
   func synchronous(fast: Bool) throws {
     var servers = try Self.servers(fast: fast)
     try tick(&servers, 30)
@@ -60,7 +60,7 @@ import Testing
     #expect(servers[3].application.lines == servers[0].application.lines)
   }
 
-  @Test("after a write that failed goes on from what is on disk: nothing that was promised is gone", arguments: [false, true])
+  @Test("After a failed write, a restart from disk loses nothing that was acknowledged", arguments: [false, true])
   func failedWrite(fast: Bool) throws {
     struct DiskFull: Error {}
     var servers = try Self.servers(fast: fast)
@@ -78,7 +78,7 @@ import Testing
     #expect(servers[0].application.lines.contains("later"))
   }
 
-  @Test("with asynchronous storage writes too, whichever thread is slow", arguments: [false, true])
+  @Test("The asynchronous loop works whichever thread is slow", arguments: [false, true])
   func asynchronous(fast: Bool) throws {
     let start = StorageWrite(
       hardState: HardState(term: 1, commit: 1), snapshot: Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 1, term: 1))

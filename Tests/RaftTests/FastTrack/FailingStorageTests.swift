@@ -29,7 +29,7 @@ private struct FailingStorage: Storage {
 }
 
 /// A node must never omit or discard entries that it cannot read. It halts or rejects the request instead.
-@Suite("A disk that cannot be read") struct FailingStorageTests {
+@Suite("Storage read failures") struct FailingStorageTests {
   /// A follower that has entries 2x and 3x from leader 1.
   private func follower() throws -> RawNode<FailingStorage> {
     var config = Config(id: 2)
@@ -54,7 +54,7 @@ private struct FailingStorage: Storage {
     return node
   }
 
-  @Test("grants no vote that would leave out what it holds") func vote() throws {
+  @Test("A node that cannot read the entries it must report grants no vote") func vote() throws {
     var node = try follower()
     node.storage.isFailing = true
     // The candidate's log has a later last term but is shorter than this node's.
@@ -63,7 +63,7 @@ private struct FailingStorage: Storage {
     #expect(!node.ready().messages.contains { $0.kind == .voteResponse && !$0.reject })
   }
 
-  @Test("cuts nothing that it cannot keep") func demotion() throws {
+  @Test("A node does not truncate entries that it cannot read and demote") func demotion() throws {
     var node = try follower()
     let noop = Entry(term: 2, index: 2, insertedBy: .leader, content: ContentID(node: 3, incarnation: 1, sequence: 1))
     var message = Message(kind: .append, to: 2, from: 3, term: 2, logTerm: 1, index: 1, entries: [noop], fastPath: true)
@@ -78,7 +78,7 @@ private struct FailingStorage: Storage {
     #expect(node.fastStatus.slots.map(\.index) == [3])
   }
 
-  @Test("stops when it cannot read what is to be applied, and asks for nothing more") func apply() throws {
+  @Test("A node halts if it cannot read the entries to apply") func apply() throws {
     var node = try follower()
     node.storage.isFailing = true
     try node.step(Message(kind: .heartbeat, to: 2, from: 1, term: 1, commit: 3, fastPath: true))
@@ -94,7 +94,7 @@ private struct FailingStorage: Storage {
   /// A transient disk error.
   private struct Flicker: Error {}
 
-  @Test("that comes back is asked again after 1, 2, 4 ticks, and nothing is lost") func applyLater() throws {
+  @Test("After a transient failure, reads are retried after 1, 2 and 4 ticks, and no entry is lost") func applyLater() throws {
     var node = try follower()
     node.storage.error = .failed(Flicker())
     node.storage.isFailing = true
@@ -103,7 +103,7 @@ private struct FailingStorage: Storage {
     for _ in 0..<3 {
       #expect(node.ready().committedEntries.isEmpty)
       node.advance()
-      #expect(!node.hasReady(), "it does not ask in a circle")
+      #expect(!node.hasReady(), "the retry waits for a tick")
       pauses.append(0)
       while !node.hasReady() {
         node.tick()
@@ -115,7 +115,7 @@ private struct FailingStorage: Storage {
     #expect(node.ready().committedEntries.map(\.index) == [2, 3])
   }
 
-  @Test("grants no vote while it cannot say what it holds, and grants it later") func voteLater() throws {
+  @Test("A vote is withheld during a transient failure and granted afterwards") func voteLater() throws {
     var node = try follower()
     node.storage.error = .failed(Flicker())
     node.storage.isFailing = true
@@ -129,7 +129,7 @@ private struct FailingStorage: Storage {
     #expect(node.ready().messages.first { $0.kind == .voteResponse }?.entries.map(\.index) == [3])
   }
 
-  @Test("takes no entry for another one: nothing that it has acknowledged is cut") func noFalseConflict() throws {
+  @Test("A read failure is not mistaken for a conflict, so acknowledged entries are kept") func noFalseConflict() throws {
     var node = try follower()
     var known = node.replica.log.allEntries
     node.storage.error = .failed(Flicker())
@@ -142,7 +142,7 @@ private struct FailingStorage: Storage {
     #expect(node.replica.log.lastIndex == 3 && node.fastStatus.slots.isEmpty)
   }
 
-  @Test("at a leader is no reason for a snapshot: the peer gets its entries when it is back") func replication() throws {
+  @Test("A leader retries the entries after a read failure instead of sending a snapshot") func replication() throws {
     let state = ConfState(voters: [1], learners: [2])
     var disk = MemoryStorage(snapshot: Snapshot(confState: state, index: 1, term: 1), hardState: HardState(term: 1, commit: 3))
     try disk.append([Entry(term: 1, index: 2), Entry(term: 1, index: 3)])
@@ -172,7 +172,7 @@ private struct FailingStorage: Storage {
     #expect(try drain(&node).contains { $0.kind == .append && $0.entries.map(\.index) == [2, 3, 4] })
   }
 
-  @Test("does not let a node start, and says why") func start() throws {
+  @Test("A node that cannot read its storage fails to start with the storage error") func start() throws {
     var storage = FailingStorage(disk: MemoryStorage())
     storage.error = .failed(Flicker())
     storage.isFailing = true

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@Suite("The fast track, with a network that loses nothing") struct FastCommitTests {
+@Suite("The fast track on a reliable network") struct FastCommitTests {
   @Test("a follower's proposal commits at the leader after two message delays, everywhere after three")
   func uncontended() throws {
     var ensemble = try Ensemble(5)
@@ -24,7 +24,7 @@ import Testing
     #expect(ensemble.nodes.allSatisfy { $0.basicStatus.hardState.commit == 3 && $0.fastStatus.slots.isEmpty })
   }
 
-  @Test("a leader's own proposal goes the classic way")
+  @Test("The leader's own proposal takes the classic track")
   func leaderProposes() throws {
     var ensemble = try Ensemble(5)
     try ensemble[1].campaign()
@@ -34,7 +34,7 @@ import Testing
     #expect(ensemble.nodes.allSatisfy { $0.basicStatus.hardState.commit == 3 && $0.fastStatus.fast == 0 })
   }
 
-  @Test("two contenders: one value wins the index, the other is proposed again and commits behind it")
+  @Test("Of two concurrent proposals, one wins the index and the other is proposed again and commits after it")
   func contention() throws {
     var ensemble = try Ensemble(5)
     try ensemble[1].campaign()
@@ -50,8 +50,8 @@ import Testing
     }
   }
 
-  @Test("the leader dies after a fast commit; the new one must ask, and keeps the value")
-  func leaderDies() throws {
+  @Test("If the leader crashes after a fast commit, the new leader recovers the value from its voters")
+  func leaderCrashes() throws {
     var ensemble = try Ensemble(5)
     try ensemble[1].campaign()
     try ensemble.settle()

@@ -1,9 +1,9 @@
 import Raft
 import Testing
 
-/// Tests for bugs 11 to 19 of earlier Fast Raft implementations.
-@Suite("Flaws of earlier implementations, 11 to 19") struct LaterFlawTests {
-  @Test("11: members on different configurations count different quorums") func onlyTheLeaderCounts() throws {
+/// Tests for bugs 11 to 19 of earlier Fast Raft implementations. Each title describes the bug that the test rules out.
+@Suite("Bugs of earlier implementations, 11 to 19") struct LaterFlawTests {
+  @Test("11: members with different configurations compute different quorums") func onlyTheLeaderCounts() throws {
     var stage = try Stage(3, learners: 1)
     try stage.change(.a, .addNode, .d)
     try stage.append(term: 1, through: 2, to: .c)
@@ -33,7 +33,7 @@ import Testing
     #expect(cluster.readStates[2] == [ReadState(index: 3, requestContext: [1])])
   }
 
-  @Test("12: a flood of fast proposals passes the limit of the uncommitted tail") func flood() throws {
+  @Test("12: a flood of fast proposals exceeds the limit on uncommitted entries") func flood() throws {
     var cluster = try Ensemble(3) { $0.uncommittedEntriesSizeMax = 100 }
     try cluster[1].campaign()
     try cluster.settle()
@@ -47,7 +47,7 @@ import Testing
     #expect(tail.reduce(0) { $0 + $1.data.count } <= 100 && tail.count == 3)
   }
 
-  @Test("13: holes are filled with entries of index 0 or term 0, and count for the last index") func holes() throws {
+  @Test("13: gaps are filled with entries of index 0 or term 0, which count towards the last index") func holes() throws {
     var stage = try Stage(3)
     try stage.propose("5x", to: .b)
     #expect(stage[.b].replica.log.lastIndex == 1 && stage[.b].storage.lastIndex() == 1)
@@ -60,7 +60,7 @@ import Testing
     #expect(zip(entries, entries.dropFirst()).allSatisfy { $0.index + 1 == $1.index && $0.term > 0 })
   }
 
-  @Test("14: half of an even number of voters is taken for a majority") func halves() throws {
+  @Test("14: half of an even number of voters is mistaken for a majority") func halves() throws {
     var cluster = try Ensemble(4)
     cluster.isLost = { ($0.from <= 2) != ($0.to <= 2) }
     try cluster[1].campaign()
@@ -87,7 +87,7 @@ import Testing
     #expect(stage.log(.a) == "1:N 2x" && stage.fast(.a) == 0)
   }
 
-  @Test("16: a holder of an older term is counted for a leader whose prefix it does not share") func staleHolder() throws {
+  @Test("16: a vote from an older term counts for a leader whose log prefix the voter does not share") func staleHolder() throws {
     var stage = try Stage(3)
     try stage.lead(.a, appends: "2z")
     try stage.append(term: 1, through: 2, to: .c)
@@ -108,7 +108,9 @@ import Testing
     #expect(stage[.a].fastStatus.tallies.flatMap(\.candidates).allSatisfy { !$0.voters.contains(.c) })
   }
 
-  @Test("17: a fast commit advances etcd's commit index, though a new leader stamps the entry anew") func restampedEntry() throws {
+  @Test("17: a fast commit advances the classic commit index, although a new leader may change the entry's term") func restampedEntry()
+    throws
+  {
     var cluster = try Ensemble(3)
     try cluster[1].campaign()
     try cluster.settle()
@@ -130,7 +132,7 @@ import Testing
     #expect(cluster.applied.allSatisfy { entries in entries.count { $0.data == Array("x".utf8) } == 1 })
   }
 
-  @Test("18: a recovered entry of the leader's term lets reads go before the last fast commit is known") func readAfterRecovery() throws {
+  @Test("18: a recovered entry of the leader's term releases reads before the last fast commit is known") func readAfterRecovery() throws {
     var stage = try Stage(3)
     try stage.propose("2x", "3x", to: .a, .b, .c)
     try stage.votes(from: .b, .c, to: .a)
@@ -147,7 +149,7 @@ import Testing
     #expect(!stage.sent.contains { $0.kind == .heartbeat && $0.from == .b && !$0.context.isEmpty })
   }
 
-  @Test("19: a name is given out again after a restart, for another payload") func namesAreForEver() throws {
+  @Test("19: a content ID is reused for another payload after a restart") func contentIDsAreUnique() throws {
     var stage = try Stage(3)
     try stage.pass(.c, proposes: "2y")
     try stage.deliver(.fastProposal, from: .c, to: .b)

@@ -1,9 +1,9 @@
 import Raft
 import Testing
 
-/// Tests for bugs 1 to 10 of earlier Fast Raft implementations. Each test is named after the bug that it rules out.
-@Suite("Flaws of earlier implementations, 1 to 10") struct FlawTests {
-  @Test("1: hints without payload or voter leave the new leader nothing to rebuild from") func hintsRebuildTheEntry() throws {
+/// Tests for bugs 1 to 10 of earlier Fast Raft implementations. Each title describes the bug that the test rules out.
+@Suite("Bugs of earlier implementations, 1 to 10") struct FlawTests {
+  @Test("1: reports lack the payload or the voter, so the new leader cannot rebuild the entry") func hintsRebuildTheEntry() throws {
     var stage = try Stage(5)
     try stage.propose("2x", to: .a, .b, .c, .d)
     try stage.votes(from: .b, .c, .d, to: .a)
@@ -18,7 +18,7 @@ import Testing
     #expect(stage[.e].replica.log.entry(at: 2)?.content == Stage.entry("2x").content)
   }
 
-  @Test("2: a fast proposal takes an index that the leader's classic one holds") func classicKeepsItsIndex() throws {
+  @Test("2: a fast proposal takes an index that the leader has given to a classic one") func classicKeepsItsIndex() throws {
     var stage = try Stage(3)
     try stage.campaign(.b)
     try stage.ask(.c, for: .b)
@@ -34,7 +34,7 @@ import Testing
     #expect(stage.log(.c) == "1:N 2:N 3z" && stage.slots(.c) == "")
   }
 
-  @Test("3: a self-approved entry passes for the leader's, since index and term are the same") func notMistakenForTheLeaders() throws {
+  @Test("3: a self-approved entry is mistaken for the leader's, because its index and term match") func notMistakenForTheLeaders() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .b, .c)
     try stage.change(.a, .addLearnerNode, .d)
@@ -80,7 +80,7 @@ import Testing
     #expect(stage.role(.c) != .leader)
   }
 
-  @Test("6: a node votes for what it does not hold, or not durably") func votesForWhatItHolds() throws {
+  @Test("6: a node votes for an entry that it does not have, or has not persisted") func votesForWhatItStores() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .b)
     try stage.propose("2y", to: .b)
@@ -92,10 +92,10 @@ import Testing
     try node.step(Message(kind: .fastProposal, to: .c, from: .client, entries: [Stage.entry("2x")], fastPath: true))
     let ready = node.ready()
     #expect(ready.messages.contains { $0.kind == .fastVote } && ready.slotWrites.count == 1)
-    #expect(node.storage.slots.isEmpty, "vote and slot leave in one ready, the slot first")
+    #expect(node.storage.slots.isEmpty, "the slot and the vote are in one Ready, and the slot is written first")
   }
 
-  @Test("7: a voter's later vote moves, and is counted in both tallies") func firstVoteStands() throws {
+  @Test("7: a voter changes its vote and is counted for both values") func firstVoteIsFinal() throws {
     var stage = try Stage(5)
     try stage.propose("2x", to: .a, .b, .c)
     try stage.votes(from: .b, .c, to: .a)
@@ -109,7 +109,7 @@ import Testing
     for voter in [NodeID.d, .e] {
       try stage.step(Message(kind: .fastVote, from: voter, term: 1, entries: [Stage.entry("2x")]), at: .a)
     }
-    #expect(stage.fast(.a) == 0, "who has voted for y holds y")
+    #expect(stage.fast(.a) == 0, "a node that voted for y cannot also vote for x")
   }
 
   @Test("8: truncation drops a voted entry while its tally survives") func talliesEndWithTheTerm() throws {
@@ -130,7 +130,7 @@ import Testing
     #expect(stage[.a].fastStatus.tallies.isEmpty && stage.fast(.a) == 0)
   }
 
-  @Test("9: buffered proposals survive a change of term or a snapshot, and are flushed behind newer entries") func noFlush() throws {
+  @Test("9: buffered proposals survive a term change or a snapshot, and are appended after newer entries") func noFlush() throws {
     var stage = try Stage(3)
     try stage.propose("4x", to: .c)
     try stage.campaign(.b)
@@ -164,7 +164,7 @@ import Testing
     for applied in cluster.applied { #expect(applied.count { $0.data == Array("x".utf8) } == 1) }
   }
 
-  @Test("10: a split of 2, 2 and 1 is never resolved") func splitVote() throws {
+  @Test("10: a 2-2-1 split is never resolved") func splitVote() throws {
     var cluster = try Ensemble(5)
     try cluster[1].campaign()
     try cluster.settle()

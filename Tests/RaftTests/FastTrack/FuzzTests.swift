@@ -4,7 +4,7 @@ import Testing
 
 /// Checks that a faulty peer cannot crash a node: every message is accepted, dropped or rejected with an error, and the node's invariants
 /// still hold. Set `FASTRAFT_FUZZ=1` to send a million messages, or use another number to send that many.
-@Suite("A broken peer") struct FuzzTests {
+@Suite("Malformed messages") struct FuzzTests {
   struct Setting: CustomTestStringConvertible {
     var fast: Bool
     var isAsync: Bool
@@ -18,7 +18,7 @@ import Testing
     return wanted == 1 ? 1_000_000 : wanted
   }
 
-  @Test("cannot crash nodes in any role", arguments: settings) func survives(_ setting: Setting) throws {
+  @Test("They cannot crash a node in any role", arguments: settings) func survives(_ setting: Setting) throws {
     var seen: Set<Role> = []
     var delivered = 0
     var refused = 0
@@ -126,9 +126,9 @@ struct FuzzEpisode {
     } catch {
       isTaken = false
       let after = ensemble.nodes[position].replica
-      #expect(after.log.allEntries == before.log.allEntries, "\(message) was refused and yet changed the log: \(error)")
-      #expect(after.slots == before.slots, "\(message) was refused and yet changed the slots: \(error)")
-      #expect(after.log.frontier == before.log.frontier, "\(message) was refused and yet committed: \(error)")
+      #expect(after.log.allEntries == before.log.allEntries, "\(message) was rejected but changed the log: \(error)")
+      #expect(after.slots == before.slots, "\(message) was rejected but changed the slots: \(error)")
+      #expect(after.log.frontier == before.log.frontier, "\(message) was rejected but advanced the commit index: \(error)")
     }
     try ensemble.drain()
     check(ensemble.nodes[position].replica, since: before, message)

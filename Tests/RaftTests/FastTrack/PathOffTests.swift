@@ -3,7 +3,7 @@ import Testing
 
 /// R17: with the fast path off, a node ignores all fast-track messages and fields.
 @Suite("With the fast path off") struct PathOffTests {
-  @Test("messages and hints of the fast track change nothing: the readies are those of the same inputs without them", arguments: 0..<20)
+  @Test("Fast-track messages and fields have no effect on any Ready", arguments: 0..<20)
   func changesNothing(_ block: UInt64) throws {
     for seed in (block * 50)..<(block * 50 + 50) {
       var twins = try Twins(seed: seed)
@@ -15,7 +15,7 @@ import Testing
     }
   }
 
-  @Test("storage that was written with it on is refused, and the other way round") func oneSettingForLife() throws {
+  @Test("Storage written with the other setting is rejected") func settingCannotChange() throws {
     var fast = try Ensemble(1)
     try fast[1].campaign()
     try fast.settle()
@@ -36,7 +36,7 @@ import Testing
     #expect(throws: RaftError.self) { try RawNode(underTest: config, storage: classic[1].storage) }
   }
 
-  @Test("nothing can have been applied that was not committed") func appliedBeyondCommit() throws {
+  @Test("An applied index beyond the commit index is rejected") func appliedBeyondCommit() throws {
     let ensemble = try Ensemble(1, fast: false)
     var config = Config(id: 1)
     config.applied = 9
@@ -161,7 +161,7 @@ private struct Twins {
 
 /// The converse: enabling the fast path changes nothing until a fast proposal is made.
 @Suite("With the fast path on and no fast proposal") struct NoFastProposalTests {
-  @Test("the committed sequences are those of the fast path off", arguments: 0..<10) func sameCommits(_ block: UInt64) throws {
+  @Test("The committed entries are the same as with the fast path off", arguments: 0..<10) func sameCommits(_ block: UInt64) throws {
     for seed in (block * 10)..<(block * 10 + 10) {
       var sequences: [[[EntryPosition]]] = []
       var payloads: [[[[UInt8]]]] = []

@@ -4,7 +4,7 @@ import Testing
 /// Runs random schedules in which messages are delayed, duplicated and dropped, appends are split, and nodes crash, compact and change
 /// membership. `FASTRAFT_FUZZ=1` runs a hundred times as many.
 @Suite("Random schedules") struct RandomScheduleTests {
-  @Test("never commit two values at an index, nor one at two") func agree() throws {
+  @Test("No index commits two values, and no value commits at two indexes") func agree() throws {
     var sometimes = Chaos.Sometimes()
     for seed in 0..<UInt64(FuzzTests.messageCount / 100) {
       var chaos = try Chaos(seed: seed, count: 3 + Int(seed % 3), changesMembers: seed % 4 == 3)

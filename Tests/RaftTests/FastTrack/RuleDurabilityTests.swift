@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// R11 and related rules: a node never sends a message that depends on state it could lose in a crash.
-@Suite("Rule R11, promises and crashes") struct RuleDurabilityTests {
+@Suite("Rule R11: durability and crashes") struct RuleDurabilityTests {
   private func follower() throws -> SlowDisk {
     var disk = try SlowDisk(2, of: 3)
     let noop = Entry(term: 1, index: 1, insertedBy: .leader, content: ContentID(node: 1, incarnation: 1, sequence: 1))
@@ -14,7 +14,7 @@ import Testing
 
   private func proposal(_ name: String) -> Message { Message(kind: .fastProposal, from: .client, entries: [Stage.entry(name)]) }
 
-  @Test("a vote waits for its slot") func voteWaits() throws {
+  @Test("A vote is sent only after its slot is persisted") func voteWaits() throws {
     var disk = try follower()
     try disk.step(proposal("2x"))
     #expect(disk.node.fastStatus.slots.count == 1 && disk.sent.isEmpty)
@@ -23,14 +23,14 @@ import Testing
     #expect(disk.sent.map(\.kind) == [.fastVote])
   }
 
-  @Test("a crash between slot and write takes both slot and vote") func crashBeforeWrite() throws {
+  @Test("A crash before the write loses both the slot and the vote") func crashBeforeWrite() throws {
     var disk = try follower()
     try disk.step(proposal("2x"))
     try disk.crash()
     #expect(disk.node.fastStatus.slots.isEmpty && !disk.sent.contains { $0.kind == .fastVote })
   }
 
-  @Test("a repeated vote waits for the slot too") func repeatedVoteWaits() throws {
+  @Test("A repeated vote also waits for the write") func repeatedVoteWaits() throws {
     var disk = try follower()
     try disk.step(proposal("2x"))
     try disk.step(proposal("2x"))
@@ -39,7 +39,7 @@ import Testing
     #expect(disk.sent.count == 1)
   }
 
-  @Test("a vote that leaves late has the term in which it was cast") func voteHasItsTerm() throws {
+  @Test("A vote delayed by a write keeps the term in which it was cast") func voteHasItsTerm() throws {
     var disk = try follower()
     try disk.step(proposal("2x"))
     try disk.step(Message(kind: .vote, from: 3, term: 2, logTerm: 1, index: 1))
@@ -49,7 +49,7 @@ import Testing
     #expect(disk.sent.last?.entries.map(\.content) == [Stage.entry("2x").content])
   }
 
-  @Test("slots come back from storage, and are voted for once the leader is known again") func slotsSurvive() throws {
+  @Test("Slots survive a restart, and their votes are resent once the leader is known") func slotsSurvive() throws {
     var disk = try follower()
     try disk.step(proposal("2x"))
     try disk.writeAll()
@@ -60,7 +60,7 @@ import Testing
     #expect(disk.sent.contains { $0.kind == .fastVote && $0.to == 1 && $0.index == 2 && $0.term == 1 })
   }
 
-  @Test("a slot's record goes with the very write of the entry that covers it") func coveringWrite() throws {
+  @Test("A slot is removed in the same write as the entry that covers it") func coveringWrite() throws {
     var disk = try follower()
     try disk.step(proposal("2x"))
     try disk.writeAll()
@@ -89,13 +89,13 @@ import Testing
     #expect(ready.storageWrite.entries.map(\.term) == [2])
     #expect(ready.slotWrites.count == 1 && ready.mustSync)
     guard case .insert(let kept)? = ready.slotWrites.first else {
-      Issue.record("nothing was kept")
+      Issue.record("no entry was demoted to a slot")
       return
     }
     #expect(kept.index == 3 && kept.data == Array("3z".utf8))
   }
 
-  @Test("a write of slots alone must be synced") func slotWritesSync() throws {
+  @Test("A write of only slots must be synced") func slotWritesSync() throws {
     var stage = try Stage(3)
     try stage[.b].step(Message(kind: .fastProposal, to: .b, from: .client, entries: [Stage.entry("2x")], fastPath: true))
     let ready = stage[.b].ready()
@@ -115,7 +115,7 @@ import Testing
     #expect(disk.node.storage.hardState.incarnation == 1 && disk.node.storage.hardState.vote == 1)
   }
 
-  @Test("a leader sends before it has written, but counts itself only afterwards") func leaderCountsItselfLast() throws {
+  @Test("A leader replicates before its own write completes, but counts itself only afterwards") func leaderCountsItselfLast() throws {
     var disk = try SlowDisk(1, of: 3)
     try disk.node.campaign()
     disk.collect()
@@ -133,7 +133,7 @@ import Testing
     #expect(disk.node.fastStatus.fast == 2)
   }
 
-  @Test("the incarnation is on disk before the first name of it is given out") func incarnation() throws {
+  @Test("An incarnation is persisted before any of its content IDs is sent") func incarnation() throws {
     var disk = try follower()
     try disk.crash()
     try disk.step(Message(kind: .heartbeat, from: 1, term: 1, commit: 1))

@@ -22,19 +22,19 @@ import Testing
     return message
   }
 
-  @Test("R15: what is durable is the classic frontier") func hardState() throws {
+  @Test("R15: the persisted commit index is the classic frontier") func hardState() throws {
     let stage = try restamped()
     #expect(stage[.a].storage.hardState.commit == 1)
   }
 
-  @Test("R15: the fast frontier is told beside the commit index, and cut by the last new entry") func clampedByLastNew() throws {
+  @Test("R15: an append carries the fast frontier, which the follower caps at the last new entry") func clampedByLastNew() throws {
     var stage = try restamped()
     try stage.append(term: 2, through: 2, to: .c, commit: 1, fast: 9)
     #expect(stage.fast(.c) == 2 && stage.slots(.c) == "3x")
     #expect(stage.cluster.applied[2].map(\.index) == [1, 2])
   }
 
-  @Test("R15: a late message that knows of fast commits only up to the commit index brings no news") func nothingLearned() throws {
+  @Test("R15: a late message whose fast frontier is at or below the commit index reports no progress") func nothingLearned() throws {
     var stage = try restamped()
     try stage.append(term: 2, through: 4, to: .c, commit: 4)
     let before = stage.decisions(.c).count
@@ -49,7 +49,7 @@ import Testing
     #expect(stage.decisions(.a).contains(.frontiersLearned(leader: .b, commit: 1, fast: 4)))
   }
 
-  @Test("R15: a heartbeat tells no more than the follower is known to hold") func clampedByMatch() throws {
+  @Test("R15: a heartbeat's fast frontier is capped at the follower's match index") func clampedByMatch() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .a, .b, .c)
     try stage.votes(from: .b, .c, to: .a)
@@ -64,7 +64,7 @@ import Testing
     #expect(stage.sent.last { $0.kind == .heartbeat && $0.to == .b }?.fastCommit == 2)
   }
 
-  @Test("R15: a recovered batch may arrive in parts: nothing is applied twice, and nothing goes back") func partialBatch() throws {
+  @Test("R15: a recovered batch may arrive in parts without applying anything twice or moving backwards") func partialBatch() throws {
     var stage = try restamped()
     try stage.append(term: 2, through: 2, to: .a)
     #expect(stage.log(.a) == "1:N 2x" && stage.slots(.a) == "3x")
@@ -74,7 +74,7 @@ import Testing
     #expect(stage.cluster.applied[0].map(\.index) == [1, 2, 3, 4])
   }
 
-  @Test("R15: a node may restart with more applied than its commit index, and than its log") func restartAhead() throws {
+  @Test("R15: a node may restart with an applied index beyond its commit index and its log") func restartAhead() throws {
     var stage = try restamped()
     try stage.append(term: 2, through: 2, to: .a)
     try stage.cluster.restart(0, keepsApplied: true)
@@ -88,7 +88,7 @@ import Testing
     #expect(stage.cluster.applied[0].map(\.index) == [1, 2, 3, 4])
   }
 
-  @Test("R15: a snapshot behind what is applied re-bases the log and leaves the application alone") func rebasing() throws {
+  @Test("R15: a snapshot below the applied index rebases the log and leaves the application unchanged") func rebasing() throws {
     var stage = try restamped()
     try stage[.a].step(with(snapshot(at: 2, term: 2), to: .a))
     let ready = stage[.a].ready()
@@ -102,7 +102,7 @@ import Testing
     #expect(stage.cluster.applied[0].map(\.index) == [1, 2, 3, 4])
   }
 
-  @Test("R12: restoring a snapshot demotes what stands above it, and keeps the slots above") func restoring() throws {
+  @Test("R12: restoring a snapshot demotes the entries above it and keeps the slots above it") func restoring() throws {
     var stage = try Stage(3)
     for name in ["2z", "3z"] { try stage.lead(.a, appends: name) }
     try stage.propose("4x", "6x", to: .a)
@@ -111,7 +111,7 @@ import Testing
     #expect(stage[.a].storage.slots.count == 3 && stage[.a].storage.firstIndex() == 3)
   }
 
-  @Test("R15: a snapshot that matches only raises the commit index; one at or below it does nothing; both acknowledge commit")
+  @Test("R15: a matching snapshot only advances the commit index, an old one is ignored, and both are acknowledged")
   func otherSnapshots() throws {
     var stage = try restamped()
     try stage.append(term: 2, through: 4, to: .a)
@@ -123,7 +123,7 @@ import Testing
     #expect(stage.sent.last { $0.kind == .appendResponse && $0.from == .a }?.index == 3)
   }
 
-  @Test("R12: a candidate below what is compacted gets no vote and no pre-vote") func safetyNet() throws {
+  @Test("R12: a candidate whose log ends below the compaction point gets no vote or pre-vote") func safetyNet() throws {
     var stage = try Stage(3)
     for name in ["2z", "3z"] { try stage.lead(.a, appends: name) }
     try stage.append(term: 1, through: 3, to: .b)
@@ -141,7 +141,7 @@ import Testing
     }
   }
 
-  @Test("R12: compaction and snapshots reach the classic frontier and no further") func compactionLimit() throws {
+  @Test("R12: compaction cannot go beyond the classic frontier") func compactionLimit() throws {
     var stage = try Stage(3)
     try stage.propose("2x", "3x", to: .a, .b, .c)
     try stage.votes(from: .b, .c, to: .a)

@@ -3,7 +3,7 @@ import Testing
 
 /// Regression tests for states in which a node stopped making progress.
 extension RuleLivenessTests {
-  @Test("R15, L3: what a new leader recovers and has applied before does not fill its uncommitted tail") func tailDoesNotDrift() throws {
+  @Test("R15, L3: recovered entries that were already applied don't count as uncommitted") func tailDoesNotDrift() throws {
     var stage = try Stage(3) { $0.uncommittedEntriesSizeMax = 5 }
     // A fast-commits 2x and 3x while C's vote for B is in flight.
     try stage.propose("2x", "3x", to: .b, .c)
@@ -28,7 +28,7 @@ extension RuleLivenessTests {
     #expect(stage.log(.a) == "1:N 2x 3x 4:N 5xyz")
   }
 
-  @Test("L1, L6: a proposal that lost its index is aimed again although demoted slots reach beyond its window", arguments: [2, 4])
+  @Test("L1, L6: a proposal that lost its index is retargeted even if demoted slots extend beyond the window", arguments: [2, 4])
   func aimsBelowDemotedSlots(window: UInt64) throws {
     var stage = try Stage(3) { $0.fastWindow = window }
     try stage.pass(.b, proposes: "2x")
@@ -55,8 +55,8 @@ extension RuleLivenessTests {
     #expect(stage[.a].replica.log.lastIndex == 2 + window && stage[.a].replica.log.entry(at: 2 + window)?.content == name)
   }
 
-  @Test("L1, L6: behind a demoted tail of 700 it commits, though no vote for the tail was heard, and nobody else proposes")
-  func commitsBehindLongTail() throws {
+  @Test("L1, L6: a proposal commits despite 700 demoted entries with no votes and no other proposers")
+  func commitsDespiteLongTail() throws {
     var cluster = try Ensemble(3)
     try cluster[1].campaign()
     try cluster.settle()
@@ -77,7 +77,7 @@ extension RuleLivenessTests {
     for applied in cluster.applied { #expect(applied.count { $0.data == Array("x".utf8) } == 1) }
   }
 
-  @Test("L1, L6: a refusal that names a far index does not keep a proposal from being aimed again") func farRefusal() throws {
+  @Test("L1, L6: a rejection with a distant hint does not prevent retargeting") func distantRejection() throws {
     var stage = try Stage(3) { $0.fastWindow = 4 }
     try stage.pass(.b, proposes: "2x")
     let name = try #require(stage[.b].fastStatus.pending.first).content
@@ -93,12 +93,12 @@ extension RuleLivenessTests {
     #expect(stage.cluster.outcomes[1] == [.reproposed(content: name, from: 2, to: 3)])
   }
 
-  @Test("L1, L5: the log comes to a proposal that is live beyond the leader's window, a window at a time") func beyondWindow() throws {
+  @Test("L1, L5: the log advances one window at a time towards a proposal beyond the leader's window") func beyondWindow() throws {
     var stage = try Stage(3) { $0.fastWindow = 2 }
     try stage.propose("6x", to: .a)
     for _ in 0..<9 { stage[.a].tick() }
     try stage.observe()
-    #expect(stage.log(.a) == "1:N 2:N 3:N", "once for each time that it was sent")
+    #expect(stage.log(.a) == "1:N 2:N 3:N", "one window for each retransmission")
     try stage.propose("6x", to: .a)
     for _ in 0..<2 { stage[.a].tick() }
     try stage.observe()

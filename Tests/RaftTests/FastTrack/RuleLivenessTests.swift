@@ -9,7 +9,8 @@ import Testing
     stage.sent.filter { $0.kind == .fastProposal && $0.from == node && $0.to == other }
   }
 
-  @Test("L1: a proposer sends the same name at the same index until the index is known to be committed") func retransmits() throws {
+  @Test("L1: a proposer resends the same content ID at the same index until that index is known to be committed") func retransmits() throws
+  {
     var stage = try Stage(3)
     try stage.pass(.b, proposes: "2x")
     for _ in 0..<9 { stage[.b].tick() }
@@ -19,7 +20,7 @@ import Testing
     #expect(Set(sent.map { $0.entries[0].content }).count == 1 && Set(sent.map { $0.entries[0].index }) == [2])
     try stage.lead(.a, appends: "2z")
     try stage.deliver(.append, from: .a, to: .b)
-    #expect(pending(stage, .b) == [2], "covered is not yet committed")
+    #expect(pending(stage, .b) == [2], "the index is covered but not yet committed")
     let before = proposals(stage, from: .b, to: .a).count
     for _ in 0..<3 { stage[.b].tick() }
     try stage.observe()
@@ -27,7 +28,7 @@ import Testing
     #expect(proposals(stage, from: .b, to: .a).allSatisfy { $0.entries[0].index == 2 })
   }
 
-  @Test("L1: a refusal never moves a proposal") func refusalMovesNothing() throws {
+  @Test("L1: a rejection never moves a proposal") func rejectionMovesNothing() throws {
     var stage = try Stage(3)
     try stage.pass(.b, proposes: "2x")
     try stage.lead(.a, appends: "2z")
@@ -38,7 +39,9 @@ import Testing
     #expect(pending(stage, .b) == [2])
   }
 
-  @Test("L1: once another name is committed there, it is proposed again behind it, after backing off, with its name") func again() throws {
+  @Test("L1: once another value commits at its index, a proposal backs off and is retried at a later index with the same ID") func retried()
+    throws
+  {
     var stage = try Stage(3)
     try stage.pass(.b, proposes: "2x")
     let name = try #require(stage[.b].fastStatus.pending.first).content
@@ -60,7 +63,7 @@ import Testing
     #expect(pending(stage, .b) == [])
   }
 
-  @Test("L1: where the leader's entry covers a proposal but is not committed, the proposal stays") func coveredOnly() throws {
+  @Test("L1: a proposal stays at its index while the entry that covers it is uncommitted") func coveredOnly() throws {
     var stage = try Stage(3)
     try stage.pass(.b, proposes: "2x")
     try stage.pass(.b, proposes: "3x")
@@ -69,7 +72,7 @@ import Testing
     #expect(pending(stage, .b) == [0, 3])
   }
 
-  @Test("L1: where a snapshot hides the outcome it is reported unknown, and not proposed again") func unknown() throws {
+  @Test("L1: if a snapshot hides the outcome, the proposal is reported as unknown and not retried") func unknown() throws {
     var stage = try Stage(3)
     try stage.pass(.b, proposes: "2x")
     let name = try #require(stage[.b].fastStatus.pending.first).content
@@ -82,7 +85,7 @@ import Testing
     #expect(proposals(stage, from: .b, to: .a).count == 1)
   }
 
-  @Test("L1: a proposer that becomes leader goes on with what it proposed, and commits it once") func proposerBecomesLeader() throws {
+  @Test("L1: a proposer that becomes the leader commits its pending proposal exactly once") func proposerBecomesLeader() throws {
     var cluster = try Ensemble(3)
     try cluster[1].campaign()
     try cluster.settle()
@@ -98,7 +101,7 @@ import Testing
     #expect(cluster[2].fastStatus.pending.isEmpty)
   }
 
-  @Test("L1, R11: a proposer that restarts knows nothing of its proposals, and never gives out a name twice") func restarts() throws {
+  @Test("L1, R11: a restarted proposer forgets its proposals and never reuses a content ID") func restarts() throws {
     var stage = try Stage(3)
     try stage.pass(.b, proposes: "2x")
     let first = try #require(stage[.b].fastStatus.pending.first).content
@@ -113,7 +116,7 @@ import Testing
     #expect(pending(stage, .b) == [3])
   }
 
-  @Test("L2: what goes the classic way gets its name from the leader, never the proposer's") func oneTrackAName() throws {
+  @Test("L2: a forwarded proposal gets its content ID from the leader, not from the proposer") func oneTrackPerContentID() throws {
     var stage = try Stage(3)
     stage[.b].fastProposalsSuspended = true
     try stage.pass(.b, proposes: "2x")
@@ -123,7 +126,7 @@ import Testing
     #expect(stage.slots(.a) == "")
   }
 
-  @Test("L3: a slot that stays undecided is decided by the leader alone, gaps before it filled") func overdue() throws {
+  @Test("L3: the leader decides an overdue slot by itself, and fills the gaps before it") func overdue() throws {
     var stage = try Stage(5) { $0.fastDecisionTicks = 4 }
     try stage.propose("3x", to: .b)
     try stage.votes(from: .b, to: .a)
@@ -136,7 +139,7 @@ import Testing
     #expect(stage.sent.contains { $0.kind == .append && $0.entries.last?.data == Array("3x".utf8) })
   }
 
-  @Test("L3: most votes seen decide, the own slot among them") func overdueByPlurality() throws {
+  @Test("L3: an overdue slot goes to the value with the most votes, including the leader's own") func overdueByPlurality() throws {
     var stage = try Stage(7)
     try stage.propose("2y", to: .b)
     try stage.propose("2x", to: .a, .c)
@@ -147,7 +150,7 @@ import Testing
     #expect(stage.log(.a) == "1:N 2x")
   }
 
-  @Test("L3: each slot waits for itself, and what is overdue is decided together") func overdueTogether() throws {
+  @Test("L3: each slot has its own timer, and overdue slots are decided together") func overdueTogether() throws {
     var stage = try Stage(5)
     func tick() throws {
       stage[.a].tick()
@@ -159,7 +162,7 @@ import Testing
     try stage.propose("5x", to: .b)
     try stage.votes(from: .b, to: .a)
     try tick()
-    #expect(stage.log(.a) == "1:N 2x 3x 4x", "the clock of 5 started a tick later")
+    #expect(stage.log(.a) == "1:N 2x 3x 4x", "the timer of index 5 started a tick later")
     try tick()
     #expect(stage.log(.a) == "1:N 2x 3x 4x 5x")
     let causes = stage.decisions(.a).compactMap { decision in
@@ -168,7 +171,7 @@ import Testing
     #expect(causes == Array(repeating: .overdue(ticks: 2), count: 4))
   }
 
-  @Test("L3: before anything classic, everything that is held is decided") func classicFollows() throws {
+  @Test("L3: all pending slots are decided before a classic proposal is appended") func classicFollows() throws {
     var stage = try Stage(5)
     try stage.propose("2x", "4x", to: .b)
     try stage.votes(from: .b, to: .a)
@@ -176,7 +179,7 @@ import Testing
     #expect(stage.log(.a) == "1:N 2x 3:N 4x 5z")
   }
 
-  @Test("L3: while a transfer is pending nothing is decided, and afterwards the clock goes on") func transfer() throws {
+  @Test("L3: nothing is decided during a leadership transfer, and the timers resume afterwards") func transfer() throws {
     var stage = try Stage(3)
     try stage.lead(.a, appends: "2z")
     stage[.a].transferLeader(to: .c)
@@ -192,7 +195,7 @@ import Testing
     #expect(stage.log(.a) == "1:N 2z 3x")
   }
 
-  @Test("L3: the limit of the uncommitted tail holds on the fast track too, and the clock stands meanwhile") func limit() throws {
+  @Test("L3: the limit on uncommitted entries also applies to the fast track, and pauses its timers") func limit() throws {
     var stage = try Stage(5) { $0.uncommittedEntriesSizeMax = 3 }
     try stage.propose("2x", "3x", to: .a, .b, .c)
     try stage.votes(from: .b, .c, to: .a)
@@ -206,7 +209,7 @@ import Testing
     #expect(stage.log(.a) == "1:N 2x 3x")
   }
 
-  @Test("L3: with the fast quorum unreachable everything commits all the same", arguments: [(3, 1), (5, 2), (7, 3)], [1, 4, 64])
+  @Test("L3: everything still commits when a fast quorum is unreachable", arguments: [(3, 1), (5, 2), (7, 3)], [1, 4, 64])
   func bareMajority(_ size: (Int, Int), _ window: Int) throws {
     var cluster = try Ensemble(size.0)
     try cluster[1].campaign()

@@ -3,7 +3,7 @@ import Testing
 
 /// Rules R6 to R10: classic commits, demotion after a conflict, and recovery after an election.
 @Suite("Rules R6 to R10, from a classic commit to a recovery") struct RuleLogTests {
-  @Test("R6: a classic quorum commits what has too few votes") func classicCommit() throws {
+  @Test("R6: a classic quorum commits a value with too few fast votes") func classicCommit() throws {
     var stage = try Stage(5)
     try stage.propose("2x", to: .a, .b, .c)
     try stage.votes(from: .b, .c, to: .a)
@@ -13,7 +13,7 @@ import Testing
     #expect(stage.cluster.applied[0].map(\.index) == [1, 2])
   }
 
-  @Test("R6: an entry of an older term commits only with one of the leader's own") func ownTermOnly() throws {
+  @Test("R6: an entry of an older term commits only together with one of the leader's term") func ownTermOnly() throws {
     var stage = try Stage(3)
     try stage.lead(.a, appends: "2z")
     try stage.append(term: 1, through: 2, to: .b)
@@ -32,7 +32,7 @@ import Testing
     #expect(stage.commit(.a) == 3)
   }
 
-  @Test("R7: an append covers slots at its indexes and leaves those above") func coveredSlots() throws {
+  @Test("R7: an append replaces the slots at its indexes and keeps those above") func coveredSlots() throws {
     var stage = try Stage(3)
     try stage.propose("2x", "3x", "5x", to: .b)
     try stage.lead(.a, appends: "2z")
@@ -41,7 +41,8 @@ import Testing
     #expect(stage[.b].storage.slots == stage[.b].fastStatus.slots)
   }
 
-  @Test("R7: what a conflict cuts beyond the last new entry is demoted, beside the slots above it") func demotedBesideSlots() throws {
+  @Test("R7: truncated entries beyond the last new entry are demoted to slots, next to the existing ones") func demotedBesideSlots() throws
+  {
     var stage = try Stage(3)
     for name in ["2z", "3z", "4z"] { try stage.lead(.a, appends: name) }
     try stage.propose("6x", to: .a)
@@ -54,7 +55,7 @@ import Testing
     #expect(stage[.a].storage.slots.map(\.content) == stage[.a].fastStatus.slots.map(\.content))
   }
 
-  @Test("R8: slots make a log no more up to date, neither the candidate's nor the voter's") func upToDate() throws {
+  @Test("R8: slots don't count in the up-to-date check, for the candidate or the voter") func upToDate() throws {
     var stage = try Stage(3)
     try stage.lead(.a, appends: "2z")
     try stage.append(term: 1, through: 2, to: .c)
@@ -68,7 +69,7 @@ import Testing
     try stage.win(.c, with: .b)
   }
 
-  @Test("R9: a grant reports everything above the candidate's log, across gaps, whole") func hintsAcrossGaps() throws {
+  @Test("R9: a grant reports every entry above the candidate's log in full, across gaps") func hintsAcrossGaps() throws {
     var stage = try Stage(3)
     for name in ["2z", "3z"] { try stage.lead(.a, appends: name) }
     try stage.propose("5x", "7x", to: .a)
@@ -88,7 +89,7 @@ import Testing
     #expect(grant.entries.map(\.data) == [Array("2x".utf8), Array("4x".utf8)])
   }
 
-  @Test("R9: hints too large for one message are split, in any order, and count once all have come") func splitHints() throws {
+  @Test("R9: large reports are split, may arrive in any order, and count once all parts have arrived") func splitHints() throws {
     var stage = try Stage(3) { $0.sizePerMessageMax = 0 }
     try stage.propose("2x", "3x", "4x", "5x", to: .c)
     try stage.campaign(.b)
@@ -104,7 +105,7 @@ import Testing
     #expect(stage.log(.b) == "1:N 2x 3x 4x 5x 6:N")
   }
 
-  @Test("R9: neither refusals nor pre-votes report anything") func grantsOnly() throws {
+  @Test("R9: rejections and pre-vote responses report nothing") func grantsOnly() throws {
     var stage = try Stage(3) { $0.preVote = true }
     try stage.propose("2x", to: .c)
     try stage.campaign(.b)
@@ -115,8 +116,8 @@ import Testing
     #expect(answers.allSatisfy { $0.entries.isEmpty })
   }
 
-  @Test("R10: a strict majority of the reports outweighs the own slot; all gets the new term, then comes the no-op") func majority() throws
-  {
+  @Test("R10: a strict majority of reports outweighs the candidate's own slot; recovered entries get the new term and precede the no-op")
+  func majority() throws {
     var stage = try Stage(5)
     try stage.propose("2y", to: .b)
     try stage.propose("2x", to: .c, .d)
@@ -130,7 +131,7 @@ import Testing
     #expect(entries.dropFirst().first?.content == Stage.entry("2x").content)
   }
 
-  @Test("R10: recovery ends where nobody reports anything, and what stands beyond stays in the slot") func recoveryEnds() throws {
+  @Test("R10: recovery stops at the first index with no report") func recoveryEnds() throws {
     var stage = try Stage(3)
     try stage.propose("2x", "5x", to: .b, .c)
     try stage.campaign(.b)
@@ -142,7 +143,7 @@ import Testing
     #expect(stage.log(.b).hasPrefix("1:N 2x 3:N"))
   }
 
-  @Test("R10: grants that come after the election change nothing") func lateGrants() throws {
+  @Test("R10: grants that arrive after the election change nothing") func lateGrants() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .a)
     try stage.campaign(.b)
@@ -154,7 +155,7 @@ import Testing
     #expect(stage.log(.b) == "1:N 2:N")
   }
 
-  @Test("R10: two payloads under one name stop the node before it leads") func contradiction() throws {
+  @Test("R10: two payloads with one content ID halt the node before it becomes the leader") func contradiction() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .b)
     var forged = Stage.entry("2x")

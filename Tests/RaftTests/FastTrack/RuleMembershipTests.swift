@@ -2,15 +2,15 @@ import Raft
 import Testing
 
 /// Rules R13 and R14: how configuration changes interact with the fast track.
-@Suite("Rules R13 and R14, conf changes beside the fast track") struct RuleMembershipTests {
-  @Test("R13: a follower's conf change goes to the leader, whatever is open") func notProposedFast() throws {
+@Suite("Rules R13 and R14: configuration changes and the fast track") struct RuleMembershipTests {
+  @Test("R13: a follower forwards a configuration change to the leader even if the fast track is open") func notProposedFast() throws {
     var stage = try Stage(3)
     try stage.change(.b, .addLearnerNode, .d)
     #expect(stage.sent.contains { $0.kind == .propose && $0.from == .b && $0.to == .a })
     #expect(!stage.sent.contains { $0.kind == .fastProposal })
   }
 
-  @Test("R13: a conf change can neither be proposed fast, nor voted for, nor reported") func notOnTheFastTrack() throws {
+  @Test("R13: a configuration change is rejected in fast proposals, fast votes and reports") func notOnTheFastTrack() throws {
     var stage = try Stage(3)
     var entry = Stage.entry("2x")
     entry.kind = .confChange
@@ -24,7 +24,7 @@ import Testing
     #expect(stage.role(.b) == .candidate && stage[.a].fastStatus.tallies.isEmpty)
   }
 
-  @Test("R13: a conflict drops a conf change, and demotes what stands around it") func notDemoted() throws {
+  @Test("R13: a conflict drops a configuration change and demotes the entries around it") func notDemoted() throws {
     var stage = try Stage(3)
     try stage.lead(.a, appends: "2z")
     try stage.lead(.a, appends: "3z")
@@ -37,7 +37,9 @@ import Testing
     #expect(stage.log(.a) == "1:N 2:N" && stage.slots(.a) == "3z 5z")
   }
 
-  @Test("R14.1: no conf change before the leader's own no-op is committed, and none while one is unapplied") func admission() throws {
+  @Test("R14.1: no configuration change is accepted before the leader's no-op commits, or while another is unapplied") func admission()
+    throws
+  {
     var stage = try Stage(3)
     try stage.campaign(.b)
     try stage.ask(.c, for: .b)
@@ -52,7 +54,9 @@ import Testing
     #expect(stage.decisions(.b).count { if case .confChangeRefused = $0 { true } else { false } } == 2)
   }
 
-  @Test("R14.2: with an unapplied conf change in the log nothing commits fast, and nothing waits") func closed() throws {
+  @Test("R14.2: with an unapplied configuration change in the log, proposals are appended at once and nothing commits fast") func closed()
+    throws
+  {
     var stage = try Stage(3)
     try stage.change(.a, .addLearnerNode, .d)
     #expect(stage[.a].fastStatus.closure == .confChangePending(2))
@@ -63,7 +67,7 @@ import Testing
     #expect(stage.slots(.b) == "3x")
   }
 
-  @Test("R14.3: the track opens again once a no-op behind the applied change is committed") func barrier() throws {
+  @Test("R14.3: the fast track reopens once a no-op after the applied change is committed") func barrier() throws {
     var stage = try Stage(3)
     try stage.change(.a, .addLearnerNode, .d)
     try stage.append(term: 1, through: 2, to: .b)
@@ -80,7 +84,7 @@ import Testing
     #expect(stage[.a].fastStatus.closure == nil && stage.commit(.a) == 3 && stage.fast(.a) == 4)
   }
 
-  @Test("R14.3: what is held comes before the no-op behind a change") func heldBeforeBarrier() throws {
+  @Test("R14.3: pending slots are appended before the no-op that follows a change") func heldBeforeBarrier() throws {
     var stage = try Stage(3)
     try stage.change(.a, .removeNode, .c)
     stage[.a].transferLeader(to: .c)
@@ -91,7 +95,7 @@ import Testing
     #expect(stage.log(.a) == "1:N 2:C 3x 4:N" && stage[.a].fastStatus.barrier == 4)
   }
 
-  @Test("R14.3: a leader that the change removes appends none, if it steps down") func stepsDown() throws {
+  @Test("R14.3: a leader that steps down after its removal appends no no-op") func stepsDown() throws {
     var stage = try Stage(3) { $0.stepDownOnRemoval = true }
     try stage.change(.a, .removeNode, .a)
     try stage.append(term: 1, through: 2, to: .b)
@@ -99,7 +103,7 @@ import Testing
     #expect(stage.role(.a) == .follower && stage.log(.a) == "1:N 2:C")
   }
 
-  @Test("R14.4: the commit index is in the same write as the entries it came with") func commitWithItsEntries() throws {
+  @Test("R14.4: the commit index is persisted in the same write as the entries that it arrived with") func commitWithItsEntries() throws {
     var stage = try Stage(3)
     let entry = Entry(term: 1, index: 2, insertedBy: .leader, content: ContentID(node: .a, incarnation: 1, sequence: 7))
     let message = Message(
@@ -110,7 +114,7 @@ import Testing
     #expect(ready.messages.contains { $0.kind == .appendResponse && $0.index == 2 })
   }
 
-  @Test("R14.5: nobody campaigns with a conf change that is known to be committed and is not applied, after a restart neither")
+  @Test("R14.5: a node with a committed but unapplied configuration change does not campaign, even after a restart")
   func noCampaign() throws {
     var stage = try Stage(3)
     try stage.change(.a, .addLearnerNode, .d)
@@ -141,7 +145,7 @@ import Testing
     #expect(restarted.basicStatus.softState.role == .candidate)
   }
 
-  @Test("R14.6: a learner holds slots, but neither its vote, nor its grant, nor its report counts") func learners() throws {
+  @Test("R14.6: a learner fills slots, but its fast votes, grants and reports don't count") func learners() throws {
     var stage = try Stage(3, learners: 1)
     try stage.propose("2x", to: .b, .d)
     #expect(stage.slots(.d) == "2x")
@@ -156,7 +160,7 @@ import Testing
     #expect(stage.log(.c) == "1:N 2:N")
   }
 
-  @Test("R14: the fast track and unchecked conf changes do not go together") func validationStaysOn() {
+  @Test("R14: the fast track requires configuration change validation") func validationStaysOn() {
     var config = Config(id: 1)
     config.enableFastPath = true
     config.disableConfChangeValidation = true

@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// Rules R16 and R17: when reads may be served, and that the fast path setting is cluster-wide.
-@Suite("Rules R16 and R17, reads and the one setting") struct RuleReadTests {
+@Suite("Rules R16 and R17: reads and the cluster-wide setting") struct RuleReadTests {
   /// B leads term 2 and has recovered 2x and 3x. Only 2x is classically committed.
   private func recovering(_ option: ReadOnlyOption) throws -> Stage {
     var stage = try Stage(3) {
@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test(
-    "R17: a member with the fast path off is refused, with its term",
+    "R17: messages from a member with the fast path off are ignored, including their term",
     arguments: [
       MessageKind.append, .appendResponse, .vote, .voteResponse, .preVote, .preVoteResponse, .snapshot, .heartbeat, .heartbeatResponse,
       .timeoutNow, .fastProposal, .fastVote,
@@ -79,7 +79,7 @@ import Testing
     #expect(stage.decisions(.b).contains { if case .messageIgnored(kind, .c, _) = $0 { true } else { false } })
   }
 
-  @Test("R17: the live switch stops new fast proposals and nothing else") func liveSwitch() throws {
+  @Test("R17: suspending fast proposals affects nothing else") func liveSwitch() throws {
     var stage = try Stage(3)
     for node in [NodeID.a, .b, .c] { stage[node].fastProposalsSuspended = true }
     try stage[.b].propose([1])

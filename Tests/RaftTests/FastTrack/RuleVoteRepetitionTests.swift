@@ -7,7 +7,7 @@ import Testing
     stage.sent.filter { $0.kind == .fastVote && $0.from == node && $0.term == term && !$0.reject }.map { Stage.text($0.entries) }
   }
 
-  @Test("L4: when its gate opens, a node votes for what it holds") func gateOpens() throws {
+  @Test("L4: a node votes for its slots as soon as it may vote") func gateOpens() throws {
     var stage = try Stage(3)
     try stage.propose("2x", "4x", to: .c)
     try stage.campaign(.b)
@@ -18,7 +18,7 @@ import Testing
     #expect(votes(stage, from: .c, term: 2) == ["4x"])
   }
 
-  @Test("L4: when it learns the leader, a node votes for what it holds") func leaderBecomesKnown() throws {
+  @Test("L4: a node votes for its slots when it learns of a leader") func leaderBecomesKnown() throws {
     var stage = try Stage(3)
     try stage[.b].forgetLeader()
     try stage.propose("2x", to: .b)
@@ -28,10 +28,10 @@ import Testing
     try stage.deliver(.heartbeat, from: .a, to: .b)
     #expect(votes(stage, from: .b) == ["2x"])
     try stage.deliver(.heartbeat, from: .a, to: .b)
-    #expect(votes(stage, from: .b) == ["2x"], "the same leader need not hear it with each heartbeat")
+    #expect(votes(stage, from: .b) == ["2x"], "later heartbeats from the same leader don't repeat the vote")
   }
 
-  @Test("L4: a vote repeats those for the slots below, and a repeated proposal is voted for again") func repeats() throws {
+  @Test("L4: a vote repeats the votes for lower slots, and a duplicate proposal gets another vote") func repeats() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .b)
     try stage.propose("3x", to: .b)
@@ -39,7 +39,7 @@ import Testing
     #expect(votes(stage, from: .b) == ["2x", "2x 3x", "2x"])
   }
 
-  @Test("L4: after deciding an index, and after committing one, the leader goes on to the next") func goesOn() throws {
+  @Test("L4: after deciding or committing an index, the leader continues with the next") func continuesWithNextIndex() throws {
     var stage = try Stage(3)
     try stage.propose("3x", "4x", to: .a, .b, .c)
     try stage.votes(from: .b, .c, to: .a)
@@ -52,7 +52,7 @@ import Testing
     #expect(stage.fast(.a) == 4)
   }
 
-  @Test("L5: nothing is inserted beyond the window; the refusal names index and next free one") func window() throws {
+  @Test("L5: a proposal beyond the window is rejected, with its index and the next free one") func window() throws {
     var stage = try Stage(3) { $0.fastWindow = 3 }
     try stage.propose("4x", "5x", to: .b)
     #expect(stage.slots(.b) == "4x")
@@ -60,7 +60,7 @@ import Testing
     #expect(refusal.to == .client && refusal.index == 5 && refusal.rejectHint == 5 && refusal.entries.isEmpty && refusal.term == 0)
   }
 
-  @Test("L5: the window never refuses a demoted entry") func windowAndDemotion() throws {
+  @Test("L5: the window does not apply to demoted entries") func windowAndDemotion() throws {
     var stage = try Stage(3) { $0.fastWindow = 1 }
     for name in ["2z", "3z", "4z", "5z"] { try stage.lead(.a, appends: name) }
     try stage.campaign(.b)
@@ -70,7 +70,7 @@ import Testing
     #expect(stage.slots(.a) == "3z 4z 5z")
   }
 
-  @Test("L5: a refusal's next free index guides new proposals, however large it claims to be") func nextFree() throws {
+  @Test("L5: the next free index in a rejection guides new proposals, but is capped at the window") func nextFree() throws {
     var stage = try Stage(3) { $0.fastWindow = 8 }
     try stage.step(Message(kind: .fastVote, from: .a, index: 2, reject: true, rejectHint: 5), at: .b)
     try stage.pass(.b, proposes: "5x")
@@ -87,7 +87,7 @@ import Testing
     #expect(stage[.c].fastStatus.pending.map(\.index) == [10])
   }
 
-  @Test("L6: proposals are aimed one behind the other, also behind what is only held") func pipelining() throws {
+  @Test("L6: new proposals target consecutive indexes after the last filled slot") func pipelining() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .b)
     try stage.pass(.b, proposes: "3x")
@@ -96,7 +96,7 @@ import Testing
     #expect(stage.slots(.b) == "2x 3x 4x")
   }
 
-  @Test("L6: what arrives out of order waits in its slot, and goes as soon as it can") func outOfOrder() throws {
+  @Test("L6: proposals that arrive out of order wait in their slots until the gap is filled") func outOfOrder() throws {
     var stage = try Stage(3)
     for name in ["4x", "3x", "2x"] { try stage.propose(name, to: .a, .b, .c) }
     #expect(stage.slots(.a) == "2x 3x 4x" && stage.log(.a) == "1:N")
@@ -104,14 +104,14 @@ import Testing
     #expect(stage.log(.a) == "1:N 2x 3x 4x" && stage.fast(.a) == 4)
   }
 
-  @Test("L6: with as many proposals in flight as allowed, more go the classic way") func inFlightMax() throws {
+  @Test("L6: proposals beyond fastProposalsMax take the classic track") func inFlightMax() throws {
     var stage = try Stage(3) { $0.fastProposalsMax = 2 }
     for name in ["2x", "3x", "4x"] { try stage.pass(.b, proposes: name) }
     #expect(stage[.b].fastStatus.pending.map(\.index) == [2, 3])
     #expect(stage.sent.contains { $0.kind == .propose && $0.entries[0].data == Array("4x".utf8) })
   }
 
-  @Test("L7: a node behind does not vote, and the classic track brings it up") func catchesUp() throws {
+  @Test("L7: a lagging node does not vote until the classic track has caught it up") func catchesUp() throws {
     var stage = try Stage(3)
     try stage.campaign(.b)
     try stage.ask(.a, for: .b)

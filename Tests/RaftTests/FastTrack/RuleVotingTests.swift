@@ -3,7 +3,7 @@ import Testing
 
 /// Rules R1 to R5: when a node may vote, how votes are counted, and when an entry is fast-committed.
 @Suite("Rules R1 to R5, from a vote to a fast commit") struct RuleVotingTests {
-  @Test("R1: the fast quorum is the least that leaves a strict majority in every classic quorum") func quorums() {
+  @Test("R1: the fast quorum is the smallest that has a strict majority in every classic quorum") func quorums() {
     for count in 1...200 {
       let classic = QuorumSize.classic(voters: count)
       let fast = QuorumSize.fast(voters: count)
@@ -13,7 +13,7 @@ import Testing
     }
   }
 
-  @Test("R2: a node that does not share the prefix of its term's leader neither inserts nor votes") func voterGate() throws {
+  @Test("R2: a node that does not share the log prefix of its term's leader neither fills slots nor votes") func voterGate() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .c)
     try stage.campaign(.b)
@@ -28,7 +28,7 @@ import Testing
     #expect(stage.sent.contains { $0.kind == .fastVote && $0.from == .c && $0.to == .b && $0.term == 2 && $0.index == 4 })
   }
 
-  @Test("R2: a taken slot keeps what it holds, and the vote is for that, whole and with the term") func firstComeFirstHeld() throws {
+  @Test("R2: a filled slot keeps its value, and the vote carries that whole entry and the term") func firstValueWins() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .b)
     try stage.propose("2y", to: .b)
@@ -49,7 +49,7 @@ import Testing
     #expect(stage.slots(.b) == "" && stage.log(.b) == "1:N 2z")
   }
 
-  @Test("R2: votes of another term, or of none, are not counted") func votesOfOtherTerms() throws {
+  @Test("R2: votes from another term, or without one, are not counted") func votesOfOtherTerms() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .b, .c)
     try stage.campaign(.b)
@@ -92,7 +92,7 @@ import Testing
     #expect(stage.commit(.b) == 2 && stage.fast(.b) == 3)
   }
 
-  @Test("R4: with a classic quorum of votes the value with most of them is appended, in the leader's term") func plurality() throws {
+  @Test("R4: with a classic quorum of votes, the leader appends the value with the most votes in its own term") func plurality() throws {
     var stage = try Stage(5)
     try stage.propose("2x", to: .c, .d)
     try stage.propose("2y", to: .b)
@@ -104,7 +104,7 @@ import Testing
     #expect(stage.sent.contains { $0.kind == .append && $0.entries.last?.data == Array("2x".utf8) })
   }
 
-  @Test("R4: ties go to the lowest content identifier, whatever came first, and the choice stands") func ties() throws {
+  @Test("R4: a tie goes to the lowest content ID, regardless of arrival order") func ties() throws {
     for order in [[NodeID.b, .c], [.c, .b]] {
       var stage = try Stage(3)
       try stage.propose("2x", to: .b)
@@ -114,7 +114,7 @@ import Testing
     }
   }
 
-  @Test("R4: later votes do not change what was decided") func choiceStands() throws {
+  @Test("R4: later votes do not change a decision") func decisionIsFinal() throws {
     var stage = try Stage(5)
     try stage.propose("2y", to: .b, .c)
     try stage.propose("2x", to: .a, .d, .e)
@@ -124,7 +124,9 @@ import Testing
     #expect(stage.log(.a) == "1:N 2y" && stage.fast(.a) == 0)
   }
 
-  @Test("R5: one vote less than a fast quorum does not commit, the last one does", arguments: 2...7) func fastQuorum(_ count: Int) throws {
+  @Test("R5: an entry commits with exactly a fast quorum of votes, and not with one fewer", arguments: 2...7) func fastQuorum(_ count: Int)
+    throws
+  {
     var stage = try Stage(count)
     let others = (2...NodeID(count)).map { $0 }
     for voter in others { try stage.propose("2x", to: voter) }
@@ -139,7 +141,7 @@ import Testing
     }
   }
 
-  @Test("R5: never out of order") func inOrder() throws {
+  @Test("R5: fast commits happen in index order") func inOrder() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .a, .b)
     try stage.propose("3x", to: .a, .b, .c)
@@ -150,7 +152,7 @@ import Testing
     #expect(stage.commit(.a) == 2 && stage.fast(.a) == 3)
   }
 
-  @Test("R5: acknowledgements are no votes, and votes do not raise what matches") func votesAndAcknowledgements() throws {
+  @Test("R5: acknowledgements don't count as votes, and votes don't advance the match index") func votesAndAcknowledgements() throws {
     var stage = try Stage(5)
     try stage.propose("2x", to: .a, .b, .c)
     try stage.votes(from: .b, .c, to: .a)
@@ -164,7 +166,7 @@ import Testing
     #expect(stage.commit(.a) == 2 && stage.fast(.a) == 0)
   }
 
-  @Test("R5: the leader's slot and its log count once together, and votes for another value not at all") func leaderCountsOnce() throws {
+  @Test("R5: the leader's slot and log count as one vote, and votes for another value don't count") func leaderCountsOnce() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .a, .b)
     try stage.propose("2y", to: .c)

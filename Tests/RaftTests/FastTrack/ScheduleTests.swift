@@ -3,8 +3,8 @@ import Testing
 
 /// Replays the mutants' counterexamples on the correct implementation. After each step, `observe()` checks that no index is committed with
 /// two values. Each test also asserts that the mutant's mistake does not happen.
-@Suite("Schedules that break a Fast Raft without one of its rules") struct ScheduleTests {
-  @Test("M1: two of four are no quorum") func halfIsNoMajority() throws {
+@Suite("The mutants' counterexamples are safe with all rules on") struct ScheduleTests {
+  @Test("M1: two of four are not a quorum") func halfIsNoMajority() throws {
     var stage = try Stage(4)
     try stage.campaign(.b)
     try stage.ask(.c, for: .b)
@@ -33,7 +33,7 @@ import Testing
     #expect(stage.log(.a) == "1:N 2y")
   }
 
-  @Test("M4: what a conflict cuts is kept, and reported") func demotion() throws {
+  @Test("M4: entries truncated by a conflict are demoted and reported") func demotion() throws {
     var stage = try Stage(3)
     try stage.propose("2x", "3x", to: .b, .c)
     try stage.campaign(.b)
@@ -79,7 +79,7 @@ import Testing
     return stage
   }
 
-  @Test("M5: a deposed leader reports what it appended") func staleLeaderApprovedHints() throws {
+  @Test("M5: a deposed leader reports the entries that it appended") func staleLeaderApprovedHints() throws {
     var stage = try staleLeaderIsAsked()
     try stage.ask(.a, for: .c)
     try stage.ask(.d, for: .c)
@@ -91,7 +91,7 @@ import Testing
     #expect(stage.log(.b) == "1:N 2x 3x" && stage.log(.d) == "1:N 2x 3x")
   }
 
-  @Test("M16: what is committed fast only cannot be compacted away") func compaction() throws {
+  @Test("M16: entries that are only fast-committed cannot be compacted") func compaction() throws {
     var stage = try staleLeaderIsAsked()
     #expect(stage[.a].compactionIndexMax == 1 && stage[.a].basicStatus.applied == 3)
     #expect(throws: StorageError.beyondCommit(index: 3, commit: 1)) { try stage[.a].storage.compact(to: 3) }
@@ -102,7 +102,7 @@ import Testing
     #expect(stage.hints(of: .a, to: .c) == "3x")
   }
 
-  @Test("M8: a candidate asks what its voters hold") func hints() throws {
+  @Test("M8: a candidate recovers the entries that its voters report") func hints() throws {
     var stage = try Stage(4)
     try stage.propose("2x", to: .b, .c)
     try stage.campaign(.d)
@@ -118,7 +118,7 @@ import Testing
     #expect(stage.log(.a) == "1:N 2x" && stage.log(.b) == "1:N 2x")
   }
 
-  @Test("M12: what is recovered gets the new term") func newTerm() throws {
+  @Test("M12: recovered entries get the new term") func newTerm() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .b)
     try stage.campaign(.c)
@@ -140,7 +140,7 @@ import Testing
     #expect(stage.commit(.a) == 4)
   }
 
-  @Test("M22: a fast commit does not move the frontier that etcd takes for immutable") func twoFrontiers() throws {
+  @Test("M22: a fast commit does not advance the classic commit index, below which entries are immutable") func twoFrontiers() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .b, .c)
     try stage.campaign(.b)
@@ -160,7 +160,7 @@ import Testing
     #expect(stage.log(.a) == "1:N 2x 3:N 4z")
   }
 
-  @Test("M21: a stale conf change comes back neither by demotion nor by hints") func confChanges() throws {
+  @Test("M21: a stale configuration change is neither demoted nor reported") func confChanges() throws {
     var stage = try Stage(3)
     try stage.lead(.a, appends: "2x")
     try stage.lead(.a, appends: "3x")

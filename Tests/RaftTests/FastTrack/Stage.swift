@@ -56,7 +56,7 @@ extension Stage {
       for entry in node.replica.log.allEntries where entry.index <= known {
         let first = committed[entry.index] ?? entry.content
         committed[entry.index] = first
-        #expect(first == entry.content, "\(entry.index) was committed with \(first), and with \(entry.content) at \(node.replica.id)")
+        #expect(first == entry.content, "index \(entry.index) was committed with \(first), and with \(entry.content) at \(node.replica.id)")
       }
     }
   }

@@ -2,8 +2,8 @@ import Raft
 import Testing
 
 /// Equivalents of other implementations' fast-track tests that involve membership and term changes.
-@Suite("What fast-track suites elsewhere check of memberships and terms") struct MembershipEquivalentTests {
-  @Test("the quorum switches when a conf change is applied, not before") func quorumSwitches() throws {
+@Suite("Cases from other implementations' fast-track tests: membership and terms") struct MembershipEquivalentTests {
+  @Test("The quorum changes when a configuration change is applied, not before") func quorumSwitches() throws {
     var stage = try Stage(4)
     try stage.propose("2x", to: .a, .b, .c)
     try stage.votes(from: .b, to: .a)
@@ -25,7 +25,7 @@ import Testing
     #expect(stage.fast(.a) == 5)
   }
 
-  @Test("a learner counts from the moment it is a voter") func promotion() throws {
+  @Test("A learner's votes count once it is promoted") func promotion() throws {
     var stage = try Stage(3, learners: 1)
     try stage.propose("2x", to: .d)
     try stage.votes(from: .d, to: .a)
@@ -41,7 +41,7 @@ import Testing
     #expect(stage[.a].fastStatus.tallies.last?.candidates.first?.voters == [.a, .d])
   }
 
-  @Test("removal under contention: the removed one's vote does not count, and its proposals end well") func removal() throws {
+  @Test("Removing a node under contention loses no other node's proposal and duplicates none") func removal() throws {
     var cluster = try Ensemble(4)
     try cluster[1].campaign()
     try cluster.settle()
@@ -55,7 +55,7 @@ import Testing
     for id in 2...3 { #expect(cluster.applied[id - 1].map(\.content) == cluster.applied[0].map(\.content)) }
   }
 
-  @Test("votes of unknown and of removed members are not counted") func strangers() throws {
+  @Test("Votes from unknown and removed nodes are not counted") func nonMembers() throws {
     var stage = try Stage(3)
     let vote = { (from: NodeID) in
       Message(kind: .fastVote, to: .a, from: from, term: 1, entries: [Stage.entry("2x")], fastPath: true)
@@ -100,7 +100,7 @@ import Testing
     #expect(stage.log(.d).hasPrefix("1:N 2:C 3:N 4x"))
   }
 
-  @Test("what is committed is never overwritten, not even by a leader that lost it") func neverOverwritten() throws {
+  @Test("A committed entry is never overwritten, even by a leader that lacks it") func neverOverwritten() throws {
     var stage = try Stage(3)
     try stage.lead(.a, appends: "2z")
     try stage.append(term: 1, through: 2, to: .b, commit: 2)
@@ -120,7 +120,7 @@ import Testing
     #expect(stage.log(.b) == "1:N 2z 2x", "an entry named 2x, at index 3")
   }
 
-  @Test("votes of an old term never commit, however late they come") func oldVotes() throws {
+  @Test("Votes from an old term never commit, however late they arrive") func oldVotes() throws {
     var stage = try Stage(3)
     try stage.propose("2x", to: .a, .b, .c)
     try stage.campaign(.b)
@@ -134,7 +134,7 @@ import Testing
     #expect(stage.fast(.a) == 0 && stage.commit(.a) == 1 && stage[.a].fastStatus.tallies.isEmpty)
   }
 
-  @Test("a leader's choice replaces what is held at its index and at no other") func onlyTheChosenIndex() throws {
+  @Test("The leader's decision replaces only the slot at its own index") func onlyTheChosenIndex() throws {
     var stage = try Stage(5)
     try stage.propose("2y", "3y", "4y", to: .b)
     try stage.propose("2x", to: .a, .c, .d)

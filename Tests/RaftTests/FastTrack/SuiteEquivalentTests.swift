@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// Equivalents of the fast-track tests in other implementations.
-@Suite("What fast-track suites elsewhere check") struct SuiteEquivalentTests {
+@Suite("Cases from other implementations' fast-track tests") struct SuiteEquivalentTests {
   private func led(_ count: Int, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
     var cluster = try Ensemble(count, learners: learners, configure: configure)
     try cluster[1].campaign()
@@ -49,7 +49,7 @@ import Testing
     for id in NodeID(1)...3 { #expect(payloads(cluster, id) == [[7]]) }
   }
 
-  @Test("with fast proposals stopped everything goes the classic way") func stopped() throws {
+  @Test("With fast proposals suspended, everything takes the classic track") func suspended() throws {
     var cluster = try led(3)
     for id in NodeID(1)...3 { cluster[id].fastProposalsSuspended = true }
     try cluster[2].propose([7])
@@ -58,7 +58,7 @@ import Testing
     for id in NodeID(1)...3 { #expect(payloads(cluster, id) == [[7]]) }
   }
 
-  @Test("contention across a window of four indexes: all commit, in one order, each once") func contention() throws {
+  @Test("Under contention at four indexes, every value commits once and in the same order everywhere") func contention() throws {
     var cluster = try led(5)
     var all: [[UInt8]] = []
     for number in UInt8(0)..<4 {
@@ -73,7 +73,7 @@ import Testing
     for id in NodeID(2)...5 { #expect(payloads(cluster, id) == payloads(cluster, 1)) }
   }
 
-  @Test("a member with the fast path off is refused, and disturbs nobody") func memberWithFastPathOff() throws {
+  @Test("A member with the fast path off is ignored, and does not disrupt the others") func memberWithFastPathOff() throws {
     var cluster = try Ensemble(3) { $0.enableFastPath = $0.id != 3 }
     try cluster[1].campaign()
     try cluster.settle()
@@ -87,7 +87,7 @@ import Testing
     #expect(cluster[1].basicStatus.hardState.term == term && cluster[1].basicStatus.softState.role == .leader)
   }
 
-  @Test("a slow follower catches up with what went fast without it") func slowFollower() throws {
+  @Test("A slow follower catches up with the fast commits that it missed") func slowFollower() throws {
     var cluster = try led(5)
     cluster.isLost = { $0.to == 5 || $0.from == 5 }
     for number in UInt8(1)...20 {
@@ -101,7 +101,7 @@ import Testing
     #expect(cluster[5].replica.log.allEntries == cluster[1].replica.log.allEntries)
   }
 
-  @Test("a snapshot across a pending fast decision: the slot above it stays, and is decided") func snapshotAcross() throws {
+  @Test("A slot above an incoming snapshot is kept and later decided") func snapshotAcross() throws {
     var cluster = try led(3)
     cluster.isLost = { $0.to == 3 || $0.from == 3 }
     for number in UInt8(1)...3 { try cluster[2].propose([number]) }
@@ -121,7 +121,7 @@ import Testing
     for id in NodeID(1)...3 { #expect(payloads(cluster, id).contains([9]) && cluster[id].fastStatus.slots.isEmpty) }
   }
 
-  @Test("side buffer: what waits out of order goes in order, at every node") func sideBuffer() throws {
+  @Test("Proposals that arrive out of order are applied in order at every node") func sideBuffer() throws {
     var cluster = try led(5)
     for number in UInt8(1)...4 { try cluster[2].propose([number]) }
     try cluster.drain()
@@ -131,7 +131,7 @@ import Testing
     #expect(cluster[1].fastStatus.fast == 6)
   }
 
-  @Test("hints that come again or oversized change nothing but the number of messages") func hintsRepeated() throws {
+  @Test("Split and duplicated reports give the same result") func hintsRepeated() throws {
     var cluster = try led(3) { $0.sizePerMessageMax = 40 }
     cluster.isLost = { $0.from == 1 || $0.to == 1 || $0.kind == .fastVote }
     for number in UInt8(1)...6 { try cluster[2].propose(Array(repeating: number, count: 30)) }

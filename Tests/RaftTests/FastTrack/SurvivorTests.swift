@@ -3,8 +3,8 @@ import Testing
 
 /// Covers safety checks whose mutants survived the other tests. The first four are necessary, as the `break-…` scenarios show. The last
 /// makes no difference if all peers are correct.
-@Suite("Guards that went untested") struct SurvivorTests {
-  @Test("R9: a vote that is granted again to the same candidate reports everything again") func repeatedGrant() throws {
+@Suite("Safety checks whose mutants survived other tests") struct SurvivorTests {
+  @Test("R9: a repeated grant to the same candidate repeats its reports") func repeatedGrant() throws {
     var stage = try Stage(4)
     try stage.propose("2x", to: .b, .c)
     try stage.campaign(.d)
@@ -20,7 +20,7 @@ import Testing
     #expect(stage.log(.d) == "1:N 2x 3:N")
   }
 
-  @Test("R7: what a leader decided against its own vote is what it keeps when a conflict cuts it") func decidedAgainstOwnVote() throws {
+  @Test("R7: a leader that decided against its own vote demotes the decided value after a conflict") func decidedAgainstOwnVote() throws {
     var stage = try Stage(4)
     try stage.propose("2x", to: .a, .b, .c, .d)
     try stage.propose("3x", to: .b, .c)
@@ -62,7 +62,7 @@ import Testing
     #expect(disk.node.fastStatus.closure == .confChangePending(2))
   }
 
-  @Test("R11: that an older term's entries are written says nothing about what has replaced them") func olderWrite() throws {
+  @Test("R11: completing an older term's write does not mark its replacement as stable") func olderWrite() throws {
     var disk = try SlowDisk(3, of: 3)
     try disk.writeAll()
     func entry(_ index: LogIndex, _ term: Term, by leader: NodeID) -> Entry {
@@ -77,7 +77,7 @@ import Testing
     #expect(disk.node.replica.log.entry(at: 2)?.content.node == 2)
   }
 
-  @Test("R15: both frontiers are clamped by what an append shows to match, though the log is longer") func clamp() throws {
+  @Test("R15: both frontiers are capped at the last index that an append shows to match, even if the log is longer") func clamp() throws {
     var stage = try Stage(3)
     try stage.lead(.a, appends: "2x")
     try stage.deliver(.append, from: .a, to: .b)

@@ -3,7 +3,7 @@ import Testing
 
 /// L4: vote repetition is bounded by `Config.fastVoteRepeatsMax`. Its cost does not depend on the window size, yet it still recovers every
 /// lost vote.
-@Suite("Rule L4, what repetition costs and heals") struct VoteRepetitionCostTests {
+@Suite("Rule L4: the cost and benefit of repeated votes") struct VoteRepetitionCostTests {
   private func cluster(_ count: Int, window: Int, configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
     var cluster = try Ensemble(count) {
       $0.recordsDecisions = false
@@ -36,7 +36,7 @@ import Testing
     return Int(bytes) / total
   }
 
-  @Test("L4: what votes carry for an entry does not grow with the window") func bytes() throws {
+  @Test("L4: the vote bytes per entry don't grow with the window") func bytes() throws {
     let entryBytes = Int(Entry(term: 1, index: 1000, data: [7, 7, 7, 7]).sizeInBytes)
     // Each of the four followers votes for the entry, repeats its votes for the lowest few slots, and revotes once on learning the leader.
     let most = 4 * entryBytes * (2 + Config(id: 1).fastVoteRepeatsMax)
@@ -46,7 +46,7 @@ import Testing
     }
   }
 
-  @Test("L4: a vote repeats those for the lowest slots, then carries what it is for") func shape() throws {
+  @Test("L4: a vote carries the lowest slots, followed by the slot that it is for") func shape() throws {
     var stage = try Stage(3) { $0.fastVoteRepeatsMax = 2 }
     for name in ["2x", "3x", "4x", "5x", "6x"] { try stage.propose(name, to: .b) }
     try stage.propose("5x", "6x", to: .b)  // Duplicates, delivered one at a time.
@@ -54,7 +54,7 @@ import Testing
     #expect(votes == ["2x", "2x 3x", "2x 3x 4x", "2x 3x 5x", "2x 3x 6x", "2x 3x 5x", "2x 3x 6x"])
   }
 
-  @Test("L4: one more proposal for each few slots makes up for a window of lost votes, without a clock") func healing() throws {
+  @Test("L4: a few more proposals recover a window of lost votes without a tick") func healing() throws {
     var cluster = try cluster(3, window: 64)
     cluster.isLost = { $0.kind == .fastVote }
     for _ in 0..<12 { try cluster[2].propose([1]) }
@@ -69,7 +69,7 @@ import Testing
     #expect(cluster[1].replica.log.lastIndex == 17 && cluster[1].fastStatus.fast == 17 && cluster[2].fastStatus.pending.isEmpty)
   }
 
-  @Test("L1, L3, L4: with half of all votes and proposals lost, contenders across windows get everything committed", arguments: 0..<8)
+  @Test("L1, L3, L4: competing proposers commit everything although half of the votes and proposals are lost", arguments: 0..<8)
   func losses(_ seed: UInt64) throws {
     var cluster = try cluster(5, window: 24) { $0.fastVoteRepeatsMax = seed % 2 == 0 ? 1 : 4 }
     let losses = Losses(seed: seed)

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@Suite("Yielding to others that propose at the same time") struct YieldingTests {
+@Suite("Yielding under contention") struct YieldingTests {
   private func cluster(_ count: Int = 5) throws -> Ensemble {
     var cluster = try Ensemble(count) { $0.yieldsUnderContention = true }
     try cluster[1].campaign()
@@ -20,7 +20,7 @@ import Testing
     }.joined()
   }
 
-  @Test("A node alone sees that after one proposal, and goes fast from then on") func alone() throws {
+  @Test("A lone proposer switches to the fast track after one proposal") func alone() throws {
     var cluster = try cluster()
     for number in UInt8(1)...5 {
       try cluster[3].propose([number])
@@ -29,7 +29,7 @@ import Testing
     #expect(tracks(cluster, 3) == "cffff" && cluster.payloads(1) == [[1], [2], [3], [4], [5]])
   }
 
-  @Test("So it does with many outstanding at once, and none of them loses its index to another") func pipelined() throws {
+  @Test("A lone proposer also switches with many proposals outstanding, and none loses its index") func pipelined() throws {
     var cluster = try cluster()
     for number in UInt8(1)...60 {
       try cluster[3].propose([number])
@@ -40,7 +40,7 @@ import Testing
     #expect(!cluster.outcomes[2].contains { if case .reproposed = $0 { true } else { false } })
   }
 
-  @Test("Where several propose at once all of them go through the leader; the one who is left goes fast again") func several() throws {
+  @Test("Concurrent proposers all use the classic track, and the last one left returns to the fast track") func several() throws {
     var cluster = try cluster()
     for number in UInt8(1)...5 {
       for id in NodeID(2)...5 { try cluster[id].propose([number, UInt8(id.value)]) }
@@ -54,7 +54,7 @@ import Testing
     #expect(tracks(cluster, 2) == "cccccc" + "ff" && cluster.payloads(1).count == 23)
   }
 
-  @Test("L1: who loses an index hands its value to the leader alone, at one index, and is done without a tick") func loser() throws {
+  @Test("L1: a proposer that loses an index retries with the leader only, and needs no tick") func loser() throws {
     var cluster = try cluster()
     for id in NodeID(2)...3 {
       try cluster[id].propose([UInt8(id.value)])
@@ -75,7 +75,7 @@ import Testing
     #expect(reproposed == 1)
   }
 
-  @Test("Each loss doubles the caution, each quiet fast commit lowers it by one") func caution() {
+  @Test("Each loss doubles the backoff, and each uncontended fast commit lowers it by one") func caution() {
     var watch = ContentionDetector()
     #expect(watch.caution == 1)
     for _ in 0..<3 { watch.lose() }

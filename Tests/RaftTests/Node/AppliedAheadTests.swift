@@ -3,7 +3,7 @@ import Testing
 
 /// An entry is applied once it is committed and durable. The commit index may be persisted later, so a crash can leave the applied index
 /// ahead of it.
-@Suite("An application ahead of the stored commit index") struct AppliedAheadTests {
+@Suite("An applied index ahead of the stored commit index") struct AppliedAheadTests {
   private func storage(fast: Bool, commit: LogIndex) throws -> MemoryStorage {
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 0, term: 0)
     let state = HardState(term: 2, vote: 2, commit: commit, incarnation: fast ? 1 : 0)
@@ -25,7 +25,7 @@ import Testing
     return config
   }
 
-  @Test("a node starts, counts what was applied as committed, and writes that", arguments: [false, true])
+  @Test("The node treats applied entries as committed, and persists that commit index", arguments: [false, true])
   func classic(asynchronous: Bool) throws {
     let config = config(fast: false, asynchronous: asynchronous, applied: 3)
     var node = try RawNode(config: config, storage: try storage(fast: false, commit: 1))
@@ -36,21 +36,21 @@ import Testing
     #expect(state == HardState(term: 2, vote: 2, commit: 3))
   }
 
-  @Test("on the fast track the classic frontier stays: what is applied may have no term yet (R15)", arguments: [false, true])
+  @Test("R15: on the fast track the commit index is unchanged, because an applied entry's term may not be final", arguments: [false, true])
   func fast(asynchronous: Bool) throws {
     let config = config(fast: true, asynchronous: asynchronous, applied: 3)
     let node = try RawNode(config: config, storage: try storage(fast: true, commit: 1))
     #expect(node.basicStatus.hardState.commit == 1 && node.basicStatus.applied == 3)
   }
 
-  @Test("an application ahead of the whole log has lost its log: the node does not start", arguments: [false, true])
+  @Test("A node whose applied index is beyond its log fails to start", arguments: [false, true])
   func beyondTheLog(asynchronous: Bool) throws {
     let config = config(fast: false, asynchronous: asynchronous, applied: 5)
     let error = #expect(throws: RaftError.self) { try RawNode(config: config, storage: try storage(fast: false, commit: 1)) }
     #expect(error?.description.contains("applied 5 is out of range [0, 4]") == true)
   }
 
-  @Test("nothing is handed to the application that is not on disk", arguments: [false, true]) func durableFirst(fast: Bool) throws {
+  @Test("Entries are applied only after they are persisted", arguments: [false, true]) func durableFirst(fast: Bool) throws {
     var config = config(fast: fast, asynchronous: true, applied: 0)
     config.recordsDecisions = true
     let snapshot = Snapshot(confState: ConfState(voters: [1]), index: 0, term: 0)

@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// Rules R11 and R18: which kinds of message must wait for a write, and which may be sent before it.
-@Suite("What a message promises") struct MessagePromiseTests {
+@Suite("Which messages wait for a write") struct MessagePromiseTests {
   private func node(fast: Bool = false, asynchronous: Bool = true, early: Bool = false) throws -> RawNode<MemoryStorage> {
     var config = Config(id: 1)
     config.enableFastPath = fast
@@ -12,20 +12,20 @@ import Testing
     return try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState()))
   }
 
-  @Test("every kind says when it may leave, why, and who says so", arguments: MessageKind.allCases)
+  @Test("Every kind documents when it may be sent, with a reason and a source", arguments: MessageKind.allCases)
   func table(kind: MessageKind) {
     let promise = kind.promise
     #expect(promise.reason.hasSuffix(".") && !promise.source.isEmpty)
   }
 
-  @Test("answers that promise, and requests for votes, wait for the writes; a new name for its count of starts; nothing else waits")
+  @Test("Vote requests and binding responses wait for writes, and fast proposals for the incarnation; nothing else waits")
   func orders() {
     let waiting = MessageKind.allCases.filter { $0.promise.order == .afterWrites }
     #expect(waiting == [.appendResponse, .vote, .voteResponse, .preVoteResponse, .fastVote])
     #expect(MessageKind.allCases.filter { $0.promise.order == .afterIncarnation } == [.fastProposal])
   }
 
-  @Test("R18: requests for votes leave with the write of the term, the vote and the log they claim", arguments: [false, true])
+  @Test("R18: vote requests are sent only after the term, the vote and the log are persisted", arguments: [false, true])
   func requestsWait(fast: Bool) throws {
     var node = try node(fast: fast)
     try node.campaign()
@@ -36,7 +36,7 @@ import Testing
     #expect(write.responses.filter { $0.kind == .vote }.map(\.to) == [2, 3])
   }
 
-  @Test("R18: a request goes behind the writes that wait already, with nothing of its own to write")
+  @Test("R18: a vote request queues after earlier pending writes")
   func requestsQueue() throws {
     var node = try node()
     try node.campaign()
@@ -49,7 +49,7 @@ import Testing
     #expect(write.responses.filter { $0.kind == .vote }.map(\.term) == [2, 2])
   }
 
-  @Test("a pre-vote asks at once: it promises nothing") func preVotesLeave() throws {
+  @Test("A pre-vote request is sent at once, since it promises nothing") func preVotesDoNotWait() throws {
     var config = Config(id: 1)
     config.asyncStorageWrites = true
     config.preVote = true
@@ -58,7 +58,7 @@ import Testing
     #expect(node.ready().messages.filter { $0.kind == .preVote }.map(\.to) == [2, 3])
   }
 
-  @Test("with the switch for etcd/raft's order requests leave at once; with synchronous writes the ready is written first anyway")
+  @Test("Vote requests are in the Ready itself with sendsVoteRequestsBeforeDurable or synchronous writes")
   func etcdOrder() throws {
     for (asynchronous, early) in [(true, true), (false, false), (false, true)] {
       var node = try node(asynchronous: asynchronous, early: early)
@@ -69,7 +69,7 @@ import Testing
     }
   }
 
-  @Test("the fast track refuses that switch") func switchRefused() {
+  @Test("The fast track rejects sendsVoteRequestsBeforeDurable") func switchRefused() {
     let error = #expect(throws: ConfigError.self) { try node(fast: true, early: true) }
     #expect(error?.field == "sendsVoteRequestsBeforeDurable")
   }

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@Suite("A node as an actor, and those who call it") struct NodeCallerTests {
+@Suite("The Node actor and its callers") struct NodeCallerTests {
   private func config(_ change: (inout Config) -> Void = { _ in }) -> Config {
     var config = Config(id: 1)
     change(&config)
@@ -31,8 +31,8 @@ import Testing
     while await !condition() { await Task.yield() }
   }
 
-  @Test("A slow application finds its work gathered in one ready")
-  func gathered() async throws {
+  @Test("Work that accumulates for a slow application is batched into one Ready")
+  func batching() async throws {
     let node = try await leader()
     var readies = node.readies.makeAsyncIterator()
     try await node.propose([0])
@@ -44,7 +44,7 @@ import Testing
     #expect(second.committedEntries.map(\.data) == [[0]])
   }
 
-  @Test("Of proposals that wait, a cancelled one drops out and the others keep their order")
+  @Test("Cancelling a waiting proposal keeps the others in order")
   func cancelledAmongOthers() async throws {
     let node = try Node.start(config: config(), storage: MemoryStorage(), peers: [Peer(id: 1)])
     var readies = node.readies.makeAsyncIterator()
@@ -68,7 +68,7 @@ import Testing
     #expect(applied == [[1], [3], [5]])
   }
 
-  @Test("A ready that was handed out survives the cancellation of the task that asked for it")
+  @Test("A delivered Ready survives the cancellation of the task that requested it")
   func readyNotLost() async throws {
     let node = try await leader()
     let consumer = Task {
@@ -89,7 +89,7 @@ import Testing
     #expect(try await readies.next()?.committedEntries.map(\.data) == [[7]])
   }
 
-  @Test("Stopped with a ready out, a node confirms nothing more, and starts again from what was written")
+  @Test("A node stopped with a Ready outstanding restarts from what was persisted")
   func stoppedInBetween() async throws {
     let node = try await leader()
     var readies = node.readies.makeAsyncIterator()
@@ -112,7 +112,7 @@ import Testing
     }
   }
 
-  @Test("A node that stops itself refuses the proposals that wait for it, and those that come later")
+  @Test("A halted node fails both waiting and later calls")
   func halted() async throws {
     var storage = MemoryStorage(
       snapshot: Snapshot(confState: ConfState(voters: [1, 2]), index: 1, term: 1), hardState: HardState(term: 1, commit: 3))
@@ -139,7 +139,7 @@ import Testing
     await #expect(throws: RaftError.halted(reason)) { try await node.transferLeader(to: 2) }
   }
 
-  @Test("Started again on the fast track, a node counts another incarnation before it names anything")
+  @Test("A restart on the fast track persists a new incarnation in the first Ready")
   func incarnations() async throws {
     let node = try Node.start(config: config { $0.enableFastPath = true }, storage: MemoryStorage(), peers: [Peer(id: 1)])
     var readies = node.readies.makeAsyncIterator()

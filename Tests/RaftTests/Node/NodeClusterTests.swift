@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@Suite("Three nodes as actors, with many tasks that propose") struct NodeClusterTests {
+@Suite("Three Node actors with many proposing tasks") struct NodeClusterTests {
   /// The payloads that each node has applied.
   private actor Applied {
     private(set) var payloads: [NodeID: [[UInt8]]] = [:]

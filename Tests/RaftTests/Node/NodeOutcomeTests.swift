@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@Suite("What callers of a node can wait for") struct NodeOutcomeTests {
+@Suite("Awaiting the outcome of a proposal or a read") struct NodeOutcomeTests {
   /// One node of a two-node cluster. Each test processes its `Ready`s by hand.
   private func node(_ change: (inout Config) -> Void = { _ in }) throws -> Node<MemoryStorage> {
     var config = Config(id: 1)
@@ -33,7 +33,7 @@ import Testing
     while await !condition() { await Task.yield() }
   }
 
-  @Test("A leader's proposal: committed where it was appended") func committed() async throws {
+  @Test("A leader's proposal is committed at the index where it was appended") func committed() async throws {
     let node = try node()
     try await lead(node)
     let outcome = Task { try await node.commit([7]) }
@@ -44,7 +44,7 @@ import Testing
     #expect(try await outcome.value == .committed(3))
   }
 
-  @Test("A deposed leader's proposal: lost once another entry is committed in its place") func lost() async throws {
+  @Test("A deposed leader's proposal is lost once another entry commits at its index") func lost() async throws {
     let node = try node()
     try await lead(node)
     let outcome = Task { try await node.commit([7]) }
@@ -56,7 +56,7 @@ import Testing
     #expect(try await outcome.value == .lost)
   }
 
-  @Test("A follower's proposal: told by its payload; unknown where nothing comes of it in time") func forwarded() async throws {
+  @Test("A forwarded proposal is matched by payload, and its outcome is unknown after a timeout") func forwarded() async throws {
     let node = try node()
     try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
     let first = Task { try await node.commit([7]) }
@@ -70,7 +70,7 @@ import Testing
     #expect(try await second.value == .unknown)
   }
 
-  @Test("Whoever waits is told when the node is stopped, or the own task cancelled") func ended() async throws {
+  @Test("Waiting callers get an error when the node stops or their task is cancelled") func ended() async throws {
     let node = try node()
     try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
     let cancelled = Task { try await node.commit([7]) }
@@ -85,7 +85,7 @@ import Testing
     await #expect(throws: RaftError.stopped) { try await read.value }
   }
 
-  @Test("A read index is asked for again after an election timeout; the application does not see the answer") func read() async throws {
+  @Test("A read is retried after an election timeout, and its response does not appear in a Ready") func read() async throws {
     let node = try node()
     try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
     let index = Task { try await node.readIndex() }
@@ -102,7 +102,7 @@ import Testing
     #expect(try await index.value == 9)
   }
 
-  @Test("What is refused says why") func refusals() async throws {
+  @Test("Rejected requests throw their reason") func rejections() async throws {
     let node = try node()
     await #expect(throws: RaftError.transferRefused(.noLeader)) { try await node.transferLeader(to: 2) }
     await #expect(throws: RaftError.readRefused(.noLeader)) { try await node.readIndex(context: [1]) }
@@ -119,7 +119,7 @@ import Testing
   }
 }
 
-@Suite("Telling how proposals end") struct ProposalFollowerTests {
+@Suite("Tracking the outcomes of proposals") struct ProposalFollowerTests {
   private static func ready(_ entries: Entry...) -> Ready {
     var ready = Ready()
     ready.committedEntries = entries
@@ -130,7 +130,7 @@ import Testing
     follower.outcomes(in: ready).map { "\($0.0) \($0.1)" }
   }
 
-  @Test("on the fast track by name, wherever it ends up") func fast() {
+  @Test("A fast proposal is tracked by content ID, whichever index it ends up at") func fast() {
     var follower = ProposalFollower()
     let content = ContentID(node: 1, incarnation: 1, sequence: 4)
     _ = follower.follow(.fast(content), payload: [7])
@@ -142,7 +142,7 @@ import Testing
     #expect(outcomes(&follower, ready) == [])
   }
 
-  @Test("by index and term, or name, where this node appended it: any of several may still be the one") func appended() {
+  @Test("An appended proposal is tracked by index and term, or by content ID") func appended() {
     var follower = ProposalFollower()
     _ = follower.follow(.appended(index: 5, term: 2, content: .none), payload: [1])
     _ = follower.follow(.appended(index: 5, term: 4, content: .none), payload: [2])
@@ -153,7 +153,7 @@ import Testing
     #expect(outcomes(&follower, Self.ready(Entry(term: 5, index: 6, content: content, data: [3]))) == ["3 committed(6)"])
   }
 
-  @Test("by payload where another node appended it: equal ones end one after the other") func forwarded() {
+  @Test("A forwarded proposal is tracked by payload, and equal payloads complete in order") func forwarded() {
     var follower = ProposalFollower()
     for _ in 0..<2 { _ = follower.follow(.forwarded(leader: 2), payload: [1]) }
     #expect(outcomes(&follower, Self.ready(Entry(term: 2, index: 5, data: [9]), Entry(term: 2, index: 6, data: [1]))) == ["1 committed(6)"])
@@ -162,7 +162,7 @@ import Testing
     #expect(outcomes(&follower, ready) == ["2 unknown"])
   }
 
-  @Test("A batch gets receipts of consecutive places") func batch() throws {
+  @Test("A batch gets receipts with consecutive indexes") func batch() throws {
     var cluster = try Classic.led(3)
     let receipts = try cluster[1].propose(batch: [[1], [2]])
     #expect(receipts == [.appended(index: 3, term: 2, content: .none), .appended(index: 4, term: 2, content: .none)])

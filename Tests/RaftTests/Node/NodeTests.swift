@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@Suite("A node as an actor") struct NodeTests {
+@Suite("The Node actor") struct NodeTests {
   private func config(_ change: (inout Config) -> Void = { _ in }) -> Config {
     var config = Config(id: 1)
     change(&config)
@@ -27,7 +27,7 @@ import Testing
       try await carryOut(ready, node)
       if ready.committedEntries.contains(where: { $0.data == payload }) { return }
     }
-    Issue.record("the readies ended before \(payload) was applied")
+    Issue.record("the Ready stream ended before \(payload) was applied")
   }
 
   /// Yields until the condition holds, without depending on timing.
@@ -35,7 +35,7 @@ import Testing
     while await !condition() { await Task.yield() }
   }
 
-  @Test("A new node gives its first members to apply, is elected, and commits what is proposed")
+  @Test("A new node applies its initial members, wins an election and commits a proposal")
   func start() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
@@ -51,7 +51,7 @@ import Testing
     #expect(await node.storage.lastIndex() == 3)
   }
 
-  @Test("A node starts again where its storage stands, and the application where it says it was")
+  @Test("A node restarts from its storage and its configured applied index")
   func restart() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
@@ -69,8 +69,8 @@ import Testing
     #expect(ready.committedEntries.map(\.data) == [[7]])
   }
 
-  @Test("What cannot be started is refused")
-  func refusedStarts() async throws {
+  @Test("An invalid configuration or storage fails the start")
+  func invalidStarts() async throws {
     #expect(throws: RaftError.self) { try Node.start(config: config(), storage: MemoryStorage(), peers: []) }
     #expect(throws: ConfigError.self) { try Node.restart(config: Config(id: noNode), storage: MemoryStorage()) }
     var used = MemoryStorage()
@@ -78,7 +78,7 @@ import Testing
     #expect(throws: RaftError.self) { try Node.start(config: config(), storage: used, peers: [Peer(id: 1)]) }
   }
 
-  @Test("A proposal waits while there is no leader, and is made in its turn when there is one")
+  @Test("Proposals wait for a leader and are then submitted in order")
   func proposalWaits() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
@@ -102,7 +102,7 @@ import Testing
     #expect(applied == [[1], [2], [3]])
   }
 
-  @Test("A cancelled proposal that waits is not made, and leaves nobody behind")
+  @Test("A cancelled proposal is removed from the queue and never submitted")
   func proposalCancelled() async throws {
     let node = try single()
     let waiting = Task { try await node.propose([1]) }
@@ -126,7 +126,7 @@ import Testing
     #expect(await node.storage.lastIndex() == 2)
   }
 
-  @Test("One ready is out at a time: the next one comes after it is confirmed")
+  @Test("The next Ready is delivered only after advance()")
   func oneReadyAtATime() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
@@ -147,7 +147,7 @@ import Testing
     #expect(try await next.value?.hardState == HardState(term: 3, vote: 1, commit: 1))
   }
 
-  @Test("A second confirmation of the same ready does nothing")
+  @Test("A redundant advance() does nothing")
   func advanceTwice() async throws {
     let node = try single()
     await node.advance()
@@ -157,7 +157,7 @@ import Testing
     #expect(await node.basicStatus.applied == 1)
   }
 
-  @Test("With asynchronous storage writes readies come without confirmation, and the threads answer in their own time")
+  @Test("With asynchronous writes, Readys need no advance() and the storage threads respond later")
   func asynchronous() async throws {
     let voter = Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1)
     let storage = MemoryStorage(snapshot: voter, hardState: HardState(term: 1, commit: 1))
@@ -182,13 +182,13 @@ import Testing
     #expect(await node.storage.hardState.vote == 1)
   }
 
-  @Test("Stopping ends the readies, tells whoever waits, and refuses what comes later")
+  @Test("Stopping ends the Ready stream, and fails waiting and later calls")
   func stop() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
     try await carryOut(try #require(try await readies.next()), node)
     let consumer = Task {
-      for try await _ in node.readies { Issue.record("there is nothing to do") }
+      for try await _ in node.readies { Issue.record("unexpected Ready") }
     }
     let proposer = Task { try await node.propose([1]) }
     await wait { await node.waitingConsumerCount + node.waitingProposalCount == 2 }
@@ -206,13 +206,13 @@ import Testing
     #expect(RaftError.stopped.description == "raft: stopped")
   }
 
-  @Test("A cancelled consumer sees the end of the readies; another one goes on with the node")
+  @Test("Cancelling a consumer ends its stream, and another consumer can continue")
   func consumerCancelled() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
     try await carryOut(try #require(try await readies.next()), node)
     let consumer = Task {
-      for try await _ in node.readies { Issue.record("there is nothing to do") }
+      for try await _ in node.readies { Issue.record("unexpected Ready") }
     }
     await wait { await node.waitingConsumerCount == 1 }
     consumer.cancel()
@@ -222,7 +222,7 @@ import Testing
     #expect(try await readies.next() != nil)
   }
 
-  @Test("A node that left the membership lets proposals wait until it hears of another leader")
+  @Test("At a removed node, proposals wait until there is a new leader")
   func removed() async throws {
     let voters = Snapshot(confState: ConfState(voters: [1, 2]), index: 1, term: 1)
     let storage = MemoryStorage(snapshot: voters, hardState: HardState(term: 1, commit: 1))
@@ -238,7 +238,7 @@ import Testing
     _ = try await waiting.value
   }
 
-  @Test("A proposal that the leader cannot take is dropped at once; a forwarded one without a leader, too")
+  @Test("A proposal is dropped at once if the leader is at its limit, or if it was forwarded and there is no leader")
   func dropped() async throws {
     let node = try single { $0.uncommittedEntriesSizeMax = 1 }
     await #expect(throws: RaftError.proposalDropped(.noLeader)) {

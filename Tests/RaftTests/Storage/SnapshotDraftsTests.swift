@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@Suite("States that wait until they may be published") struct SnapshotDraftsTests {
+@Suite("SnapshotDrafts") struct SnapshotDraftsTests {
   private let members = ConfState(voters: [1, 2])
 
   /// A storage with entries 1 to 9, committed up to `commit`. Entries from index 5 on are from term 2.
@@ -12,8 +12,7 @@ import Testing
     return storage
   }
 
-  @Test("one waits until the commit index that is stored has reached it, and gets the term that the entry has by then") func waits() throws
-  {
+  @Test("A draft waits until the stored commit index reaches it, and takes its entry's term at that time") func waits() throws {
     var drafts = SnapshotDrafts()
     drafts.keep([6], at: 6, members: members)
     #expect(try drafts.publish(in: storage(commit: 5)) == nil && !drafts.isEmpty)
@@ -21,7 +20,7 @@ import Testing
     #expect(snapshot == Snapshot(data: [6], confState: members, index: 6, term: 2) && drafts.isEmpty)
   }
 
-  @Test("the oldest gets its turn however often others follow; the newest is what takes its place") func starvation() throws {
+  @Test("The oldest draft is never starved by newer ones, and the newest comes next") func starvation() throws {
     var drafts = SnapshotDrafts()
     for index in LogIndex(3)...9 { drafts.keep([UInt8(index)], at: index, members: members) }
     #expect(try drafts.publish(in: storage(commit: 8))?.index == 3)
@@ -29,7 +28,7 @@ import Testing
     #expect(drafts.isEmpty)
   }
 
-  @Test("one that is older than the latest snapshot is dropped") func outdated() throws {
+  @Test("A draft older than the latest snapshot is dropped") func outdated() throws {
     var drafts = SnapshotDrafts()
     drafts.keep([4], at: 4, members: members)
     var storage = try storage(commit: 9)

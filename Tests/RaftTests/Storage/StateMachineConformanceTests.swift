@@ -45,23 +45,24 @@ import Testing
     static func chance() -> Int { Int.random(in: 0...1_000) }
   }
 
-  @Test("has nothing against a sound one, on either track and on any sound storage", arguments: [false, true]) func sound(fast: Bool) throws
+  @Test("It accepts a correct state machine on either track and any correct storage", arguments: [false, true]) func sound(fast: Bool)
+    throws
   {
     #expect(try StateMachineConformance.flaws(of: Sum<Good>.self, fast: fast, seeds: 1...4) == [])
     #expect(try StateMachineConformance.flaws(of: Sum<Good>.self, on: SoundStorage.self, fast: fast, seeds: 1...2) == [])
   }
 
-  @Test("refuses one that depends on chance") func chance() throws {
+  @Test("It detects a non-deterministic state machine") func nondeterministic() throws {
     let flaws = try StateMachineConformance.flaws(of: Sum<Moody>.self, seeds: 1...3)
     #expect(flaws.count == 3 && flaws.allSatisfy { $0.kind == .statesDiffer })
   }
 
-  @Test("refuses one whose snapshots leave something out") func forgetful() throws {
+  @Test("It detects incomplete snapshots") func incompleteSnapshots() throws {
     let flaws = try StateMachineConformance.flaws(of: Sum<Forgetful>.self)
     #expect(!flaws.isEmpty && flaws.allSatisfy { $0.kind == .snapshotDiffers })
   }
 
-  @Test("finds what comes of a storage that does not sync") func storage() throws {
+  @Test("It detects the effects of a storage that does not sync") func storage() throws {
     let flaws = try StateMachineConformance.flaws(of: Sum<Good>.self, on: ForgettingStorage.self)
     #expect(!flaws.isEmpty && flaws.allSatisfy { [.entriesDiffer, .nodeStopped, .noRest].contains($0.kind) })
   }

@@ -21,34 +21,34 @@ import Testing
   /// The distinct kinds among the reported flaws.
   private func kinds(_ flaws: [StorageFlaw]) -> Set<StorageFlaw.Kind> { Set(flaws.map(\.kind)) }
 
-  @Test("has nothing against a sound one") func sound() throws {
+  @Test("It accepts correct storages") func sound() throws {
     #expect(try StorageConformance.flaws(of: SoundStorage.self).isEmpty)
     #expect(try StorageConformance.flaws(of: DocumentedStorage.self).isEmpty)
     #expect(try StorageConformance.flaws(of: MemoryStorageUnderTest.self).isEmpty)
   }
 
-  @Test("refuses one that tears its writes, for that") func tearing() throws {
+  @Test("It detects writes that are not atomic") func tearing() throws {
     #expect(kinds(try StorageConformance.flaws(of: TearingStorage.self)) == [.tornWrite])
   }
 
-  @Test("refuses one that does not sync, for what it loses") func forgetting() throws {
+  @Test("It detects writes that are not synced") func forgetting() throws {
     #expect(kinds(try StorageConformance.flaws(of: ForgettingStorage.self)) == [.lostWrite])
   }
 
-  @Test("refuses one that takes a part of a write for the whole") func tails() throws {
+  @Test("It detects a partial write that is recovered as complete") func tails() throws {
     #expect(kinds(try StorageConformance.flaws(of: KeepingTailsStorage.self)) == [.tornWrite])
   }
 
-  @Test("refuses one that says nothing of a full disk") func hiding() throws {
+  @Test("It detects a write that hides a full disk") func hiding() throws {
     #expect(kinds(try StorageConformance.flaws(of: HidingStorage.self)) == [.hiddenFailure])
   }
 
-  @Test("refuses one that answers where it has to throw") func inventing() throws {
+  @Test("It detects a read that returns a value instead of throwing") func inventing() throws {
     #expect(kinds(try StorageConformance.flaws(of: InventingStorage.self)) == [.wrongError])
   }
 
-  @Test("refuses one that gives more than was asked for, and says where to look") func overflowing() throws {
+  @Test("It detects a read that exceeds the size limit, and names the seed") func overflowing() throws {
     let flaws = try StorageConformance.flaws(of: OverflowingStorage.self)
-    #expect(kinds(flaws) == [.wrongRead] && flaws.allSatisfy { $0.description.contains("writes of seed") })
+    #expect(kinds(flaws) == [.wrongRead] && flaws.allSatisfy { $0.description.contains("writes with seed") })
   }
 }
