@@ -19,7 +19,7 @@ struct RunScenario: ParsableCommand {
   @Argument(help: ArgumentHelp("Scenario files, or names of built-in scenarios.", valueName: "file"), completion: Completions.scenarios)
   var files: [String] = []
 
-  @Flag(name: .long, help: "List the built-in scenarios, each with one line.")
+  @Flag(name: .long, help: "List the built-in scenarios with their titles.")
   var list = false
 
   @Flag(name: .shortAndLong, help: "Print results only.")
@@ -39,20 +39,20 @@ struct RunScenario: ParsableCommand {
 
   func run() throws {
     if files.isEmpty && !list { throw ValidationError("run: expected a scenario file, the name of a built-in scenario, or --list") }
-    if trace != nil && files.count != 1 { throw ValidationError("run --trace: expected one scenario, since a trace is of one cluster") }
+    if trace != nil && files.count != 1 { throw ValidationError("run --trace: expected one scenario, because a trace covers one cluster") }
     if traceForm != nil && trace == nil { throw ValidationError("run --trace-form: expected --trace too") }
     if list { try printList() }
     var hasFailed = false
     for name in files {
       let source = try ScenarioSource.load(name)
-      let isExplaining: Bool = !quiet && !isOutputTaken
+      let isExplaining: Bool = !quiet && !tracesToStandardOutput
       var runner: ScenarioRunner =
         isExplaining
         ? ScenarioRunner(explaining: source.scenario, file: source.file) : ScenarioRunner(scenario: source.scenario, file: source.file)
       switch try finish(&runner, printing: isExplaining) {
       case .passed(let events, let expectations):
         let counts = "\(counted(events, "event")), \(counted(expectations, "expectation"))"
-        if !isOutputTaken { try Output.line("\(source.file): holds; \(counts)") }
+        if !tracesToStandardOutput { try Output.line("\(source.file): holds; \(counts)") }
       case .failed(let failure):
         Output.error("fastraft: \(failure.description)")
         hasFailed = true
@@ -72,7 +72,7 @@ struct RunScenario: ParsableCommand {
   }
 
   /// Whether standard output is for the trace.
-  private var isOutputTaken: Bool { trace == "-" }
+  private var tracesToStandardOutput: Bool { trace == "-" }
 
   private func writeTrace(of run: Run, _ scenario: Scenario, file: String, to path: String) throws {
     let text: String
@@ -83,14 +83,14 @@ struct RunScenario: ParsableCommand {
     for word in form == .etcd ? StateTrace.undescribed(in: run) : [] {
       Output.error("fastraft: \(file): etcd/raft's specification does not model \(word), and may refuse the trace; see --trace-form full")
     }
-    if isOutputTaken { try Output.document(text) } else { try TextFile.write(path, text, overAny: StateTrace.isTrace) }
+    if tracesToStandardOutput { try Output.document(text) } else { try TextFile.write(path, text, overAny: StateTrace.isTrace) }
   }
 
   /// With bootstrapped members the same inputs may give another run. The trace then comes from rerunning the commands.
   private func traceText(of run: Run, _ scenario: Scenario, file: String) throws(StateTraceProblem) -> String {
     do throws(StateTraceProblem) { return try StateTrace.text(of: run) } catch {
       guard case .otherCourse = error else { throw error }
-      Output.error("fastraft: \(file): the trace is of another run of the same commands: \(error)")
+      Output.error("fastraft: \(file): the trace comes from a different run of the same commands: \(error)")
       return try StateTrace.text(ofCommandsIn: scenario)
     }
   }

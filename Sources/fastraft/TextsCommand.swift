@@ -9,7 +9,7 @@ import RaftSession
 struct TextsCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "texts",
-    abstract: "Print every text of the help, the glossary, lessons, scenarios and events, or check that they are in plain English.",
+    abstract: "Print the text of the help, glossary, lessons, scenarios and events, or check its readability.",
     discussion: """
       Each line begins with the place of the text. The check refuses habits that make a text hard to read: two ideas in one sentence, \
       sentences of more than 32 words, roundabout wordings, and values without quotation marks. It names the place and says what to write. \
@@ -24,7 +24,7 @@ struct TextsCommand: ParsableCommand {
     completion: Completions.lessons)
   var files: [String] = []
 
-  @Flag(name: .long, help: "Print only what is hard to read, and why.")
+  @Flag(name: .long, help: "Print only the passages that are hard to read, with the reason.")
   var check = false
 
   func run() throws {
@@ -56,12 +56,12 @@ struct TextsCommand: ParsableCommand {
   private static func own() throws -> [ShownText] {
     // The title of a break-it scenario is a catalogue entry, not a sentence.
     let scenarios = try BuiltInScenario.all.flatMap { try texts(of: $0.name).dropFirst($0.group == .breakIt ? 1 : 0) }
-    return try ScreenTexts.all + told() + options(of: CommandDescription.program()) + ShownText.glossary
+    return try ScreenTexts.all + eventTexts() + options(of: CommandDescription.program()) + ShownText.glossary
       + scenarios + BuiltInLesson.all.flatMap { try texts(of: $0.name) }
   }
 
   /// Each distinct event line of the built-in scenarios.
-  private static func told() throws -> [ShownText] {
+  private static func eventTexts() throws -> [ShownText] {
     var known: Set<String> = []
     return try BuiltInScenario.all.flatMap { builtIn in
       var runner = ScenarioRunner(scenario: try builtIn.scenario(), file: builtIn.name)

@@ -1,9 +1,9 @@
 import Testing
 
-@Suite("A bad argument gets one line that names what is accepted, and status 64")
+@Suite("A bad argument gets a one-line error that says what is accepted, and status 64")
 struct BadArgumentTests {
   @Test(
-    "on the screen's command line",
+    "The root command",
     arguments: [
       (["--bogus"], "unknown option '--bogus'; \(Fastraft.usage)"),
       (["-x"], "unknown option '-x'; \(Fastraft.usage)"),
@@ -39,7 +39,7 @@ struct BadArgumentTests {
   }
 
   @Test(
-    "on the command lines of the others",
+    "Subcommands",
     arguments: [
       (
         ["transcript", "--bogus"],

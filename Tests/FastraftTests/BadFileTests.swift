@@ -1,14 +1,14 @@
 import Foundation
 import Testing
 
-@Suite("An unusable file gets one line that names the file, what was wrong and what is accepted")
+@Suite("An unusable file gets a one-line error with its name, the problem and what is accepted")
 struct BadFileTests {
   private let files: TemporaryFiles
   private let expected = "expected a scenario file or the name of a built-in scenario (fastraft run --list)"
 
   init() throws { files = try TemporaryFiles() }
 
-  /// The screen, its text form and `run` read scenarios alike.
+  /// The screen, `--plain` and `run` all read scenarios the same way.
   private func check(_ file: String, _ line: String) throws {
     for arguments in [[file], ["--plain", file], ["run", file]] {
       let result = try Fastraft.run(arguments, in: files.directory)
@@ -18,7 +18,7 @@ struct BadFileTests {
     }
   }
 
-  @Test("a scenario that is not there")
+  @Test("A missing scenario")
   func missing() throws { try check("nowhere.fastraft", "nowhere.fastraft: no such file; \(expected)") }
 
   @Test("a directory as a scenario")
@@ -34,10 +34,10 @@ struct BadFileTests {
     try check(Fastraft.path, "\(Fastraft.path): not a text file; \(expected)")
   }
 
-  @Test("a file without an end as a scenario")
+  @Test("An endless file as a scenario")
   func endless() throws { try check("/dev/zero", "/dev/zero: not a text file; \(expected)") }
 
-  @Test("a wrong command on line 7")
+  @Test("An unknown command on line 7")
   func command() throws {
     try files.write("# Seven lines\ncluster nodes=3\n\n# elect\ncampaign 1\nsettle\nprupose 2 x\nsettle\n", to: "seven.fastraft")
     for arguments in [["seven.fastraft"], ["--plain", "seven.fastraft"], ["run", "seven.fastraft"]] {
@@ -49,7 +49,7 @@ struct BadFileTests {
     }
   }
 
-  @Test("an expectation that fails is named with file and line, and the other files are still run")
+  @Test("A failed expectation is reported with its file and line, and the other files still run")
   func expectation() throws {
     try files.write("campaign 2\nsettle\nexpect leader 3\n", to: "wrong.fastraft")
     let line = "wrong.fastraft:3: expected leader 3, but S2 leads"
@@ -75,7 +75,7 @@ struct BadFileTests {
   }
 
   @Test(
-    "a theme that cannot be used",
+    "An invalid theme",
     arguments: [
       ("inherits = \"drak\"\n", ":1: inherits is \"drak\"; did you mean \"dark\"?"),
       (

@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-@Suite("Searches that keep their work in a directory") struct CheckpointTests {
+@Suite("Searches with checkpoints on disk") struct CheckpointTests {
   private let search = ["explore", "-q", "--user-indexes", "2", "--terms", "2", "--crashes", "0", "--compactions", "0"]
 
   private func counts(_ output: String) -> Substring? { output.firstMatch(of: /\d+ distinct states, \d+ transitions, depth \d+/)?.output }
 
-  @Test("A search that was stopped ends as one in memory does, and each shard reports all of it") func resumed() throws {
+  @Test("A resumed search gives the same result as one in memory, and each shard reports the totals") func resumed() throws {
     let files = try TemporaryFiles()
     let kept = search + ["--checkpoints", files.file("work").path]
     #expect(try Fastraft.run(kept + ["--jobs", "2", "--states", "50"]).status == 3)
@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test("What was exhausted with other settings of the cluster says nothing", arguments: ["--slow-disks", "--check-quorum"])
+  @Test("Checkpoints from other cluster settings are rejected", arguments: ["--slow-disks", "--check-quorum"])
   func otherSettings(option: String) throws {
     let files = try TemporaryFiles()
     let kept = ["explore", "-q", "--nodes", "2", "--ticks", "1", "--steps", "1", "--checkpoints", files.file("work").path]
@@ -27,7 +27,7 @@ import Testing
     #expect(try Fastraft.run(kept).errors.contains("belongs to another search"))
   }
 
-  @Test("Bounds that mean nothing are refused", arguments: ["--terms=\(Int.max)", "--steps=-1", "--properties=,", "--shard=1/2"])
+  @Test("Invalid bounds are rejected", arguments: ["--terms=\(Int.max)", "--steps=-1", "--properties=,", "--shard=1/2"])
   func refused(option: String) throws { #expect(try Fastraft.run(["explore", option]).status == 64) }
 
   @Test("A directory with other files is left alone") func foreign() throws {
@@ -37,7 +37,7 @@ import Testing
     #expect(try FileManager.default.contentsOfDirectory(atPath: files.directory.path) == ["shard-1"])
   }
 
-  @Test("A counterexample says where it parts from the run that keeps the rule") func contrast() throws {
+  @Test("A counterexample shows where it diverges from the run with all rules on") func contrast() throws {
     let files = try TemporaryFiles()
     let output = try Fastraft.run(search + ["--break", "M9", "--output", files.file("found").path]).output
     #expect(output.contains("With all rules on, the same commands cause no violation. The runs diverge at event"))

@@ -1,32 +1,27 @@
 import Foundation
 
-/// Runs a program to its end.
-///
-/// Foundation's `Process` waits until every descendant has closed the descriptors that it shares with them, and a tmux server, which stays on when
-/// its client has ended, never does. So this waits for the program alone and takes its output from files.
+/// Runs a program to completion. Foundation's `Process` waits until every descendant has closed the inherited descriptors, which a tmux
+/// server never does. This waits only for the program itself, and collects its output in files.
 struct Command {
-  /// What came of it.
   struct Result {
-    /// The exit status as a shell has it: 128 and the signal's number when one ended the program.
+    /// The exit status as a shell reports it: 128 plus the signal number if a signal killed the program.
     var status: Int32
-    /// What it wrote to standard output.
+    /// Standard output.
     var output: String
-    /// What it wrote to standard error.
+    /// Standard error.
     var errors: String
   }
 
   /// The program's path.
   var program: String
-  /// What follows on the command line.
   var arguments: [String]
-  /// The variables that the program gets.
   var environment = ProcessInfo.processInfo.environment
-  /// Where it runs; nil where the tests run.
+  /// The working directory, or nil for that of the tests.
   var directory: URL?
-  /// What it reads from standard input.
+  /// Standard input.
   var input = ""
 
-  /// Runs the program; its streams are files in a directory of their own.
+  /// Runs the program with its standard streams redirected to temporary files.
   func run() throws -> Result {
     let place = FileManager.default.temporaryDirectory.appendingPathComponent("fastraft-command-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: place, withIntermediateDirectories: true)
@@ -52,7 +47,7 @@ struct Command {
     for (descriptor, file) in [(1, files[1]), (2, files[2])] as [(Int32, String)] {
       posix_spawn_file_actions_addopen(&actions, descriptor, file, O_WRONLY | O_CREAT | O_TRUNC, 0o600)
     }
-    // Test threads hold signals back; a server that inherited that would never hear that its shell has ended.
+    // Test threads block signals. A tmux server that inherited that mask would never see its shell exit.
     posix_spawnattr_init(&attributes)
     defer { posix_spawnattr_destroy(&attributes) }
     var mask = sigset_t()

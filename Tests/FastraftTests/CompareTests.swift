@@ -4,7 +4,7 @@ import Testing
 @Suite("fastraft compare") struct CompareTests {
   private let small = ["compare", "--network", "datacenter", "--loss", "0", "--seeds", "1", "--rounds", "2"]
 
-  @Test("Prints a table and a chart, the same each time") func table() throws {
+  @Test("Prints the same table and chart each time") func table() throws {
     let result = try Fastraft.run(small)
     #expect(result.status == 0)
     #expect(result.output.hasPrefix("one datacenter: milliseconds and message delays, median/99th percentile\nproposer"))
@@ -14,7 +14,7 @@ import Testing
     #expect(try Fastraft.run(small).output == result.output)
   }
 
-  @Test("Prints JSON, a row for each condition") func json() throws {
+  @Test("Prints JSON with one row per condition") func json() throws {
     let result = try Fastraft.run(small + ["--json"])
     #expect(result.status == 0)
     let rows = try #require(try JSONSerialization.jsonObject(with: Data(result.output.utf8)) as? [[String: Any]])
@@ -24,14 +24,14 @@ import Testing
     }
   }
 
-  @Test("With a bare majority everything is committed") func degraded() throws {
+  @Test("Everything commits with a bare majority") func degraded() throws {
     let result = try Fastraft.run(["compare", "--degraded", "--seeds", "1"])
     #expect(result.status == 0)
     #expect(result.output.split(separator: "\n").count { $0.contains("64/64 64/64 64/64") } == 3)
   }
 
   @Test(
-    "What it cannot use it names, with what it expected",
+    "A bad argument is reported with what was expected",
     arguments: [
       (["--network", "moon"], "--network moon: expected one of datacenter regions far"),
       (["--loss", "1,x"], "--loss 1,x: expected percents from 0 to 50, such as 0,1,5,10"),

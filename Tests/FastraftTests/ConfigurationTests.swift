@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("A person's own configuration")
+@Suite("The user's configuration")
 struct ConfigurationTests {
   private let files: TemporaryFiles
 
@@ -15,7 +15,7 @@ struct ConfigurationTests {
     return try Fastraft.run(arguments, environment: ["XDG_CONFIG_HOME": files.directory.path])
   }
 
-  @Test("what fastraft config prints can be used, with every line switched on")
+  @Test("The template from fastraft config is valid with every line uncommented")
   func template() throws {
     let template = try Fastraft.run(["config"])
     #expect(template.errors == "")
@@ -27,7 +27,7 @@ struct ConfigurationTests {
     #expect(result.status == 0)
   }
 
-  @Test("its defaults are used, and options come before them")
+  @Test("It sets defaults, which options override")
   func defaults() throws {
     let own = "nodes = 3\nseed = 9\n"
     #expect(try run(own).output == Fastraft.run(["--plain", "--nodes", "3", "--seed", "9"]).output)
@@ -35,7 +35,7 @@ struct ConfigurationTests {
   }
 
   @Test(
-    "what is wrong in it gets one line",
+    "An invalid value gets a one-line error",
     arguments: [
       ("nodes = 99\n", ":1: "), ("\ncolor = \"purple\"\n", ":2: "), ("theme = \"nope\"\n", "unknown theme \"nope\"; "),
       ("fish = 1\n", ":1: "),

@@ -1,14 +1,14 @@
 import Foundation
 import Testing
 
-/// Inputs that a fuzzer begins with, and those it has found something with. `Tools/Fuzzing/fuzz` makes up others.
-@Suite("What comes from outside is a value or an error, whatever its bytes are")
+/// The fuzzer's seed inputs and past failures. `Tools/Fuzzing/fuzz` generates new ones.
+@Suite("No input crashes a parser")
 struct CorpusTests {
   private static let corpus = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent(
     "../../Tools/Fuzzing/Corpus"
   ).path
 
-  @Test("scenarios, lessons, transcripts, tokens, themes, configurations, traces and messages of the corpus")
+  @Test("Every file of the fuzzing corpus parses or is rejected")
   func corpus() throws {
     let program = TerminalHarness.builtProgram("fuzz-inputs")
     let result = try Command(program: program, arguments: [Self.corpus], environment: ["SWIFT_BACKTRACE": "enable=no"]).run()

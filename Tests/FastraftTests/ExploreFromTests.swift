@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("fastraft explore --from goes on from the end of a scenario")
+@Suite("fastraft explore --from continues from the end of a scenario")
 struct ExploreFromTests {
   private static let twoFastCommits = """
     # All but S1 hold x at 2, and two of them at 3: both are committed fast.
@@ -28,7 +28,7 @@ struct ExploreFromTests {
 
   private static let bounds = ["--log", "4", "--terms", "3", "--crashes", "0", "--compactions", "1", "--quiet"]
 
-  @Test("what it finds is written as a scenario that replays it from the start, the way to it included")
+  @Test("A counterexample is saved as a scenario that includes the starting scenario")
   func found() throws {
     let files = try TemporaryFiles()
     try files.write(Self.twoFastCommits + "compact 1\n", to: "start.fastraft")
@@ -45,12 +45,12 @@ struct ExploreFromTests {
     let replayed = try Fastraft.run(["run", "--quiet", found])
     #expect(replayed.errors == "")
     #expect(replayed.status == 0)
-    // Nothing goes wrong where the rule is kept.
+    // With the rule on, the expected violation does not occur.
     try files.write(text.replacingOccurrences(of: " break=M16", with: ""), to: "kept.fastraft")
     #expect(try Fastraft.run(["run", "--quiet", files.file("kept.fastraft").path]).status != 0)
   }
 
-  @Test("a search within bounds that the scenario fills is exhausted; a built-in scenario is named")
+  @Test("A search whose bounds the scenario has reached is exhausted, and built-in scenarios are accepted")
   func exhausted() throws {
     let files = try TemporaryFiles()
     try files.write("cluster nodes=2 fast\ncampaign 1\nsettle\npropose 2 x\nsettle\n", to: "start")
@@ -65,7 +65,7 @@ struct ExploreFromTests {
   }
 
   @Test(
-    "what a search cannot start from is refused with its line",
+    "An unsupported scenario is rejected with its line",
     arguments: [
       ("# A title\ncluster nodes=3 classic\ncampaign 1\n", ":2: the cluster is classic; expected one with the fast track"),
       ("cluster nodes=3 fast prevote\ncampaign 1\nsettle\n", ":1: the cluster asks before elections; expected one without pre-vote"),
@@ -87,7 +87,7 @@ struct ExploreFromTests {
     #expect(result.status == 2)
   }
 
-  @Test("--states ends a search after so many states, and its status says that some are left")
+  @Test("--states stops the search, and the status says that it is incomplete")
   func states() throws {
     let result = try Fastraft.run(["explore", "--states", "100", "--quiet"])
     let line = result.output.split(separator: "\n").first { $0.contains(" distinct states, ") }
@@ -97,7 +97,7 @@ struct ExploreFromTests {
     #expect(result.status == 3)
   }
 
-  @Test("a scenario that breaks a property where no search looks is the counterexample: its line is named, with the status of a violation")
+  @Test("A scenario that already violates a property is reported as the counterexample, with its line")
   func brokenAlready() throws {
     let result = try Fastraft.run(["explore", "--quiet", "--from", "break-m23"])
     #expect(result.errors == "")
@@ -108,7 +108,7 @@ struct ExploreFromTests {
     #expect(result.status == 1)
   }
 
-  @Test("a rule that shows itself by what searches have none of is refused, with the scenario that shows it")
+  @Test("A mutant that this search cannot detect is rejected, with the name of its scenario")
   func beyondSearch() throws {
     let result = try Fastraft.run(["explore", "--break", "M23"])
     #expect(result.errors.contains("--break M23: it needs reads, which this search does not include"), "\(result.errors)")
@@ -116,7 +116,7 @@ struct ExploreFromTests {
     #expect(result.status == 64)
   }
 
-  @Test("--from does not go with other nodes, nor with searches that have their own starts")
+  @Test("--from cannot be combined with another node count or with --each-mutant")
   func arguments() throws {
     let nodes = try Fastraft.run(["explore", "--from", "break-m16", "--nodes", "3"])
     #expect(nodes.errors == "fastraft: --nodes 3: expected 4, as break-m16 has, or no --nodes with --from\n")

@@ -1,15 +1,14 @@
 import Foundation
 
-/// The program as it was built beside the tests, away from any terminal.
+/// Runs the built `fastraft` without a terminal.
 enum Fastraft {
-  /// The program's path.
   static let path = TerminalHarness.builtProgram("fastraft")
 
-  /// How it is called, as errors show it.
+  /// The usage line in error messages.
   static let usage =
     "usage: fastraft [<file>] [--nodes <count>] [--seed <number>] [--classic] [--plain] [--ascii] [--theme <name|path>] [--color <when>] [--mouse] [--present] [--autoplay] [--no-motion] [--names <paper|etcd>]"
 
-  /// Runs it with a home of its own and nothing of the person's who runs the tests.
+  /// Uses a minimal environment, so that the developer's configuration has no effect.
   static func run(
     _ arguments: [String], input: String = "", environment: [String: String] = [:], in directory: URL? = nil
   ) throws -> Command.Result {

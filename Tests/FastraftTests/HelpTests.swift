@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@Suite("The program explains itself")
+@Suite("Help, version and completions")
 struct HelpTests {
-  @Test("--help names every option, the subcommand and the exit statuses")
+  @Test("--help lists every option, the subcommands and the exit statuses")
   func help() throws {
     let result = try Fastraft.run(["--help"])
     #expect(result.errors == "")
@@ -22,7 +22,7 @@ struct HelpTests {
     }
   }
 
-  @Test("--version names the program, its version, which is the change log's newest, and what it was built from")
+  @Test("--version prints the changelog's newest version and the build details")
   func version() throws {
     let result = try Fastraft.run(["--version"])
     let version = try #require(
@@ -33,7 +33,7 @@ struct HelpTests {
     #expect(result.status == 0)
   }
 
-  @Test("shell completions are written", arguments: ["bash", "zsh", "fish"])
+  @Test("Completion scripts are generated", arguments: ["bash", "zsh", "fish"])
   func completions(shell: String) throws {
     let result = try Fastraft.run(["--generate-completion-script", shell])
     #expect(result.errors == "")

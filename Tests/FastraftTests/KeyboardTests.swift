@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-/// What terminals send that no person has typed, and what persons do that loses things, in a real terminal.
+/// Tests escape sequences, pastes and destructive actions in a real terminal.
 @Suite(
-  "Nothing from the keyboard crashes it, runs by accident or loses a file",
+  "Keyboard input never crashes the program, runs a command by accident or loses a file",
   .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
 struct KeyboardTests {
-  @Test("a file that is there is replaced only after a question, under its name with ~ too")
+  @Test("An existing file is overwritten only after confirmation, also with ~ in its path")
   func files() throws {
     let screen = try LiveScreen()
     let terminal = screen.terminal
@@ -32,7 +32,7 @@ struct KeyboardTests {
     #expect(try terminal.exitStatus() == 0)
   }
 
-  @Test("y puts the token into the clipboard, and it is there in one piece after the program has ended")
+  @Test("y copies the share token to the clipboard, and it is printed in full on exit")
   func copying() throws {
     let screen = try LiveScreen()
     let terminal = screen.terminal
@@ -48,14 +48,14 @@ struct KeyboardTests {
   }
 
   @Test(
-    "sequences that a terminal's description does not have mend no link and open nothing", arguments: ["screen-256color", "xterm-256color"])
+    "Escape sequences that are not in terminfo trigger no action", arguments: ["screen-256color", "xterm-256color"])
   func sequences(term: String) throws {
     let screen = try LiveScreen(term: "screen-256color", environment: ["TERM": term])
     let terminal = screen.terminal
     try screen.command("cut 1 2")
     try terminal.wait(for: "Cut: S1↔S2")
     let before = try terminal.settledScreen()
-    // Focus, a colour that was asked for by somebody else, a report of the cursor, a release of a key; in pieces, too.
+    // Focus events, a colour report, a cursor report, a key release and a version report, each whole and in pieces.
     for sequence in [
       "\u{1B}[I", "\u{1B}[O", "\u{1B}]11;rgb:ffff/ffff/ffff\u{7}", "\u{1B}[24;80R", "\u{1B}[97;1:3u", "\u{1B}P>|term\u{1B}\\",
     ] {
@@ -73,13 +73,13 @@ struct KeyboardTests {
     try terminal.press("c")
     try terminal.wait(for: "╭─ Links")
     try terminal.press("Escape")
-    // A key right behind an Escape is Alt with it.
+    // A key immediately after Escape would be read as Alt plus that key.
     try terminal.waitUntilGone("╭─ Links")
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
   }
 
-  @Test("pasted text is no row of keys: the screen says so, the palette asks first")
+  @Test("Pasted text is never treated as keys: the screen ignores it, and the palette asks first")
   func pasting() throws {
     let screen = try LiveScreen()
     let terminal = screen.terminal
@@ -109,7 +109,7 @@ struct KeyboardTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("the size is the terminal's, whatever LINES and COLUMNS say")
+  @Test("The terminal's real size overrides LINES and COLUMNS")
   func size() throws {
     let screen = try LiveScreen(width: 100, height: 30, environment: ["LINES": "24", "COLUMNS": "80"])
     #expect(try screen.terminal.screen().split(separator: "\n", omittingEmptySubsequences: false)[29].contains("? help"))
@@ -132,7 +132,7 @@ struct KeyboardTests {
     #expect(try terminal.exitStatus() == 0)
   }
 
-  @Test("what was done before a crash is in a file, which is named, and offered at the next start")
+  @Test("After a crash the session's file is named, and the next start offers to resume it")
   func crash() throws {
     let screen = try LiveScreen()
     let terminal = screen.terminal
@@ -161,12 +161,12 @@ struct KeyboardTests {
     try terminal.press("Q")
   }
 
-  @Test("stopped by somebody else, with other modes set meanwhile, it goes on as it was")
+  @Test("The program resumes correctly after SIGSTOP, even if the terminal modes were changed")
   func outsideStop() throws {
     let terminal = try LiveScreen().terminal
     kill(try terminal.processIdentifier(), SIGSTOP)
     #expect(try terminal.exitStatus() == 147)
-    // The shell has the program's modes now, in which Return is no end of a line.
+    // The shell inherits the program's terminal modes, in which Return does not end a line.
     try terminal.send("stty sane; clear\n")
     try terminal.type("echo sane")
     try terminal.wait(for: "\nsane\n")
@@ -181,7 +181,7 @@ struct KeyboardTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("the cursor that nobody sees follows what is selected, for displays that follow it")
+  @Test("The hidden cursor follows the selection, for screen readers and braille displays")
   func cursor() throws {
     let terminal = try LiveScreen(width: 80, height: 24).terminal
     for _ in 0..<3 {
@@ -193,7 +193,7 @@ struct KeyboardTests {
     try terminal.press("Q")
   }
 
-  @Test("on a light terminal the light theme is taken, and on a dark one the dark")
+  @Test("The theme follows the terminal's background")
   func background() throws {
     let light = try LiveScreen(style: "fg=black,bg=white").terminal
     #expect(try light.coloredScreen().contains("48;5;231"))

@@ -1,8 +1,7 @@
 import Foundation
 
-/// The program on a terminal, with a person's eyes and hands.
+/// The program running in a terminal, with helpers to read and drive its screen.
 struct LiveScreen {
-  /// The terminal.
   let terminal: TerminalHarness
 
   /// Opens a terminal and starts the program in it, ready for keys.
@@ -15,10 +14,10 @@ struct LiveScreen {
     try terminal.wait(for: " event ")
   }
 
-  /// The first line: what runs, who leads, where in time it stands.
+  /// The status line.
   func status() throws -> String { try terminal.screen().split(separator: "\n").first.map(String.init) ?? "" }
 
-  /// The event that the screen stands at, and the last one.
+  /// The numbers of the current and the last event.
   func events() throws -> (current: Int, last: Int) {
     try terminal.poll("an event number") {
       let words = try status().split(separator: " ")
@@ -28,7 +27,7 @@ struct LiveScreen {
     }
   }
 
-  /// What the row of a node shows in the log matrix, such as `L leader 1 S1 1 │ [·1]=`.
+  /// A node's row in the logs pane, without spaces.
   func row(_ node: String) throws -> String {
     try terminal.poll("a row of \(node)") {
       try terminal.screen().firstMatch(of: Regex("\(node) (LEADER|follower|crashed|candidate|stale leader) .*"))?.output[0].substring.map {
@@ -37,12 +36,12 @@ struct LiveScreen {
     }
   }
 
-  /// Waits until the row of a node shows something.
+  /// Waits until a node's row matches a regular expression.
   func wait(for text: String, inRowOf node: String) throws {
     let _: Bool = try terminal.poll("“\(text)” in the row of \(node)") { try row(node).contains(Regex(text)) ? true : nil }
   }
 
-  /// Presses `l`, one event at a time, until something is so.
+  /// Presses `l`, one event at a time, until a condition holds.
   func step(until what: String, eventsMax: Int = 200, _ isSo: () throws -> Bool) throws {
     for _ in 0..<eventsMax {
       if try isSo() { return }

@@ -2,10 +2,10 @@ import Foundation
 import Testing
 
 @Suite(
-  "fastraft's manners in a terminal", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
+  "fastraft as a terminal program", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
 struct MannersTests {
   @Test(
-    "signals that ask to end do, with the status that says so",
+    "A termination signal ends it with the matching status",
     arguments: [(SIGTERM, 143), (SIGINT, 130), (SIGHUP, 129), (SIGQUIT, 131)] as [(Int32, Int32)])
   func signals(signal: Int32, status: Int32) throws {
     let terminal = try LiveScreen("--mouse").terminal
@@ -14,7 +14,7 @@ struct MannersTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("Ctrl-C ends it, in play mode and with a question open too")
+  @Test("Ctrl-C quits, even while playing and with a prompt open")
   func interrupt() throws {
     let terminal = try LiveScreen().terminal
     try terminal.press("Space")
@@ -26,7 +26,7 @@ struct MannersTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("Ctrl-Z gives the shell its terminal, and fg brings the screen back as it was")
+  @Test("Ctrl-Z restores the terminal, and fg restores the screen")
   func stopping() throws {
     let screen = try LiveScreen()
     let terminal = screen.terminal
@@ -45,7 +45,7 @@ struct MannersTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("Ctrl-L draws again what something else has written over")
+  @Test("Ctrl-L redraws a corrupted screen")
   func redrawing() throws {
     let terminal = try LiveScreen().terminal
     let before = try terminal.settledScreen()
@@ -58,12 +58,12 @@ struct MannersTests {
   }
 
   @Test(
-    "idle it sleeps without a limit; only while it plays, or is stopped from playing, does time wake it",
+    "It sleeps without a timeout unless it is playing",
     .enabled(if: SystemSupport.tellsCalls, SystemSupport.tellsNoCalls))
   func idle() throws {
     let terminal = try LiveScreen().terminal
     let process = try terminal.processIdentifier()
-    // The kernel tells which call the process waits in: pselect6, whose fifth argument is the time limit; 0 is none.
+    // /proc shows the blocking system call: pselect6, whose fifth argument is the timeout, or 0 for none.
     func waitUntilAsleep(limited: Bool) throws {
       let _: Bool = try terminal.poll("the program to sleep \(limited ? "for a while" : "without a limit")") {
         let words = try? String(contentsOfFile: "/proc/\(process)/syscall", encoding: .utf8).split(separator: " ")
@@ -83,7 +83,7 @@ struct MannersTests {
   }
 
   @Test(
-    "a terminal that cannot be drawn on gets one line, status 2, and nothing drawn",
+    "An unusable terminal gets a one-line error and status 2, and nothing is drawn",
     arguments: [
       ("nonsense", "TERM is 'nonsense', which the terminal database does not know; set it to the terminal's type, such as xterm-256color"),
       (
@@ -102,7 +102,7 @@ struct MannersTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("without a terminal there is one line and status 2")
+  @Test("Running without a terminal gives a one-line error and status 2")
   func noTerminal() throws {
     let result = try Fastraft.run([])
     #expect(result.errors == "fastraft: standard input is not a terminal; the screen needs one to read keys from\n")

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("The manual page keeps up with the program") struct ManualTests {
+@Suite("The man page matches the program") struct ManualTests {
   private static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
     .deletingLastPathComponent()
 
@@ -11,7 +11,7 @@ import Testing
     return result.output
   }
 
-  @Test("it is roff: known macros, known escapes, nothing but ASCII")
+  @Test("It is ASCII roff with only known macros and escapes")
   func roff() throws {
     let lines = try page().split(separator: "\n", omittingEmptySubsequences: false).dropLast()
     #expect(lines.first?.hasPrefix(".TH FASTRAFT 1 ") == true)
@@ -33,7 +33,7 @@ import Testing
       ])
   }
 
-  @Test("it has every option of the help, every subcommand, and every key of the documentation")
+  @Test("It covers every option, every subcommand and every documented key")
   func complete() throws {
     let text = plain(try page())
     let help = try Fastraft.run(["--help"]).output
@@ -50,7 +50,7 @@ import Testing
   }
 
   @Test(
-    "groff has nothing to warn of",
+    "groff gives no warnings",
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/groff"), "groff is not installed"))
   func groff() throws {
     let result = try Command(program: "/usr/bin/groff", arguments: ["-man", "-Tutf8", "-ww"], input: try page()).run()

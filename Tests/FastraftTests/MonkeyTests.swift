@@ -1,18 +1,18 @@
 import Foundation
 import Testing
 
-/// Random keys, pastes, clicks, sizes, broken sequences and commands, on every kind of screen. What traps ends a process of its own, which leaves
-/// the seed behind; then the acts are made fewer until each of them is needed.
-@Suite("A monkey at the keyboard finds nothing that crashes, hangs or cannot be closed")
+/// Sends random keys, pastes, clicks, resizes, malformed sequences and commands to every kind of screen. It runs in a child process that
+/// prints each seed, so that a crash can be traced and shrunk to a minimal list of actions.
+@Suite("Random input causes no crash, hang or dialog that cannot be closed")
 struct MonkeyTests {
   private static let program = TerminalHarness.builtProgram("screen-monkey")
   private static let transcripts = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
     .appendingPathComponent("RaftTranscriptsTests/Transcripts/interaction").path
   private static let actsPerSeed = 300
-  /// What a seed comes to.
+  /// The approximate number of events per seed.
   private static let eventsPerSeed = 1300
 
-  /// How many events: `FASTRAFT_MONKEY=10000000` for a long run, from the seed `FASTRAFT_MONKEY_FIRST` on.
+  /// For a long run, set `FASTRAFT_MONKEY=10000000`. `FASTRAFT_MONKEY_FIRST` sets the first seed.
   private static let eventCount = number("FASTRAFT_MONKEY") ?? 200_000
   private static let firstSeed = number("FASTRAFT_MONKEY_FIRST") ?? 1
 
@@ -26,17 +26,17 @@ struct MonkeyTests {
     return try Command(program: Self.program, arguments: arguments, environment: environment).run()
   }
 
-  @Test("without a terminal, in every mode, overlay, lesson, race and transcript")
+  @Test("Without a terminal, in every mode, overlay, lesson, race and transcript")
   func screens() throws {
     let result = try play(seed: Self.firstSeed, seeds: max(Self.eventCount / Self.eventsPerSeed, 1))
     guard result.status != 0 else { return }
     let seed = try #require(result.output.split(separator: "\n").last { $0.hasPrefix("seed ") }.flatMap { Int($0.dropFirst(5)) })
     let acts = try shortest(seed: seed)
     let last = try play(seed: seed, seeds: 1, only: acts)
-    Issue.record("seed \(seed), status \(last.status), these acts are enough:\n\(last.output)\(last.errors)")
+    Issue.record("seed \(seed), status \(last.status), minimal actions:\n\(last.output)\(last.errors)")
   }
 
-  /// The acts of a seed without which nothing goes wrong: halves, quarters and so on are left out as long as it still does.
+  /// Shrinks a failing seed's actions by removing halves, quarters and so on for as long as it still fails.
   private func shortest(seed: Int) throws -> [Int] {
     var acts = Array(0..<Self.actsPerSeed)
     var size = acts.count / 2
@@ -52,7 +52,7 @@ struct MonkeyTests {
   }
 
   @Test(
-    "in a terminal, which is given back whenever it ends",
+    "In a terminal, which is restored on exit",
     .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), arguments: [UInt64(1), 2])
   func terminal(seed: UInt64) throws {
     var state = seed
@@ -65,7 +65,7 @@ struct MonkeyTests {
     try terminal.wait(for: " event ")
     for _ in 0..<30 where try !terminal.hasEnded() {
       if number(5) == 0 { try terminal.resize(width: 1 + number(180), height: 1 + number(60)) }
-      // All but what ends or stops the program: what follows would be typed at the shell.
+      // Skip keys that quit or suspend the program, because later input would go to the shell.
       let bytes = (0..<60).flatMap { _ -> [UInt8] in
         let byte = UInt8(number(127))
         if number(12) == 0 { return [0x1B, [0x5B, 0x4F, 0x5D, 0x50][number(4)], UInt8(0x30 + number(10)), UInt8(0x40 + number(60))] }
@@ -74,11 +74,11 @@ struct MonkeyTests {
       try terminal.send(bytes: bytes)
     }
     #expect(try !terminal.hasEnded(), "seed \(seed)")
-    // Whatever is open, and whatever sequence was broken off, Ctrl-C ends the program.
+    // Ctrl-C must quit even with a dialog open or a sequence unfinished.
     try terminal.resize(width: 120, height: 36)
     try terminal.press("C-c")
     #expect(try terminal.exitStatus() == 130, "seed \(seed)")
-    // What the program had not read any more is typed at the shell: an open quotation mark would swallow the next command.
+    // Unread input goes to the shell, where an unclosed quote would swallow the next command.
     try terminal.clearShell()
     #expect(try terminal.remains() == [], "seed \(seed)")
   }

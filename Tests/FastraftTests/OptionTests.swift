@@ -1,10 +1,10 @@
 import Testing
 
-@Suite("An option is read by the command that is named")
+@Suite("Options go to the named subcommand")
 struct OptionTests {
   private let small = ["--user-indexes", "2", "--log", "2", "--terms", "1", "--values", "1", "--quiet"]
 
-  @Test("explore searches as many nodes as --nodes says", arguments: [2, 4])
+  @Test("explore uses --nodes", arguments: [2, 4])
   func explore(nodes: Int) throws {
     for arguments in [["explore", "--nodes", "\(nodes)"] + small, ["explore"] + small + ["--nodes=\(nodes)"]] {
       let result = try Fastraft.run(arguments)
@@ -14,7 +14,7 @@ struct OptionTests {
     }
   }
 
-  @Test("soak runs as many nodes as --nodes says")
+  @Test("soak uses --nodes")
   func soak() throws {
     func happened(_ nodes: String) throws -> [Substring] {
       let result = try Fastraft.run(["soak", "--seeds", "1", "--events", "200", "--quiet", "--nodes", nodes])
@@ -31,7 +31,7 @@ struct OptionTests {
     #expect(wrong.status == 64)
   }
 
-  @Test("an option may stand before the name of the subcommand that has it")
+  @Test("An option may come before its subcommand")
   func before() throws {
     let plain = try Fastraft.run(["export", "fast-commit", "--format", "svg"])
     let before = try Fastraft.run(["--theme", "light", "export", "fast-commit", "--format", "svg"])
@@ -43,7 +43,7 @@ struct OptionTests {
   }
 
   @Test(
-    "an option that the subcommand does not have is refused",
+    "An option that the subcommand does not have is rejected",
     arguments: [
       (["run", "fast-commit"], "--seed"), (["lesson", "leader-election"], "--nodes"),
       (["export", "fast-commit", "--format", "text"], "--plain"),

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("What leaves the program without a screen commands no terminal, and fits its locale")
+@Suite("Text output contains no terminal escapes and respects the locale")
 struct PlainOutputTests {
   private static let hostile = "\u{1B}]0;owned\u{7}\u{1B}[31mred\u{9B}2J"
 
@@ -9,7 +9,7 @@ struct PlainOutputTests {
     text.unicodeScalars.allSatisfy { $0 == "\n" || $0 == "\t" || $0.properties.generalCategory != .control }
   }
 
-  @Test("escapes in values, names and tokens are written out")
+  @Test("Escape sequences in values, file names and options are made visible")
   func escapes() throws {
     let files = try TemporaryFiles()
     let scenario = "cluster nodes=3\ncampaign 1\nsettle\npropose 2 \"\(Self.hostile)\"\nsettle\n"
@@ -41,7 +41,7 @@ struct PlainOutputTests {
   }
 
   @Test(
-    "a full disk is an error for whatever is printed", .enabled(if: SystemSupport.hasFullDevice, SystemSupport.hasNoFullDevice),
+    "A full disk is reported for every kind of output", .enabled(if: SystemSupport.hasFullDevice, SystemSupport.hasNoFullDevice),
     arguments: [["--help"], ["--version"], ["--generate-completion-script", "bash"], ["run", "--help"]])
   func fullDisk(arguments: [String]) throws {
     let line = ([Fastraft.path] + arguments).map { "'\($0)'" }.joined(separator: " ") + " > /dev/full"
@@ -50,7 +50,7 @@ struct PlainOutputTests {
     #expect(result.errors == "fastraft: cannot write to standard output; it may be closed, or the disk may be full\n")
   }
 
-  @Test("keys that cannot work are refused in the configuration, with the reason")
+  @Test("A key that cannot work is rejected in the configuration, with the reason")
   func deadKeys() throws {
     let files = try TemporaryFiles()
     try FileManager.default.createDirectory(at: files.file("fastraft"), withIntermediateDirectories: true)
@@ -64,7 +64,7 @@ struct PlainOutputTests {
     }
   }
 
-  @Test("searches and exports leave existing files alone, under names with ~ too")
+  @Test("Searches and exports never overwrite a file, also with ~ in its path")
   func outputs() throws {
     let files = try TemporaryFiles()
     try files.write("mine", to: "keep")
@@ -83,9 +83,11 @@ struct PlainOutputTests {
   }
 }
 
-@Suite("bash completes names with spaces, and carries nothing out", .enabled(if: FileManager.default.isExecutableFile(atPath: "/bin/bash")))
+@Suite(
+  "bash completes file names with spaces, and executes nothing in them",
+  .enabled(if: FileManager.default.isExecutableFile(atPath: "/bin/bash")))
 struct BashCompletionTests {
-  @Test("for the screen and for a subcommand", arguments: [["fastraft", "my"], ["fastraft", "run", "my"]])
+  @Test("For the root command and for a subcommand", arguments: [["fastraft", "my"], ["fastraft", "run", "my"]])
   func names(words: [String]) throws {
     let files = try TemporaryFiles()
     try files.write("", to: "my run.fastraft")

@@ -1,8 +1,8 @@
 import Testing
 
-@Suite("--plain tells the same as the screen in lines of text")
+@Suite("--plain prints the run as lines of text")
 struct PlainTests {
-  @Test("commands come from standard input, an empty line steps, and no escape is written")
+  @Test("Commands come from standard input, an empty line steps, and the output has no escape sequences")
   func session() throws {
     let input = "propose 2 hello\n" + String(repeating: "\n", count: 10) + "expect committed 2 hello fast\n"
     let result = try Fastraft.run(["--plain"], input: input)
@@ -22,7 +22,7 @@ struct PlainTests {
     #expect(outputs[0] != (try Fastraft.run(["--plain", "--seed", "8"], input: input).output))
   }
 
-  @Test("what cannot be performed is named with its line, the rest goes on, and the status is 1")
+  @Test("A failing command is reported with its line, later ones still run, and the status is 1")
   func problems() throws {
     let result = try Fastraft.run(["--plain"], input: "heal\nfly 3\nexpect leader 4\ncrash 2\nquit\ncrash 3\n")
     let lines = result.errors.split(separator: "\n")
@@ -33,7 +33,7 @@ struct PlainTests {
     #expect(result.status == 1)
   }
 
-  @Test("options shape the cluster")
+  @Test("Options configure the cluster")
   func options() throws {
     let classic = try Fastraft.run(["--plain", "--nodes", "3", "--classic"], input: "propose 2 x\nsettle\nexpect committed 2 x classic\n")
     #expect(classic.errors == "")
@@ -41,7 +41,7 @@ struct PlainTests {
     #expect(!classic.output.contains("S4"))
   }
 
-  @Test("where nothing more can be written, one line says so", .enabled(if: SystemSupport.hasFullDevice, SystemSupport.hasNoFullDevice))
+  @Test("A write error is reported in one line", .enabled(if: SystemSupport.hasFullDevice, SystemSupport.hasNoFullDevice))
   func fullDisk() throws {
     let command = Command(program: "/bin/sh", arguments: ["-c", "echo heal | \"$0\" --plain > /dev/full", Fastraft.path])
     let result = try command.run()

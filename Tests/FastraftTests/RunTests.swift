@@ -7,7 +7,7 @@ struct RunTests {
   func builtIn() throws {
     let list = try Fastraft.run(["run", "--list"])
     #expect(list.status == 0)
-    // Headings stand at the margin, names two columns behind it.
+    // Headings are not indented, and names are indented by two spaces.
     let lines = list.output.split(separator: "\n").filter { $0.hasPrefix("  ") }
     let names = lines.compactMap { $0.split(separator: " ").first.map(String.init) }
     #expect(names.count >= 8)
@@ -22,7 +22,7 @@ struct RunTests {
     }
   }
 
-  @Test("each line of the scenario is shown with what came of it")
+  @Test("Each line of the scenario is printed with its events")
   func output() throws {
     let result = try Fastraft.run(["run", "/dev/stdin"], input: "# A title\ncampaign 3\nsettle\nexpect leader 3\n")
     #expect(result.errors == "")
@@ -37,7 +37,7 @@ struct RunTests {
 struct RunTraceTests {
   private static let scenario = "cluster nodes=3 classic\ncampaign 1\nsettle\npropose 2 x\nsettle\nexpect committed 2 x all\n"
 
-  @Test("a scenario need not know of it; the trace is written over an earlier one, and over nothing else")
+  @Test("Any scenario can be traced, and the trace overwrites only an earlier trace")
   func trace() throws {
     let files = try TemporaryFiles()
     let path = files.file("trace.ndjson").path
@@ -58,7 +58,7 @@ struct RunTraceTests {
     #expect(try String(contentsOf: files.file("notes.txt"), encoding: .utf8) == "mine")
   }
 
-  @Test("it goes to standard output, too")
+  @Test("The trace can go to standard output")
   func standardOutput() throws {
     let result = try Fastraft.run(["run", "--trace", "-", "/dev/stdin"], input: Self.scenario)
     #expect(result.status == 0)
@@ -66,7 +66,7 @@ struct RunTraceTests {
     #expect(result.output.split(separator: "\n").allSatisfy { $0.hasPrefix(#"{"level":"debug","ts":"#) })
   }
 
-  @Test("a fast cluster, several scenarios: one line says what is expected; a pre-vote is warned of")
+  @Test("Fast clusters and multiple scenarios are rejected, and pre-vote gets a warning")
   func refusals() throws {
     let files = try TemporaryFiles()
     let path = files.file("trace.ndjson").path

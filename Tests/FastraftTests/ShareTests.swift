@@ -14,7 +14,7 @@ import Testing
     let opened = try fastraft("share", "--open", token)
     #expect(opened.status == 0)
     #expect(opened.output.hasPrefix("# Shared at event 40 of "))
-    // What was opened, run as a scenario in a third process, reaches the fingerprint that its export gives.
+    // Running the opened scenario in a third process gives the same digest.
     let exported = try fastraft("export", "leader-dies-after-fast-commit", "--format", "jsonl")
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("share-\(UUID().uuidString).fastraft")
     try Data(opened.output.utf8).write(to: file)
@@ -24,7 +24,7 @@ import Testing
     #expect(digests[0].contains("\"digest\":\"") && digests[0] == digests[1])
   }
 
-  @Test("What is no token gets one line and status 2") func noToken() throws {
+  @Test("An invalid token gets a one-line error and status 2") func invalidToken() throws {
     for text in ["hello", "fastraft1.AAAA"] {
       let result = try fastraft("share", "--open", text)
       #expect(result.status == 2)
@@ -33,7 +33,7 @@ import Testing
     }
   }
 
-  @Test("The built-in lessons hold; one with a wrong sentence fails with file and line, and status 1") func lessons() throws {
+  @Test("The built-in lessons pass, and a false claim fails with its file, its line and status 1") func lessons() throws {
     let all = try fastraft("lesson", "--check")
     #expect(all.status == 0 && all.output.split(separator: "\n").count == 23)
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("lesson-\(UUID().uuidString).lesson")
@@ -59,7 +59,7 @@ import Testing
     }
     #expect(try fastraft("export", "fast-commit", "--format", "gif").status == 64)
     #expect(try fastraft("export", "fast-commit", "--format", "svg", "--at", "9999").status == 64)
-    // Some events of a run, and one part of the screen.
+    // A range of events, and a single pane.
     let some = try fastraft("export", "fast-commit", "--format", "mermaid", "--from", "20", "--to", "22")
     #expect(some.status == 0 && some.output.split(separator: "\n").count < 15)
     let part = try fastraft("export", "fast-commit", "--format", "text", "--part", "messages", "--from", "20", "--to", "22")

@@ -1,18 +1,18 @@
 import Testing
 
-/// What a person does in the first five minutes, with the built program in a real terminal.
+/// A user's first five minutes, with the built program in a real terminal.
 @Suite(
-  "A person at the terminal", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
+  "A user at the terminal", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
 struct StoryTests {
   @Test(
-    "steps to a fast commit, kills the leader, recovers, cuts and heals, and quits",
+    "Steps to a fast commit, crashes the leader, recovers, cuts and heals a link, and quits",
     arguments: [(200, 60), (120, 36), (80, 24)])
   func story(width: Int, height: Int) throws {
     let screen = try LiveScreen(width: width, height: height)
     let terminal = screen.terminal
     try terminal.wait(for: "leader S1")
 
-    // A follower proposes; Enter takes the suggested value.
+    // A follower proposes. Enter accepts the suggested value.
     try terminal.press("p")
     try terminal.wait(for: "propose at S2")
     try terminal.press("Enter")
@@ -20,13 +20,13 @@ struct StoryTests {
     try screen.wait(for: #"\(x\)"#, inRowOf: "S2")
     try screen.step(until: "a fast commit at the leader") { try screen.row("S1").contains("xt1✓") }
 
-    // The leader dies with what it alone knows to be committed; the value survives.
+    // The leader crashes while it is the only node that knows of the commit. The value must survive.
     try terminal.press("K")
     try terminal.wait(for: "no leader")
     #expect(try screen.row("S1").contains("crashed"))
     try terminal.press("t")
     try terminal.wait(for: ":campaign 2")
-    // S2 may lose, where others hold more of the dead leader's log; then they time out in turn.
+    // S2 may lose if other nodes have more of the old leader's log. They then time out in turn.
     try screen.step(until: "a new leader") { try screen.status().contains("leader S") }
     #expect(try !screen.status().contains("leader S1"))
     try screen.command("settle")
@@ -42,7 +42,7 @@ struct StoryTests {
     try terminal.press("C")
     try terminal.wait(for: ":heal")
 
-    // S1 comes back and learns all.
+    // S1 restarts and catches up.
     try screen.command("restart 1")
     try screen.command("settle")
     try screen.wait(for: "follower", inRowOf: "S1")
@@ -53,7 +53,7 @@ struct StoryTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("goes back in time and acts there: the old future stays")
+  @Test("Acts in the past, which keeps the old branch")
   func branches() throws {
     let screen = try LiveScreen()
     let end = try screen.events().last
@@ -71,7 +71,7 @@ struct StoryTests {
     #expect(try screen.terminal.remains() == [])
   }
 
-  @Test("resizes to 200×60, 80×24, 40×10 and back, and finds the same screen again")
+  @Test("Resizes to 200×60, 80×24, 40×10 and back, and gets the same screen")
   func resizing() throws {
     let screen = try LiveScreen(width: 200, height: 60)
     let terminal = screen.terminal
@@ -83,7 +83,7 @@ struct StoryTests {
     try terminal.resize(width: 40, height: 10)
     try terminal.wait(for: "80x24")
     for node in ["S1", "S5"] { _ = try screen.row(node) }
-    // Too small to show, not too small to live.
+    // The program must survive sizes that are too small to draw.
     for (width, height) in [(12, 2), (1, 1), (40, 10)] { try terminal.resize(width: width, height: height) }
     try terminal.wait(for: "80x24")
     try terminal.resize(width: 200, height: 60)
@@ -106,7 +106,7 @@ struct StoryTests {
     #expect(try screen.terminal.exitStatus() == 0)
   }
 
-  @Test("saves what was done as a scenario, which then holds")
+  @Test("Saves the session as a scenario that passes")
   func saving() throws {
     let screen = try LiveScreen()
     let file = screen.terminal.file("mine.fastraft")
@@ -125,7 +125,7 @@ struct StoryTests {
     #expect(run.output.contains("commits ‘mine’ at index 2"))
   }
 
-  @Test("draws in ASCII where asked to, and where the locale has no more")
+  @Test("Gets ASCII with --ascii or an ASCII locale")
   func ascii() throws {
     for screen in [try LiveScreen("--ascii"), try LiveScreen(locale: "C")] {
       try screen.terminal.press("p", "Enter")
@@ -138,10 +138,10 @@ struct StoryTests {
     }
   }
 
-  @Test("clicks, when the mouse is asked for")
+  @Test("Clicks, with --mouse")
   func mouse() throws {
     let screen = try LiveScreen(width: 80, height: 24, "--mouse")
-    // tmux's terminal reports in the old way: three bytes, each 32 more than button, column and row from 1. Row 7 of the screen is S3's.
+    // tmux uses X10 mouse reports: three bytes for the button and the 1-based column and row, each plus 32.
     let lines = try screen.terminal.screen().split(separator: "\n", omittingEmptySubsequences: false)
     let row = try #require(lines.firstIndex { $0.dropFirst().hasPrefix("S3 ") })
     let code = try #require(Unicode.Scalar(UInt32(row + 1 + 32)))

@@ -1,13 +1,13 @@
 import Foundation
 import Testing
 
-/// What some tests need and not every system has; they say so where they are skipped.
+/// System features that some tests need, with the reasons to give when they are skipped.
 enum SystemSupport {
-  /// Whether the kernel tells which call a process waits in.
+  /// Whether /proc shows the system call that a process is blocked in.
   static let tellsCalls = FileManager.default.fileExists(atPath: "/proc/self/syscall")
-  static let tellsNoCalls: Comment = "there is no /proc/self/syscall; the test asks Linux which call the program waits in"
+  static let tellsNoCalls: Comment = "/proc/self/syscall is missing; the test needs it to see where the program blocks"
 
-  /// Whether there is a device without room.
+  /// Whether there is a device on which every write fails.
   static let hasFullDevice = FileManager.default.fileExists(atPath: "/dev/full")
   static let hasNoFullDevice: Comment = "there is no /dev/full, which the test writes to"
 }

@@ -1,8 +1,7 @@
 import Foundation
 
-/// A directory for one test, removed when it is over.
+/// A temporary directory that is removed after the test.
 final class TemporaryFiles {
-  /// The directory.
   let directory: URL
 
   init() throws {
@@ -12,12 +11,9 @@ final class TemporaryFiles {
 
   deinit { try? FileManager.default.removeItem(at: directory) }
 
-  /// Writes a file there.
   func write(_ text: String, to name: String) throws { try Data(text.utf8).write(to: file(name)) }
 
-  /// Writes bytes there.
   func write(_ bytes: [UInt8], to name: String) throws { try Data(bytes).write(to: file(name)) }
 
-  /// A file there.
   func file(_ name: String) -> URL { directory.appendingPathComponent(name) }
 }

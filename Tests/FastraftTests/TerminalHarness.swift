@@ -1,31 +1,27 @@
 import Foundation
 
-/// Drives a built program in a real terminal: a tmux server of its own with an empty configuration, and a shell in it, as a person would have.
-///
-/// The program is typed at the shell, so that job control, exit statuses and the terminal's modes are the shell's. Waiting is polling the screen a
-/// bounded number of times.
+/// Drives a built program in a real terminal: a private tmux server with a minimal configuration and a shell. The program is started from
+/// the shell, so job control, exit statuses and terminal modes behave as they do for a user. All waits poll a bounded number of times.
 final class TerminalHarness {
-  /// What went wrong, with the screen as it was.
+  /// A failure, including the screen's contents.
   struct Failure: Error, CustomStringConvertible {
     var description: String
   }
 
-  /// Where tmux is, if it is installed.
+  /// The path of tmux, if it is installed.
   static let tmux: String? = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map { "\($0)/tmux" }
     .first { FileManager.default.isExecutableFile(atPath: $0) }
 
-  /// Whether these tests can run here.
   static var isAvailable: Bool { tmux != nil }
 
-  /// Said where they cannot.
   static let skipReason = "tmux is not installed; the end-to-end tests need it"
 
-  /// A program that was built beside the tests.
+  /// The path of a program in the tests' build directory.
   static func builtProgram(_ name: String) -> String {
     URL(fileURLWithPath: ProcessInfo.processInfo.arguments[0]).deletingLastPathComponent().appendingPathComponent(name).path
   }
 
-  /// A directory for this terminal alone; the program's home and configuration are here too.
+  /// A private directory, which is also the program's home and configuration directory.
   let directory: URL
   private static let pollsMax = 2000
   private var runs = 0
@@ -43,12 +39,12 @@ final class TerminalHarness {
       + "set -g window-style \"\(style)\"\n"
     try configuration.write(to: file("tmux.conf"), atomically: true, encoding: .utf8)
     var variables = ["PS1": "ready> ", "LANG": locale, "LC_ALL": locale, "HOME": directory.path, "XDG_CONFIG_HOME": directory.path]
-    // The backtracer takes half a minute and asks questions; programs here are meant to crash.
+    // Some programs here crash on purpose, and the backtracer is interactive and takes half a minute.
     variables["SWIFT_BACKTRACE"] = "enable=no"
     variables["ENV"] = ""
     variables.merge(environment) { _, own in own }
     let assignments = variables.sorted { $0.key < $1.key }.map { "\($0.key)=\(Self.quoted($0.value))" }.joined(separator: " ")
-    // What random keys save, or redirect at the shell, must not end up in the project.
+    // Run in the private directory, so that files created by random input don't end up in the repository.
     try tmux(
       "-f", file("tmux.conf").path, "new-session", "-d", "-c", directory.path, "-x", "\(width)", "-y", "\(height)",
       "exec env \(assignments) sh -i")
@@ -59,13 +55,13 @@ final class TerminalHarness {
 
   deinit { close() }
 
-  /// Ends the terminal and whatever runs in it, and removes its directory.
+  /// Kills the terminal and its processes, and removes its directory.
   func close() {
     _ = try? tmux("kill-server")
     try? FileManager.default.removeItem(at: directory)
   }
 
-  /// What a program has put into the clipboard last.
+  /// The clipboard's contents.
   func clipboard() throws -> String { try tmux("show-buffer") }
 
   /// A file in the terminal's own directory.
@@ -103,13 +99,13 @@ extension TerminalHarness {
     try type("\(assignments)sh \(path("launch")) \(words); echo $? > \(path("status-\(runs)"))")
   }
 
-  /// Brings a stopped program back.
+  /// Resumes a suspended program.
   func resume() throws {
     runs += 1
     try type("fg; echo $? > \(path("status-\(runs)"))")
   }
 
-  /// Waits until the program has ended, or was stopped, and gives the shell's `$?`.
+  /// Waits until the program exits or is suspended, and returns the shell's `$?`.
   func exitStatus() throws -> Int32 {
     let status = file("status-\(runs)")
     return try poll("the program to end") {
@@ -118,25 +114,23 @@ extension TerminalHarness {
     }
   }
 
-  /// Whether the program has ended by now.
   func hasEnded() throws -> Bool { FileManager.default.fileExists(atPath: file("status-\(runs)").path) }
 
-  /// The number of the program's process.
   func processIdentifier() throws -> Int32 {
     try poll("the process to start") { (try? String(contentsOf: self.file("pid"), encoding: .utf8)).flatMap { Int32($0.dropLast()) } }
   }
 
-  /// What differs from before the program was started: modes, alternate screen, cursor, mouse, keypad, attributes, or what was on the screen.
-  /// Nothing when the terminal was given back whole. The program must have ended.
+  /// The terminal state that the program failed to restore: modes, alternate screen, cursor, mouse, keypad, attributes or earlier contents.
+  /// Empty if everything was restored. The program must have exited.
   func remains() throws -> [String] {
-    // What is really left behind stays; what one look alone sees was on its way to the terminal or to the shell.
+    // Retry, because the restoring sequences may still be on their way to the terminal.
     var remains = try look()
     for _ in 0..<4 where !remains.isEmpty { remains = try look() }
     return remains
   }
 
   private func look() throws -> [String] {
-    // The mark is not on the line that is typed, and another one each time.
+    // The marker is unique, and written with an escape so that the echoed command line does not match it.
     looks += 1
     let mark = "here-\(looks)"
     try type("stty -g > \(path("modes-after")); printf '\\150\(mark.dropFirst())\\n'")
@@ -149,7 +143,7 @@ extension TerminalHarness {
     let values = try tmux("display-message", "-p", flags.map { "#{\($0)}" }.joined(separator: " ")).split { $0 == " " || $0 == "\n" }
     for (flag, value) in zip(flags, values) where value != (flag == "cursor_flag" ? "1" : "0") { remains.append("\(flag) \(value)") }
     let screen = try tmux("capture-pane", "-p", "-e", "-S", "-")
-    if !screen.contains("before-the-program") { remains.append("what was on the screen is gone") }
+    if !screen.contains("before-the-program") { remains.append("earlier screen contents") }
     if !screen.split(separator: "\n").contains(mark[...]) { remains.append("attributes") }
     return remains
   }
@@ -168,44 +162,43 @@ extension TerminalHarness {
     for key in keys { try tmux("send-keys", key) }
   }
 
-  /// Sends text as it is.
+  /// Sends literal text.
   func send(_ text: String) throws { try tmux("send-keys", "-l", text) }
 
-  /// Sends bytes as they are.
+  /// Sends raw bytes.
   func send(bytes: [UInt8]) throws {
     let digits = bytes.map { String($0, radix: 16) }
     let command = Command(program: Self.tmux ?? "/usr/bin/tmux", arguments: ["-S", file("socket").path, "send-keys", "-H"] + digits)
-    guard try command.run().status == 0 else { throw Failure(description: "tmux does not take the bytes") }
+    guard try command.run().status == 0 else { throw Failure(description: "tmux rejected the bytes") }
   }
 
-  /// Pastes text as a terminal does: between marks, if the program has asked for them.
+  /// Pastes text, with bracketed paste if the program has enabled it.
   func paste(_ text: String) throws {
     try text.write(to: file("clipboard"), atomically: true, encoding: .utf8)
     try tmux("load-buffer", file("clipboard").path)
     try tmux("paste-buffer", "-p")
   }
 
-  /// The row that the terminal's cursor is in, counted from 0.
+  /// The cursor's row, starting at 0.
   func cursorRow() throws -> Int {
     Int(try tmux("display-message", "-p", "#{cursor_y}").split(separator: "\n").joined()) ?? -1
   }
 
-  /// Writes on the screen behind the program's back, as a message of another user's would.
+  /// Writes directly to the terminal device, as `wall` would.
   func writeOverScreen(_ text: String) throws {
     let device = try tmux("display-message", "-p", "#{pane_tty}").split(separator: "\n").joined()
     try Data("\r\n\r\n\(text)".utf8).write(to: URL(fileURLWithPath: device))
   }
 
-  /// Gives the terminal another size.
   func resize(width: Int, height: Int) throws { try tmux("resize-window", "-x", "\(width)", "-y", "\(height)") }
 
-  /// What is on the screen, with the sequences that colour it.
+  /// The screen's contents, with colour sequences.
   func coloredScreen() throws -> String { try tmux("capture-pane", "-p", "-e") }
 
-  /// What is on the screen, as lines without trailing spaces.
+  /// The screen's contents, without trailing spaces.
   func screen() throws -> String { try tmux("capture-pane", "-p") }
 
-  /// What is on the screen once two looks in a row have seen the same: a frame may arrive in pieces.
+  /// The screen's contents once two captures in a row are equal. A frame may arrive in pieces.
   func settledScreen() throws -> String {
     var last = try screen()
     return try poll("the screen to settle") {
@@ -225,7 +218,7 @@ extension TerminalHarness {
     let _: Bool = try poll("“\(text)” to go") { try self.screen().contains(text) ? nil : true }
   }
 
-  /// Breaks off whatever was typed at the shell, until its prompt stands alone: a command that waits, an open quotation mark, output that is stopped.
+  /// Interrupts the shell until it shows a bare prompt. This clears a running command, an unclosed quote or stopped output.
   func clearShell() throws {
     let _: Bool = try poll("the shell's prompt") {
       try self.press("C-q")
@@ -235,13 +228,13 @@ extension TerminalHarness {
     }
   }
 
-  /// From now on what the program writes is kept in a file; see ``bytesRecorded()``.
+  /// Starts recording the program's output. See ``bytesRecorded()``.
   func recordOutput() throws { try tmux("pipe-pane", "cat >> \(path("output"))") }
 
-  /// How many bytes the program has written since recording began, so far as they have arrived.
+  /// The number of bytes recorded so far.
   func bytesRecorded() -> Int { (try? Data(contentsOf: file("output")).count) ?? 0 }
 
-  /// Asks a bounded number of times until there is an answer.
+  /// Polls a bounded number of times until the result is not nil.
   func poll<Answer>(_ what: String, _ ask: () throws -> Answer?) throws -> Answer {
     for _ in 0..<Self.pollsMax {
       if let answer = try ask() { return answer }

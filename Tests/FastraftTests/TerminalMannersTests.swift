@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// Every way in which a program with a screen can end gives the terminal back, shown with a small program that can die in all of them.
-@Suite("The terminal is given back", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
+/// Checks that the terminal is restored however a program ends. It uses terminal-probe, which can end in each of these ways.
+@Suite("The terminal is restored", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
 struct TerminalMannersTests {
   private let probe = TerminalHarness.builtProgram("terminal-probe")
 
@@ -14,7 +14,7 @@ struct TerminalMannersTests {
     return terminal
   }
 
-  @Test("on quitting, with the mouse on and the cursor shown")
+  @Test("On quitting, with the mouse on and the cursor visible")
   func quitting() throws {
     let terminal = try started()
     try terminal.press("m", "c", "q")
@@ -30,7 +30,7 @@ struct TerminalMannersTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("on signals that ask to end", arguments: [(SIGTERM, 143), (SIGHUP, 129), (SIGINT, 130)] as [(Int32, Int32)])
+  @Test("On termination signals", arguments: [(SIGTERM, 143), (SIGHUP, 129), (SIGINT, 130)] as [(Int32, Int32)])
   func signals(signal: Int32, status: Int32) throws {
     let terminal = try started()
     kill(try terminal.processIdentifier(), signal)
@@ -39,10 +39,10 @@ struct TerminalMannersTests {
   }
 
   @Test(
-    "on a crash, after which the reason can be read",
+    "On a crash, leaving its message readable",
     arguments: [
-      ("C", Int32(132), "Fatal error: the probe was told to crash"), ("A", 134, "a line held back"), ("O", 139, "a line held back"),
-      ("E", 7, "a line held back"),
+      ("C", Int32(132), "Fatal error: deliberate crash"), ("A", 134, "a buffered line"), ("O", 139, "a buffered line"),
+      ("E", 7, "a buffered line"),
     ])
   func crashes(key: String, status: Int32, reason: String) throws {
     let terminal = try started()
@@ -54,7 +54,7 @@ struct TerminalMannersTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("while stopped with Ctrl-Z, and back again with the size that the terminal has by then")
+  @Test("On Ctrl-Z; after resuming, the program uses the new size")
   func stopping() throws {
     let terminal = try started()
     try terminal.press("C-z")

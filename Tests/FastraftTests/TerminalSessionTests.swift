@@ -6,7 +6,7 @@ import Testing
 struct TerminalSessionTests {
   private let probe = TerminalHarness.builtProgram("terminal-probe")
 
-  @Test("every key arrives as itself")
+  @Test("Every key is decoded correctly")
   func keys() throws {
     let terminal = try TerminalHarness(width: 100, height: 50)
     try terminal.start(probe)
@@ -30,24 +30,24 @@ struct TerminalSessionTests {
     #expect(try terminal.exitStatus() == 0)
   }
 
-  @Test("the mouse is heard when it is asked for")
+  @Test("Mouse events arrive when the mouse is enabled")
   func mouse() throws {
     let terminal = try TerminalHarness(width: 180, height: 24)
     try terminal.start(probe)
     try terminal.wait(for: "depth")
     try terminal.press("m")
     try terminal.wait(for: "character(\"m\")")
-    // tmux's terminal reports in the old way: three bytes, each 32 more than button, column and row from 1.
+    // tmux uses X10 mouse reports: three bytes for the button and the 1-based column and row, each plus 32.
     try terminal.send("\u{1B}[M +(")
     try terminal.wait(for: "press")
     #expect(try terminal.screen().contains("x: 10, y: 7"))
-    // A movement with the button down has 32 more; without a button down there is none.
+    // A drag adds another 32. Motion without a button is not reported.
     try terminal.send("\u{1B}[M@,(")
     try terminal.wait(for: "drag")
     #expect(try terminal.screen().contains("x: 11, y: 7"))
     try terminal.send("\u{1B}[M#,(")
     try terminal.wait(for: "release")
-    // A press and a release that arrive in one read are both heard, in their order.
+    // A press and a release in one read are both delivered, in order.
     try terminal.send("\u{1B}[M -(\u{1B}[M#-(")
     try terminal.wait(for: "release(TerminalUI.MouseEvent.Button.left), position: TerminalUI.Point(x: 12")
     let heard = try terminal.screen()
@@ -58,13 +58,13 @@ struct TerminalSessionTests {
     #expect(try terminal.exitStatus() == 0)
   }
 
-  @Test("a new size is drawn at once, however small")
+  @Test("A resize redraws at once, however small the new size")
   func resizing() throws {
     let terminal = try TerminalHarness(width: 120, height: 36)
     try terminal.start(probe)
     for (width, height) in [(120, 36), (200, 60), (80, 24), (40, 10), (20, 3), (200, 60)] {
       try terminal.resize(width: width, height: height)
-      // The narrowest has no room for its size; what is left of the line is cut.
+      // At the narrowest size the status line is truncated.
       try terminal.wait(for: width < 40 ? " term…" : " terminal-probe  \(width)×\(height)")
     }
     try terminal.press("q")
@@ -72,7 +72,7 @@ struct TerminalSessionTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("only what changed is written")
+  @Test("Only changed cells are written")
   func difference() throws {
     let terminal = try TerminalHarness(width: 120, height: 36)
     try terminal.start(probe)
@@ -86,13 +86,13 @@ struct TerminalSessionTests {
     #expect(try terminal.exitStatus() == 0)
   }
 
-  @Test("an idle program sleeps without a limit", .enabled(if: SystemSupport.tellsCalls, SystemSupport.tellsNoCalls))
+  @Test("An idle program sleeps without a timeout", .enabled(if: SystemSupport.tellsCalls, SystemSupport.tellsNoCalls))
   func idle() throws {
     let terminal = try TerminalHarness()
     try terminal.start(probe)
     try terminal.wait(for: "depth")
     let process = try terminal.processIdentifier()
-    // The kernel tells which call the process waits in: pselect6, whose fifth argument is the time limit.
+    // /proc shows the blocking system call: pselect6, whose fifth argument is the timeout.
     let call: [Substring] = try terminal.poll("the program to sleep") {
       let words = try? String(contentsOfFile: "/proc/\(process)/syscall", encoding: .utf8).split(separator: " ")
       return words.flatMap { $0.count > 5 && ["270", "72"].contains($0[0]) ? $0 : nil }
@@ -101,7 +101,7 @@ struct TerminalSessionTests {
   }
 
   @Test(
-    "as many colours are used as are asked for and there are",
+    "The colour depth is limited by both the option and the terminal",
     arguments: [
       ("auto", [:], "indexed256"), ("auto", ["NO_COLOR": "1"], "monochrome"), ("16", ["NO_COLOR": "1"], "ansi16"),
       ("never", [:], "monochrome"),
@@ -116,7 +116,7 @@ struct TerminalSessionTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("24-bit colour is used where the terminal database has it for this terminal, and 256 colours where not")
+  @Test("24-bit colour is used if terminfo has a direct-colour entry, and 256 colours otherwise")
   func trueColor() throws {
     let places = ["/usr/share/terminfo", "/usr/lib/terminfo", "/lib/terminfo", "/etc/terminfo"]
     let hasDirect = places.contains { FileManager.default.fileExists(atPath: "\($0)/t/tmux-direct") }
@@ -128,7 +128,7 @@ struct TerminalSessionTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("a locale without more than ASCII gets ASCII", arguments: ["C", "xx_YY.nonsense"])
+  @Test("An ASCII or unknown locale gets ASCII", arguments: ["C", "xx_YY.nonsense"])
   func ascii(locale: String) throws {
     let terminal = try TerminalHarness(locale: locale)
     try terminal.start(probe)
@@ -139,7 +139,7 @@ struct TerminalSessionTests {
   }
 
   @Test(
-    "a terminal that cannot be drawn on gets one clear line and nothing drawn",
+    "An unusable terminal gets a one-line error, and nothing is drawn",
     arguments: [
       ("nonsense", "TERM is 'nonsense', which the terminal database does not know; set it to the terminal's type, such as xterm-256color"),
       ("dumb", "TERM is 'dumb', a terminal that cannot be drawn on; set it to the terminal's type, such as xterm-256color"),
@@ -153,7 +153,7 @@ struct TerminalSessionTests {
     #expect(try terminal.remains() == [])
   }
 
-  @Test("without a terminal there is one clear line")
+  @Test("Running without a terminal gives a one-line error")
   func noTerminal() throws {
     let terminal = try TerminalHarness(width: 180, height: 10)
     try terminal.start("sh", "-c", "\(probe) < /dev/null")

@@ -1,6 +1,6 @@
 import Testing
 
-@Suite("Every text can be read in one go") struct TextsTests {
+@Suite("fastraft texts") struct TextsTests {
   @Test("The hidden command still lists the program's texts") func listing() throws {
     #expect(try !Fastraft.run(["--help"]).output.contains("\n  texts "))
     let all = try Fastraft.run(["texts"]).output
@@ -13,7 +13,7 @@ import Testing
     }
   }
 
-  @Test("A text of one's own is refused with its line and a better wording") func own() throws {
+  @Test("A user's text is rejected with its line and a suggestion") func own() throws {
     let files = try TemporaryFiles()
     try files.write("# Whoever leads decides; x wins\ncluster nodes=3\n", to: "own.fastraft")
     let path = files.file("own.fastraft").path

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// The model checker, where it and Java are here.
+/// The environment for running TLC, or nil if it or Java is missing.
 private let checker: [String: String]? = {
   let environment = ProcessInfo.processInfo.environment
   let jar = environment["FASTRAFT_TLC"] ?? URL(filePath: #filePath).appending(path: "../../../.build/tla2tools.jar").standardized.path
@@ -11,16 +11,16 @@ private let checker: [String: String]? = {
 }()
 
 @Suite(
-  "fastraft traces: what nodes did, against the specification", .serialized,
-  .enabled(if: checker != nil, "TLC or Java is not here: Specification/check --install fetches TLC"))
+  "fastraft traces checks runs against the specification", .serialized,
+  .enabled(if: checker != nil, "TLC or Java is not installed; Specification/check --install fetches TLC"))
 struct TracesCommandTests {
-  /// A fast commit that nobody hears of, its recovery, a read, a restart, a snapshot, and a joint change.
+  /// A fast commit that only the leader knows of, its recovery, a read, a restart, a snapshot and a joint change.
   private static let story = """
     campaign 1;settle;block 1>2 1>3 MsgApp;propose 2 x;step 12;crash 1;drop all;heal;campaign 2;settle;propose 2 y;read 2 k;settle
     compact 2;restart 1;settle;joint add 4 remove 3;settle;propose 4 z;settle
     """.replacing(";", with: "\n")
 
-  /// The first line with the event in which the pattern stands is changed, or left out where there is no replacement.
+  /// Each corruption changes the first line of that event that matches the pattern, or deletes it if there is no replacement.
   private static let damages: [(event: String, pattern: String, replacement: String?, verdict: String)] = [
     ("Start", #""incarnation":2"#, #""incarnation":1"#, "another incarnation"),
     ("Start", #""vote":"1""#, #""vote":"0""#, "another vote"),
@@ -71,7 +71,7 @@ struct TracesCommandTests {
     return result.output
   }
 
-  @Test("accepts one story on both tracks, with slow disks, learners, pre-votes and a bootstrap") func accepted() throws {
+  @Test("Accepts one scenario on both tracks, with slow disks, learners, pre-vote and bootstrap") func accepted() throws {
     let files = try TemporaryFiles()
     let clusters = ["", "slow-disks learners=1", "bootstrap", "classic bootstrap prevote checkquorum", "classic slow-disks volatile"]
     for cluster in clusters {
@@ -86,7 +86,7 @@ struct TracesCommandTests {
     #expect(result.status == 0 && result.output.contains("TLC accepts 3 traces"), "\(result.output)\(result.errors)")
   }
 
-  @Test("refuses each damage for its own reason") func damaged() throws {
+  @Test("Rejects each corruption for the right reason") func damaged() throws {
     let files = try TemporaryFiles()
     let whole = try trace("nodes=3").split(separator: "\n").map(String.init)
     for (number, damage) in Self.damages.enumerated() {
@@ -103,7 +103,7 @@ struct TracesCommandTests {
     }
   }
 
-  @Test("refuses exactly the scenarios in which a rule is switched off, where the rule is missed") func scenarios() throws {
+  @Test("Rejects exactly the scenarios that switch a rule off, at the step that breaks it") func scenarios() throws {
     let list = try Fastraft.run(["run", "--list"]).output.split(separator: "\n").filter { $0.hasPrefix("  ") }
     let names = list.map { String($0.split(separator: " ")[0]) }
     let lines = try traces(names).output.split(separator: "\n").dropLast()
@@ -113,7 +113,7 @@ struct TracesCommandTests {
     }
   }
 
-  @Test("names a line that lacks a field, and still judges the other traces") func unreadable() throws {
+  @Test("Reports a line with a missing field, and still checks the other traces") func unreadable() throws {
     let files = try TemporaryFiles()
     try files.write(try trace("nodes=1", "campaign 1").replacing("grants", with: "others"), to: "lacking")
     let lines = try traces(["fast-commit", files.file("lacking").path]).output.split(separator: "\n")
@@ -122,7 +122,7 @@ struct TracesCommandTests {
   }
 
   @Test(
-    "gives the model checker nothing that is more than a value",
+    "Passes only plain values to the model checker",
     arguments: [
       #"{"name":"a\" \\o"}"#, #"{"x |-> 1, y":1}"#, #"{"term":-1}"#, #"{"term":99999999999}"#, #"{"index":900000}"#, "{}", #"{"name":"#,
       "null",

@@ -12,7 +12,7 @@ import Testing
     try Fastraft.run(["transcript"] + arguments, in: files.directory)
   }
 
-  @Test("files that pass give one line, a difference gives its patch, and the status says which")
+  @Test("Passing files print a summary, a mismatch prints a diff, and the status reflects it")
   func differences() throws {
     try files.write(good, to: "good.txt")
     try files.write(wrong, to: "wrong.txt")
@@ -23,12 +23,12 @@ import Testing
     #expect(failed.output == patch + "1 passed, 1 failed\n" && failed.errors == "" && failed.status == 1)
   }
 
-  @Test("files that cannot be used are named, the others are run all the same")
+  @Test("Unusable files are reported, and the others still run")
   func unusable() throws {
     try files.write(wrong, to: "wrong.txt")
     try files.write("campaign 1\n----\n", to: "early.txt")
     try files.write("vote cfg=1 votes=y\n", to: "endless.txt")
-    // As with etcd/raft's own tests, nothing can be said against a file that asks nothing.
+    // As in etcd/raft's own tests, a file without directives passes.
     try files.write("# nothing\n", to: "empty.txt")
     try files.write([0x7F, 0x45, 0, 0xFF], to: "binary.txt")
     let result = try transcript("none.txt", "early.txt", "endless.txt", "empty.txt", "binary.txt", ".", "wrong.txt")
@@ -36,7 +36,7 @@ import Testing
       result.errors == """
         fastraft: none.txt: no such file; expected a data-driven transcript
         fastraft: early.txt:1: campaign: expected add-nodes before it
-        fastraft: endless.txt:1: expected ---- behind the directive vote
+        fastraft: endless.txt:1: expected ---- after the directive vote
         fastraft: binary.txt: not a text file; expected a data-driven transcript
         fastraft: .: is a directory; expected a data-driven transcript
 
@@ -44,7 +44,7 @@ import Testing
     #expect(result.output.hasSuffix("+VoteLost\n1 passed, 6 failed\n") && result.status == 2)
   }
 
-  @Test("recording anew changes what differs and nothing else, through a link too")
+  @Test("--rewrite changes only the outputs that differ, and follows symbolic links")
   func rewriting() throws {
     try files.write(good, to: "good.txt")
     try files.write(wrong, to: "wrong.txt")

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 @Suite("fastraft why") struct WhyCommandTests {
-  @Test("An event is explained with its rule, and a line of it alone") func event() throws {
+  @Test("A whole event or a single line of it is explained with its rule") func event() throws {
     let all = try Fastraft.run(["why", "classic-commit"])
     #expect(all.status == 0 && all.errors == "" && !all.output.isEmpty)
     let broken = try Fastraft.run(["why", "break-m4"])
@@ -11,7 +11,7 @@ import Testing
     #expect(line.output.hasPrefix("1.1  S1 becomes a candidate in term 1\n"))
   }
 
-  @Test("What is missing is said as text and as JSON") func missing() throws {
+  @Test("--not is answered as text and as JSON") func missing() throws {
     let text = try Fastraft.run(["why", "fast-commit", "--at", "1", "--not", "elect 1"])
     #expect(text.output.hasPrefix("S1 is not the leader") && text.output.contains("Any 2 of these 4 are enough, and S1 is elected"))
     let json = try Fastraft.run(["why", "fast-commit", "--at", "1", "--not", "elect 1", "--json"])
@@ -21,7 +21,7 @@ import Testing
     #expect(claims.contains { $0["kind"] as? String == "wouldWin" && $0["winner"] as? Int == 1 })
   }
 
-  @Test("What is missing is asked of the end, also behind a violation that a scenario expects") func end() throws {
+  @Test("--not defaults to the end of the run, even after an expected violation") func end() throws {
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("why-\(UUID().uuidString).fastraft")
     defer { try? FileManager.default.removeItem(at: file) }
     let lines = [
@@ -33,7 +33,7 @@ import Testing
     #expect(result.output.hasPrefix("Index 4 is not committed."), "\(result.output)")
   }
 
-  @Test("Every subject may be asked for without a number", arguments: ["commit", "elect", "read", "lag", "fast"]) func subjects(
+  @Test("Every subject works without a number", arguments: ["commit", "elect", "read", "lag", "fast"]) func subjects(
     name: String
   ) throws {
     let result = try Fastraft.run(["why", "fast-commit", "--not", name])
@@ -41,14 +41,14 @@ import Testing
   }
 
   @Test(
-    "What asks nothing is refused with what was expected",
+    "An invalid question is rejected with what was expected",
     arguments: [["--at", "x"], ["--at", "9999"], ["--not", "spoon"], ["--not", "elect 8"]])
   func mistakes(arguments: [String]) throws {
     let result = try Fastraft.run(["why", "fast-commit"] + arguments)
     #expect(result.status == 64 && result.output == "" && result.errors.hasPrefix("fastraft: why: "))
   }
 
-  @Test("why is a command of --plain, too") func plain() throws {
+  @Test("why also works as a command in --plain") func plain() throws {
     let result = try Fastraft.run(
       ["--plain", "--nodes", "3", "--classic"], input: "propose 1 x\nwhy not commit\nwhy not lag 3\nwhy 1\nwhy not\n")
     #expect(

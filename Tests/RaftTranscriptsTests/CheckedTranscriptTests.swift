@@ -3,7 +3,7 @@ import RaftTranscripts
 import TestSupport
 import Testing
 
-@Suite("In transcripts every node finds its state sound after each step") struct CheckedTranscriptTests {
+@Suite("Nodes pass their invariant checks after every transcript step") struct CheckedTranscriptTests {
   /// Transcripts that deliberately misuse a node, with the expected halt reason. They either inject a snapshot without a term or compact
   /// uncommitted entries.
   private static let misuses = [
@@ -14,7 +14,7 @@ import Testing
   ]
 
   /// Returns the halt reason of the first node that behaves differently with invariant checks enabled.
-  private func objection(_ path: String, in directory: URL) throws -> String? {
+  private func haltReason(_ path: String, in directory: URL) throws -> String? {
     let file = try TranscriptFile(parsing: String(contentsOf: directory.appendingPathComponent(path), encoding: .utf8), name: path)
     guard file.kind == .interaction else { return nil }
     var (plain, checked) = (InteractionEnvironment(), InteractionEnvironment())
@@ -29,11 +29,11 @@ import Testing
   }
 
   @Test(arguments: TranscriptData.files(in: TranscriptData.own)) func own(path: String) throws {
-    #expect(try objection(path, in: TranscriptData.own) == Self.misuses[path])
+    #expect(try haltReason(path, in: TranscriptData.own) == Self.misuses[path])
   }
 
-  @Test(.enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not here"), arguments: EtcdTranscriptTests.paths)
+  @Test(.enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not available"), arguments: EtcdTranscriptTests.paths)
   func etcd(path: String) throws {
-    #expect(try objection(path, in: #require(TranscriptData.etcd)) == Self.misuses[path])
+    #expect(try haltReason(path, in: #require(TranscriptData.etcd)) == Self.misuses[path])
   }
 }

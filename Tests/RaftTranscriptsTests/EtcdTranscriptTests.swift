@@ -5,7 +5,7 @@ import Testing
 
 @Suite(
   "etcd/raft's own transcripts, and its outputs for random scripts",
-  .enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not here: set FASTRAFT_ETCD_DATA to their directory"))
+  .enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not available: set FASTRAFT_ETCD_DATA to their directory"))
 struct EtcdTranscriptTests {
   static let paths = TranscriptData.files(in: TranscriptData.etcd).filter { path in
     let own = ["confchange/", "interaction/", "quorum/"]
@@ -30,15 +30,15 @@ struct EtcdTranscriptTests {
     #expect(report.rewritten.utf8.elementsEqual(text.utf8))
   }
 
-  @Test("All three kinds are there")
+  @Test("The data includes all three kinds of transcript")
   func kinds() throws {
     let kinds = try Self.paths.map { path in try TranscriptFile(parsing: try text(path), name: path).kind }
     #expect(Set(kinds) == Set(TranscriptKind.allCases))
   }
 
   @Test(
-    "400 voters have a committed index like any others",
-    .enabled(if: TranscriptData.files(in: TranscriptData.etcd).contains(slow), "\(slow) is not here"))
+    "The committed index is computed for 400 voters",
+    .enabled(if: TranscriptData.files(in: TranscriptData.etcd).contains(slow), "\(slow) is not available"))
   func manyVoters() throws {
     let lines = try TranscriptRunner.run(try text(Self.slow), name: Self.slow).outcomes[0].actual.split(separator: "\n")
     #expect(lines.count == 402 && lines.last == "200")

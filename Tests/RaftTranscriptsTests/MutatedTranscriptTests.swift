@@ -6,7 +6,7 @@ import Testing
 /// Fuzzes the transcript runner: any input must either run to completion or be rejected with a line number, and never trap.
 /// `FASTRAFT_TRANSCRIPTS=100000` sets the number of scripts and saves the latest one as `fastraft-transcript.txt` in the temporary
 /// directory, so that a trap can be reproduced.
-@Suite("Transcripts that nobody would write") struct MutatedTranscriptTests {
+@Suite("Transcript fuzzing") struct MutatedTranscriptTests {
   private static let wanted = ProcessInfo.processInfo.environment["FASTRAFT_TRANSCRIPTS"].flatMap(Int.init)
   private static let seedFirst = ProcessInfo.processInfo.environment["FASTRAFT_TRANSCRIPTS_FIRST"].flatMap(UInt64.init) ?? 0
 
@@ -19,11 +19,11 @@ import Testing
     return files
   }
 
-  @Test("None traps or runs for ever; what it gives out can be read back") func mutated() throws {
+  @Test("Mutated transcripts never trap or hang, and their output can be parsed") func mutated() throws {
     var mutator = TranscriptMutator(try Self.recorded())
     let last = FileManager.default.temporaryDirectory.appendingPathComponent("fastraft-transcript.txt")
     var ran = 0
-    var refused = 0
+    var rejected = 0
     for seed in Self.seedFirst..<(Self.seedFirst + UInt64(Self.wanted ?? 250)) {
       let script = mutator.script(seed: seed)
       if Self.wanted != nil { try script.write(to: last, atomically: false, encoding: .utf8) }
@@ -34,16 +34,16 @@ import Testing
         let isSame = zip(again.directives, report.outcomes).allSatisfy { $0.expects($1.actual) }
         #expect(isSame && again.directives.count == report.outcomes.count, "seed \(seed) does not read back")
       } catch {
-        refused += 1
+        rejected += 1
         #expect(error.line >= 1 && !error.expectation.isEmpty, "seed \(seed)")
       }
     }
     // Most scripts are rejected, but some must run to completion or the test proves nothing.
-    #expect(ran > 20 && refused > 20)
+    #expect(ran > 20 && rejected > 20)
   }
 
   /// Commands with a numeric placeholder `N`, to be run after two nodes have elected a leader.
-  private static let places = [
+  private static let templates = [
     "add-nodes N", "add-nodes 1 voters=(1,N) index=5", "add-nodes 1 voters=N index=5", "add-nodes 1 voters=1 learners=N index=5",
     "add-nodes 1 voters=1 index=N", "add-nodes 1 inflight=N", "add-nodes 1 max-committed-size-per-ready=N",
     "add-nodes 1 max-size-per-msg=N",
@@ -57,12 +57,12 @@ import Testing
     "crash N", "restart N", "fast-proposals N on", "read-index 1 N", "slots N", "fast-status N",
   ]
 
-  private static let aftermath = ["stabilize", "tick-election 1", "tick-election 2", "stabilize", "raft-state", "status 1", "raft-log 1"]
+  private static let followUp = ["stabilize", "tick-election 1", "tick-election 2", "stabilize", "raft-state", "status 1", "raft-log 1"]
 
-  @Test("No number stops the program, wherever it stands", arguments: places) func extreme(place: String) throws {
+  @Test("Extreme numbers never crash an interaction command", arguments: templates) func extreme(template: String) throws {
     let setup = ["log-level none", "add-nodes 2 voters=(1,2) index=3", "campaign 1", "stabilize", "propose 1 x", "log-level debug"]
     for number in TranscriptMutator.extremes {
-      let directives = setup + [place.replacingOccurrences(of: "N", with: number)] + Self.aftermath
+      let directives = setup + [template.replacingOccurrences(of: "N", with: number)] + Self.followUp
       let script = directives.map { $0 + "\n----\n" }.joined(separator: "\n")
       do throws(TranscriptError) { _ = try TranscriptRunner.run(script, name: "t") } catch {
         #expect(error.line >= 1)
@@ -71,15 +71,15 @@ import Testing
   }
 
   @Test(
-    "Nor any number in a quorum or a change of members",
+    "Extreme numbers never crash a quorum or membership command",
     arguments: [
       "committed cfg=(1,N) idx=(N,2)", "committed cfg=(N) idx=(N)", "committed cfg=(1,2) cfgj=(N,2) idx=(1,N,3)", "vote cfg=(N) votes=(N)",
       "simple\nvN", "simple\nv1 lN rN uN", "enter-joint autoleave=N\nv1",
     ])
-  func extremeElsewhere(place: String) throws {
+  func extremeElsewhere(template: String) throws {
     for number in TranscriptMutator.extremes {
-      let directive = place.replacingOccurrences(of: "N", with: number)
-      let setup = place.contains("cfg") ? "" : "simple\nv1\n----\n\n"
+      let directive = template.replacingOccurrences(of: "N", with: number)
+      let setup = template.contains("cfg") ? "" : "simple\nv1\n----\n\n"
       do throws(TranscriptError) { _ = try TranscriptRunner.run("\(setup)\(directive)\n----\n", name: "t") } catch {
         #expect(error.line >= 1)
       }

@@ -27,13 +27,13 @@ struct TranscriptFileTests {
     #expect(arguments == [DirectiveArgument(key: "x", values: [""]), DirectiveArgument(key: "y")])
   }
 
-  @Test("Output with blank lines stands between doubled marks")
-  func marks() throws {
+  @Test("Output that contains blank lines is enclosed in double separators")
+  func doubleSeparators() throws {
     let file = try parse("a\n----\n----\none\n\n----\ntwo\n----\n----\nb\n----\n")
     #expect(file.directives.map(\.expected) == ["one\n\n----\ntwo\n", ""])
   }
 
-  @Test("A backslash continues a line; the end of the file ends an output; a subtest is no directive")
+  @Test("A backslash continues a line, the end of the file ends an output, and subtest lines are skipped")
   func layout() throws {
     let file = try parse("subtest part\n\nadd \\\n  one \\\n  two\n----\nok")
     #expect(file.directives.map(\.text) == ["add one two"])
@@ -41,7 +41,7 @@ struct TranscriptFileTests {
     #expect(try parse("a\r\n----\r\nok\r\n").directives[0].expected == "ok\n")
   }
 
-  @Test("Only the space separates words; other white space falls away where a word could begin")
+  @Test("Only spaces separate words, and other whitespace is skipped before a word")
   func whiteSpace() throws {
     func arguments(_ line: String) throws -> [String] { try parse(line + "\n----\n").directives[0].arguments.map(\.key) }
     #expect(try arguments("propose 1 \u{a0}x") == ["1", "x"])
@@ -53,7 +53,7 @@ struct TranscriptFileTests {
     #expect(try parse("#\u{301} a comment\n\na\n----\n").directives.count == 1)
   }
 
-  @Test("Parentheses are part of a word, and nest in a list; values keep the white space behind them")
+  @Test("Parentheses are part of a word and nest in lists, and values keep trailing whitespace")
   func parentheses() throws {
     let arguments = try parse("propose 1 foo(bar) a)b x=(f(1, 2), (3) ,) y=()z\n----\n").directives[0].arguments
     #expect(
@@ -64,29 +64,29 @@ struct TranscriptFileTests {
       ])
   }
 
-  @Test("A backslash that the next line leaves without a space behind it continues; any other does not")
+  @Test("Only a trailing backslash continues a line")
   func continuation() throws {
     #expect(try parse("a \\\\\n\n----\n").directives[0].text == "a \\")
     #expect(try parse("a \\\n b\\\n c\n----\n").directives[0].text == "a b c")
   }
 
-  @Test("Outputs are compared by bytes: what only looks alike differs")
+  @Test("Outputs are compared by bytes, not by Unicode equivalence")
   func bytes() throws {
     let directive = try parse("a\n----\n\u{e9}\n").directives[0]
     #expect(directive.expects("\u{e9}\n") && !directive.expects("e\u{301}\n"))
     #expect(AlignedRow.rows(expected: "\u{e9}", actual: "e\u{301}").allSatisfy { !$0.isSame })
   }
 
-  @Test("A file without a directive passes, and is given back as it was", arguments: ["", "\n", "# note\n\n"])
-  func nothing(text: String) throws {
+  @Test("A file without directives passes and is rewritten unchanged", arguments: ["", "\n", "# note\n\n"])
+  func noDirectives(text: String) throws {
     #expect(try parse(text).directives.isEmpty)
     #expect(try parse(text).rewritten(with: []) == text)
   }
 
   @Test(
-    "What is malformed is named with its line",
+    "Syntax errors include the line number",
     arguments: [
-      ("\n\na b\n", "t.txt:3: expected ---- behind the directive a"),
+      ("\n\na b\n", "t.txt:3: expected ---- after the directive a"),
       ("a x=((1,2)\n----\n", "t.txt:1: cannot parse directive at column 11: expected )"),
       ("a x=(1,2\n----\n", "t.txt:1: cannot parse directive at column 9: expected )"),
       ("a =1\n----\n", "t.txt:1: cannot parse directive at column 3: expected a word"),
@@ -97,7 +97,7 @@ struct TranscriptFileTests {
     #expect(error?.description == message)
   }
 
-  @Test("Rewriting changes outputs only, and marks those that need it")
+  @Test("Rewriting changes only the outputs, and adds double separators where needed")
   func rewriting() throws {
     let file = try parse("# note\na\n----\none\n\n# more\nb\n----\n----\nx\n\ny\n----\n----\n\nc\n----\nz")
     #expect(
@@ -108,7 +108,7 @@ struct TranscriptFileTests {
         == "# note\na\n----\n----\n1\n\n2\n----\n----\n\n# more\nb\n----\nplain\n\nc\n----\n----\n----\nx\n----\n----\n")
   }
 
-  @Test("A rewritten file reads back as what was written")
+  @Test("A rewritten file parses to the outputs that were written")
   func rewritingReadsBack() throws {
     let file = try parse("a\n----\nb\n\nb\n----\n----\nx\n----\n----\nc\n----\n")
     let outputs = ["p\n", "q\n", "r\n\n----\ns\n"]

@@ -36,8 +36,8 @@ struct TranscriptMutator {
     state = seed
     let source = pick(sources)
     // Keep the first directives, which create the nodes, plus a random slice of the transcript.
-    let stretch = below(source.count)
-    var directives = Array(source.prefix(3 + below(4)) + source[stretch...].prefix(4 + below(14)))
+    let start = below(source.count)
+    var directives = Array(source.prefix(3 + below(4)) + source[start...].prefix(4 + below(14)))
     for _ in 0...below(8) { mutate(&directives) }
     return directives.map { $0 + "\n----\n" }.joined(separator: "\n")
   }
@@ -51,19 +51,19 @@ struct TranscriptMutator {
     case 3: directives.insert(directives[position], at: below(directives.count))
     case 4: directives[position] += " \(pick(Self.options))=\(below(2) == 0 ? pick(Self.values) : pick(Self.extremes))"
     case 5: directives[position] += " " + pick(Self.extremes)
-    case 6: exchangeByte(&directives[position])
-    default: exchangeNumber(&directives[position])
+    case 6: replaceByte(&directives[position])
+    default: replaceNumber(&directives[position])
     }
   }
 
-  private mutating func exchangeNumber(_ text: inout String) {
+  private mutating func replaceNumber(_ text: inout String) {
     let numbers = text.split { !$0.isNumber }
     if numbers.isEmpty { return }
     let number = pick(numbers)
     text.replaceSubrange(number.startIndex..<number.endIndex, with: pick(Self.extremes))
   }
 
-  private mutating func exchangeByte(_ text: inout String) {
+  private mutating func replaceByte(_ text: inout String) {
     var bytes = Array(text.utf8)
     if bytes.isEmpty { return }
     let position = below(bytes.count)

@@ -22,7 +22,7 @@ struct TranscriptRunnerTests {
     #expect(try TranscriptRunner.run(report.rewritten, name: "votes.txt").passed)
   }
 
-  @Test("Changes that lie apart become hunks of their own, with three lines around each")
+  @Test("Distant changes become separate hunks with three lines of context")
   func hunks() throws {
     let voters = (1...20).map(String.init)
     let command = "committed cfg=(\(voters.joined(separator: ","))) idx=(\(voters.joined(separator: ",")))\n----\n"
@@ -36,7 +36,7 @@ struct TranscriptRunnerTests {
     #expect(heads == ["@@ -4,7 +4,7 @@", "@@ -15,6 +15,7 @@"])
   }
 
-  @Test("The kind is told by the commands")
+  @Test("The kind of transcript is inferred from its commands")
   func kinds() throws {
     func kind(_ text: String) throws -> TranscriptKind { try TranscriptFile(parsing: text, name: "t").kind }
     #expect(try kind("committed\n----\n") == .quorum)
@@ -47,7 +47,7 @@ struct TranscriptRunnerTests {
   }
 
   @Test(
-    "Directives that cannot be understood are named with their line",
+    "Invalid directives are reported with their line",
     arguments: [
       ("vote cfg=(x)\n----\n", "t:1: vote: expected a number for cfg, not x"),
       ("vote cfg=(1) votes=(maybe)\n----\n", "t:1: vote: expected y, n or _ as a vote, not maybe"),
@@ -67,9 +67,9 @@ struct TranscriptRunnerTests {
         "add-nodes 1 voters=1 index=18446744073709551615\n----\n",
         "t:1: add-nodes: expected an index below 4611686014132420608, not 18446744073709551615"
       ),
-      ("add-nodes 9223372036854775807\n----\n", "t:1: add-nodes: expected at most 1000 nodes in all"),
+      ("add-nodes 9223372036854775807\n----\n", "t:1: add-nodes: expected at most 1000 nodes in total"),
       ("add-nodes 18446744073709551616\n----\n", "t:1: add-nodes: expected a number for the number of nodes, not 18446744073709551616"),
-      ("add-nodes 999999999999\n----\n", "t:1: add-nodes: expected at most 1000 nodes in all"),
+      ("add-nodes 999999999999\n----\n", "t:1: add-nodes: expected at most 1000 nodes in total"),
       ("add-nodes 2\n----\n\ndeliver-msgs 3\n----\n\ndeliver-msgs x\n----\n", "t:7: deliver-msgs: expected a number for a node, not x"),
       (
         "add-nodes 1 voters=(1,2) index=2\n----\n\ncampaign 1\n----\n\nprocess-ready 1\n----\n\ndeliver-msgs 2\n----\n",
@@ -89,7 +89,7 @@ struct TranscriptRunnerTests {
     #expect(error?.description == message)
   }
 
-  @Test("An interaction is a value: an earlier step can be gone back to, and gone on from in another way")
+  @Test("Copying an environment lets a run branch from an earlier step")
   func branches() throws {
     let file = try TranscriptFile(
       parsing: "add-nodes 3 voters=(1,2,3) index=2\n----\n\ncampaign 1\n----\n\nstabilize\n----\n\ncampaign 2\n----\n\nraft-state\n----\n",
@@ -103,7 +103,7 @@ struct TranscriptRunnerTests {
     #expect(try branch.run(file.directives[4]).hasPrefix("1: StateFollower (Voter) Term:1 Lead:2\n"))
   }
 
-  @Test("A node that is down does nothing, is shown as down, and lets others go on")
+  @Test("A crashed node does nothing and is shown as down, while the others continue")
   func crash() throws {
     let setup = "add-nodes 3 voters=(1,2,3) index=2\n----\n\ncrash 3\n----\n\ncampaign 1\n----\n\nstabilize\n----\n\n"
     let commands = ["raft-state", "propose 3 x", "raft-log 3", "deliver-msgs 3", "restart 3", "stabilize", "raft-state"]
@@ -115,17 +115,17 @@ struct TranscriptRunnerTests {
     #expect(outputs[6].hasSuffix("3: StateFollower (Voter) Term:1 Lead:1\n"))
   }
 
-  @Test("Nodes that never come to rest make a transcript unusable, and do not go on for ever")
-  func restless() {
+  @Test("Nodes that never stabilize cause an error instead of a hang")
+  func neverStabilizes() {
     // The injected snapshots make each node treat the other as its leader.
     let setup = "log-level none\n----\n\nadd-nodes 2 voters=(1,2) index=2\n----\n\n"
     let commands = ["send-snapshot 1 2", "send-snapshot 2 1", "stabilize", "propose 1 x", "stabilize"]
     let text = setup + commands.map { "\($0)\n----\n" }.joined(separator: "\n")
     let error = #expect(throws: TranscriptError.self) { try TranscriptRunner.run(text, name: "t") }
-    #expect(error?.description == "t:19: stabilize: expected the nodes to come to rest within 5000 rounds")
+    #expect(error?.description == "t:19: stabilize: expected the nodes to stabilize within 5000 rounds")
   }
 
-  @Test("A quorum directive without an input for each voter says so")
+  @Test("A quorum directive reports a missing input for a voter")
   func mismatch() throws {
     let report = try TranscriptRunner.run("committed cfg=(1,2) idx=(7)\n----\n", name: "t")
     #expect(report.outcomes[0].actual == "error: mismatched input (explicit or _) for voters map[1:{} 2:{}]: [7]\n")

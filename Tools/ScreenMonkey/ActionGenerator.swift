@@ -4,7 +4,7 @@ import TerminalUI
 
 /// Generates random actions. It never inspects the screen, so the sequence stays the same when actions are skipped to shrink a failure.
 struct ActionGenerator {
-  var dice: SeededGenerator
+  var random: SeededGenerator
   /// Keys that open a dialog or prompt. Each is followed by a few random keys to exercise it.
   private static let openers = [
     "?", "c", "w", "W", "R", "B", "T", "M", "O", "I", "i", ":", "p", "P", "o", "/", "F", "y", "e", "v", "A", "m", "'", "q",
@@ -16,40 +16,42 @@ struct ActionGenerator {
     .modified(.shift, .right), .modified(.control, .left), .modified([.control, .shift], .character("e")),
   ]
 
-  mutating func act() -> Act {
-    switch dice.number(1...100) {
-    case 1...46: .press((1...dice.number(1...4)).map { _ in key() })
-    case 47...62: .press([.character(Character(dice.one(of: Self.openers)))] + (0...dice.number(0...5)).map { _ in key() })
-    case 63...78: .command(CommandGenerator.line(&dice))
+  mutating func nextAction() -> MonkeyAction {
+    switch random.number(1...100) {
+    case 1...46: .press((1...random.number(1...4)).map { _ in key() })
+    case 47...62: .press([.character(Character(random.one(of: Self.openers)))] + (0...random.number(0...5)).map { _ in key() })
+    case 63...78: .command(CommandGenerator.line(&random))
     case 79...82: .press([.mouse(mouse())])
     case 83...84: .send(bytes())
     case 85...86: .paste(text())
     case 87...88: .resize(size())
-    case 89...92: .wait(milliseconds: dice.one(of: [0, 1, 20, 200, 1000, 5000]))
+    case 89...92: .wait(milliseconds: random.one(of: [0, 1, 20, 200, 1000, 5000]))
     default: .draw
     }
   }
 
   mutating func size() -> Size {
-    if dice.once(in: 3) { return dice.one(of: [Size(width: 80, height: 24), Size(width: 120, height: 36), Size(width: 200, height: 60)]) }
-    return Size(width: dice.number(0...220), height: dice.number(0...70))
+    if random.once(in: 3) {
+      return random.one(of: [Size(width: 80, height: 24), Size(width: 120, height: 36), Size(width: 200, height: 60)])
+    }
+    return Size(width: random.number(0...220), height: random.number(0...70))
   }
 
   private mutating func key() -> KeyEvent {
-    switch dice.number(1...10) {
-    case 1...3: dice.one(of: Self.named)
-    case 4: .character(dice.one(of: Array("0123")))
-    case 5: .character(dice.one(of: Array("lljjkkhh")))
-    default: .character(Character(Unicode.Scalar(UInt8(dice.number(0x20...0x7E)))))
+    switch random.number(1...10) {
+    case 1...3: random.one(of: Self.named)
+    case 4: .character(random.one(of: Array("0123")))
+    case 5: .character(random.one(of: Array("lljjkkhh")))
+    default: .character(Character(Unicode.Scalar(UInt8(random.number(0x20...0x7E)))))
     }
   }
 
   private mutating func mouse() -> MouseEvent {
-    let button: MouseEvent.Button = dice.one(of: [.left, .left, .left, .middle, .right])
-    let action: MouseEvent.Action = dice.one(of: [
+    let button: MouseEvent.Button = random.one(of: [.left, .left, .left, .middle, .right])
+    let action: MouseEvent.Action = random.one(of: [
       .press(button), .press(button), .press(button), .release(button), .drag, .wheelUp, .wheelDown,
     ])
-    return MouseEvent(action, at: Point(x: dice.number(0...223), y: dice.number(0...80)))
+    return MouseEvent(action, at: Point(x: random.number(0...223), y: random.number(0...80)))
   }
 
   /// Generates clipboard contents: commands, prose and junk.
@@ -57,7 +59,7 @@ struct ActionGenerator {
     let parts = [
       "The Quick brown fox", "crash 2\n", "settle\n", "\n", "\u{1B}[2J", "界é\u{301}", "\t", "q", String(repeating: "x", count: 3000),
     ]
-    return (0...dice.number(0...4)).map { _ in dice.one(of: parts) }.joined()
+    return (0...random.number(0...4)).map { _ in random.one(of: parts) }.joined()
   }
 
   /// Generates escape sequences that may be valid, truncated or unknown.
@@ -65,12 +67,12 @@ struct ActionGenerator {
     let starts = [
       "\u{1B}[", "\u{1B}O", "\u{1B}]", "\u{1B}P", "\u{1B}_", "\u{1B}", "\u{1B}\u{1B}[", "\u{1B}[<", "\u{1B}[M", "\u{1B}[200~", "\u{1B}[[",
     ]
-    var bytes = Array(dice.one(of: starts).utf8)
-    for _ in 0...dice.number(0...12) {
-      bytes.append(dice.once(in: 8) ? UInt8(dice.number(0...255)) : dice.one(of: Array("0123456789;:~ABCDHFZuMm".utf8)))
+    var bytes = Array(random.one(of: starts).utf8)
+    for _ in 0...random.number(0...12) {
+      bytes.append(random.once(in: 8) ? UInt8(random.number(0...255)) : random.one(of: Array("0123456789;:~ABCDHFZuMm".utf8)))
     }
-    if dice.once(in: 2) { bytes += Array(dice.one(of: ["\u{7}", "\u{1B}\\", "\u{1B}[201~", "\u{3}"]).utf8) }
-    let cut = dice.number(0...bytes.count)
+    if random.once(in: 2) { bytes += Array(random.one(of: ["\u{7}", "\u{1B}\\", "\u{1B}[201~", "\u{3}"]).utf8) }
+    let cut = random.number(0...bytes.count)
     return [Array(bytes[..<cut]), Array(bytes[cut...])]
   }
 }

@@ -20,26 +20,26 @@ enum CommandGenerator {
   ]
   private static let values = ["a", "b", "x1", "\"two words\"", "none", "\u{1B}[31m", "界", "~/x", "-1", "99999999999999999999", "\"", "S9"]
 
-  static func line(_ dice: inout SeededGenerator) -> String {
-    if dice.once(in: 12) { return verb(&dice) }
-    if dice.once(in: 40) { return "lesson \(dice.one(of: BuiltInLesson.all).name)" }
-    if dice.once(in: 40) { return "open \(dice.one(of: BuiltInScenario.all).name)" }
-    return dice.one(of: templates).split(separator: " ", omittingEmptySubsequences: false).map { word in
+  static func line(_ random: inout SeededGenerator) -> String {
+    if random.once(in: 12) { return verb(&random) }
+    if random.once(in: 40) { return "lesson \(random.one(of: BuiltInLesson.all).name)" }
+    if random.once(in: 40) { return "open \(random.one(of: BuiltInScenario.all).name)" }
+    return random.one(of: templates).split(separator: " ", omittingEmptySubsequences: false).map { word in
       switch word {
-      case "N": "\(dice.number(dice.once(in: 10) ? 0...12 : 1...5))"
-      case "I": "\(dice.number(dice.once(in: 10) ? 0...3000 : 0...40))"
-      case "V": dice.one(of: values)
-      case "N>N": "\(dice.number(1...5))>\(dice.number(1...5))"
+      case "N": "\(random.number(random.once(in: 10) ? 0...12 : 1...5))"
+      case "I": "\(random.number(random.once(in: 10) ? 0...3000 : 0...40))"
+      case "V": random.one(of: values)
+      case "N>N": "\(random.number(1...5))>\(random.number(1...5))"
       default: String(word)
       }
     }.joined(separator: " ")
   }
 
   /// Generates a simulator command with random, possibly invalid, arguments.
-  private static func verb(_ dice: inout SeededGenerator) -> String {
+  private static func verb(_ random: inout SeededGenerator) -> String {
     let words = [
       "1", "2", "3", "9", "all", "but", "from", "to", "at", "leader", "MsgApp", "1>2", "2-3", "|", "on", "off", "by", "nth", "0", "x",
     ]
-    return ([dice.one(of: Verbs.all.map(\.name))] + (0...dice.number(0...4)).map { _ in dice.one(of: words) }).joined(separator: " ")
+    return ([random.one(of: Verbs.all.map(\.name))] + (0...random.number(0...4)).map { _ in random.one(of: words) }).joined(separator: " ")
   }
 }

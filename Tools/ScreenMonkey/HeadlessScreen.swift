@@ -14,8 +14,8 @@ struct HeadlessScreen<Model: ScreenModel> {
 
   init(_ model: Model) { self.model = model }
 
-  mutating func perform(_ act: Act) {
-    switch act {
+  mutating func perform(_ action: MonkeyAction) {
+    switch action {
     case .press(let keys): for key in keys { handle(key) }
     case .send(let pieces):
       for piece in pieces {

@@ -1,13 +1,13 @@
 // Monkey test for the UI: sends seeded random keys, pastes, clicks, resizes, malformed escape sequences and commands.
 //
-// Usage: screen-monkey FIRST-SEED SEEDS ACTS [TRANSCRIPTS-DIRECTORY [ACT,ACT,…]]
+// Usage: screen-monkey FIRST-SEED SEEDS ACTIONS [TRANSCRIPTS-DIRECTORY [ACTION,ACTION,…]]
 //
 // Each seed is printed before it runs, so that a crash can be traced to it. Given a list of actions, it performs and prints only those.
 
 import Foundation
 
 let arguments = CommandLine.arguments.dropFirst().map { $0 }
-guard arguments.count >= 3, let first = UInt64(arguments[0]), let seeds = UInt64(arguments[1]), let acts = Int(arguments[2]) else {
+guard arguments.count >= 3, let first = UInt64(arguments[0]), let seeds = UInt64(arguments[1]), let actionCount = Int(arguments[2]) else {
   exit(64)
 }
 let directory = arguments.count > 3 ? arguments[3] : ""
@@ -27,14 +27,14 @@ func limitProcessorTime(seconds: Int) {
 
 var eventCount = 0
 for seed in first..<first + seeds {
-  say("seed \(seed)")
+  printUnbuffered("seed \(seed)")
   // Treat 30 seconds of CPU time as a hang.
   limitProcessorTime(seconds: 30)
-  let result = Play(seed: seed, transcripts: transcripts, chosen: chosen).run(acts: acts, telling: chosen != nil)
+  let result = MonkeyRun(seed: seed, transcripts: transcripts, chosen: chosen).run(actionCount: actionCount, isVerbose: chosen != nil)
   eventCount += result.eventCount
   if let problem = result.problem {
-    say("problem: \(problem)")
+    printUnbuffered("problem: \(problem)")
     exit(1)
   }
 }
-say("events \(eventCount)")
+printUnbuffered("events \(eventCount)")

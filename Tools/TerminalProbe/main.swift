@@ -20,11 +20,11 @@ func overflow(_ depth: Int) -> Int { depth == .max ? 0 : overflow(depth + 1) + [
 /// Performs the action bound to a key, if any.
 func act(on key: KeyEvent, _ screen: inout ProbeScreen, _ session: TerminalSession, _ library: ThemeLibrary) throws {
   switch key {
-  case .character("C"): fatalError("the probe was told to crash")
+  case .character("C"): fatalError("deliberate crash")
   case .character("A"): abort()
   case .character("E"): exit(7)
   case .character("O"): print(overflow(0))
-  case .character("w"): FileHandle.standardError.write(Data("a line held back\n".utf8))
+  case .character("w"): FileHandle.standardError.write(Data("a buffered line\n".utf8))
   case .character("m"): session.setMouse(!session.isMouseOn)
   case .character("c"): screen.showsCursor.toggle()
   case .character("t"):

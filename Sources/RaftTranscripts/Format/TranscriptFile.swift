@@ -47,7 +47,7 @@ public struct TranscriptFile: Hashable, Sendable {
 
   private func block(of output: String) -> [String] {
     let lines = output.lines
-    let needsMarks = lines.first.map(TranscriptParser.isMark) == true || lines.contains { $0.trimmed.isEmpty }
-    return needsMarks ? ["----"] + lines + ["----", "----"] : lines
+    let needsEnclosing = lines.first.map(TranscriptParser.isSeparator) == true || lines.contains { $0.trimmed.isEmpty }
+    return needsEnclosing ? ["----"] + lines + ["----", "----"] : lines
   }
 }

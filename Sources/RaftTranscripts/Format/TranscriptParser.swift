@@ -48,15 +48,15 @@ struct TranscriptParser {
     _ command: String, _ arguments: [DirectiveArgument], at start: Int
   ) throws(TranscriptError) -> Directive {
     var input: [String] = []
-    while position < lines.count && !Self.isMark(lines[position]) {
+    while position < lines.count && !Self.isSeparator(lines[position]) {
       input.append(lines[position])
       position += 1
     }
-    guard position < lines.count else { throw failure(at: start, "expected ---- behind the directive \(command)") }
+    guard position < lines.count else { throw failure(at: start, "expected ---- after the directive \(command)") }
     position += 1
     let first = position
-    let isMarked = position < lines.count && Self.isMark(lines[position])
-    let expected = isMarked ? try markedOutput(at: start) : plainOutput()
+    let isEnclosed = position < lines.count && Self.isSeparator(lines[position])
+    let expected = isEnclosed ? try enclosedOutput(at: start) : plainOutput()
     return Directive(
       file: name, line: start + 1, command: command, arguments: arguments,
       input: input.joined(separator: "\n").trimmed, expected: expected.reduce(into: "") { $0 += $1 + "\n" },
@@ -69,11 +69,11 @@ struct TranscriptParser {
     return lines[first..<position]
   }
 
-  private mutating func markedOutput(at start: Int) throws(TranscriptError) -> ArraySlice<String> {
+  private mutating func enclosedOutput(at start: Int) throws(TranscriptError) -> ArraySlice<String> {
     let first = position + 1
     position = first
     while position + 1 < lines.count {
-      if Self.isMark(lines[position]) && Self.isMark(lines[position + 1]) {
+      if Self.isSeparator(lines[position]) && Self.isSeparator(lines[position + 1]) {
         position += 2
         return lines[first..<(position - 2)]
       }
@@ -83,7 +83,7 @@ struct TranscriptParser {
   }
 
   /// Returns whether the line is the `----` separator.
-  static func isMark(_ line: String) -> Bool { line.hasSameBytes(as: "----") }
+  static func isSeparator(_ line: String) -> Bool { line.hasSameBytes(as: "----") }
 
   private func failure(at start: Int, _ expectation: String) -> TranscriptError {
     TranscriptError(file: name, line: start + 1, expectation: expectation)

@@ -9,7 +9,7 @@ enum DirectiveFailure: Error {
 }
 
 /// Runs `body`, converting an error from the Raft core or storage into `DirectiveFailure.refused`.
-func refusing<Result>(_ body: () throws -> Result) throws(DirectiveFailure) -> Result {
+func reportingErrors<Result>(_ body: () throws -> Result) throws(DirectiveFailure) -> Result {
   do {
     return try body()
   } catch let error as any (Error & CustomStringConvertible) {
@@ -20,7 +20,7 @@ func refusing<Result>(_ body: () throws -> Result) throws(DirectiveFailure) -> R
 }
 
 /// Runs `body`, converting a parse error into `DirectiveFailure.malformed`.
-func understanding<Result>(_ body: () throws(TranscriptError) -> Result) throws(DirectiveFailure) -> Result {
+func parsing<Result>(_ body: () throws(TranscriptError) -> Result) throws(DirectiveFailure) -> Result {
   do throws(TranscriptError) {
     return try body()
   } catch {

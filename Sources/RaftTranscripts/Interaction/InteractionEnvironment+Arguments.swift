@@ -3,7 +3,7 @@ import Raft
 extension InteractionEnvironment {
   /// Parses a node ID and returns its position in `nodes`. Throws if the node is down, unless `mayBeDown` is true.
   func position(of text: String, _ directive: Directive, mayBeDown: Bool = false) throws(DirectiveFailure) -> Int {
-    let id: Int = try understanding { () throws(TranscriptError) in try directive.number(text, of: "a node") }
+    let id: Int = try parsing { () throws(TranscriptError) in try directive.number(text, of: "a node") }
     guard (1...max(1, nodes.count)).contains(id), !nodes.isEmpty else {
       let expectation = nodes.isEmpty ? "expected add-nodes before it" : "expected a node from 1 to \(nodes.count), not \(id)"
       throw .malformed(directive.error(expectation))

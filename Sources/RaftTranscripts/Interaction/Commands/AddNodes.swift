@@ -7,10 +7,10 @@ extension InteractionEnvironment {
     guard let count = directive.arguments.first else {
       throw .malformed(directive.error("expected the number of nodes as the first argument"))
     }
-    let number: Int = try understanding { () throws(TranscriptError) in try directive.number(count.key, of: "the number of nodes") }
+    let number: Int = try parsing { () throws(TranscriptError) in try directive.number(count.key, of: "the number of nodes") }
     var options = NewNodeOptions()
     for argument in directive.arguments.dropFirst() { try options.take(argument, directive) }
-    if number > Self.nodesMax - nodes.count { throw .malformed(directive.error("expected at most \(Self.nodesMax) nodes in all")) }
+    if number > Self.nodesMax - nodes.count { throw .malformed(directive.error("expected at most \(Self.nodesMax) nodes in total")) }
     for _ in 0..<max(0, number) { try addNode(options, directive) }
   }
 
@@ -27,7 +27,7 @@ extension InteractionEnvironment {
       // As in etcd/raft's tests, the initial snapshot must be past index 1, where the first entry goes.
       if snapshot.index <= 1 { throw .refused("index must be specified as > 1 due to bootstrap") }
       storage.history[0].term = 1
-      try refusing { try storage.memory.applySnapshot(storage.history[0]) }
+      try reportingErrors { try storage.memory.applySnapshot(storage.history[0]) }
     }
     let raft: RawNode<InteractionStorage>
     // etcd/raft panics on an invalid `Config` or membership, so treat the transcript as malformed.

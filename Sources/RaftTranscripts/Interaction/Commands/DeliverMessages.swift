@@ -14,7 +14,7 @@ extension InteractionEnvironment {
       case ("from", .some(let ids)):
         for id in ids { selection.senders.append(NodeID(try position(of: id, directive, mayBeDown: true) + 1)) }
       case ("count", .some(let values)):
-        let count: UInt32 = try understanding { () throws(TranscriptError) in try directive.number(values[0], of: "count") }
+        let count: UInt32 = try parsing { () throws(TranscriptError) in try directive.number(values[0], of: "count") }
         selection.countMax = Int(count)
       // Unknown arguments are ignored, as in etcd/raft's tests.
       default: break
@@ -25,7 +25,7 @@ extension InteractionEnvironment {
 
   /// Parses a recipient. The node need not exist if there are no messages for it.
   private func recipient(_ text: String, _ directive: Directive) throws(DirectiveFailure) -> Recipient {
-    let id = try understanding { () throws(TranscriptError) in try directive.node(text, of: "a node") }
+    let id = try parsing { () throws(TranscriptError) in try directive.node(text, of: "a node") }
     if !messages.contains(where: { $0.to == id }) && !nodes.indices.contains(where: { nodes[$0].id == id }) { return Recipient(id: id) }
     return Recipient(id: NodeID(try position(of: text, directive) + 1))
   }
@@ -34,7 +34,7 @@ extension InteractionEnvironment {
     var result: [Recipient] = []
     for text in ids {
       // Messages can be dropped even if their recipient does not exist.
-      let id = try understanding { () throws(TranscriptError) in try directive.node(text, of: "drop") }
+      let id = try parsing { () throws(TranscriptError) in try directive.node(text, of: "drop") }
       if recipients.contains(where: { $0.id == id }) { throw .malformed(directive.error("can't both deliver and drop msgs to \(id)")) }
       result.append(Recipient(id: id, drops: true))
     }

@@ -22,7 +22,7 @@ struct NewNodeOptions {
         config.readOnlyOption = try readOnlyOption(value)
         continue
       }
-      try understanding { () throws(TranscriptError) in try take(value, of: argument.key, directive) }
+      try parsing { () throws(TranscriptError) in try take(value, of: argument.key, directive) }
     }
   }
 

@@ -14,7 +14,7 @@ extension InteractionEnvironment {
     var rounds = 0
     while !isDone {
       rounds += 1
-      if rounds > Self.roundsMax { throw .malformed(directive.error("expected the nodes to come to rest within \(Self.roundsMax) rounds")) }
+      if rounds > Self.roundsMax { throw .malformed(directive.error("expected the nodes to stabilize within \(Self.roundsMax) rounds")) }
       let readied = try handleReadies(positions)
       let received = try receiveMessages(positions)
       let appended = try work(positions, "append", \.appendWork) { (environment, position) throws(DirectiveFailure) in

@@ -23,13 +23,13 @@ extension InteractionEnvironment {
       guard argument.key == "fast", let value = argument.values?.first else {
         throw .malformed(directive.error("expected fast=true or fast=false, not \(argument.key)"))
       }
-      config = config.transcribed(fast: try understanding { () throws(TranscriptError) in try directive.boolean(value, of: "fast") })
+      config = config.transcribed(fast: try parsing { () throws(TranscriptError) in try directive.boolean(value, of: "fast") })
     }
     nodes[position].startCount += 1
     config.seed = config.id.value + 1000 * UInt64(nodes[position].startCount)
     let disk = nodes[position].raft.storage
     config.applied = max(disk.history.last?.index ?? 0, disk.memory.snapshot().index)
-    nodes[position].raft = try refusing { try start(config, on: disk) }
+    nodes[position].raft = try reportingErrors { try start(config, on: disk) }
     nodes[position].isDown = false
     nodes[position].isReadyUnfinished = false
   }

@@ -1,7 +1,7 @@
 import TerminalUI
 
 /// A single random UI action.
-enum Act {
+enum MonkeyAction {
   case press([KeyEvent])
   /// Raw terminal input, split into the chunks in which it arrives.
   case send([[UInt8]])

@@ -1,0 +1,79 @@
+import Foundation
+import Presentation
+import RaftSession
+import RaftSimulation
+import RaftTranscripts
+import TerminalUI
+
+/// Prints a line without buffering, because the next action may crash the program.
+func printUnbuffered(_ line: String) { FileHandle.standardOutput.write(Data((line + "\n").utf8)) }
+
+/// One monkey test run, determined by its seed.
+struct MonkeyRun {
+  let seed: UInt64
+  let transcripts: [String]
+  /// The indexes of the actions to perform, or nil for all of them.
+  var chosen: Set<Int>?
+
+  /// Performs `actionCount` random actions.
+  ///
+  /// - Returns: The number of events that the screen handled, and the problem found, if any.
+  func run(actionCount: Int, isVerbose: Bool) -> (eventCount: Int, problem: String?) {
+    var generator = ActionGenerator(random: SeededGenerator(seed: seed))
+    let start = start(&generator.random)
+    if isVerbose { printUnbuffered("  \(start.name)") }
+    if let transcript = start.transcript { return run(HeadlessScreen(transcript), &generator, actionCount, isVerbose) { _ in nil } }
+    return run(HeadlessScreen(start.cluster), &generator, actionCount, isVerbose) { headless in
+      // Each Escape must close at least one dialog, and dialogs should never nest this deeply.
+      for _ in 0..<40 where headless.model.nameOnTop != nil { headless.handle(.escape) }
+      return headless.model.nameOnTop.map { "Escape does not close \($0)" }
+    }
+  }
+
+  private func run<Model>(
+    _ headless: HeadlessScreen<Model>, _ generator: inout ActionGenerator, _ actionCount: Int, _ isVerbose: Bool,
+    _ check: (inout HeadlessScreen<Model>) -> String?
+  ) -> (eventCount: Int, problem: String?) {
+    var headless = headless
+    for number in 0..<actionCount {
+      let action = generator.nextAction()
+      if chosen?.contains(number) == false { continue }
+      if isVerbose { printUnbuffered("  \(number): \(action)") }
+      headless.perform(action)
+      if number % 50 == 49, let problem = check(&headless) { return (headless.eventCount, problem) }
+    }
+    headless.draw()
+    return (headless.eventCount, check(&headless))
+  }
+
+  private struct Start {
+    var name: String
+    var cluster: ClusterScreen
+    var transcript: TranscriptScreen?
+  }
+
+  private func start(_ random: inout SeededGenerator) -> Start {
+    let plain = ClusterScreen(run: Run(settings: ClusterSettings()))
+    if random.once(in: 12), !transcripts.isEmpty {
+      let text = random.one(of: transcripts)
+      if let file = try? TranscriptFile(parsing: text, name: "t"), let screen = try? TranscriptScreen(file) {
+        return Start(name: "transcript: \(text.prefix(200))", cluster: plain, transcript: screen)
+      }
+    }
+    let scenario = random.once(in: 4) ? random.one(of: BuiltInScenario.all).text : randomScenario(&random)
+    var screen = plain
+    do { try screen.load(scenario: scenario, from: "start") } catch { preconditionFailure("\(error) in \(scenario)") }
+    return Start(name: "scenario: \(scenario.prefix(300))", cluster: screen)
+  }
+
+  /// Generates a scenario with one to nine nodes and random settings.
+  private func randomScenario(_ random: inout SeededGenerator) -> String {
+    var words = ["cluster nodes=\(random.number(1...9)) seed=\(random.number(0...999))"]
+    for word in ["classic", "prevote", "checkquorum", "volatile", "slow-disks", "leads-when-removed", "jitter=5000"]
+    where random.once(in: 4) {
+      words.append(word)
+    }
+    let elected = random.once(in: 4) ? "" : "campaign 1\nsettle\n"
+    return words.joined(separator: " ") + "\n" + elected
+  }
+}
