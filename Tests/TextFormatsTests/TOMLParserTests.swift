@@ -24,6 +24,9 @@ import TextFormats
     ("[[a]]\nb = 1\n[a.c]\n[[a]]\n[[a.d]]\ne = 2", "{a:[{b:1 c:{}} {d:[{e:2}]}]}"),
     ("[a]\nb.c = 1\nb.d = 2\n[a.b.e]", "{a:{b:{c:1 d:2 e:{}}}}"),
     ("```toml\ra = “x”\r\nb = {c = ‘y’,\n}\n```", "{a:<x> b:{c:<y>}}"),
+    ("a = 'x\u{2028}y'\n", "{a:<x\u{2028}y>}"), ("a = 1\u{2028}b = 2", "{a:1 b:2}"),
+    ("a = '''x\u{85}''' # y", "{a:<x\u{85}>}"), ("# Title\u{2028}a = 1", "{a:1}"),
+    ("a = [0, -0.0, 0e0, 1E+0_2, 0x0_f, 2000-02-29t23:59:60.5z]", "{a:[0 -0.0 0.0 100.0 15 @2000-02-29t23:59:60.5z]}"),
   ]
 
   @Test(arguments: valid) func parses(source: String, expected: String) throws {
@@ -41,6 +44,12 @@ import TextFormats
     let error = #expect(throws: TOMLError.self) { try TOMLParser.parse("x = 1\nt.u = 1\n" + line) }
     #expect(error?.line == 3)
   }
+
+  @Test(arguments: [
+    "007", "-01", "1__0", "1_.0", "+_1", "0x_1", "0b2", "1.", ".5", "1.e3", "01.5", "1e", "infinity", "nan(1)", "-0x1.8p1", "1900-02-29",
+    "2024-04-31", "2024-13-01", "24:00:00", "00:60:00", "00:00:00Z", "2024-01-01T00:00:00+24:00",
+  ])
+  func rejectsMalformedLiterals(literal: String) { #expect(throws: TOMLError.self) { try TOMLParser.parse("a = " + literal) } }
 
   @Test("Every single-scalar edit of a valid document parses or is refused at one of its lines") func edits() {
     var refused = 0

@@ -46,6 +46,14 @@ package enum SourceText {
   /// Unicode's other separators, which slides and word processors produce, count only in text that has no ordinary line break between
   /// its lines. Elsewhere they may be part of a quoted value.
   package static func lines(of text: String) -> [String] {
+    let lines: [String] = ordinaryLines(of: text)
+    guard lines.dropFirst().allSatisfy(\.isEmpty) else { return lines }
+    return lines[0].unicodeScalars.split(omittingEmptySubsequences: false, whereSeparator: isRareLineBreak).map { String($0) }
+      + lines.dropFirst()
+  }
+
+  /// Splits only at LF, CRLF and CR.
+  static func ordinaryLines(of text: String) -> [String] {
     let bytes: [UInt8] = Array(withoutByteOrderMark(text).utf8)
     var lines: [String] = []
     var start: Int = 0
@@ -55,9 +63,7 @@ package enum SourceText {
       start = end + (bytes[end...].starts(with: [0x0D, 0x0D, 0x0A]) ? 3 : bytes[end...].starts(with: [0x0D, 0x0A]) ? 2 : 1)
     }
     lines.append(String(decoding: bytes[start...], as: UTF8.self))
-    guard lines.dropFirst().allSatisfy(\.isEmpty) else { return lines }
-    return lines[0].unicodeScalars.split(omittingEmptySubsequences: false, whereSeparator: isRareLineBreak).map { String($0) }
-      + lines.dropFirst()
+    return lines
   }
 
   /// Vertical tab, form feed, next line, line separator and paragraph separator.

@@ -1,12 +1,22 @@
 /// Parses TOML 1.0. It also accepts what is unambiguous in a file that was typed or pasted: any line ending, curly quotes, no-break
-/// spaces, Markdown fences, `True` and `False`, and an inline table with several lines or a trailing comma.
+/// spaces, Markdown fences, literals in any letter case, control characters in strings and comments, and an inline table with
+/// several lines or a trailing comma. Keys that are canonically equivalent in Unicode count as the same key.
 package struct TOMLParser {
   private var rest: ArraySlice<Unicode.Scalar>
   private var line: Int = 1
 
   /// Returns the root table.
   package static func parse(_ text: String) throws(TOMLError) -> TOMLValue {
-    var parser: TOMLParser = TOMLParser(rest: ArraySlice(SourceText.lines(of: text).joined(separator: "\n").unicodeScalars))
+    // In a document of one line, a rare line break may separate lines or be part of a string. Standard TOML wins, unless
+    // a comment could then swallow the other lines.
+    let (standard, split): ([String], [String]) = (SourceText.ordinaryLines(of: text), SourceText.lines(of: text))
+    guard split.count > standard.count, let root: TOMLValue = try? parse(lines: standard) else { return try parse(lines: split) }
+    let mayHideLines: Bool = split.prefix(split.count - standard.count).contains { $0.unicodeScalars.contains("#") }
+    return mayHideLines ? (try? parse(lines: split)) ?? root : root
+  }
+
+  private static func parse(lines: [String]) throws(TOMLError) -> TOMLValue {
+    var parser: TOMLParser = TOMLParser(rest: ArraySlice(lines.joined(separator: "\n").unicodeScalars))
     return try parser.document()
   }
 
@@ -79,7 +89,9 @@ package struct TOMLParser {
     let word: String = SourceText.trimmed(take { !",]}#\n".unicodeScalars.contains($0) })
     if word.isEmpty { throw unexpected(rest.first == "#" ? "a value (a colour needs quotes)" : "a value") }
     guard let content: TOMLValue.Content = TOMLValue.Content(literal: word) else {
-      throw TOMLError(line: line, problem: "\(SourceText.excerpt(word)) is not a valid value; text needs quotes")
+      let isDigits: Bool = word.utf8.allSatisfy { (0x30...0x39).contains($0) }
+      let hint: String = !isDigits ? "text needs quotes" : word.first == "0" ? "remove the leading zero" : "the number is too large"
+      throw TOMLError(line: line, problem: "\(SourceText.excerpt(word)) is not a valid value; \(hint)")
     }
     return TOMLValue(content: content, line: start)
   }
@@ -193,39 +205,4 @@ extension TOMLParser {
   }
 
   private var tooDeep: TOMLError { TOMLError(line: line, problem: "nested more than \(InputLimits.nesting) levels deep") }
-}
-
-extension TOMLValue.Content {
-  /// Reads a boolean, a number, a date or a time.
-  fileprivate init?(literal: String) {
-    let word: String = literal.lowercased()
-    let plain: String = word.filter { $0 != "_" }
-    // The shape of a date or time, with every digit as 0.
-    let shape: String = String(word.prefix(64).map { $0.isASCII && $0.isNumber ? "0" : $0 == " " ? "t" : $0 })
-    let radix: Int? = ["0x": 16, "0o": 8, "0b": 2][String(word.prefix(2))]
-    if let flag: Bool = Bool(word) {
-      self = .boolean(flag)
-    } else if Self.isDateOrTime(shape) {
-      self = .date(literal)
-    } else if word.hasPrefix("_") || word.hasSuffix("_") {
-      return nil
-    } else if let radix {
-      guard plain.dropFirst(2).allSatisfy(\.isHexDigit), let number: Int = Int(plain.dropFirst(2), radix: radix) else { return nil }
-      self = .integer(number)
-    } else if let number: Int = Int(plain) {
-      self = .integer(number)
-    } else if plain.contains(where: ".en".contains), let number: Double = Double(plain) {
-      self = .float(number)
-    } else {
-      return nil
-    }
-  }
-
-  private static func isDateOrTime(_ shape: String) -> Bool {
-    if shape == "0000-00-00" { return true }
-    guard let start: String = ["0000-00-00t00:00:00", "00:00:00"].first(where: shape.hasPrefix) else { return false }
-    var zone: Substring = shape.dropFirst(start.count)
-    if zone.hasPrefix(".0") { zone = zone.dropFirst().drop { $0 == "0" } }
-    return zone.isEmpty || start.count > 8 && ["z", "+00:00", "-00:00"].contains(zone)
-  }
 }
