@@ -47,15 +47,16 @@ struct Checkpoints: Sendable {
     guard event % Self.eventsApart == 0 else { return }
     let apart = eventsApart[branch] ?? Self.eventsApart
     guard event % apart == 0 else { return }
-    var kept = byBranch[branch] ?? []
-    let place = kept.firstIndex { $0.event >= event } ?? kept.count
+    // Moved out of the dictionary, so that inserting does not copy every checkpoint.
+    var kept: [Checkpoint] = byBranch.removeValue(forKey: branch) ?? []
+    defer { byBranch[branch] = kept }
+    let place: Int = kept.lastIndex { $0.event < event }.map { $0 + 1 } ?? 0
     if place < kept.count && kept[place].event == event { return }
     kept.insert(Checkpoint(event: event, cluster: cluster.wrappedValue), at: place)
     if kept.count > countMax {
       eventsApart[branch] = apart * 2
-      kept = kept.filter { $0.event % (apart * 2) == 0 }
+      kept.removeAll { $0.event % (apart * 2) != 0 }
     }
-    byBranch[branch] = kept
   }
 
   /// Prepares for a seek: discards the extra checkpoints unless the target is close to them.

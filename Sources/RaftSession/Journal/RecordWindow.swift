@@ -1,30 +1,25 @@
 import RaftSimulation
 
-/// The records of recent events. Older ones are recomputed on requirement, which bounds the memory of a long run.
+/// The records of recent events. Older ones are recomputed on demand, which bounds the memory of a long run.
 struct RecordWindow: Sendable {
   static let countMax = 2048
 
-  private(set) var records: [EventRecord] = []
+  /// A ring buffer in which the event `origin` has the first position.
+  private var slots: [EventRecord] = []
+  private var origin: Int = 0
+  private var events: Range<Int> = 0..<0
 
-  func record(of event: Int) -> EventRecord? {
-    guard let first = records.first?.number, event >= first, event - first < records.count else { return nil }
-    return records[event - first]
-  }
+  func record(of event: Int) -> EventRecord? { events.contains(event) ? slots[(event - origin) % Self.countMax] : nil }
 
   /// Adds a record, replacing any from that event on. A gap clears the window.
   mutating func append(_ record: consuming EventRecord) {
-    if let first = records.first?.number, record.number >= first, record.number <= first + records.count {
-      if record.number < first + records.count { records.removeSubrange((record.number - first)...) }
-    } else {
-      records = []
-    }
-    records.append(record)
-    if records.count > Self.countMax { records.removeFirst(Self.countMax / 2) }
+    let event: Int = record.number
+    if events.isEmpty || event < events.lowerBound || event > events.upperBound { (slots, origin, events) = ([], event, event..<event) }
+    let position: Int = (event - origin) % Self.countMax
+    if position == slots.count { slots.append(record) } else { slots[position] = record }
+    events = max(events.lowerBound, event + 1 - Self.countMax)..<event + 1
   }
 
   /// Drops the records after an event.
-  mutating func cut(after event: Int) {
-    guard let first = records.first?.number else { return }
-    records.removeSubrange(max(0, min(records.count, event - first + 1))...)
-  }
+  mutating func cut(after event: Int) { events = events.prefix(max(event + 1 - events.lowerBound, 0)) }
 }
