@@ -16,7 +16,7 @@ import Testing
     if builtIn.group == .story { #expect(runner.run.cluster.violations.isEmpty) }
   }
 
-  @Test("Every built-in scenario says in one line what it shows") func titles() {
+  @Test("Every built-in scenario has a one-line title") func titles() {
     for builtIn in BuiltInScenario.all {
       #expect(!builtIn.title.isEmpty)
       #expect(!builtIn.title.contains("\n"))
@@ -44,7 +44,7 @@ import Testing
     var replay = ScenarioRunner(explaining: try Scenario.parse(saved, file: "saved"), file: "saved")
     #expect(replay.runToEnd() == .passed(eventCount: runner.run.cursor, expectationCount: 0))
     #expect(replay.run.stateDigest() == runner.run.stateDigest())
-    // As a session it also claims what was reached, and all of it is so.
+    // A saved session also contains claims about its final state, which must hold.
     let session = runner.run.sessionText(title: builtIn.title)
     #expect(session.hasPrefix(saved) && session.contains("\nexpect leader "))
     var again = ScenarioRunner(explaining: try Scenario.parse(session, file: "session"), file: "session")

@@ -7,7 +7,7 @@ import Testing
   private let three = NodeSelector.id(3)
 
   @Test(
-    "A line is read and written back as it was",
+    "A command round-trips through parsing and printing",
     arguments: [
       "propose 3 x", "propose leader \"two words\"", "put 3 key value", "read 2 key", "contend 2 x 3 y", "deliver 14",
       "deliver S5>S1 MsgFastVote 7", "deliver S5>S1 MsgFastVote 7 nth 2", "deliver all", "deliver all MsgFastProp",
@@ -30,7 +30,7 @@ import Testing
     #expect("\(command)" == line)
   }
 
-  @Test("Every verb has a line in the help, and is understood") func verbs() throws {
+  @Test("Every verb has help text and rejects bad arguments") func verbs() throws {
     for verb in Verbs.all {
       #expect(verb.usage.hasPrefix(verb.name))
       #expect(!verb.help.isEmpty)
@@ -51,7 +51,7 @@ import Testing
     #expect(try Command.parse("joint remove 1 2 add S4").map { "\($0)" } == "joint remove 1 remove 2 add 4")
   }
 
-  @Test("Any value survives being written and read") func values() throws {
+  @Test("Any value round-trips through printing and parsing") func values() throws {
     let pieces = ["a", " ", "\"", "\\", "#", "\n", "\t", "|", "é", "名", "none", "all", "\r"]
     let randomness = Randomness(seed: 7)
     for ordinal in 0..<500 {
@@ -90,14 +90,14 @@ import Testing
     expectError("contend 2 x", "incomplete line; expected a second node and value")
   }
 
-  @Test("A setting that is given twice is refused")
-  func settingsTwice() {
+  @Test("A setting that is given twice is rejected")
+  func duplicateSettings() {
     for (line, name) in [
       ("nodes=3 nodes=4", "nodes"), ("fast fast", "fast"), ("seed=1 prevote seed=1", "seed"), ("break=M4 break=M8", "break"),
     ] {
       do throws(CommandSyntaxError) {
         _ = try ScenarioSettings.parse("cluster \(line)")
-        Issue.record("\(line) was read")
+        Issue.record("\(line) was accepted")
       } catch {
         #expect(error.description.hasPrefix("\(name) is given twice on one line; expected each setting once"))
       }
@@ -116,11 +116,11 @@ import Testing
 }
 
 @Suite("Scenario files") struct ScenarioFileTests {
-  @Test("A wrong command on line 7 is named with file, line and what was expected") func wrongLine() {
+  @Test("An invalid command is reported with its file, line and expected input") func invalidLine() {
     let text = "# Title\ncluster nodes=3 seed=1 fast\n\ncampaign 1\nsettle\n\nfrobnicate 3\n"
     do throws(ScenarioError) {
       _ = try Scenario.parse(text, file: "a.fastraft")
-      Issue.record("it was read")
+      Issue.record("the scenario was accepted")
     } catch {
       #expect(error.description.hasPrefix("a.fastraft:7: unknown command \"frobnicate\"; expected a command such as"))
       #expect(!error.description.contains("\n"))
@@ -128,7 +128,7 @@ import Testing
   }
 
   @Test(
-    "Bad settings are refused",
+    "Invalid settings are rejected",
     arguments: [
       "cluster nodes=0", "cluster nodes=99", "cluster nodes=x", "cluster seed=-1", "cluster quick", "cluster speed=3", "cluster nodes",
       "cluster election=2 heartbeat=2", "cluster nodes=3\ncluster nodes=4", "heal\ncluster nodes=4",
@@ -153,7 +153,7 @@ import Testing
     #expect(throws: ScenarioError.self) { try Scenario.parse("cluster message=64 inflight-bytes=32\n", file: "f") }
   }
 
-  @Test("Settings are read and written back") func settings() throws {
+  @Test("Settings round-trip through parsing and printing") func settings() throws {
     let words = "cluster nodes=4 seed=99 classic prevote checkquorum volatile bootstrap"
     let line = "\(words) election=20 heartbeat=2 tick=50000 latency=5000 jitter=0"
     let scenario = try Scenario.parse("\(line)\nsettle\n", file: "f")
@@ -173,12 +173,12 @@ import Testing
     #expect(scenario.steps.map(\.line) == [3, 4])
   }
 
-  @Test("Binary data is refused") func binary() {
+  @Test("Binary data is rejected") func binary() {
     let bytes: [UInt8] = [0x7f, 0x45, 0x4c, 0x46, 0, 1, 2, 3, 0xff, 0xfe, 10, 200]
     #expect(throws: ScenarioError.self) { try Scenario.parse(String(decoding: bytes, as: UTF8.self), file: "f") }
   }
 
-  @Test("A claim that does not hold stops the scenario at its line, and says what was seen") func failedClaim() throws {
+  @Test("A failed claim stops the scenario at its line and reports the actual state") func failedClaim() throws {
     let scenario = try Scenario.parse("cluster nodes=3 seed=1 fast\ncampaign 1\nsettle\nexpect leader 2\npropose 1 x\n", file: "f")
     var runner = ScenarioRunner(scenario: scenario, file: "f")
     guard case .failed(let failure) = runner.runToEnd() else {
@@ -189,7 +189,7 @@ import Testing
     #expect(!runner.output.contains("> propose 1 x"))
   }
 
-  @Test("A command that is impossible stops the scenario too") func impossible() throws {
+  @Test("An impossible command stops the scenario") func impossible() throws {
     for (line, message) in [
       ("deliver 99", "message 99 is not in flight"), ("restart 1", "S1 is already up"),
       ("wipe 1", "S1 is up; crash it first"), ("rollback 1", "S1 is up; crash it first"),

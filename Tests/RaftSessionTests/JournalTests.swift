@@ -36,7 +36,7 @@ import Testing
       #expect(replay.cursor == event)
       #expect(replay.stateDigest() == digests[event])
     }
-    // Event by event from the end across checkpoints, as somebody who holds `h` down.
+    // Step backwards across checkpoints, as when `h` is held down.
     replay.seek(to: forward.eventCount)
     for event in stride(from: forward.eventCount - 1, through: forward.eventCount - 150, by: -1) {
       replay.seek(to: event)
@@ -45,7 +45,7 @@ import Testing
     #expect(replay.eventCount == forward.eventCount)
   }
 
-  @Test("A branch made in the middle of a long run leaves every state of the old line as it was") func branchInTheMiddle() throws {
+  @Test("Branching in the middle of a long run leaves the original branch unchanged") func branchInTheMiddle() throws {
     var run = try story()
     try run.perform(line: "play 1500")
     let end = run.eventCount
@@ -75,7 +75,7 @@ import Testing
     #expect(run.cursor == run.eventCount)
   }
 
-  @Test("Acting in the past starts a branch, and the old future stays as it was") func branches() throws {
+  @Test("Acting in the past starts a branch and preserves the original future") func branches() throws {
     var run = try story()
     let end = run.eventCount
     let digest = run.stateDigest()
@@ -103,7 +103,7 @@ import Testing
     #expect(run.branches[1].name == "what if S4 dies")
   }
 
-  @Test("A branch of a branch, cut off before its own beginning, belongs to the main line") func nestedBranches() throws {
+  @Test("Branching from before a branch's fork point makes the main branch the parent") func nestedBranches() throws {
     var run = try story()
     run.seek(to: 60)
     run.act(.crash(4, .now))
@@ -122,7 +122,7 @@ import Testing
     #expect(run.input(of: 62) == .tick(nil))
   }
 
-  @Test("Doing in the past what happened next anyway follows the recorded line") func noNeedlessBranch() throws {
+  @Test("Repeating the recorded next input does not create a branch") func noNeedlessBranch() throws {
     var run = try story()
     run.seek(to: 10)
     let next = try #require(run.input(of: 11))
@@ -131,7 +131,7 @@ import Testing
     #expect(run.cursor == 11)
   }
 
-  @Test("The lines of an old event, computed again, are those that were there") func oldLines() throws {
+  @Test("The recomputed lines of an old event equal the original ones") func oldLines() throws {
     var run = Run(settings: ClusterSettings(seed: 5))
     try run.perform(line: "campaign 1")
     try run.perform(line: "settle")
@@ -156,7 +156,7 @@ import Testing
     #expect(tail.map(\.event) == tail.map(\.event).sorted())
   }
 
-  @Test("Milestones mark elections, commits, faults and recoveries, and can be gone to") func milestones() throws {
+  @Test("Milestones mark elections, commits, faults and recoveries, and can be navigated") func milestones() throws {
     let run = try story()
     let kinds = Set(run.milestones.map(\.kind))
     for kind in [MilestoneKind.election, .decision, .commitFast, .commitClassic, .fault, .heal] { #expect(kinds.contains(kind)) }
@@ -166,7 +166,7 @@ import Testing
     #expect(run.nextMilestone(after: run.eventCount) == nil)
   }
 
-  @Test("Every input has a command that does the same") func commandsForInputs() throws {
+  @Test("Every input has an equivalent command") func commandsForInputs() throws {
     let run = try story()
     var replay = run
     replay.seek(to: 0)

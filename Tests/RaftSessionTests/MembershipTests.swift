@@ -4,14 +4,14 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-@Suite("Membership by command") struct MembershipTests {
+@Suite("Membership commands") struct MembershipTests {
   private func run(_ lines: String..., nodes: Int = 3) throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: nodes, seed: 7))
     for line in ["campaign 1", "settle"] + lines { try run.perform(line: line) }
     return run
   }
 
-  @Test("An explicit joint change keeps both halves until somebody leaves it") func explicit() throws {
+  @Test("An explicit joint configuration lasts until the leave command") func explicit() throws {
     var run = try run("joint add 4 remove 2 explicit", "settle")
     var members = run.view().members
     #expect(members.isJoint && !members.leavesByItself)
@@ -29,8 +29,8 @@ import Testing
     #expect(throws: CommandFailure.self) { try run.perform(line: "leave") }
   }
 
-  @Test("An implicit one, and an automatic one of two changes, is left by the leader itself", arguments: ["implicit", "auto"])
-  func leftByItself(transition: String) throws {
+  @Test("The leader leaves an implicit or automatic joint configuration without a command", arguments: ["implicit", "auto"])
+  func leavesAutomatically(transition: String) throws {
     var run = try run("joint add 4 remove 2 \(transition)")
     var sawJoint = false
     while !run.cluster.isSettled || run.cluster.network.nextDeliverable != nil {
@@ -41,7 +41,7 @@ import Testing
     #expect(run.view().members.voters == [1, 3, 4] && !run.view().members.isJoint)
   }
 
-  @Test("A voter that becomes a learner in a joint change is shown as one to be, then as one") func demoted() throws {
+  @Test("A voter that is demoted in a joint change is shown as a future learner, then as a learner") func demoted() throws {
     var run = try run("joint learner 3 add 4 explicit", "settle")
     #expect(run.view().members.learnersNext == [3] && run.view().members.standing(of: 3) == .outgoing)
     try run.perform(line: "leave")
@@ -50,7 +50,7 @@ import Testing
     #expect(!run.view().members.isPlain)
   }
 
-  @Test("Until the no-op behind a change is committed, the view names the barrier, and the fast track is closed (R14)") func barrier()
+  @Test("The view shows the barrier and a closed fast track until the no-op after a change commits (R14)") func barrier()
     throws
   {
     var run = try run("add 4")
@@ -68,7 +68,7 @@ import Testing
     #expect(run.view().members.barrier == nil && run.view().fastTrack == .open)
   }
 
-  @Test("What is asked and what becomes of it is told in words") func words() throws {
+  @Test("The event log describes a requested change and its result") func eventLog() throws {
     var run = try run("joint add 4 remove 2 explicit")
     let event = run.cursor
     #expect(
@@ -81,7 +81,7 @@ import Testing
     #expect(run.lines(of: run.cursor)[0].text == "is asked to leave the joint configuration")
   }
 
-  @Test("Every membership verb does what it says") func verbs() throws {
+  @Test("Every membership command has its documented effect") func verbs() throws {
     var run = try run("add 4", "settle", "learner 5", "settle", "add 5", "settle", "remove 2", "settle", nodes: 3)
     #expect(run.view().members.voters == [1, 3, 4, 5])
     try run.perform(line: "transfer 3")

@@ -3,16 +3,16 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Each verb of the network in a scenario of three nodes, with the log of what became of every message.
-@Suite("The network by command") struct NetworkVerbTests {
-  /// S2 has proposed x, so that `2>1` and `2>3` carry the proposal and `2>1` S2's vote; and a second proposal y from S3.
+/// Runs each network command on three nodes and checks what happens to every message.
+@Suite("Network commands") struct NetworkVerbTests {
+  /// S2 has proposed x and S3 has proposed y. Each proposal is in flight to both peers, and each proposer's vote to S1.
   private func run() throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 3))
     for line in ["campaign 1", "settle", "propose 2 x", "propose 3 y"] { try run.perform(line: line) }
     return run
   }
 
-  /// What becomes of messages from here on, one line a message.
+  /// Runs commands and returns one line for each thing that happens to a message.
   private func log(_ lines: String..., steps: Int = 0) throws -> [String] {
     var run = try run()
     let start = run.cursor
@@ -37,13 +37,13 @@ import Testing
 
   private func name(_ item: InFlightMessage) -> String { "\(item.link) \(item.message.kind)" }
 
-  @Test("One message is delivered, by number or by what it is") func deliverOne() throws {
+  @Test("A single message can be selected by number or by description") func deliverOne() throws {
     #expect(try log("deliver 2>3 MsgFastProp") == ["S2>S3 MsgFastProp arrives"])
     let number = try #require(try run().cluster.network.messages.first { $0.message.kind == .fastVote }).number
     #expect(try log("deliver \(number)").count == 1)
   }
 
-  @Test("All of a kind, all of a link, all to a node, everything, and everything but") func selectors() throws {
+  @Test("Messages can be selected by kind, link and receiver, or excluded") func selectors() throws {
     #expect(Set(try log("deliver all MsgFastVote")) == ["S2>S1 MsgFastVote arrives", "S3>S1 MsgFastVote arrives"])
     #expect(try log("deliver all from 2 to 1") == ["S2>S1 MsgFastProp arrives", "S2>S1 MsgFastVote arrives"])
     #expect(Set(try log("deliver all to 3")) == ["S2>S3 MsgFastProp arrives"])
@@ -53,26 +53,26 @@ import Testing
     #expect(try log("deliver all but from 2 to 1").allSatisfy { !$0.hasPrefix("S2>S1") })
   }
 
-  @Test("What is held stays until it is released; everything else goes on") func holding() throws {
+  @Test("A held message stays in flight until it is released, and others are delivered") func holding() throws {
     let held = try log("hold all from 2 to 1", steps: 3)
     #expect(held.prefix(2) == ["S2>S1 MsgFastProp is held", "S2>S1 MsgFastVote is held"])
     #expect(held.dropFirst(2).allSatisfy { !$0.hasPrefix("S2>S1 MsgFast") })
     let released = try log("hold 2>1 MsgFastVote", "release all", "deliver 2>1 MsgFastVote")
     #expect(released == ["S2>S1 MsgFastVote is held", "S2>S1 MsgFastVote is released", "S2>S1 MsgFastVote arrives"])
-    // Time alone does not let it go.
+    // The passage of time does not release it.
     var run = try run()
     try run.perform(line: "hold 2>1 MsgFastVote")
     try run.perform(line: "tick 5")
     #expect(run.cluster.network.messages.contains { $0.isHeld })
   }
 
-  @Test("What is dropped never arrives; what is doubled arrives twice") func dropAndDuplicate() throws {
+  @Test("A dropped message never arrives, and a duplicated one arrives twice") func dropAndDuplicate() throws {
     #expect(try log("drop all MsgFastProp", "deliver all MsgFastProp").allSatisfy { $0.hasSuffix("is dropped") })
     let twice = try log("duplicate 2>3 MsgFastProp", "deliver all from 2 to 3 MsgFastProp")
     #expect(twice == ["S2>S3 MsgFastProp is a copy", "S2>S3 MsgFastProp arrives", "S2>S3 MsgFastProp arrives"])
   }
 
-  @Test("A delayed message is overtaken by what is due before it") func delay() throws {
+  @Test("A delayed message is overtaken by messages that are due earlier") func delay() throws {
     var run = try run()
     let first = try #require(run.cluster.network.nextDeliverable)
     let name = "\(first.link) \(first.message.kind)"
@@ -97,7 +97,7 @@ import Testing
     #expect(log.dropFirst().allSatisfy { $0 != "\(first.link) \(first.message.kind) arrives" })
   }
 
-  @Test("One direction cut loses that direction only, in time; healing lets the rest pass") func cut() throws {
+  @Test("Cutting one direction loses only its messages, unless it is healed in time") func cut() throws {
     let lost = try log("cut 2>1", "tick 2")
     #expect(lost.contains("S2>S1 MsgFastProp is lost") && lost.contains("S2>S1 MsgFastVote is lost"))
     #expect(lost.allSatisfy { !$0.hasPrefix("S1>S2") && !$0.hasPrefix("S2>S3") })
@@ -105,7 +105,7 @@ import Testing
     #expect(throws: CommandFailure.self) { try log("cut 2>1", "deliver 2>1 MsgFastVote") }
   }
 
-  @Test("Stepping one node delivers to it alone, and ticks its clock alone when nothing is left for it") func stepOne() throws {
+  @Test("Stepping one node delivers only its messages, and then ticks only its clock") func stepOne() throws {
     #expect(try log("step at 3") == ["S2>S3 MsgFastProp arrives"])
     var run = try run()
     let start = run.cursor

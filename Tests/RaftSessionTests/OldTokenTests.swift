@@ -3,7 +3,7 @@ import RaftSimulation
 import Testing
 
 /// Tokens of behaviour version 1, and the scenarios that they were made from.
-@Suite("Tokens of an earlier program") struct OldTokenTests {
+@Suite("Share tokens from an earlier version") struct OldTokenTests {
   struct Shared: Sendable, CustomTestStringConvertible {
     var scenario: String
     var token: String
@@ -11,7 +11,7 @@ import Testing
   }
 
   @Test(
-    "A token opens as the run that its scenario still gives, input by input",
+    "A token opens with the same inputs as the scenario that it was made from",
     arguments: [
       everyInput, slowDisks,
     ])
@@ -25,7 +25,7 @@ import Testing
     #expect(opened.stateDigest() == run.stateDigest())
   }
 
-  /// These two cover every input that version had.
+  /// These two cover every kind of input in that version.
   private static let everyInput = Shared(
     scenario: #"""
       # Every input

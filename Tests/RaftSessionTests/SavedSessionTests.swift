@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 @Suite("Saved sessions") struct SavedSessionTests {
-  @Test("A random session of commands, saved, replays to the same state, the same text and the same lines") func replays() throws {
+  @Test("A saved random session replays to the same state, text and event log") func replays() throws {
     var eventCount = 0
     var performed: [String: Int] = [:]
     for seed in 1...Seeds.count(usual: 40) {
@@ -19,7 +19,7 @@ import Testing
       for (verb, count) in session.verbs { performed[verb, default: 0] += count }
       var end = run
       end.seek(to: run.eventCount)
-      // A disk that came back empty breaks what its node had promised; the replay stops there.
+      // A wiped disk can cause a violation, which stops the replay.
       if let violation = end.cluster.violations.first {
         #expect(runner.run.eventCount == violation.event, "seed \(seed)")
         continue
@@ -36,9 +36,9 @@ import Testing
       eventCount += end.eventCount
     }
     #expect(eventCount > 1000)
-    // Nobody types what recordings say. Runs that come from them are saved in tests of their own.
+    // Nobody types `recorded` commands. Other tests cover saving a run that came from recordings.
     for verb in Verbs.all where !["expect", "recorded"].contains(verb.name) {
-      #expect(performed[verb.name, default: 0] > 0, "no session says \(verb.name)")
+      #expect(performed[verb.name, default: 0] > 0, "no session used \(verb.name)")
     }
   }
 
@@ -47,10 +47,10 @@ import Testing
   }
 }
 
-/// A person who types commands at random, goes back now and then, and acts there.
+/// Types random commands, and sometimes rewinds and continues from an earlier event.
 private struct RandomSession {
   private(set) var run: Run
-  /// How often each verb was carried out.
+  /// The number of times that each verb succeeded.
   private(set) var verbs: [String: Int] = [:]
   private let randomness: Randomness
   private var ordinal: UInt64 = 0
@@ -64,7 +64,7 @@ private struct RandomSession {
     perform("settle")
   }
 
-  /// Whether every event that was recorded did something.
+  /// Whether every recorded event had an effect.
   var wasAlwaysPossible: Bool {
     (0..<run.eventCount).allSatisfy { event in
       if case .impossible? = run.record(of: event + 1)?.facts.first { false } else { true }
@@ -95,7 +95,7 @@ private struct RandomSession {
 
   private mutating func node() -> Int { 1 + draw(5) }
 
-  /// Commands that are possible after one another only.
+  /// Commands that only work in this order.
   private mutating func sequence() -> [String] {
     let node = node()
     switch draw(4) {

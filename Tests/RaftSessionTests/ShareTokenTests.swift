@@ -11,7 +11,7 @@ import Testing
     return runner.run
   }
 
-  @Test("Every built-in scenario fits, and comes back with the same state at the same cursor", arguments: BuiltInScenario.all.map(\.name))
+  @Test("Every built-in scenario round-trips through a token with its state and cursor", arguments: BuiltInScenario.all.map(\.name))
   func roundTrip(name: String) throws {
     var run = try run(name)
     for cursor in [run.eventCount, run.eventCount / 2, 0] {
@@ -27,7 +27,7 @@ import Testing
     }
   }
 
-  @Test("Random sessions come back input by input, whatever was done in them") func random() throws {
+  @Test("Random sessions round-trip with identical inputs") func random() throws {
     for seed in 1...Seeds.count(usual: 12) {
       var run = Run(settings: RandomInputs.settings(seed: seed))
       var inputs = RandomInputs(seed: seed)
@@ -44,7 +44,7 @@ import Testing
     }
   }
 
-  @Test("A state that differs from the one that was shared is opened, and says so") func difference() throws {
+  @Test("A token whose state differs from the replayed state opens with a warning") func difference() throws {
     let run = try run("fast-commit")
     let opened = try ShareToken.open(ShareToken(run, digest: run.stateDigest() ^ 1).text)
     #expect(
@@ -52,14 +52,14 @@ import Testing
     #expect(opened.run.eventCount == run.eventCount)
   }
 
-  @Test("A token of an earlier version opens at its event; whether the state is the same cannot be told") func otherVersion() throws {
+  @Test("A token from an earlier version opens at its event, without comparing states") func otherVersion() throws {
     let token = "fastraft1.AQEbY2x1c3RlciBub2Rlcz01IHNlZWQ9NyBmYXN0OoLH0NOAzv_vTAoSAQAYAgMBeAAgM4vhnw"
     let opened = try ShareToken.open(token)
     #expect(opened.isOfOtherVersion && opened.difference == nil)
     #expect(opened.run.stateDigest() == (try run("fast-commit")).stateDigest())
   }
 
-  @Test("A branch is shared as it is: with its own past, without the others") func branch() throws {
+  @Test("Sharing a branch includes its history but no other branches") func branch() throws {
     var run = try run("fast-commit")
     run.seek(to: 30)
     try run.perform(line: "crash leader")
@@ -69,7 +69,7 @@ import Testing
     #expect(opened.run.branches.count == 1)
   }
 
-  @Test("Ten thousand steps fit; what does not fit says so, with what to do instead") func size() throws {
+  @Test("Ten thousand steps fit in a token, and an oversized run gets an error that suggests saving") func size() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 5, seed: 3))
     for _ in 0..<10_000 { run.playForward() }
     #expect(try ShareToken(run).text.utf8.count < 200)
@@ -83,7 +83,7 @@ import Testing
     #expect(error?.description.contains(":save FILE") == true)
   }
 
-  @Test("White space from pasting does not matter; a token that was cut or changed is refused, letter by letter") func damage() throws {
+  @Test("Pasted whitespace is ignored, and any truncation or changed letter is detected") func damage() throws {
     let text = try ShareToken(run("fast-commit")).text
     let folded = "  " + text.prefix(40) + "\n" + text.dropFirst(40) + "\n"
     #expect(try ShareToken.open(folded).difference == nil)

@@ -4,9 +4,9 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Whole event logs, word for word, so that a change of behaviour or of a sentence is seen by whoever reviews it. They are recorded anew
-/// only deliberately: `FASTRAFT_RECORD=1 swift test --filter TranscriptTests`.
-@Suite("Event logs, word for word") struct TranscriptTests {
+/// Golden event logs, so that a reviewer sees any change of behaviour or wording. To record them again: `FASTRAFT_RECORD=1 swift test
+/// --filter TranscriptTests`.
+@Suite("Golden event logs") struct TranscriptTests {
   private static let directory = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Transcripts")
 
   @Test(arguments: ["fast-commit", "leader-dies-after-fast-commit", "crash-before-vote"])

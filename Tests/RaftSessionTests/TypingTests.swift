@@ -11,11 +11,12 @@ import Testing
       "partition 1 2 | 3 4 5", ["partition 1,2 | 3,4,5", "partition 1,2|3,4,5", "split {S1, S2} {S3, S4, S5}", "partition 1 and 2 / 3 4 5"]
     ),
     ("cut 1 2", ["cut 1–2", "cut 1 - 2", "cut 1,2", "cut S1↔S2", "cut 1<->2", "disconnect 1 and 2", "cut link S1—S2."]),
-    ("cut 1>2", ["cut 1->2", "cut S1→S2", "cut S1 → S2", "cut 1 -> 2", "cut 2<-1", "cut 1–>2"]),
+    ("cut 1>2", ["cut 1->2", "cut S1→S2", "cut S1 → S2", "cut 1 -> 2", "cut 2<-1", "cut 1–>2", "cut from S1 to S2"]),
     ("cut 1>2 3-4", ["cut 1>2, 3-4", "cut 1>2,3-4"]),
-    ("block 1>3 MsgApp", ["cut 1>3 AppendEntries", "Cut S1→S3 msgapp", "block 1>3 append-entries"]),
+    ("block 1>3 MsgApp", ["cut 1>3 AppendEntries", "Cut S1→S3 msgapp", "block 1>3 append-entries", "cut 1>3 Append Entries"]),
     ("unblock 1>3 MsgAppResp", ["mend 1>3 AppendEntriesResponse"]), ("mend 1 2", ["heal 1-2", "reconnect 1 2"]),
     ("heal", ["Heal all", "heal;", "heal \u{200B}"]), ("crash leader", ["kill Leader"]),
+    ("crash 2", ["1. crash 2", "12) crash 2", " `crash 2` ", "crash 2 // the proposer"]), ("put 2 // //", ["put 2 // //"]),
     ("crash 2 before write", ["stop 2 Before-Write"]), ("forget-leader 2", ["forget leader 2", "Forget_Leader 2"]),
     ("latency 1 3 80", ["latency 1-3 80ms", "latency 1 3 80 ms", "latency 1-3 0.08s", "latency 1-3 80000µs"]),
     ("loss 1>3 20", ["loss 1>3 20%", "loss 1>3 20 %"]), ("delay 14 by 2000", ["delay 14 BY 2 s"]),
@@ -56,7 +57,7 @@ import Testing
     #expect(message.contains(cause) && message.count < 140, "\(message)")
   }
 
-  @Test("A doubtful value keeps its meaning and gets a warning", arguments: ["'x'", "`x`", "“x", "x,", "x\u{200B}", "x₁"])
+  @Test("A doubtful value keeps its meaning and gets a warning", arguments: ["'x'", "`x`", "“x", "x,", "x.", "x\u{200B}", "x₁"])
   func doubtful(value: String) throws {
     let scenario = try Scenario.parse("settle\npropose 2 \(value)", file: "f")
     #expect(scenario.steps.last?.command == .propose(.id(NodeID(2)), value) && scenario.warnings.map(\.line) == [2])
@@ -81,6 +82,13 @@ import Testing
       try run.perform(line: "expect log 2 \(log)")
     }
     #expect(throws: CommandFailure.self) { try run.perform(line: "expect log 2 [·₁]= (x₂)") }
+    for line in ["settle", "propose 1 \"a b\"", "settle", "cut 1 2", "cut 1 3", "propose 1 c", "tick"] { try run.perform(line: line) }
+    let logs = ["no-op t1 ✓  x t1 ✓  a b t1 ✓ [ c t1 ]", "no-op t1✓ x✓ a b✓[c]", "no-op t1 ok {x t1 ok} a b t1 ok {c t1 ≠} # pasted"]
+    for log in logs { try run.perform(line: "expect log 1 \(log)") }
+    for log in ["no-op ✓ x ✓ a b ✓ [c]", "no-op t1 ✓ x ✓ a b ✓ c ✓", "no-op t1 ✓ x ✓ a b ✓", "no-op t1 ✓ x t11 ✓ a b ✓ [c]", "-- x t1 ✓"] {
+      let failure = #expect(throws: CommandFailure.self) { try run.perform(line: "expect log 1 \(log)") }
+      #expect("\(String(describing: failure))".contains("no-op t1 ✓, x t1 ✓, a b t1 ✓, [c t1]"))
+    }
   }
 
   @Test func carriageReturnsDoNotMakeOneLongComment() throws {

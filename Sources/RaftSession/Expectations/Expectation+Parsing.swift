@@ -16,7 +16,7 @@ extension Expectation {
     ("up NODE", "the node is running"),
     ("down NODE", "the node has crashed"),
     ("slot NODE INDEX VALUE|none", "the node has self-approved the value at the index"),
-    ("log NODE TEXT", "the node's log looks like that: [x1] is leader-approved, (x1) self-approved, = and ! committed classic and fast"),
+    ("log NODE TEXT", "the node's log is as on the screen: x t1 ✓ is committed, [x t1] leader-approved and (x) self-approved"),
     ("applied NODE INDEX", "that is the node's applied index"),
     ("value NODE KEY VALUE|none", "the node's key-value store holds the value"),
     ("read NODE KEY VALUE|none", "the node's last read of the key returned the value"),
@@ -80,11 +80,8 @@ extension Expectation {
 
   /// A log in quotes, or pasted from the screen as the rest of the line.
   private static func log(from reader: inout TokenReader) throws(CommandSyntaxError) -> String {
-    guard let first: String = reader.keyword else {
-      guard let token: Token = reader.next() else { throw reader.unexpected("a log, such as [·1]= (a1)") }
-      return token.text
-    }
-    guard first.isEmpty || first.hasPrefix("[") || first.hasPrefix("(") else { return try reader.text("a log") }
+    if reader.isAtEnd { throw reader.unexpected("a log, such as no-op t1 ✓ [x t1] (y)") }
+    if reader.keyword == nil, reader.remainingWords.count == 1, let token: Token = reader.next() { return token.text }
     var cells: [String] = []
     while let token: Token = reader.next() { cells.append(token.text) }
     return cells.joined(separator: " ")

@@ -52,7 +52,9 @@ package struct KindParameter: InputParameter {
   package var words: [WordKind] { [.words(MessageKind.travelling.map { "\($0)" })] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> MessageKind {
-    guard let kind = try reader.messageKind() else { throw reader.unexpected("a kind of message, such as MsgApp") }
+    guard let kind = try reader.messageKind() else {
+      throw reader.unexpected("a kind of message, such as \(MessageNames.current.name(of: .append))")
+    }
     return kind
   }
 

@@ -25,8 +25,8 @@ extension Run {
   public mutating func perform(_ command: Command) throws(CommandFailure) -> PerformResult {
     let before = cursor
     switch command.deed {
-    case .course(let course):
-      let note = try course(&self)
+    case .operation(let operation):
+      let note = try operation(&self)
       return PerformResult(eventCount: cursor - before, note: note)
     case .inputs(let meant):
       let inputs = try meant(self)

@@ -20,15 +20,19 @@ package enum PrintedForms {
       { "\(EntryValue($0).tag)\($0.term)" }, { "\(EntryValue($0).cellTag)\($0.term)" },
       { "\(EntryValue($0) == .noop ? "." : EntryValue($0).cellTag):\($0.term)" },
     ]
-    func squeezed(_ text: String) -> String { String(text.unicodeScalars.filter { !SourceText.isSpace($0) && $0 != "," }) }
-    if squeezed(typed) == squeezed(blocks(of: node, in: cluster)) { return true }
+    if LogBlocks(of: node, in: cluster).matches(typed) { return true }
     let wanted: String = plainLog(typed)
     return namings.contains { plainLog(cluster.logText(of: node, naming: $0)) == wanted }
   }
 
   /// A node's log as the screen draws it: `no-op t1 ✓, [x t1] (y)`.
-  package static func blocks(of node: SimulatedNode, in cluster: Cluster) -> String {
-    blocks(cluster.logText(of: node) { "\(EntryValue($0) == .noop ? "no-op" : EntryValue($0).tag) t\($0.term)" })
+  package static func blocks(of node: SimulatedNode, in cluster: Cluster) -> String { LogBlocks(of: node, in: cluster).text }
+
+  /// Describes the node's log in the notation that `typed` uses.
+  static func describeLog(of node: SimulatedNode, in cluster: Cluster, like typed: String) -> String {
+    let isCompact: Bool = ["[", "("].contains(typed.unicodeScalars.first) && !typed.contains(/\st\d/)
+    return "its log is \(quoted(isCompact ? cluster.logText(of: node) : blocks(of: node, in: cluster)))"
+      + (typed.unicodeScalars.contains("…") ? "; write shortened values in full" : "")
   }
 
   /// The same for a log that was typed as `[·1]= [x1] (y1)`. Values that contain digits stay as they are, because the term is ambiguous.

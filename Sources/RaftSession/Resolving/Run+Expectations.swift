@@ -35,7 +35,7 @@ extension Run {
     case .slot(let selector, let index, let tag): return checkSlot(try node(selector), index, tag)
     case .log(let selector, let text):
       let node: SimulatedNode = try node(selector)
-      return .when(PrintedForms.log(text, is: node, in: cluster), "its log is \(quoted(cluster.logText(of: node)))")
+      return .when(PrintedForms.log(text, is: node, in: cluster), PrintedForms.describeLog(of: node, in: cluster, like: text))
     case .applied(let selector, let index):
       let found = try node(selector).application.appliedIndex
       return .when(found == index, "it has applied \(found)")

@@ -25,7 +25,8 @@ extension Run {
     let waiting = cluster.network.messages.prefix(4).map { "\($0.number) \($0.link) \(MessageNames.current.name(of: $0.message.kind))" }
       .joined(separator: ", ")
     let inFlight = waiting.isEmpty ? "nothing is in flight" : "in flight: \(waiting)" + (cluster.network.messages.count > 4 ? ", …" : "")
-    return CommandFailure(.impossible, "\(found) \(count > 1 ? "match" : "matches") \"\(selector)\"; \(inFlight)")
+    let wanted: String = MessageNames.current.translatingKinds(in: "\(selector)")
+    return CommandFailure(.impossible, "\(found) \(count > 1 ? "match" : "matches") \"\(wanted)\"; \(inFlight)")
   }
 
   /// The matching messages, in delivery order.

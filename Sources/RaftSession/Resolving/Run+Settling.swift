@@ -11,7 +11,7 @@ extension Run {
       case .end(.settled): return "quiet after \(counted(cursor - start, "event"))"
       case .end(.withoutQuorum): return "quiet after \(counted(cursor - start, "event")); \(cluster.noQuorumReason)"
       case .end(.stuck(let ticks)):
-        let reasons = cluster.unrest.isEmpty ? "" : ": \(cluster.unrest.joined(separator: "; "))"
+        let reasons = cluster.unrest.isEmpty ? "" : ": \(MessageNames.current.translatingKinds(in: cluster.unrest.joined(separator: "; ")))"
         throw CommandFailure(
           .unsettled, "the cluster does not settle: no progress in \(counted(ticks, "tick"))\(reasons)")
       }

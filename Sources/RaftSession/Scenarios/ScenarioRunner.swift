@@ -12,15 +12,15 @@ public struct ScenarioRunner: Sendable {
   private let expectedViolations: Set<String>
   private var next = 0
   private var expectationCount = 0
-  private let tell: @Sendable (_ events: ClosedRange<Int>, Run) -> [String]
+  private let describe: @Sendable (_ events: ClosedRange<Int>, Run) -> [String]
 
-  /// - Parameter tell: Produces the log lines for a range of events. By default there are none.
+  /// - Parameter describe: Produces the log lines for a range of events. By default there are none.
   public init(
-    scenario: Scenario, file: String, telling tell: @escaping @Sendable (_ events: ClosedRange<Int>, Run) -> [String] = { _, _ in [] }
+    scenario: Scenario, file: String, telling describe: @escaping @Sendable (_ events: ClosedRange<Int>, Run) -> [String] = { _, _ in [] }
   ) {
     self.scenario = scenario
     self.file = file
-    self.tell = tell
+    self.describe = describe
     expectedViolations = scenario.steps.expectedViolations
     run = Run(settings: scenario.settings)
   }
@@ -70,7 +70,7 @@ public struct ScenarioRunner: Sendable {
     var first = first
     while first <= run.cursor {
       let last = min(first + 511, run.cursor)
-      output.append(contentsOf: tell(first...last, run).map { "  " + $0 })
+      output.append(contentsOf: describe(first...last, run).map { "  " + $0 })
       first = last + 1
     }
   }

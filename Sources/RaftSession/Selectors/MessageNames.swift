@@ -34,6 +34,11 @@ public enum MessageNames: String, CaseIterable, Sendable {
   /// Maps etcd/raft's names to this scheme's, for the program's own fixed text.
   public var replacements: [String: String] { self == .etcd ? [:] : Self.paperReplacements }
 
+  /// Translates the kinds in text that a lower layer wrote. The text must not contain a user's own words.
+  func translatingKinds(in text: String) -> String {
+    text.replacing(/Msg[A-Za-z]+/) { replacements[String($0.output)] ?? String($0.output) }
+  }
+
   private static let paperReplacements = Dictionary(uniqueKeysWithValues: MessageKind.allCases.map { ("\($0)", paper.name(of: $0)) })
 
   /// Both names of every kind that crosses the network.

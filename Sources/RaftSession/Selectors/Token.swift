@@ -60,15 +60,28 @@ extension Token {
     return tokens
   }
 
-  /// The words of a command, without a prompt or bullet that was copied along with it.
+  /// The words of a command, without a prompt, bullet or list number that was copied along with it.
   package static func commandWords(of line: String) throws(CommandSyntaxError) -> [Token] {
     // A comment in another language's style, or the fence of a Markdown code block.
     if ["//", "```"].contains(where: { line.unicodeScalars.drop(while: SourceText.isSpace).starts(with: $0.unicodeScalars) }) { return [] }
-    var words: [Token] = Array(try words(of: line).drop { !$0.isQuoted && [">", ":", "$", "•", "-", "*"].contains($0.text) })
+    var words: [Token] = Array(try words(of: withoutBackticks(line)).drop(while: \.isLinePrefix))
     if let first: Token = words.first, !first.isQuoted, first.text.unicodeScalars.first == ":" {
       words[0] = Token(String(first.text.unicodeScalars.dropFirst()))
     }
     return words
+  }
+
+  /// Removes the Markdown backticks around a whole line.
+  private static func withoutBackticks(_ line: String) -> String {
+    guard line.unicodeScalars.drop(while: SourceText.isSpace).first == "`" else { return line }
+    let scalars: String.UnicodeScalarView = SourceText.trimmed(line).unicodeScalars
+    return scalars.count > 2 && scalars.last == "`" ? String(scalars.dropFirst().dropLast()) : line
+  }
+
+  private var isLinePrefix: Bool {
+    guard !isQuoted else { return false }
+    let isListNumber: Bool = (text.hasSuffix(".") || text.hasSuffix(")")) && UInt(text.dropLast()) != nil
+    return isListNumber || [">", ":", "$", "•", "-", "*"].contains(text)
   }
 
   /// The index of the quote that closes the one at the start. A curly quote must end a word, which tells it from an apostrophe.
@@ -123,6 +136,7 @@ extension Token {
     guard let first: Unicode.Scalar = value.unicodeScalars.first, let last: Unicode.Scalar = value.unicodeScalars.last else { return nil }
     if "'`´«»‹“”„‘’‚".unicodeScalars.contains(first) { return "its quote is part of the value" }
     if last == "," || last == ";" { return "the \(last) is part of the value" }
+    if last == "." && first != "." { return "the full stop is part of the value" }
     if ("₀"..."₉").contains(last) { return "the subscript is part of the value, not a term" }
     return value.unicodeScalars.contains(where: SourceText.isInvisible) ? "it contains an invisible character" : nil
   }

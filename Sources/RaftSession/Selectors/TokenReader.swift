@@ -193,6 +193,11 @@ extension TokenReader {
   /// `1 2` for both directions between two nodes, or any number of `1-2` and `1>2`.
   mutating func links() throws(CommandSyntaxError) -> [LinkSelector] {
     _ = take("link") || take("between")
+    if take("from") {
+      let from: NodeSelector = try node()
+      guard take("to") else { throw unexpected("to and a node") }
+      return [LinkSelector(from: from, to: try node(), isOneWay: true)]
+    }
     // Splitting goes no further than the links, so that a number such as 1,5 after them stays whole and is refused.
     let tail: [Token] =
       tokens.count - position > 1 && tokens.last?.keyword?.first?.isNumber == true && !endsInLink ? [tokens.removeLast()] : []
@@ -228,6 +233,10 @@ extension TokenReader {
   /// - Throws: If the next word looks like a misspelt kind.
   mutating func messageKind() throws(CommandSyntaxError) -> MessageKind? {
     guard let word: String = keyword else { return nil }
+    if let second: String = keyword(at: 1), let kind: MessageKind = MessageNames.kind(word + second) {
+      position += 2
+      return kind
+    }
     if let kind: MessageKind = MessageNames.kind(word) {
       position += 1
       return kind
@@ -236,7 +245,7 @@ extension TokenReader {
     guard word.hasPrefix("msg") else { return nil }
     throw CommandSyntaxError(
       "unknown message kind \(SourceText.excerpt(tokens[position].text))",
-      expected: "one of \(MessageKind.travelling.map { "\($0)" }.joined(separator: ", "))",
+      expected: "one of \(MessageKind.travelling.map(MessageNames.current.name).joined(separator: ", "))",
       suggestion: Keyword.suggestion(for: word, in: MessageNames.travellingNames))
   }
 }

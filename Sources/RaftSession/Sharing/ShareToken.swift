@@ -58,7 +58,7 @@ public struct ShareToken: Hashable, Sendable {
 
   /// Finds a token in surrounding text, and returns its bytes without the checksum.
   ///
-  /// InFlightMessages and terminals wrap a token and put quote marks or borders between its pieces, and prose may follow it. So every character that
+  /// Mail programs and terminals wrap a token and put quote marks or borders between its pieces, and prose may follow it. So every character that
   /// cannot be part of a token is dropped, and the checksum decides at which of these gaps the token ends.
   private static func payload(in text: String) throws(ShareTokenError) -> [UInt8] {
     var letters: [UInt8] = []

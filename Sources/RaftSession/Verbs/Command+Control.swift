@@ -26,20 +26,20 @@ extension Command {
   ) { if case .forgetLeader(let node) = $0 { node } else { nil } }
 
   package static let tick = InputVerb(
-    "tick", .count, .atNode, help: "advances every clock, or one node's, by a tick", codes: 12, happensByItself: true, input: { .tick($1) },
+    "tick", .count, .atNode, help: "advances every clock, or one node's, by a tick", codes: 12, isSpontaneous: true, input: { .tick($1) },
     held: { if case .tick(let node) = $0 { ((), node) } else { nil } })
 
   package static let step = RunVerb(
     "step", .count, .atNode,
     help: "delivers the oldest message, overall or to one node. If there is none, the clocks tick",
-    course: { (run: inout Run, count: Int, node: NodeSelector?) throws(CommandFailure) in
+    operation: { (run: inout Run, count: Int, node: NodeSelector?) throws(CommandFailure) in
       try run.step(count, at: node)
       return nil
     })
 
   package static let play = RunVerb(
     "play", .count, .until, help: "runs events in order of simulated time, for a count or until a claim holds",
-    course: { (run: inout Run, count: Int, claim: Expectation?) throws(CommandFailure) in
+    operation: { (run: inout Run, count: Int, claim: Expectation?) throws(CommandFailure) in
       guard let claim else {
         for _ in 0..<count { run.playForward() }
         return nil
@@ -49,7 +49,7 @@ extension Command {
 
   package static let settle = RunVerb(
     "settle", help: "delivers messages and ticks until the cluster is idle",
-    course: { (run: inout Run) throws(CommandFailure) in try run.settle() })
+    operation: { (run: inout Run) throws(CommandFailure) in try run.settle() })
 
   package static let fast = InputVerb(
     "fast", .onOff, help: "turns the fast track on or off for new proposals", codes: 21, 22, isForOneRun: true, input: Input.fastProposals
@@ -61,7 +61,7 @@ extension Command {
 
   package static let expect = RunVerb(
     "expect", .claim, help: "fails unless the claim holds now",
-    course: { (run: inout Run, claim: Expectation) throws(CommandFailure) in
+    operation: { (run: inout Run, claim: Expectation) throws(CommandFailure) in
       switch run.check(claim) {
       case .holds(let seen): return seen
       case .fails(let seen): throw CommandFailure(.expectation, "expected \(claim), but \(seen)")
@@ -74,6 +74,6 @@ extension Command {
 
   package static let recorded = InputVerb(
     "recorded", .step, help: "replays an event of a real node. Only saved recordings contain it", codes: 57,
-    isForOneRun: true, happensByItself: true, input: Input.recorded
+    isForOneRun: true, isSpontaneous: true, input: Input.recorded
   ) { if case .recorded(let step) = $0 { step } else { nil } }
 }

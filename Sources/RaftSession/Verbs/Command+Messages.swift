@@ -12,7 +12,7 @@ extension Command {
       if cluster.network.passage(of: item) == .cutOff { return "message \(item.number) is cut off: the link \(item.link) is cut" }
       let isUp = cluster.node(item.message.to)?.isAlive == true
       return isUp ? nil : "message \(item.number) cannot arrive: \(nodeName(item.message.to)) is down"
-    }, help: "the message arrives", codes: 5, isForOneRun: true, happensByItself: true, input: Input.deliver
+    }, help: "the message arrives", codes: 5, isForOneRun: true, isSpontaneous: true, input: Input.deliver
   ) { if case .deliver(let number) = $0 { number } else { nil } }
 
   package static let drop = InputVerb(

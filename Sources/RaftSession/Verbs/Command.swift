@@ -10,7 +10,7 @@ public struct Command: Sendable {
     /// Resolves to a list of inputs. If that fails, the run is unchanged.
     case inputs(@Sendable (Run) throws(CommandFailure) -> [Input])
     /// Drives the run itself, and may return a note.
-    case course(@Sendable (inout Run) throws(CommandFailure) -> String?)
+    case operation(@Sendable (inout Run) throws(CommandFailure) -> String?)
   }
 
   package let verb: any Verb
@@ -51,6 +51,16 @@ extension Command {
   public static func parse(_ line: String) throws(CommandSyntaxError) -> Command? { try parse(try Token.commandWords(of: line)) }
 
   static func parse(_ words: [Token]) throws(CommandSyntaxError) -> Command? {
+    do { return try parse(exactly: words) } catch {
+      // `//` is a valid value, so it starts a comment only where the line would otherwise be invalid.
+      guard let start: Int = words.firstIndex(where: { !$0.isQuoted && $0.text.hasPrefix("//") }),
+        let command: Command = try? parse(exactly: Array(words[..<start]))
+      else { throw error }
+      return command
+    }
+  }
+
+  private static func parse(exactly words: [Token]) throws(CommandSyntaxError) -> Command? {
     guard let first: Token = words.first else { return nil }
     guard let (verb, arguments) = resolveVerb(in: words) else {
       let typed: String = first.keyword ?? first.text
@@ -74,9 +84,10 @@ extension Command {
     }
     guard [cut.name, mend.name, heal.name].contains(verb.name) else { return (verb, arguments) }
     let last: String = arguments.last?.keyword ?? ""
+    let lastTwo: String = arguments.suffix(2).compactMap(\.keyword).joined()
     let isForOneKind: Bool =
       arguments.count > 1
-      && (last.hasPrefix("msg") || MessageNames.kind(last) != nil
+      && (last.hasPrefix("msg") || MessageNames.kind(last) != nil || MessageNames.kind(lastTwo) != nil
         || Keyword.suggestion(for: last, in: MessageNames.travellingNames) != nil)
     if verb.name == cut.name { return isForOneKind ? (block, arguments) : (verb, arguments) }
     if arguments.count == 1 && last == "all" { return (heal, []) }

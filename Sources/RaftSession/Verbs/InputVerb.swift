@@ -6,7 +6,7 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   package let help: String
   package let codes: [UInt8]
   package let isForOneRun: Bool
-  package let happensByItself: Bool
+  package let isSpontaneous: Bool
 
   private let parameters: (repeat each Part)
   private let input: @Sendable (repeat (each Part).Held) -> Input
@@ -19,7 +19,7 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   ///   - condition: An extra precondition. It returns false if there is nothing to do.
   ///   - held: Extracts the arguments from an input of this verb, and returns nil for any other.
   init(
-    _ name: String, _ parameters: repeat each Part, help: String, codes: UInt8..., isForOneRun: Bool = false, happensByItself: Bool = false,
+    _ name: String, _ parameters: repeat each Part, help: String, codes: UInt8..., isForOneRun: Bool = false, isSpontaneous: Bool = false,
     input: @escaping @Sendable (repeat (each Part).Held) -> Input,
     condition: (@Sendable (Run, repeat (each Part).Held) throws(CommandFailure) -> Bool)? = nil,
     held: @escaping @Sendable (Input) -> (repeat (each Part).Held)?
@@ -29,7 +29,7 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
     self.help = help
     self.codes = codes
     self.isForOneRun = isForOneRun
-    self.happensByItself = happensByItself
+    self.isSpontaneous = isSpontaneous
     self.input = input
     self.condition = condition
     self.held = held
@@ -37,13 +37,13 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
 
   package func callAsFunction(_ arguments: repeat (each Part).Written) -> Command {
     Command(
-      verb: self, arguments: (repeat each arguments), text: phrase.text(repeat each arguments),
+      verb: self, arguments: (repeat each arguments), text: syntax.text(repeat each arguments),
       deed: .inputs { run throws(CommandFailure) in try inputs(repeat each arguments, in: run) })
   }
 
-  private var phrase: Phrase<repeat each Part> { Phrase(name, repeat each parameters) }
-  package var usage: String { phrase.usage }
-  package var words: [WordKind] { phrase.words }
+  private var syntax: CommandSyntax<repeat each Part> { CommandSyntax(name, repeat each parameters) }
+  package var usage: String { syntax.usage }
+  package var words: [WordKind] { syntax.words }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Command {
     self(repeat try (each parameters).parse(&reader))

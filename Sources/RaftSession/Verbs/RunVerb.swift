@@ -21,10 +21,10 @@ package struct RunVerb<each Part: Parameter>: Verb {
   /// A verb that drives the run, and may return a note.
   init(
     _ name: String, _ parameters: repeat each Part, help: String,
-    course: @escaping @Sendable (inout Run, repeat (each Part).Written) throws(CommandFailure) -> String?
+    operation: @escaping @Sendable (inout Run, repeat (each Part).Written) throws(CommandFailure) -> String?
   ) {
     self.init(name, repeat each parameters, help: help) { (arguments: repeat (each Part).Written) in
-      .course { (run: inout Run) throws(CommandFailure) in try course(&run, repeat each arguments) }
+      .operation { (run: inout Run) throws(CommandFailure) in try operation(&run, repeat each arguments) }
     }
   }
 
@@ -38,7 +38,7 @@ package struct RunVerb<each Part: Parameter>: Verb {
   }
 
   package func callAsFunction(_ arguments: repeat (each Part).Written) -> Command {
-    Command(verb: self, arguments: (repeat each arguments), text: phrase.text(repeat each arguments), deed: deed(repeat each arguments))
+    Command(verb: self, arguments: (repeat each arguments), text: syntax.text(repeat each arguments), deed: deed(repeat each arguments))
   }
 
   /// Nil if the command has another verb.
@@ -46,9 +46,9 @@ package struct RunVerb<each Part: Parameter>: Verb {
     command.verb.name == name ? command.arguments as? (repeat (each Part).Written) : nil
   }
 
-  private var phrase: Phrase<repeat each Part> { Phrase(name, repeat each parameters) }
-  package var usage: String { phrase.usage }
-  package var words: [WordKind] { phrase.words }
+  private var syntax: CommandSyntax<repeat each Part> { CommandSyntax(name, repeat each parameters) }
+  package var usage: String { syntax.usage }
+  package var words: [WordKind] { syntax.words }
   package var isForOneRun: Bool { false }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Command {

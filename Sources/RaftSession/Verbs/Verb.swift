@@ -22,7 +22,7 @@ package protocol RecordedVerb: Verb {
   /// Its opcodes in a journal.
   var codes: [UInt8] { get }
   /// Whether its inputs also occur without the user, as ticks and deliveries do. Undo returns to just before the last input that does not.
-  var happensByItself: Bool { get }
+  var isSpontaneous: Bool { get }
 
   /// Whether the input belongs to this verb.
   func gives(_ input: Input) -> Bool

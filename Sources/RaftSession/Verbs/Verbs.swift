@@ -39,5 +39,5 @@ package enum Verbs {
 
 extension Input {
   /// Whether the user chose this input, as opposed to a tick or a delivery.
-  package var isIntervention: Bool { !Verbs.find(for: self) { $0.gives(self) ? $0.happensByItself : nil } }
+  package var isIntervention: Bool { !Verbs.find(for: self) { $0.gives(self) ? $0.isSpontaneous : nil } }
 }

@@ -1,5 +1,5 @@
 /// The written form of a verb and its parameters.
-struct Phrase<each Part: Parameter> {
+struct CommandSyntax<each Part: Parameter> {
   private let name: String
   private let parameters: (repeat each Part)
 

@@ -1,0 +1,99 @@
+import Raft
+import RaftSimulation
+import TextFormats
+
+/// A node's log in the notation of the screen: `no-op t1 ✓, [x t1] (y)`.
+struct LogBlocks {
+  private enum Block {
+    case committed(Entry)
+    case leaderApproved(Entry)
+    case selfApproved(Entry)
+    case gap
+  }
+
+  private let blocks: [Block]
+  private let isCompacted: Bool
+
+  init(of node: SimulatedNode, in cluster: Cluster) {
+    var entries: ArraySlice<Entry> = []
+    let shapes: String = cluster.logText(of: node) { (entry: Entry) -> String in
+      entries.append(entry)
+      return ""
+    }
+    blocks = shapes.split(separator: " ").map { (shape: Substring) -> Block in
+      switch shape {
+      case "..": .gap
+      case "()": .selfApproved(entries.removeFirst())
+      case "[]": .leaderApproved(entries.removeFirst())
+      default: .committed(entries.removeFirst())
+      }
+    }
+    isCompacted = node.disk.firstIndex() > 1
+  }
+
+  var text: String {
+    func label(_ entry: Entry) -> String { EntryValue(entry) == .noop ? "no-op" : EntryValue(entry).tag }
+    return blocks.enumerated().map { (position: Int, block: Block) -> String in
+      switch block {
+      case .committed(let entry): "\(label(entry)) t\(entry.term) ✓" + (position < blocks.count - 1 ? "," : "")
+      case .leaderApproved(let entry): "[\(label(entry)) t\(entry.term)]"
+      case .selfApproved(let entry): "(\(label(entry)))"
+      case .gap: ".."
+      }
+    }.joined(separator: " ")
+  }
+
+  /// Whether `typed` is this log. As on the screen, a gap may be blank and a term that repeats the previous one may be missing.
+  func matches(_ typed: String) -> Bool {
+    var scanner: Scanner = Scanner(rest: Scanner.squeezed(typed)[...])
+    while isCompacted && scanner.take("--") {}
+    var previousTerm: Term?
+    for block in blocks {
+      switch block {
+      case .gap: _ = scanner.take("..")
+      case .selfApproved(let entry):
+        guard scanner.take("(", "{"), scanner.takeValue(of: entry), scanner.takeEnd(")") else { return false }
+      case .leaderApproved(let entry):
+        guard scanner.take("[", "{"), scanner.takeValue(of: entry), scanner.take("t\(entry.term)") || entry.term == previousTerm,
+          scanner.takeEnd("]", "}")
+        else { return false }
+        previousTerm = entry.term
+      case .committed(let entry):
+        // The value itself may start with a brace.
+        let hasBraces: Bool = !scanner.takeValue(of: entry)
+        guard !hasBraces || scanner.take("{") && scanner.takeValue(of: entry), scanner.take("t\(entry.term)") || entry.term == previousTerm,
+          scanner.take("✓", "✔", "ok"), scanner.takeEnd(hasBraces ? "}" : "")
+        else { return false }
+        previousTerm = entry.term
+      }
+    }
+    return scanner.rest.isEmpty
+  }
+
+  private struct Scanner {
+    var rest: ArraySlice<Unicode.Scalar>
+
+    /// The screen pads its blocks, so spaces mean nothing.
+    static func squeezed(_ text: String) -> [Unicode.Scalar] { text.unicodeScalars.filter { !SourceText.isSpace($0) && $0 != "," } }
+
+    mutating func take(_ choices: String...) -> Bool { take(oneOf: choices) }
+
+    mutating func takeValue(of entry: Entry) -> Bool {
+      let value: EntryValue = EntryValue(entry)
+      // The tokenizer removes the quotes that the screen puts around an empty value.
+      return take(oneOf: value == .noop ? ["no-op", "noop", value.tag] : [value.tag, value == .text("") ? "" : value.cellTag])
+    }
+
+    /// Skips the marks for a conflict and a violation, which describe other nodes' logs as much as this one.
+    mutating func takeEnd(_ brackets: String...) -> Bool {
+      while take("≠", "!=", "!!") {}
+      return take(oneOf: brackets)
+    }
+
+    private mutating func take(oneOf choices: [String]) -> Bool {
+      guard let found: [Unicode.Scalar] = choices.lazy.map(Self.squeezed).first(where: { rest.starts(with: $0) }) else { return false }
+      rest = rest.dropFirst(found.count)
+      return true
+    }
+  }
+}
