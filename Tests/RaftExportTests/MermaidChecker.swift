@@ -27,7 +27,7 @@ struct MermaidChecker {
   mutating func read(_ text: String) -> String? {
     guard text.count <= 50_000 else { return "more than 50,000 characters" }
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-    guard lines.first?.trimmingCharacters(in: .whitespaces) == "sequenceDiagram" else { return "line 1: sequenceDiagram is expected" }
+    guard lines.first?.trimmingCharacters(in: .whitespaces) == "sequenceDiagram" else { return "line 1: expected sequenceDiagram" }
     for (number, line) in lines.enumerated().dropFirst() {
       if let problem = read(line: line.trimmingCharacters(in: .whitespaces)) { return "line \(number + 1): \(problem): \(line)" }
     }
@@ -64,15 +64,15 @@ struct MermaidChecker {
   }
 
   private mutating func note(_ text: String) -> String? {
-    guard let colon = text.firstIndex(of: ":") else { return "a note has a colon" }
+    guard let colon = text.firstIndex(of: ":") else { return "a note needs a colon" }
     let place = text[..<colon].trimmingCharacters(in: .whitespaces)
     let isOver = place.lowercased().hasPrefix("over ")
     guard let side = ["over ", "right of ", "left of "].first(where: { place.lowercased().hasPrefix($0) }) else {
       return "a note must be over, right of or left of a participant"
     }
     let names = place.dropFirst(side.count).split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }
-    guard !names.isEmpty, names.count <= (isOver ? 2 : 1) else { return "a note is over one or two" }
-    if let stranger = names.first(where: { !participants.contains($0) }) { return "\(stranger) is not declared" }
+    guard !names.isEmpty, names.count <= (isOver ? 2 : 1) else { return "a note must cover one or two participants" }
+    if let undeclared = names.first(where: { !participants.contains($0) }) { return "\(undeclared) is not declared" }
     noteCount += 1
     return Self.textProblem(String(text[text.index(after: colon)...]), isRequired: true)
   }
@@ -84,12 +84,12 @@ struct MermaidChecker {
   }
 
   private mutating func message(_ line: String) -> String? {
-    guard let arrow = Self.arrow(in: line) else { return "no statement of a sequence diagram" }
+    guard let arrow = Self.arrow(in: line) else { return "not a sequence diagram statement" }
     let from = line[..<arrow.lowerBound].trimmingCharacters(in: .whitespaces)
     var rest = line[arrow.upperBound...].drop { $0 == " " }
     let mark = rest.first.flatMap { "+-".contains($0) ? $0 : nil }
     if mark != nil { rest = rest.dropFirst() }
-    guard let colon = rest.firstIndex(of: ":") else { return "a message has a colon and a text" }
+    guard let colon = rest.firstIndex(of: ":") else { return "a message needs a colon and text" }
     let to = rest[..<colon].trimmingCharacters(in: .whitespaces)
     for name in [from, to] where !participants.contains(name) { return "\(name) is not declared" }
     if mark == "+", let problem = activate(to, isOn: true) { return problem }
@@ -110,14 +110,14 @@ struct MermaidChecker {
   }
 
   private static func nameProblem(_ name: String) -> String? {
-    if name.isEmpty { return "a name is expected" }
+    if name.isEmpty { return "expected a name" }
     if name.lowercased() == "end" { return "end is a reserved word" }
-    return name.contains { "+->:;,#<".contains($0) } ? "\(name) is no name" : nil
+    return name.contains { "+->:;,#<".contains($0) } ? "\(name) is not a valid name" : nil
   }
 
   /// A text may hold character references; a bare `#` begins one, and the bare word `end` may break the diagram, says the documentation.
   private static func textProblem(_ text: String, isRequired: Bool = false) -> String? {
-    if isRequired && text.trimmingCharacters(in: .whitespaces).isEmpty { return "a text is expected" }
+    if isRequired && text.trimmingCharacters(in: .whitespaces).isEmpty { return "expected text" }
     let bare = text.replacingOccurrences(of: "#([0-9]+|[a-z]+);", with: "", options: .regularExpression)
     if bare.contains("#") { return "a bare # begins a character reference" }
     return text.split(separator: " ").contains { $0.lowercased() == "end" } ? "the bare word end" : nil

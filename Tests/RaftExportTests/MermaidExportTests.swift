@@ -76,8 +76,8 @@ import Testing
     "autonumber\n" + two + "A->>B: 1: a, b -> c (end)",
   ]
   static let refused = [
-    ("A->>B: hello", "A is not declared"), (two + "A->>B", "a colon"), (two + "A->>B:", "a text is expected"),
-    (two + "A=>>B: x", "no statement"), (two + "A->>B: x; y", "semicolon"), (two + "A->>B: #1", "bare #"),
+    ("A->>B: hello", "A is not declared"), (two + "A->>B", "a colon"), (two + "A->>B:", "expected text"),
+    (two + "A=>>B: x", "not a sequence diagram statement"), (two + "A->>B: x; y", "semicolon"), (two + "A->>B: #1", "bare #"),
     (two + "A->>B: the end", "word end"), (two + "loop x\nA->>B: y", "has no end"), (two + "A->>B: y\nend", "end without a block"),
     (two + "alt x\nA->>B: y\nand z\nend", "is outside par"), (two + "participant A", "declared twice"), ("participant end", "reserved"),
     (two + "Note above A: x", "over, right of or left of"), (two + "Note over A,B,A: x", "one or two"),

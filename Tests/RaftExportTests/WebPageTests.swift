@@ -31,7 +31,7 @@ extension Trait where Self == ConditionTrait {
   }
 
   @Test(
-    "Every event shows the terminal's roles, blocks, headline and messages in flight", arguments: ["partition", "contention", "break-m16"])
+    "Every event shows the terminal's roles, headline and messages in flight", arguments: ["partition", "contention", "break-m16"])
   func views(name: String) throws {
     var run = try scenario(name)
     let data = try data(of: WebPageExport.text(of: run))
@@ -39,7 +39,6 @@ extension Trait where Self == ConditionTrait {
     let parts = try #require(data["parts"] as? [Any])
     func resolved(_ positions: Any?) -> [Any] { (positions as? [Int] ?? []).map { parts[$0] } }
     func objects(_ positions: Any?) -> [[String: Any]] { resolved(positions).compactMap { $0 as? [String: Any] } }
-    let states: [LogCell.State: String] = [.selfApproved: "self-approved", .leaderApproved: "leader-approved"]
     #expect(events.count == run.eventCount + 1)
     var shown: [String: Any] = [:]
     for (number, event) in events.enumerated() {
@@ -47,18 +46,67 @@ extension Trait where Self == ConditionTrait {
       shown.merge(try #require(event["view"] as? [String: Any])) { $1 }
       let view = run.clusterView()
       #expect(objects(shown["nodes"]).map { $0["role"] as? String } == view.nodes.map(\.role.rawValue))
-      let logs = resolved(shown["logs"]).map { log in
-        objects(log).map { cell -> String in "\(cell["state"] ?? "") \(cell["value"] ?? "") \(cell["rival"] != nil)" }
-      }
-      let expected = view.nodes.map { node in
-        node.cells.map { cell -> String in "\(states[cell.state] ?? String(describing: cell.state)) \(cell.value) \(cell.isRival)" }
-      }
-      #expect(logs == expected, "event \(number)")
       let headline = try #require(shown["headline"] as? Int)
       if let lead = run.headline(view)?.lead { #expect((parts[headline] as? [String])?[1] == lead) }
       let statuses = objects(shown["rows"]).flatMap { $0["ends"] as? [[Any]] ?? [] }.map { $0[1] as? String }
       #expect(statuses.count { $0 != "received" && $0 != "lost" } == view.messages.count, "event \(number)")
     }
+  }
+
+  /// Compares the page's history of the logs with whole logs that are rebuilt at every event.
+  private func expectWholeLogs(of run: Run, checksRivals: Bool) throws {
+    let data = try data(of: WebPageExport.text(of: run))
+    let logs = try #require(data["logs"] as? [[[Any]]])
+    let cells = try #require(data["cells"] as? [[String: Any]]).map { cell -> String in
+      let state = (cell["state"] as? String ?? "").replacing("-a", with: "A")
+      let flags = [cell["volatile"] != nil, cell["violation"] != nil, checksRivals && cell["rival"] != nil]
+      return "\(state) \(cell["value"] ?? "") \(cell["term"] as? Int ?? 0) \(flags)"
+    }
+    var run = run
+    run.seek(to: 0)
+    for event in 1...run.eventCount {
+      run.stepForward()
+      let view = run.clusterView(history: checksRivals ? nil : MessageHistory())
+      for (offset, column) in view.columns.enumerated() {
+        let version = try #require(logs[offset].last { $0[0] as? Int ?? 0 <= event }, "event \(event), index \(column.index)")
+        let expected = view.nodes.map { node -> String in
+          let cell = node.cells[offset]
+          return "\(cell.state) \(cell.value) \(cell.term ?? 0) \([!cell.isDurable, cell.isViolation, checksRivals && cell.isRival])"
+        }
+        try #require((version[3] as? [Int])?.map { cells[$0] } == expected, "event \(event), index \(column.index)")
+        #expect((version[1] is String) == (column.track != nil) && version[2] as? Int == column.delays)
+      }
+    }
+  }
+
+  @Test("The page has every index of every log at every event", arguments: ["partition", "contention", "late-joiner", "break-m16"])
+  func wholeLogs(name: String) throws { try expectWholeLogs(of: scenario(name), checksRivals: true) }
+
+  @Test(
+    "The logs stay complete under random faults",
+    arguments: 1...(ProcessInfo.processInfo.environment["FASTRAFT_SEEDS"].flatMap { UInt64($0) } ?? 6))
+  func wholeLogsUnderFaults(seed: UInt64) throws {
+    var schedule = RandomSchedule(seed: seed, fastPath: seed % 4 > 0)
+    schedule.run(eventCount: 400)
+    var run = Run(settings: schedule.cluster.settings)
+    for input in schedule.inputs.prefix(600) { run.act(input) }
+    try expectWholeLogs(of: run, checksRivals: false)
+  }
+
+  @Test("Early indexes can be reached, and a busy run says which event its pictures show", .needsBrowser) func longRun() throws {
+    let run = try elected(then: (0..<30).map { "propose 1 v\($0)" } + ["settle", "tick 140"])
+    let script = """
+      const seen = [text("#logs-range"), text("[data-node=S1]")];
+      element("#logs-range button").click();
+      seen.push(text("#logs-range"), text("[data-node=S1]"));
+      go(data.events.findLastIndex((event, number) => event.view.event !== number));
+      seen.push(current, text("#place"), text("#headline"));
+      report(seen);
+      """
+    let seen = try Browser.report(from: WebPageExport.text(of: run), script: script)
+    #expect(seen[0].hasPrefix("indexes 8–31 of 31") && seen[1].contains("v29") && !seen[1].contains("v0"))
+    #expect(seen[2].hasPrefix("indexes 1–24 of 31") && seen[3].contains("v0") && !seen[3].contains("v29"))
+    #expect(seen[5].hasPrefix("event \(seen[4]) of") && seen[6].contains("not every event is drawn. The pictures show event"))
   }
 
   @Test("The page has the colours of the built-in themes", arguments: ["dark", "light"]) func colours(theme: String) throws {

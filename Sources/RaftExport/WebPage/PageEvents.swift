@@ -7,15 +7,16 @@ import TextFormats
 
 /// Replays a run and encodes each event for the page, with a bounded amount of work per event.
 struct PageEvents {
-  /// How many of the latest log indexes the page shows.
-  private static let indexCount: LogIndex = 24
   private static let rowCount: Int = 12
   private static let pendingRowCountMax: Int = 24
-  /// A view costs more with every message in flight. Above this many, only some events get one, and the page steps over the others.
+  /// A view costs more with every message in flight. Above this many, only some events get one. The others keep their own
+  /// lines, and the page says which event its pictures show.
   private static let busyMessageCount: Int = 256
 
   private var run: Run
   private var encoder: ViewEncoder
+  private var logs: LogEncoder = LogEncoder()
+  private var logChanges: LogChanges = LogChanges()
   private var history: MessageHistory = MessageHistory()
   private var lastShown: Int = 0
   /// The rows of the last view, if it had nothing in flight but heartbeats and no undecided value.
@@ -42,7 +43,7 @@ struct PageEvents {
     return [
       ("events", JSONText.array(events)), ("parts", JSONText.array(page.encoder.parts)), ("axis", diagram.axis.json),
       ("diagram", diagram.json),
-    ]
+    ] + page.logs.members
   }
 
   private init(run: Run, encoder: ViewEncoder) {
@@ -52,6 +53,7 @@ struct PageEvents {
 
   private mutating func json(of record: EventRecord, milestone: Milestone?, isRequired: Bool) -> String {
     let isRoutine: Bool = Self.isRoutine(record)
+    logChanges.add(record)
     if !isRoutine {
       history.extend(from: record.number, in: run)
       history.trim(toMessageCount: (Self.rowCount + 4) * run.nodeIDs.count)
@@ -59,9 +61,10 @@ struct PageEvents {
     let lines: String = run.lines(of: record.number).jsonArray { line in ((line.node.map { nodeName($0) + " " } ?? "") + line.text).json }
     var members: [(String, String)] = [("time", "\(record.time)"), ("lines", lines)]
     if isRoutine { members.append(("routine", "true")) }
+    if !record.touched.isEmpty { members.append(("written", record.touched.jsonArray { "[\($0.node),\($0.index)]" })) }
     if let milestone { members.append(("milestone", run.label(of: milestone).json)) }
     // The tallies compare every open index with every message, so the interval grows with the square.
-    let load: Int = run.cluster.network.messages.count / Self.busyMessageCount
+    let load: Int = run.cluster.waitingCount / Self.busyMessageCount
     let distance: Int = record.number - lastShown
     if isRequired || distance > 4 * load * load { members.append(("view", view(isRoutine: isRoutine && distance == 1))) }
     return JSONText.object(members)
@@ -73,16 +76,27 @@ struct PageEvents {
     // Most events of a long run are heartbeats, which leave the finished rows as they are.
     let kept: [SequenceRow]? = isRoutine && isIdle ? restingRows : nil
     let last: LogIndex = max(run.indexLast, 1)
-    let first: LogIndex = last > Self.indexCount ? last - Self.indexCount + 1 : 1
-    var view: ClusterView = run.clusterView(indexes: first...last, history: kept == nil ? history : MessageHistory())
+    let changed: ClosedRange<LogIndex>? = logChanges.take(from: run)
+    var view: ClusterView = run.clusterView(indexes: changed ?? last...last, history: kept == nil ? history : MessageHistory())
+    if changed != nil { logs.add(view, event: run.cursor) }
     let headline: Headline = run.headline(view) ?? Headline(.neutral, "This is the start of the run.")
     view.sequence = (kept ?? []) + view.sequence
     // Telling rival values apart takes the history.
     let hasOpenVote: Bool = view.tallies.contains { $0.purpose == .fastTrack && $0.outcome == .open }
-    let isUndecided: Bool = hasOpenVote || view.nodes.contains { $0.cells.contains { $0.hasEntry && $0.term == nil } }
+    let isUndecided: Bool = hasOpenVote || logChanges.hasSlots
     restingRows = isIdle && !isUndecided ? view.sequence.filter { !$0.isPending }.suffix(Self.rowCount) : nil
+    if restingRows != nil && kept == nil { forgetMessages(before: view.sequence) }
     view.sequence = Self.visible(view.sequence)
     return encoder.changes(in: view, headline: headline)
+  }
+
+  /// Drops the history that has scrolled out of view, because every later view would pay for it.
+  private mutating func forgetMessages(before rows: [SequenceRow]) {
+    let shown: ArraySlice<SequenceRow> = rows.filter { !$0.isPending }.suffix(Self.rowCount)
+    guard let start: Int = shown.compactMap({ $0.note?.event ?? $0.group?.messages.compactMap(\.endedIn).min() }).min() else { return }
+    let count: Int = rows.reduce(0) { $0 + ($1.group?.messages.count { $0.endedIn ?? 0 >= start } ?? 0) }
+    // Trimming drops the notes before the oldest message, so that message must precede the rows that are shown.
+    history.trim(toMessageCount: max(count + 1, Self.rowCount))
   }
 
   /// The latest rows, and earlier ones that are still pending.

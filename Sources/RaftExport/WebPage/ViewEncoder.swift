@@ -5,10 +5,10 @@ import TextFormats
 
 /// Encodes successive views as JSON.
 ///
-/// Consecutive views are nearly equal, so each node, cell, row and tally is stored once in ``parts`` and referred to by its position.
+/// Consecutive views are nearly equal, so each node, row and tally is stored once in ``parts`` and referred to by its position.
 struct ViewEncoder {
   private static let tallyCount: Int = 6
-  private static let valueLength: Int = 12
+  private static let writeCount: Int = 3
 
   private(set) var parts: [String] = []
   private let names: MessageNames
@@ -17,6 +17,8 @@ struct ViewEncoder {
   private var previous: ClusterView?
   private var previousMembers: [String: String] = [:]
   private var recentRows: [SequenceRow: String] = [:]
+  private var recentTallies: [(tally: VoteTally, reference: String)] = []
+  private var knownNodes: [NodeView: String] = [:]
 
   init(names: MessageNames) { self.names = names }
 
@@ -25,13 +27,12 @@ struct ViewEncoder {
     let pending: [Int] = [MessageView.Status.inFlight, .held, .blocked].map { status in view.messages.count { $0.status == status } }
     var members: [(String, String)] = [
       ("headline", part(JSONText.array([Ink(headline.tone).rawValue.json, headline.lead.json, headline.detail.json]))),
-      ("status", part(Self.status(of: view))), ("nodes", view.nodes.jsonArray { part(Self.json(of: $0)) }),
-      ("rows", rows(of: view)), ("pending", JSONText.array(pending.map { "\($0)" })),
+      ("status", part(Self.status(of: view))), ("nodes", view.nodes.jsonArray { node($0) }), ("rows", rows(of: view)),
+      ("pending", JSONText.array(pending.map { "\($0)" })), ("lastIndex", "\(view.lastIndex)"),
+      ("hiddenTallies", "\(view.tallies.dropFirst(Self.tallyCount).count { $0.outcome == .open })"),
     ]
-    if view.columns != previous?.columns { members.append(("columns", view.columns.jsonArray { part(Self.json(of: $0)) })) }
-    if view.nodes.map(\.cells) != previous?.nodes.map(\.cells) { members.append(("logs", logs(of: view))) }
     let tallies: ArraySlice<VoteTally> = view.tallies.prefix(Self.tallyCount)
-    if tallies != previous?.tallies.prefix(Self.tallyCount) { members.append(("tallies", tallies.jsonArray { part(Self.json(of: $0)) })) }
+    if tallies != previous?.tallies.prefix(Self.tallyCount) { members.append(("tallies", references(to: tallies))) }
     previous = view
     return JSONText.object(members.filter { previousMembers.updateValue($0.1, forKey: $0.0) != $0.1 })
   }
@@ -45,23 +46,28 @@ struct ViewEncoder {
     return String(parts.count - 1)
   }
 
+  private mutating func node(_ node: NodeView) -> String {
+    var node: NodeView = node
+    node.cells = []
+    if !node.pendingWrites.isEmpty { return part(Self.json(of: node)) }
+    if let known: String = knownNodes[node] { return known }
+    let reference: String = part(Self.json(of: node))
+    knownNodes[node] = reference
+    return reference
+  }
+
+  private mutating func references(to tallies: ArraySlice<VoteTally>) -> String {
+    let known: [(tally: VoteTally, reference: String)] = recentTallies
+    recentTallies = tallies.map { tally in known.first { $0.tally == tally } ?? (tally, part(Self.json(of: tally))) }
+    return recentTallies.jsonArray(\.reference)
+  }
+
   private mutating func rows(of view: ClusterView) -> String {
     // A row's route depends on the number of nodes.
     let known: [SequenceRow: String] = view.nodes.count == previous?.nodes.count ? recentRows : [:]
     let references: [String] = view.sequence.map { known[$0] ?? part(json(of: $0, in: view)) }
     recentRows = Dictionary(zip(view.sequence, references)) { first, _ in first }
     return JSONText.array(references)
-  }
-
-  private mutating func logs(of view: ClusterView) -> String {
-    let labels: ValueLabels = ValueLabels(view.nodes.flatMap(\.cells).map(\.value), length: Self.valueLength)
-    var known: [LogCell: String] = [:]
-    var logs: [String] = []
-    for node in view.nodes {
-      for cell in node.cells where known[cell] == nil { known[cell] = part(Self.json(of: cell, label: labels[cell.value])) }
-      logs.append(part(JSONText.array(node.cells.compactMap { known[$0] })))
-    }
-    return JSONText.array(logs)
   }
 
   private func json(of row: SequenceRow, in view: ClusterView) -> String {
@@ -107,31 +113,9 @@ struct ViewEncoder {
   private static func json(of node: NodeView) -> String {
     JSONText.object([
       ("id", "\(node.id)"), ("name", node.name.json), ("role", node.role.rawValue.json), ("term", "\(node.term)"),
-      ("timer", node.timer.jsonOrNull { "\(Int($0 * 100))" }), ("writes", node.pendingWrites.prefix(3).jsonArray(\.json)),
+      ("timer", node.timer.jsonOrNull { "\(Int($0 * 100))" }), ("writes", node.pendingWrites.prefix(writeCount).jsonArray(\.json)),
+      ("hiddenWrites", "\(node.pendingWrites.dropFirst(writeCount).count)"),
     ])
-  }
-
-  private static func json(of column: LogColumn) -> String {
-    JSONText.array([
-      "\(column.index)", column.track.jsonOrNull { $0 == .fast ? "\"FAST\"" : "\"classic\"" }, column.delays.jsonOrNull { "\($0)" },
-    ])
-  }
-
-  private static func json(of cell: LogCell, label: String) -> String {
-    let state: String =
-      switch cell.state {
-      case .empty: "empty"
-      case .compacted: "compacted"
-      case .selfApproved: "self-approved"
-      case .leaderApproved: "leader-approved"
-      case .committed: "committed"
-      case .conflict: "conflict"
-      }
-    let flags: [(name: String, isSet: Bool)] = [
-      ("rival", cell.isRival), ("volatile", !cell.isDurable), ("new", cell.isNew), ("violation", cell.isViolation),
-    ]
-    let members: [(String, String)] = [("state", state.json), ("value", label.json), ("term", cell.term.jsonOrNull { "\($0)" })]
-    return JSONText.object(members + flags.filter(\.isSet).map { ($0.name, "true") })
   }
 
   private static func json(of tally: VoteTally) -> String {

@@ -2,15 +2,21 @@
 // The page of a run or a lesson. Each event's view lists only what changed, and refers to data.parts by position.
 const lastEvent = data.events.length - 1;
 if (!data.stops?.length) delete data.stops;
-data.events.reduce((previous, event) => (event.view ? (event.view = { ...previous, ...event.view }) : previous), {});
+data.events.reduce((previous, event, number) => (event.view = event.view ? { ...previous, ...event.view, event: number } : previous), {});
 
+// While hundreds of messages are in flight, only some events have a view of their own. The others get the latest one.
 function viewAt(event) {
-  const { headline, status, nodes, logs, columns, rows, tallies, pending } = data.events[event].view;
+  const { headline, status, nodes, rows, tallies, ...rest } = data.events[event].view;
   const parts = (positions) => positions.map((position) => data.parts[position]);
-  return {
-    ...data.parts[status], headline: data.parts[headline], columns: parts(columns), rows: parts(rows), tallies: parts(tallies), pending,
-    nodes: parts(nodes).map((node, position) => ({ ...node, cells: parts(data.parts[logs[position]]) })),
-  };
+  return { ...rest, ...data.parts[status], headline: data.parts[headline], rows: parts(rows), tallies: parts(tallies), nodes: parts(nodes) };
+}
+
+// One index of all logs, with a cell for each node.
+function columnAt(index, view) {
+  const versions = data.logs[index - 1] ?? [];
+  const [, track = null, delays = null, cells = []] = versions[lastPassing(versions, ([event]) => event <= view.event)] ?? [];
+  const isNew = (node) => data.events[view.event].written?.some(([id, other]) => id === node.id && other === index);
+  return { index, track, delays, cells: view.nodes.map((node, position) => ({ state: "empty", ...data.cells[cells[position]], new: isNew(node) })) };
 }
 
 const roleInks = { leader: "leader", "stale leader": "conflict", candidate: "election", "pre-candidate": "election", crashed: "quiet", unknown: "quiet" };
@@ -25,7 +31,8 @@ function drawStatus(view) {
   show(
     element("#status"), span("", `term ${view.term} `), span("bold", leaders.length ? `leader ${leaders.join(", ")} ` : "no leader "),
     span("", `${view.track} `), view.faults.map((fault) => block("conflict filled bold", fault)), view.membership && span("leader", view.membership));
-  const [ink, lead, detail] = view.headline;
+  const note = `Hundreds of messages are waiting, so not every event is drawn. The pictures show event ${view.event}.`;
+  const [ink, lead, detail] = view.event === current ? view.headline : ["text", `${data.events[current].lines[0] ?? ""}.`, block("election filled", note)];
   show(element("#headline"), span(`${ink} bold`, `${lead} `), detail);
 }
 
@@ -122,20 +129,39 @@ function drawCell(cell, node, isClassic) {
   return block(`${look} ${cell.new ? "new" : ""}`, [brackets[0], ...parts, brackets[1]].filter(Boolean).join(" "));
 }
 
+const indexesShown = 24;
+// The last index that the logs show, or null to follow their end.
+let logsEnd = null;
+
+function drawLogRange(first, last, view) {
+  const move = (text, end, isPossible) => button(text, () => {
+    logsEnd = end >= view.lastIndex ? null : Math.max(end, indexesShown);
+    drawLogs(view);
+  }, isPossible ? {} : { disabled: "" });
+  show(element("#logs-range"), view.lastIndex > indexesShown && [
+    `indexes ${first}–${last} of ${view.lastIndex} `, move("First", 0, first > 1), move("Earlier", last - indexesShown, first > 1),
+    move("Later", last + indexesShown, last < view.lastIndex), move("Latest", view.lastIndex, last < view.lastIndex),
+  ]);
+}
+
 function drawLogs(view) {
-  const header = (title, cell) => html("tr", {}, html("th", { class: "quiet" }, title), view.columns.map((column) => html("td", {}, cell(column))));
+  const last = Math.min(logsEnd ?? view.lastIndex, view.lastIndex);
+  const first = Math.max(1, last - indexesShown + 1);
+  const columns = Array.from({ length: last - first + 1 }, (_, offset) => columnAt(first + offset, view));
+  drawLogRange(first, last, view);
+  const header = (title, cell) => html("tr", {}, html("th", { class: "quiet" }, title), columns.map((column) => html("td", {}, cell(column))));
   const row = (node) => html(
     "tr", { "data-node": node.name },
     html("th", {}, span("bold", `${node.name} `), span(node.role === "follower" ? "quiet" : `${roleInk(node)} bold`, node.role === "leader" ? "LEADER" : node.role)),
-    node.cells.map((cell) => html("td", {}, drawCell(cell, node, view.classic))));
-  const wall = () => html("tr", {}, html("td", { class: "conflict wall", colspan: view.columns.length + 1 }, "partition"));
+    columns.map(({ cells }) => html("td", {}, drawCell(cells[view.nodes.indexOf(node)], node, view.classic))));
+  const wall = () => html("tr", {}, html("td", { class: "conflict wall", colspan: columns.length + 1 }, "partition"));
   const sides = view.sides.length ? view.sides.map((side) => view.nodes.filter((node) => side.nodes.includes(node.id))) : [view.nodes];
   show(element("#logs"), html(
-    "table", {}, header("index", ([index]) => span("bold", `${index}`)),
-    header("committed", ([, track]) => track && span("committed bold", view.classic ? "✓" : track)),
-    header("delays", ([, , delays]) => span("quiet", `${delays ?? ""}`)), sides.map((nodes, position) => [position > 0 && wall(), nodes.map(row)])));
-  element("#logs").scrollLeft = element("#logs").scrollWidth;
-  const has = (test) => view.nodes.some((node) => node.cells.some(test));
+    "table", {}, header("index", ({ index }) => span("bold", `${index}`)),
+    header("committed", ({ track }) => track && span("committed bold", view.classic ? "✓" : track)),
+    header("delays", ({ delays }) => span("quiet", `${delays ?? ""}`)), sides.map((nodes, position) => [position > 0 && wall(), nodes.map(row)])));
+  if (logsEnd === null) element("#logs").scrollLeft = element("#logs").scrollWidth;
+  const has = (test) => columns.some(({ cells }) => cells.some(test));
   const key = [
     has((cell) => cell.violation) && block("conflict filled bold", "!! unsafe"), !view.classic && block("self slot bold", "(self-approved)"),
     view.classic ? block("text", "[not known to be committed]") : block("leader filled", "[leader-approved]"),
@@ -174,7 +200,9 @@ function drawMessages(view) {
   const spacing = view.nodes.length > 6 ? 28 : 42;
   const xOf = (id) => 78 + spacing * view.nodes.findIndex((node) => node.id === id);
   const labelX = 60 + spacing * view.nodes.length;
-  const writes = view.nodes.flatMap((node) => node.writes.map((text) => ({ mark: "{ }", ink: "text", node: node.id, text: `${node.name} is writing ${text}` })));
+  const writes = view.nodes.flatMap((node) =>
+    [...node.writes.map((text) => `is writing ${text}`), ...(node.hiddenWrites > 0 ? [`has ${node.hiddenWrites} more waiting`] : [])]
+      .map((text) => ({ mark: "{ }", ink: "text", node: node.id, text: `${node.name} ${text}` })));
   const rows = [...view.rows, ...writes];
   const height = 26 + 20 * Math.max(rows.length, 12);
   let width = labelX + 470;
@@ -218,7 +246,8 @@ function drawVotes(view) {
       tally.thresholds.map(([text, isReached]) => (isReached ? line("committed", `${text} ✓`) : line("text", text))), tally.note && line("quiet", tally.note),
     ],
   ]);
-  show(element("#votes"), html("table", {}, html("tr", { class: "quiet" }, html("th"), view.nodes.map((node) => html("td", {}, node.name))), tallies));
+  const names = html("tr", { class: "quiet" }, html("th"), view.nodes.map((node) => html("td", {}, node.name)));
+  show(element("#votes"), html("table", {}, names, tallies, view.hiddenTallies > 0 && line("quiet", `${view.hiddenTallies} more open, not shown`)));
 }
 
 const showDiagram = drawTimeDiagram(element("#diagram"), data.diagram);
@@ -257,11 +286,8 @@ function drawMilestones() {
   }));
 }
 
-// While hundreds of messages are in flight, only some events have a view. The first and the last event always do.
 function go(event) {
-  const direction = event > current ? 1 : -1;
   current = Math.max(0, Math.min(lastEvent, event));
-  while (!data.events[current].view) current += direction;
   const view = viewAt(current);
   element("#scrub").value = current;
   show(element("#place"), `event ${current} of ${lastEvent}`);

@@ -1,0 +1,109 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// Finds the log indexes whose cells may have changed, so that a page can show whole logs without rebuilding them at every event.
+struct LogChanges {
+  /// What determines the cells of a node, apart from the contents of its log.
+  private struct NodeSummary {
+    struct Slot: Hashable {
+      let index: LogIndex
+      let content: ContentID
+    }
+
+    let isAlive: Bool
+    let leaderTerm: Term?
+    let isUnknown: Bool
+    let compacted: LogIndex
+    let last: LogIndex
+    let lastTerm: Term
+    let frontier: LogIndex
+    let slots: [Slot]
+    let waitingWrites: [Message]
+
+    init(_ node: SimulatedNode) {
+      (isAlive, isUnknown, waitingWrites) = (node.isAlive, node.isUnknown, node.waitingWrites)
+      frontier = max(node.raft?.frontier ?? node.disk.hardState.commit, node.application.appliedIndex)
+      guard let replica: Replica = node.raft?.replica else {
+        let disk: MemoryStorage = node.disk
+        (leaderTerm, compacted, last) = (nil, disk.firstIndex() - 1, disk.lastIndex())
+        lastTerm = (try? disk.term(at: last)) ?? 0
+        slots = disk.slots.map { Slot(index: $0.index, content: $0.content) }
+        return
+      }
+      (leaderTerm, compacted, last) = (replica.role == .leader ? replica.term : nil, replica.log.firstIndex - 1, replica.log.lastIndex)
+      lastTerm = replica.log.termOrZero(at: last)
+      slots = replica.slots.entries.map { Slot(index: $0.index, content: $0.content) }
+    }
+  }
+
+  /// A violation can mark the cells of several indexes, so this many recent ones are checked together from then on.
+  private static let violationIndexCount: LogIndex = 24
+
+  private var nodes: [NodeSummary] = []
+  private var lastCommitted: LogIndex = 0
+  private var faultCount: Int = 0
+  private var changed: ClosedRange<LogIndex>?
+
+  /// Whether any node had a self-approved entry at the last call of ``take(from:)``.
+  var hasSlots: Bool { nodes.contains { !$0.slots.isEmpty } }
+
+  /// Call this for every event.
+  mutating func add(_ record: EventRecord) {
+    for entry in record.touched { include(entry.index) }
+    if case .recorded(let step) = record.input, case .begins = step.event { include(between: 0, .max) }
+  }
+
+  /// A range that covers every change since the last call. It may extend beyond the end of the logs.
+  mutating func take(from run: Run) -> ClosedRange<LogIndex>? {
+    let cluster: Cluster = run.cluster
+    let current: [NodeSummary] = cluster.nodes.map(NodeSummary.init)
+    let faults: Int = cluster.diskFaults.count + cluster.violations.count
+    if current.count != nodes.count || faults != faultCount { include(between: 0, .max) }
+    include(between: lastCommitted, cluster.commits.lastIndex)
+    for (old, new) in zip(nodes, current) {
+      compare(old, new)
+      // Uncommitted cells are compared with the leader's log. Committed ones matter too once safety is broken.
+      if old.leaderTerm != new.leaderTerm { include(between: cluster.violations.isEmpty ? lastCommitted : 0, .max) }
+    }
+    if !cluster.violations.isEmpty { include(between: run.indexLast - min(run.indexLast, Self.violationIndexCount), .max) }
+    (nodes, lastCommitted, faultCount) = (current, cluster.commits.lastIndex, faults)
+    defer { changed = nil }
+    return changed
+  }
+
+  private mutating func compare(_ old: NodeSummary, _ new: NodeSummary) {
+    if old.isUnknown != new.isUnknown { include(between: 0, .max) }
+    include(between: old.compacted, new.compacted)
+    include(between: old.last, new.last)
+    include(between: old.frontier, new.frontier)
+    if old.isAlive != new.isAlive || old.lastTerm != new.lastTerm { include(between: min(old.frontier, new.frontier), new.last) }
+    if old.slots != new.slots {
+      for slot in Set(old.slots).symmetricDifference(new.slots) { include(slot.index) }
+    }
+    for message in old.waitingWrites.difference(from: new.waitingWrites).map(\.element) {
+      for entry in message.storageWrite.entries { include(entry.index) }
+      for case .insert(let entry) in message.storageWrite.slotWrites { include(entry.index) }
+    }
+  }
+
+  private mutating func include(_ index: LogIndex) {
+    changed = min(changed?.lowerBound ?? index, index)...max(changed?.upperBound ?? index, index)
+  }
+
+  /// Includes the indexes above the lower of two boundaries, up to the higher one.
+  private mutating func include(between one: LogIndex, _ other: LogIndex) {
+    guard one != other else { return }
+    include(min(one, other) + 1)
+    include(max(one, other))
+  }
+}
+
+extension CollectionDifference.Change {
+  fileprivate var element: ChangeElement {
+    switch self {
+    case .insert(_, let element, _), .remove(_, let element, _): element
+    }
+  }
+}

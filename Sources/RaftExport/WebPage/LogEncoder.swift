@@ -1,0 +1,70 @@
+import ClusterView
+import Raft
+import TextFormats
+
+/// Encodes the logs of a run as the history of each index, so that the page can show any index as of any event.
+struct LogEncoder {
+  private static let valueLength: Int = 12
+
+  /// An index as it is from an event on.
+  private struct Version {
+    let event: Int
+    let column: LogColumn
+    /// For each node, a position in ``cells``.
+    let cells: [Int]
+  }
+
+  /// The versions of index 1, 2 and so on, oldest first.
+  private var versions: [[Version]] = []
+  private var cells: [LogCell] = []
+  private var positions: [LogCell: Int] = [:]
+
+  /// Records those of the view's indexes that have changed.
+  mutating func add(_ view: ClusterView, event: Int) {
+    for (offset, column) in view.columns.enumerated() {
+      let slot: Int = Int(column.index) - 1
+      while versions.count <= slot { versions.append([]) }
+      let version: Version = Version(event: event, column: column, cells: view.nodes.map { position(of: $0.cells[offset]) })
+      if versions[slot].last?.column != column || versions[slot].last?.cells != version.cells { versions[slot].append(version) }
+    }
+  }
+
+  /// `logs` has a list of `[event, track, delays, cells]` for each index, and `cells` has the distinct cells.
+  var members: [(String, String)] {
+    // Values are shortened together, so that each has one label throughout the run.
+    let labels: ValueLabels = ValueLabels(cells.map(\.value), length: Self.valueLength)
+    return [("logs", versions.jsonArray { $0.jsonArray(Self.json(of:)) }), ("cells", cells.jsonArray { Self.json(of: $0, labels) })]
+  }
+
+  private mutating func position(of cell: LogCell) -> Int {
+    // The event lists the cells that it wrote.
+    var cell: LogCell = cell
+    cell.isNew = false
+    if let position: Int = positions[cell] { return position }
+    positions[cell] = cells.count
+    cells.append(cell)
+    return cells.count - 1
+  }
+
+  private static func json(of version: Version) -> String {
+    let track: String = version.column.track.jsonOrNull { $0 == .fast ? "\"FAST\"" : "\"classic\"" }
+    return "[\(version.event),\(track),\(version.column.delays.jsonOrNull { "\($0)" }),\(version.cells.jsonArray { "\($0)" })]"
+  }
+
+  private static func json(of cell: LogCell, _ labels: ValueLabels) -> String {
+    let state: String =
+      switch cell.state {
+      case .empty: "empty"
+      case .compacted: "compacted"
+      case .selfApproved: "self-approved"
+      case .leaderApproved: "leader-approved"
+      case .committed: "committed"
+      case .conflict: "conflict"
+      }
+    let flags: [(name: String, isSet: Bool)] = [("rival", cell.isRival), ("volatile", !cell.isDurable), ("violation", cell.isViolation)]
+    let members: [(String, String)] = [
+      ("state", state.json), ("value", labels[cell.value].json), ("term", cell.term.jsonOrNull { "\($0)" }),
+    ]
+    return JSONText.object(members + flags.filter(\.isSet).map { ($0.name, "true") })
+  }
+}
