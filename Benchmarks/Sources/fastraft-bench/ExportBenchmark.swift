@@ -33,18 +33,14 @@ struct ExportBenchmark: ParsableCommand {
   }
 
   private func measure(_ name: String, page: (_ scale: Int) throws -> Page) throws {
-    // The first export also hashes the page's script.
-    _ = WebPageExport.text(of: Run(settings: ClusterSettings()))
-    var usual: Double?
-    for scale in [1, 10, 100] {
-      let page: Page = try page(scale)
-      let start: clock_t = clock()
-      let size: Int = page.export().utf8.count
-      let milliseconds: Double = Double(clock() - start) * 1000 / Double(CLOCKS_PER_SEC)
-      let perEvent: Double = milliseconds / Double(page.eventCount)
-      usual = usual ?? perEvent
-      let growth: Double = perEvent / (usual ?? perEvent)
-      let figures: String = String(format: "%6d %8d %8.0f %8d %7.2f", scale, page.eventCount, milliseconds, size / 1024, growth)
+    let pages: [Page] = try GrowthMeasurement.scales.map(page)
+    var sizes: [Int] = pages.map { _ in 0 }
+    let jobs: [() -> Void] = pages.indices.map { position in { sizes[position] = pages[position].export().utf8.count } }
+    let times: [Double] = try GrowthMeasurement.milliseconds(of: jobs)
+    for (position, scale) in GrowthMeasurement.scales.enumerated() {
+      let eventCount: Int = pages[position].eventCount
+      let growth: Double = times[position] / Double(eventCount) / (times[0] / Double(pages[0].eventCount))
+      let figures: String = String(format: "%6d %8d %8.0f %8d %7.2f", scale, eventCount, times[position], sizes[position] / 1024, growth)
       print(name.padding(toLength: 12, withPad: " ", startingAt: 0) + figures)
     }
   }

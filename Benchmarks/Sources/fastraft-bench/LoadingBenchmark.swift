@@ -9,33 +9,25 @@ struct LoadingBenchmark: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "loading",
     abstract: "Open scenarios and lessons of 1, 10 and 100 times the usual size.",
-    discussion: "Growth is the time per line relative to the usual size, so 1.0 is linear. Peak memory is that of the whole process so far."
-  )
+    discussion: "Growth is the time per line relative to the usual size, so 1.0 is linear.")
 
   func run() throws {
-    print("input            scale    lines       ms  growth  peak MiB")
+    print("input            scale    lines       ms  growth")
     try measure("saved session", text: Self.session, open: Self.openScenario)
     try measure("proposals", text: Self.proposals, open: Self.openScenario)
     try measure("lesson --check", text: Self.lesson) {
       _ = try LessonPlayback(try Lesson.parse($0, file: "lesson"), file: "lesson", checksProse: true)
     }
+    print("peak memory: \(Self.peakMebibytes) MiB")
   }
 
-  private func measure(_ name: String, text: (_ scale: Int) throws -> String, open: (String) throws -> Void) throws {
-    var usual: Double?
-    for scale in [1, 10, 100] {
-      let file: String = try text(scale)
-      let lineCount: Int = file.utf8.count { $0 == 0x0A }
-      var best: Double = .infinity
-      for _ in 0..<(scale == 100 ? 1 : 3) {
-        let start: clock_t = clock()
-        try open(file)
-        best = min(best, Double(clock() - start) * 1000 / Double(CLOCKS_PER_SEC))
-      }
-      let perLine: Double = best / Double(lineCount)
-      usual = usual ?? perLine
-      let figures: String = String(
-        format: "%6d %8d %8.0f %7.2f %9d", scale, lineCount, best, perLine / (usual ?? perLine), Self.peakMebibytes)
+  private func measure(_ name: String, text: (_ scale: Int) throws -> String, open: @escaping (String) throws -> Void) throws {
+    let files: [String] = try GrowthMeasurement.scales.map(text)
+    let lineCounts: [Int] = files.map { $0.utf8.count { $0 == 0x0A } }
+    let times: [Double] = try GrowthMeasurement.milliseconds(of: files.map { file in { try open(file) } })
+    for (position, scale) in GrowthMeasurement.scales.enumerated() {
+      let growth: Double = times[position] / Double(lineCounts[position]) / (times[0] / Double(lineCounts[0]))
+      let figures: String = String(format: "%6d %8d %8.0f %7.2f", scale, lineCounts[position], times[position], growth)
       print(name.padding(toLength: 16, withPad: " ", startingAt: 0) + figures)
     }
   }
