@@ -132,17 +132,18 @@ let program: [Target] = [
   module(
     "Presentation",
     session + [
-      "ClusterView", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftTranscripts", "RaftVerification", "TerminalUI",
-      "TextFormats",
+      "ClusterView", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftTraces", "RaftTranscripts", "RaftVerification",
+      "TerminalUI", "TextFormats",
     ]),
   module("RaftExplanation", session + ["ClusterView"]),
   module(
-    "RaftExport", session + ["ClusterView", "RaftExplanation", "RaftLessons", "TextFormats"],
+    "RaftExport", session + ["ClusterView", "RaftExplanation", "RaftLessons", "RaftTraces", "TextFormats"],
     resources: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
       .map { .embedInCode("WebPage/\($0)") }),
   module("RaftLessons", session + ["ClusterView", "RaftExplanation", "TextFormats"], resources: lessons),
   module("RaftSession", ["Raft", "RaftRecording", "RaftSimulation", "TextFormats"], resources: scenarios + brokenRules),
   module("RaftSimulation", ["Raft"], settings: strict + optimized),
+  module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"], settings: strict + optimized),
   module("RaftTranscripts", ["Raft"]),
   module(
     "RaftVerification", session + ["TextFormats"],
@@ -156,8 +157,9 @@ let program: [Target] = [
   .executableTarget(
     name: "fastraft",
     dependencies: session + [
-      "CBuildOrigin", "NcursesTerminal", "Platform", "Presentation", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording",
-      "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
+      "CBuildOrigin", "ClusterView", "NcursesTerminal", "Platform", "Presentation", "RaftExplanation", "RaftExport", "RaftLessons",
+      "RaftRecording",
+      "RaftTraces", "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
     ],
     swiftSettings: explicitImports),
 ]
@@ -198,6 +200,7 @@ let testTargets: [Target] = [
   tests("RaftSimulationTests", ["RaftExplanation", "RaftSession", "RaftSimulation", "TestSupport"]),
   tests("RaftStorageTests", ["RaftStorage", "RaftTesting"]),
   tests("RaftTests", ["Raft", "RaftTesting"]),
+  tests("RaftTracesTests", ["RaftTraces", "TestSupport"]),
   tests("RaftTranscriptsTests", ["RaftTranscripts", "TestSupport"], exclude: ["Transcripts"]),
   tests("RaftVerificationTests", ["RaftVerification", "TestSupport"]),
   tests("RepositoryTests", ["Raft", "TestSupport"]),

@@ -24,6 +24,8 @@ public struct ClusterView: Hashable, Sendable {
   public var membership: String?
   /// The first safety property that the run has violated.
   public var violatedProperty: String?
+  /// False for another program's trace, which shows only what that program reports.
+  public var isComplete: Bool = true
 
   public init() {}
 

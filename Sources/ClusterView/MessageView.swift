@@ -9,8 +9,10 @@ public struct MessageView: Hashable, Sendable {
     case blocked
     case received
     case lost
+    /// A trace does not say whether it arrived.
+    case unknown
 
-    public var isPending: Bool { self != .received && self != .lost }
+    public var isPending: Bool { self != .received && self != .lost && self != .unknown }
   }
 
   /// What a message is for, which decides its colour.
@@ -28,6 +30,8 @@ public struct MessageView: Hashable, Sendable {
     /// The index or term, such as `index 2`.
     public var detail: String = ""
     public var purpose: Purpose
+    /// Whether the verb is another program's own name for the message. The kind is then only an approximation, and is not shown.
+    public var isForeign: Bool = false
     /// Whether a different value was proposed for the same index first.
     public var isRival: Bool = false
 

@@ -15,12 +15,16 @@ public struct NodeView: Hashable, Sendable {
     case crashed
     /// A recording has no data for the node at this time.
     case unknown
+    /// The node runs, but its trace does not report its role.
+    case unreported = "role unknown"
   }
 
   public var id: NodeID
   public var name: String
   public var role: Role
   public var term: Term
+  /// False if a trace does not report the term.
+  public var isTermKnown: Bool = true
   /// The fraction of the election timeout that is left. Nil if the node will not start an election.
   public var timer: Double?
   /// One cell per column of the view. For a crashed node, the contents of its disk.
@@ -36,6 +40,9 @@ public struct NodeView: Hashable, Sendable {
   }
 
   public var isRunning: Bool { role != .crashed && role != .unknown }
+
+  /// The term in digits, or `?`.
+  public var termText: String { isTermKnown ? "\(term)" : "?" }
 }
 
 /// The header of a log index.
@@ -72,6 +79,8 @@ public struct LogCell: Hashable, Sendable {
   public var value: String = ""
   /// The term of a leader-approved entry. Nil for a self-approved one.
   public var term: Term?
+  /// False if a trace leaves something out: the term of this entry, or, for an empty cell, whether there is an entry at all.
+  public var isKnown: Bool = true
   /// Whether a different value was proposed for this index first.
   public var isRival: Bool = false
   /// False while the write is waiting for a slow disk.

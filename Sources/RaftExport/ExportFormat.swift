@@ -1,4 +1,5 @@
 import RaftSession
+import RaftTraces
 
 /// A format for a whole run. The raw value is its name in `fastraft export` and `:export`.
 public enum ExportFormat: String, CaseIterable, Sendable {
@@ -6,6 +7,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
   case shiviz
   case mermaid
   case html
+  case trace
 
   public var help: String {
     switch self {
@@ -13,6 +15,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     case .shiviz: "a log for ShiViz, which draws the happened-before order"
     case .mermaid: "a sequence diagram for documents"
     case .html: "a self-contained web page that plays the run"
+    case .trace: "the event format that fastraft open reads"
     }
   }
 
@@ -23,6 +26,18 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     case .shiviz: ExportedText(ShiVizExport.text(of: run, names: names))
     case .mermaid: MermaidExport.export(run, names: names)
     case .html: ExportedText(WebPageExport.text(of: run, title: title, names: names))
+    case .trace: ExportedText(TraceExport.text(of: run, names: names))
+    }
+  }
+
+  /// Exports another program's run. Formats with a size limit cover the events that lead up to `step`, unless `first` is given.
+  public func export(_ run: TraceRun, title: String, from first: Int? = nil, to step: Int) -> ExportedText {
+    switch self {
+    case .jsonl: ExportedText(ForeignRunExport(run).jsonLines)
+    case .shiviz: ExportedText(ForeignRunExport(run).shiViz)
+    case .mermaid: ForeignRunExport(run).mermaid(from: first, to: step)
+    case .html: ForeignRunPage.export(run, title: title, step: step)
+    case .trace: ExportedText(ForeignRunExport(run).sourceLines)
     }
   }
 }

@@ -15,6 +15,8 @@ struct StatusLine {
   let count: Int?
   /// Nil if the run is not simulated.
   let seed: UInt64?
+  /// Where a trace comes from. It replaces the state of the fast track, which a trace does not report.
+  var source: String?
 
   private struct Item {
     var text: StyledText
@@ -46,7 +48,7 @@ struct StatusLine {
   private func items(_ glyphs: GlyphSet) -> [Item] {
     var items: [Item] = [
       Item(text: StyledText("fastraft", .statusBarStrong, .bold), rank: 8),
-      Item(text: StyledText("term \(view.term)", .statusBar), rank: 5),
+      Item(text: StyledText(view.nodes.contains(where: \.isTermKnown) ? "term \(view.term)" : "term unknown", .statusBar), rank: 5),
       Item(text: StyledText(leaderText, .statusBarStrong, .bold), rank: 3),
     ]
     if let partition = view.partitionText {
@@ -57,7 +59,7 @@ struct StatusLine {
       let text: String = cuts.count > 2 ? "\(cuts.count) links cut" : "Cut: " + cuts.map { $0.text(in: view) }.joined(separator: ", ")
       items.append(Item(text: StyledText(" \(text) ", .linkCut, [.bold, .reverse]), rank: 7, action: .links))
     }
-    items.append(Item(text: StyledText(trackText, .statusBar), rank: 9))
+    items.append(Item(text: StyledText(source ?? trackText, .statusBar), rank: 9))
     if let count { items.append(Item(text: StyledText("\(count)", .statusBarStrong, .bold), rank: 2, isRight: true)) }
     if let seed { items.append(Item(text: StyledText("seed \(seed)", .statusBar), rank: 10, isRight: true)) }
     items += [
@@ -65,14 +67,15 @@ struct StatusLine {
       Item(text: StyledText(mode, .statusBar, mode == "paused" ? [] : .bold), rank: isLive ? 1 : 7, isRight: true, action: .playPause),
     ]
     guard let property = view.violatedProperty else {
-      return items + [Item(text: StyledText(glyphs.hasHalfBlocks ? "✓ safe" : "safe", .statusBar), rank: 7, isRight: true)]
+      let text: String = !view.isComplete ? "no violation so far" : glyphs.hasHalfBlocks ? "✓ safe" : "safe"
+      return items + [Item(text: StyledText(text, .statusBar), rank: 7, isRight: true)]
     }
     return items + [Item(text: StyledText(" VIOLATED: \(property) ", .error, [.bold, .reverse]), rank: 1, isRight: true)]
   }
 
   private var leaderText: String {
     let leaders: [NodeView] = view.nodes.filter { $0.role == .leader }
-    guard let leader = leaders.first else { return "no leader" }
+    guard let leader = leaders.first else { return view.nodes.contains { $0.role == .unreported } ? "no known leader" : "no leader" }
     if leaders.count > 1 { return "leaders " + leaders.map(\.name).joined(separator: ", ") }
     return "leader \(leader.name)" + (leader.term < view.term ? " (term \(leader.term))" : "")
   }

@@ -3,6 +3,7 @@ import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
+import RaftTraces
 import TerminalUI
 
 /// The read-only state that components draw from.
@@ -41,7 +42,16 @@ struct Scene: Sendable {
     var highlights: Set<Highlight> = []
   }
 
+  /// Another program's run at one step.
+  struct Trace: Sendable {
+    let run: TraceRun
+    let step: Int
+    let view: ClusterView
+  }
+
   let run: Run
+  /// If set, it is shown instead of the simulation, which is then empty.
+  @Boxed var trace: Trace? = nil
   /// The key bindings, which never change during the screen's lifetime.
   let keys: KeyMap
   @Boxed var circumstances: Circumstances
@@ -61,13 +71,17 @@ struct Scene: Sendable {
   }
 
   /// The view model of the cluster at the cursor.
-  var cluster: ClusterView { sight?.cluster ?? run.clusterView(indexes: 1...1) }
+  var cluster: ClusterView { trace?.view ?? sight?.cluster ?? run.clusterView(indexes: 1...1) }
+
+  /// The number of the current event.
+  var cursor: Int { trace?.step ?? run.cursor }
 
   var headline: Headline? { sight?.headline }
 
   /// The details of the selection. Computed on every call.
   func inspector(isBrief: Bool) -> InspectorView {
-    run.inspectorView(node: self.selectedNode, message: self.selectedMessage, in: cluster, isBrief: isBrief)
+    if let trace { return trace.run.inspector(at: trace.step, node: self.selectedNode, message: self.selectedMessage) }
+    return run.inspectorView(node: self.selectedNode, message: self.selectedMessage, in: cluster, isBrief: isBrief)
   }
 
   /// The simulation's details, for commands. Computed on every call.

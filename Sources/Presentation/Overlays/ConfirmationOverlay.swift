@@ -23,6 +23,12 @@ struct ConfirmationOverlay: Component {
     self.orders = orders
   }
 
+  /// Asks whether to overwrite an existing file.
+  init(replacing path: String, with text: String) {
+    let lines: [String] = ["\(path) already exists.", "Its contents will be overwritten."]
+    self.init("Replace the file?", lines, yes: "replace", [.ask(.replace(path: path, text: text))])
+  }
+
   var offers: [KeyOffer] { [KeyOffer(.confirm, label: answer)] + Self.allOffers.dropFirst() }
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {

@@ -1,5 +1,7 @@
+import ClusterView
 import Raft
 import RaftSimulation
+import RaftTraces
 import TerminalUI
 
 /// Lists the events and their reasons, newest last, with the rule for the newest one below.
@@ -18,7 +20,7 @@ struct EventsPane: Component, Hashable {
     case .rowUp: back += steps
     default: return nil
     }
-    back = min(max(back, 0), max(scene.run.cursor - 1, 0))
+    back = min(max(back, 0), max(scene.cursor - 1, 0))
     return []
   }
 
@@ -27,6 +29,7 @@ struct EventsPane: Component, Hashable {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
     let room = canvas.panel(.events, StyledText("Events", .title, .bold), isFocused: scene.isFocused, in: rect)
     guard room.height > 0 else { return }
+    if let trace = scene.trace { return draw(lines(of: trace, count: room.height), isFocused: scene.isFocused, in: room, on: &canvas) }
     let text = EventText(
       run: scene.run, event: max(scene.run.cursor - back, 0), title: scene.title, keys: scene.keys, glyphs: canvas.glyphs)
     let hasRule = scene.layout?.kind != .compact && room.height >= 6
@@ -43,9 +46,25 @@ struct EventsPane: Component, Hashable {
       for (row, line) in text.startLines(width: room.width).enumerated() { canvas.write(line, row: row, in: room) }
       return
     }
+    draw(lines.map { ($0.event, text.text(of: $0)) }, isFocused: scene.isFocused, in: room, on: &canvas)
+  }
+
+  private func lines(of trace: Scene.Trace, count: Int) -> [(event: Int, text: StyledText)] {
+    let last: Int = trace.step - back
+    let nameWidth: Int = trace.view.nodes.map(\.name.columns).max() ?? 0
+    return stride(from: max(last - count + 1, 1), through: last, by: 1).map { (step: Int) -> (Int, StyledText) in
+      let line: TraceEventLine = trace.run.line(of: step)
+      var text: StyledText = StyledText("\(step) ".padded(toColumns: max(7, "\(last) ".count)), .dim)
+      text.append((line.node.map(trace.view.name) ?? "").padded(toColumns: max(nameWidth + 1, 4)), .text, .bold)
+      text.append(line.text, line.tone.role)
+      return (step, text)
+    }
+  }
+
+  private func draw(_ lines: [(event: Int, text: StyledText)], isFocused: Bool, in room: Rect, on canvas: inout Canvas) {
     // Wrap instead of truncating, because the reason is at the end of each sentence. Keep the newest lines visible.
     let parts = lines.flatMap { line in
-      canvas.glyphs.show(text.text(of: line)).wrapped(toColumns: max(room.width, 1), hangingIndent: EventText.indent).enumerated().map {
+      canvas.glyphs.show(line.text).wrapped(toColumns: max(room.width, 1), hangingIndent: EventText.indent).enumerated().map {
         (event: line.event, isFirst: $0.offset == 0, text: $0.element)
       }
     }
@@ -56,7 +75,7 @@ struct EventsPane: Component, Hashable {
     for (row, part) in shown.enumerated() {
       canvas.write(part.text, row: row, in: room)
       canvas.hit(room.row(row), .event(part.event))
-      if scene.isFocused && shown.startIndex + row == newest { canvas.buffer.select(room.row(row).columns(0, count: 5)) }
+      if isFocused && shown.startIndex + row == newest { canvas.buffer.select(room.row(row).columns(0, count: 5)) }
     }
   }
 }

@@ -16,6 +16,7 @@ extension NodeView.Role {
     case .staleLeader: Style(.conflict, .bold)
     case .candidate, .preCandidate: Style(.candidate, .bold)
     case .follower: Style(.follower)
+    case .unreported: Style(.dim)
     case .learner, .nonMember: Style(.learner)
     case .crashed, .unknown: Style(.crashed)
     }
@@ -45,6 +46,7 @@ extension MessageView.Status {
     case .blocked: "blocked"
     case .received: "received"
     case .lost: "lost"
+    case .unknown: "arrival unknown"
     }
   }
 }

@@ -7,29 +7,33 @@ struct Panes: Sendable {
   var logs: LogsPane = LogsPane()
   var messages: MessagesPane = MessagesPane()
   var events: EventsPane = EventsPane()
-}
 
-extension ClusterScreen {
+  /// The logs stand in for the lesson, which is not always there.
   subscript(pane: Pane) -> any Component {
     get {
       switch pane {
-      case .logs: panes.logs
-      case .messages: panes.messages
+      case .logs, .lesson: logs
+      case .messages: messages
       case .votes: VotesPane()
-      case .events: panes.events
-      case .lesson: lesson.pane ?? panes.logs
+      case .events: events
       case .cluster: ClusterPane()
       }
     }
     set {
       switch newValue {
-      case let newValue as LogsPane: panes.logs = newValue
-      case let newValue as MessagesPane: panes.messages = newValue
-      case let newValue as EventsPane: panes.events = newValue
-      case let newValue as LessonPane: lesson.pane = newValue
+      case let newValue as LogsPane: logs = newValue
+      case let newValue as MessagesPane: messages = newValue
+      case let newValue as EventsPane: events = newValue
       default: break
       }
     }
+  }
+}
+
+extension ClusterScreen {
+  subscript(pane: Pane) -> any Component {
+    get { if pane == .lesson, let page = lesson.pane { page } else { panes[pane] } }
+    set { if let page = newValue as? LessonPane { lesson.pane = page } else { panes[pane] = newValue } }
   }
 
   /// The read-only state that components get.

@@ -6,13 +6,7 @@ extension ClusterScreen {
   /// Draws the last line: the keys of the topmost overlay, or of the main screen.
   func drawFooter(_ scene: Scene, on canvas: inout Canvas) {
     let help: KeyOffer = KeyOffer(.help, label: "help")
-    if let top = stack.last {
-      guard canvas.bounds.width >= 40, canvas.bounds.height >= 12 else { return }
-      let hasHelp: Bool = top.offers.contains { $0.actions == [.help] }
-      canvas.drawKeyBar(
-        top.offers.filter { $0.actions != [.help] }, last: hasHelp ? help : nil, in: canvas.bounds.row(canvas.bounds.height - 1))
-      return
-    }
+    if let top = stack.last { return canvas.drawKeyBar(of: top) }
     guard let rect = scene.layout?.hints else { return }
     if presenter.isOn {
       presenter.draw(in: rect, on: &canvas, playback.autoplay)

@@ -27,7 +27,7 @@ extension ClusterScreen {
     let lowest: Int? = stack.lastIndex { $0.isWhole }
     var scene: Scene = lowest == nil ? drawMain(on: &canvas) : scene()
     scene.glyphs = glyphs
-    for position in stack.indices.dropFirst(lowest ?? 0) { drawOverlay(position, scene, on: &canvas) }
+    for position in stack.indices.dropFirst(lowest ?? 0) { canvas.draw(overlay: &stack[position], at: position, scene) }
     if stack.last?.isWhole == true, let notice {
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: size.width), row: size.height - 2, in: canvas.bounds)
     }
@@ -116,34 +116,12 @@ extension ClusterScreen {
 
   /// Draws the lines between and below the panes.
   private func drawLines(_ layout: ScreenLayout, _ scene: Scene, on canvas: inout Canvas) {
-    if !layout.votesLine.isEmpty && !scene.isQuestionOpen {
-      let summary: StyledText = VotesDrawing(view: scene.cluster, glyphs: canvas.glyphs).summary(width: layout.votesLine.width - 2)
-      canvas.write(summary, row: 0, column: 1, in: layout.votesLine)
-      canvas.hit(layout.votesLine, .pane(.votes))
-    }
-    if layout.kind == .compact && !focus.enlargesMessages { canvas.drawTabs(besides: focus.lowerPane, on: layout[focus.lowerPane]) }
+    canvas.drawPaneSummaries(scene, layout, lowerPane: focus.enlargesMessages ? nil : focus.lowerPane)
     let text: HeadlineText = HeadlineText(scene)
     Banner(text: text.headline.lead, role: text.headline.tone.role).draw(in: layout.banner, on: &canvas)
     text.draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &canvas)
     guard !layout.timeline.isEmpty else { return }
     Timeline(view: run.timeline(resolution: layout.timeline.width - 2, hidesFuture: lesson.pane != nil))
       .draw(in: layout.timeline, on: &canvas)
-  }
-
-  private mutating func drawOverlay(_ position: Int, _ scene: Scene, on canvas: inout Canvas) {
-    canvas.owner = .top(position)
-    var component: any Component = stack[position]
-    if !component.isWhole {
-      canvas.hit(canvas.bounds, .beside)
-      if component.backdrop == .logs, let lower = scene.layout?.lower, lower.height >= 5 {
-        canvas.dock = lower
-      } else if component.backdrop != .visible {
-        canvas.buffer.restyle(canvas.bounds) { $0 = Style(.dim, on: $0.surface) }
-      }
-    }
-    component.draw(in: canvas.bounds, on: &canvas, scene)
-    stack[position] = component
-    canvas.owner = .main
-    canvas.dock = nil
   }
 }

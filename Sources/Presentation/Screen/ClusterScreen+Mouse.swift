@@ -25,10 +25,7 @@ extension ClusterScreen {
       if top.offers.contains(where: { $0.actions.contains(action) }) { handleInOverlay(key, as: action) }
       return
     }
-    let pane = input.hits.last { hit in
-      if case .pane = hit.target { hit.rect.contains(position) } else { false }
-    }
-    if case .pane(let pane)? = pane?.target { focus.pane = pane }
+    if let pane = input.pane(at: position) { focus.pane = pane }
     perform(action)
   }
 
@@ -67,8 +64,7 @@ extension ClusterScreen {
 
   /// Scrubs along the timeline, even if the pointer has moved off it.
   private mutating func drag(to position: Point) {
-    guard let dragged = input.dragged, case .timeline(let events) = dragged.target, !events.isEmpty else { return }
-    travel(to: events[min(max(position.x - dragged.rect.x, 0), events.count - 1)])
+    if let event = input.draggedEvent(at: position) { travel(to: event) }
   }
 
   private mutating func travel(to event: Int) {

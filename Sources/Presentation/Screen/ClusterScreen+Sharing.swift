@@ -47,12 +47,12 @@ extension ClusterScreen {
   }
 
   /// Splits at the first space, even if a combining mark follows it.
-  private static func firstWordAndRest(_ text: String) -> [String] {
+  static func firstWordAndRest(_ text: String) -> [String] {
     text.utf8.split(separator: UInt8(ascii: " "), maxSplits: 1).map { String(decoding: $0, as: UTF8.self) }
   }
 
   /// In `logs FILE` the first word is a part of the screen, but `logs` alone is a file name.
-  private static func partAndPath(_ text: String) -> (part: ScreenPart?, path: String) {
+  static func partAndPath(_ text: String) -> (part: ScreenPart?, path: String) {
     let words: [String] = firstWordAndRest(text)
     guard words.count == 2, let part = ScreenPart(rawValue: words[0].lowercased()) else { return (nil, path(text)) }
     return (part, path(words[1]))

@@ -152,10 +152,7 @@ public struct ClusterScreen: Sendable {
 
   /// Asks whether to overwrite an existing file.
   public mutating func askToReplace(file path: String, with text: String) {
-    open(
-      ConfirmationOverlay(
-        "Replace the file?", ["\(path) already exists.", "Its contents will be overwritten."], yes: "replace",
-        [.ask(.replace(path: path, text: text))]))
+    open(ConfirmationOverlay(replacing: path, with: text))
   }
 
   /// Reports that an effect failed.

@@ -144,6 +144,7 @@ extension ScreenKey {
     .opening(WhyOverlay.opener),
     .opening(WhyNotOverlay.opener),
     .opening(RecoveryOverlay.opener),
+    .opening(ClientHistoryOverlay.opener),
   ]
 
   private static let program: [ScreenKey] = [
@@ -183,7 +184,7 @@ extension ScreenKey {
 package enum Components {
   static let all: [any Component.Type] = [
     BranchesOverlay.self, ComparisonOverlay.self, ExploreOverlay.self, GalleryOverlay.self, GlossaryOverlay.self, HelpOverlay.self,
-    InspectorOverlay.self,
+    InspectorOverlay.self, ClientHistoryOverlay.self,
     LeavingOverlay.self, LegendOverlay.self, LinksOverlay.self, MembersOverlay.self, PartitionOverlay.self, PromptOverlay.self,
     ConfirmationOverlay.self,
     RaceMode.self,

@@ -109,7 +109,8 @@ public struct TimeDiagram: Hashable, Sendable {
         (label.ink, label.text) = (note.kind.look.ink, note.text)
         if let x = note.node.flatMap({ columns[$0] }) { (label.mark, label.markX) = (note.kind.look.mark, x) }
       case .messages(let group):
-        (label.ink, label.text, label.kind) = (group.content.ink, group.content.fullText, names.name(of: group.content.kind))
+        (label.ink, label.text) = (group.content.ink, group.content.fullText)
+        if !group.content.isForeign { label.kind = names.name(of: group.content.kind) }
         (label.delay, label.route) = ("delay \(group.delay)", group.route(in: source.view))
         label.lastEvent = group.messages.map(\.sentIn).max() ?? 0
         addArrows(of: group, source, columns)

@@ -77,7 +77,7 @@ struct ViewEncoder {
       return JSONText.object([
         ("delay", "\(group.delay)"), ("ink", content.ink.rawValue.json), ("hub", "\(group.hub)"), ("reply", "\(group.isReply)"),
         ("ends", ends), ("route", group.route(in: view).json), ("text", content.summary.json), ("detail", content.detail.json),
-        ("kind", names.name(of: content.kind).json),
+        ("kind", (content.isForeign ? "" : names.name(of: content.kind)).json),
       ])
     }
   }
@@ -162,6 +162,7 @@ extension MessageView.Status {
     case .blocked: "blocked"
     case .received: "received"
     case .lost: "lost"
+    case .unknown: "arrival unknown"
     }
   }
 }

@@ -9,7 +9,7 @@ import UserFiles
 struct OpenCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "open",
-    abstract: "Open the recordings of real nodes on the screen or as text, or check them.",
+    abstract: "Open the recordings of real nodes, or the trace of your own Raft, on the screen or as text, or check them.",
     usage: "fastraft open <path> ... [--check] [--json] [--plain]",
     discussion: """
       A path is a recording, or a directory with recordings. The nodes of fastraft serve make them, and so does the library \
@@ -17,12 +17,18 @@ struct OpenCommand: ParsableCommand {
 
       --check replays the recordings and compares each node with its recorded states. It also checks that every received message was sent. \
       The exit status is 1 if something differs, or if a safety property is broken.
+
+      Any other file is read as a trace: the output of a program that prints lines such as @raft {"node": 1, "event": "state", "term": 2}, \
+      or a state trace of etcd/raft. Give one file, one file per node, or - for standard input. The screen opens at the first step that \
+      breaks a rule of Raft, and follows a file that grows. With --check, the exit status is 0 if no rule is broken, 1 if one is, and 2 if \
+      the input is unusable. Traces.md in the documentation describes the events.
       """)
 
-  @Argument(help: ArgumentHelp("Recordings, or directories with recordings.", valueName: "path"), completion: .file())
-  var paths: [String]
+  @Argument(
+    help: ArgumentHelp("Recordings, traces, or directories with them. - is standard input.", valueName: "path"), completion: .file())
+  var paths: [String] = []
 
-  @Flag(name: .long, help: "Check the recordings, and print what was found.")
+  @Flag(name: .long, help: "Check the recordings or the trace, and print what was found.")
   var check = false
 
   @Flag(name: .long, help: "With --check: print JSON.")
@@ -36,6 +42,7 @@ struct OpenCommand: ParsableCommand {
   @OptionGroup var audience: AudienceOptions
 
   func validate() throws {
+    if paths.isEmpty && !TraceInput.hasStandardInput { throw ValidationError("open: expected a <path>, or a trace on standard input") }
     if json && !check { throw ValidationError("open: --json prints what --check finds; expected --check too") }
     if check && (plain || audience.isGiven) {
       throw ValidationError("open: --check opens nothing; expected no --plain, --present or --autoplay")
@@ -46,6 +53,7 @@ struct OpenCommand: ParsableCommand {
   }
 
   func run() throws {
+    if let files = TraceInput.files(in: paths) { return try openTrace(files) }
     let recordings: [Recording]
     do throws(UnusableRecordings) { recordings = try Recording.load(paths) } catch { throw Failure.unusable(error.description) }
     if check { return try RecordingCheck(recordings: recordings).run(json: json) }

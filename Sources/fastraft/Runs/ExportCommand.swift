@@ -3,6 +3,7 @@ import Presentation
 import RaftExport
 import RaftSession
 import RaftSimulation
+import RaftTraces
 import TerminalUI
 import UserFiles
 
@@ -12,7 +13,7 @@ extension ScreenPart: ExpressibleByArgument {}
 struct ExportCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "export",
-    abstract: "Export a run as a web page, JSON Lines, ShiViz, Mermaid or asciicast, or its screen as SVG or text.",
+    abstract: "Export a run as a web page, JSON Lines, ShiViz, Mermaid, a trace or asciicast, or its screen as SVG or text.",
     usage:
       "fastraft export <file> --format <format> [--part <part>] [--output <path>] [--from <event>] [--to <event>] [--width <columns>] [--height <rows>] [--theme <name|path>] [--ascii] [--names <paper|etcd>]",
     discussion: Format.allCases.map { "\($0): \($0.help)." }.joined(separator: "\n"))
@@ -55,7 +56,8 @@ struct ExportCommand: ParsableCommand {
   }
 
   @Argument(
-    help: ArgumentHelp("A scenario file, or the name of a built-in scenario.", valueName: "file"), completion: Completions.scenarios)
+    help: ArgumentHelp("A scenario file, the name of a built-in scenario, or a trace.", valueName: "file"),
+    completion: Completions.scenarios)
   var file: String
 
   @Option(
@@ -114,21 +116,50 @@ struct ExportCommand: ParsableCommand {
   }
 
   func run() throws {
-    let start: Start = try Start(file: file, settings: ClusterSettings())
+    let start: Start
+    do { start = try Start(file: file, settings: ClusterSettings()) } catch {
+      guard let runs = try TraceInput.runs(ifTrace: file) else { throw error }
+      return try exportTrace(runs)
+    }
     if let problem = start.problem { throw Failure.failed(problem) }
     var run: Run = start.run
-    let event: Int = at ?? run.eventCount
-    guard (0...run.eventCount).contains(event) else {
-      throw Failure(message: "export: there is no event \(event); expected --at from 0 to \(run.eventCount)", status: 64)
+    let event: Int = try lastEvent(default: run.eventCount, count: run.eventCount)
+    // With the cursor at the start, a page opens at the first election.
+    run.seek(to: format.isPage && part == nil && at == nil ? 0 : event)
+    try write(try export(run, title: start.title ?? file))
+  }
+
+  /// Validates `--from` and `--to`.
+  private func lastEvent(default usual: Int, count: Int) throws -> Int {
+    let event: Int = at ?? usual
+    guard (0...count).contains(event) else {
+      throw Failure(message: "export: there is no event \(event); expected --at from 0 to \(count)", status: 64)
     }
     if let from, !(1...max(event, 1)).contains(from) {
       throw Failure(message: "export: --from \(from): expected an event from 1 to \(event), where the export ends", status: 64)
     }
-    // With the cursor at the start, a page opens at the first election.
-    run.seek(to: format.isPage && part == nil && at == nil ? 0 : event)
-    let exported: ExportedText = try export(run, title: start.title ?? file)
+    return event
+  }
+
+  private func write(_ exported: ExportedText) throws {
     if let output { try TextFile.writeNew(output, exported.text) } else { try Output.document(exported.text) }
     if let truncation = exported.truncation { Output.error("fastraft: warning: the export \(truncation.warning)") }
+  }
+
+  /// Exports the run and the event at which `fastraft open` would open.
+  private func exportTrace(_ runs: [TraceRun]) throws {
+    let setting: ScreenSetting = try ScreenSetting(look)
+    var screen: TraceScreen = TraceScreen(runs: runs, title: file)
+    screen.seek(to: try lastEvent(default: screen.step, count: screen.run.stepCount))
+    switch format {
+    case .run(let format) where part == nil: try write(format.export(screen.run, title: file, from: from, to: screen.step))
+    case .screen(let format) where part != .race:
+      let (size, glyphs): (Size, GlyphSet) = (Size(width: width, height: height), setting.options.ascii ? .ascii : .unicode)
+      try write(
+        ExportedText(
+          screen.picture(format, of: part, from: from.map { min($0, screen.step) }, size: size, glyphs: glyphs, theme: setting.theme)))
+    default: throw Failure(message: "export: \(file) is a trace, which has neither a token nor a race", status: 64)
+    }
   }
 
   private func export(_ run: Run, title: String) throws -> ExportedText {

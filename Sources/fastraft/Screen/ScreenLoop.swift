@@ -43,7 +43,9 @@ struct ScreenLoop<Model: ScreenModel> {
         environment[$0]
       }
     } catch {
-      if case .typeCannotBeDrawnOn = error, model is ClusterScreen { throw Failure.unusable("\(error); use --plain for text output") }
+      if case .typeCannotBeDrawnOn = error, model is ClusterScreen || model is TraceScreen {
+        throw Failure.unusable("\(error); use --plain for text output")
+      }
       throw Failure.unusable("\(error)")
     }
     if setting.options.mouse { session.setMouse(true) }

@@ -71,8 +71,8 @@ struct ClusterDrawing {
     let top: Rect = box.row(0).columns(1, count: inside.width)
     var title: StyledText = StyledText(node.id == selectedNode ? canvas.glyphs.pointer : " ", .borderFocused, .bold)
     title.append(node.name, node.isRunning ? Style(isLeader ? .leader : .text, .bold) : style)
-    let term: String = " term \(node.term) "
-    title.append(title.columns + term.count <= top.width ? term : " t\(node.term) ", .dim)
+    let term: String = " term \(node.termText) "
+    title.append(title.columns + term.count <= top.width ? term : " t\(node.termText) ", .dim)
     canvas.write(title, row: 0, in: top)
 
     let words: [String] =
@@ -81,6 +81,7 @@ struct ClusterDrawing {
       case .staleLeader: ["STALE"]
       case .crashed: ["CRASHED"]
       case .preCandidate: ["pre-vote"]
+      case .unreported: ["role unknown", "role ?"]
       case .nonMember: ["non-member", "removed"]
       default: [node.role.rawValue]
       }

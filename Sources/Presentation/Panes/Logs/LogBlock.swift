@@ -14,9 +14,10 @@ struct LogBlock {
   private var core: String {
     let gap: String = isPadded || glyphs.tick.count > 1 ? " " : ""
     let violation: String = cell.isViolation ? " !!" : ""
-    guard cell.hasEntry else { return cell.isViolation ? "missing !!" : cell.state == .compacted ? "--" : "" }
+    guard cell.hasEntry else { return cell.isViolation ? "missing !!" : cell.state == .compacted ? "--" : cell.isKnown ? "" : "?" }
     var text: String = label
     if showsTerm, let term = cell.term { text += " t\(term)" }
+    if showsTerm && !cell.isKnown && label != "?" { text += " t?" }
     if cell.state == .committed { text += gap + glyphs.tick }
     if cell.state == .conflict { text += gap + "≠" }
     return glyphs.show(text + violation)
@@ -24,7 +25,7 @@ struct LogBlock {
 
   private var brackets: (open: String, close: String) {
     guard cell.hasEntry, cell.state != .committed || !cell.isDurable else { return ("", "") }
-    if cell.term == nil { return (cell.isDurable ? "(" : "{", ")") }
+    if cell.term == nil && cell.isKnown { return (cell.isDurable ? "(" : "{", ")") }
     return cell.isDurable ? ("[", "]") : ("{", "}")
   }
 

@@ -53,7 +53,7 @@ struct LogsDrawing {
     let gapCount: Int = view.nodes.count - 1 - Self.wallCount(view)
     let step: Int = spare >= gapCount + 3 ? 2 : 1
     spare -= (hasKey ? 1 : 0) + (step - 1) * gapCount
-    let headerHeight: Int = 1 + min(max(spare, 0), 2)
+    let headerHeight: Int = 1 + min(max(spare, 0), view.isComplete ? 2 : 1)
     drawHeader(columns, height: headerHeight, labelWidth: labelWidth, in: rect, on: &canvas)
 
     var line: Int = headerHeight + (spare >= 5 ? 1 : 0)
@@ -87,14 +87,14 @@ struct LogsDrawing {
   private func labels(_ glyphs: GlyphSet) -> [StyledText] {
     let roles: [String] = view.nodes.map { $0.role == .leader ? "LEADER" : $0.role.rawValue }
     let roleWidth: Int = max(roles.map(\.count).max() ?? 0, 9)
-    let termWidth: Int = view.nodes.map { "\($0.term)".count }.max() ?? 1
+    let termWidth: Int = view.nodes.map(\.termText.count).max() ?? 1
     let nameWidth: Int = view.nodes.map(\.name.columns).max() ?? 0
     return zip(view.nodes, roles).map { node, role in
       var text: StyledText = StyledText(node.id == selectedNode ? glyphs.pointer : " ", .borderFocused, .bold)
       text.append(node.name.padded(toColumns: nameWidth + 1), node.isRunning ? Style(.text, .bold) : Style(.crashed))
       text.append(role.padded(toColumns: roleWidth), node.role == .follower ? Style(.dim) : node.role.style)
       guard showsTimers else { return text }
-      text.append(" t" + "\(node.term)".padded(toColumns: termWidth) + " ", .dim)
+      text.append(" t" + node.termText.padded(toColumns: termWidth) + " ", .dim)
       return text + (node.timerBar(width: Self.timerWidth) ?? StyledText().padded(toColumns: Self.timerWidth))
     }
   }
@@ -120,7 +120,9 @@ struct LogsDrawing {
   private func drawHeader(_ columns: LogColumns, height: Int, labelWidth: Int, in rect: Rect, on canvas: inout Canvas) {
     let titles: [String] = [" index", " committed", " delays"]
     for row in 0..<height { canvas.write(StyledText(titles[row], .dim), row: row, in: rect) }
-    if showsTimers { canvas.write(StyledText("timer", .dim), row: 0, column: labelWidth - Self.timerWidth - 2, in: rect) }
+    if showsTimers && view.isComplete {
+      canvas.write(StyledText("timer", .dim), row: 0, column: labelWidth - Self.timerWidth - 2, in: rect)
+    }
     var x: Int = labelWidth
     var index: LogIndex = 0
     for column in columns.columns {
@@ -164,6 +166,7 @@ struct LogsDrawing {
     let isClassic: Bool = view.fastTrack == .unsupported
     var parts: [StyledText] = []
     if cells.contains(where: \.isViolation) { parts.append(StyledText("!! unsafe", .error, [.bold, .reverse])) }
+    if cells.contains(where: { !$0.isKnown || (!view.isComplete && $0.value == "?") }) { parts.append(StyledText("? not reported", .dim)) }
     if !isClassic { parts.append(StyledText("(self-approved)", Style(.selfApproved, .bold, on: .slot))) }
     parts.append(isClassic ? StyledText("[not known to be committed]") : StyledText("[leader-approved]", .leaderApproved, .reverse))
     parts.append(StyledText(" committed \(glyphs.tick) ", isClassic ? .text : .committedFast, [.bold, .reverse]))

@@ -15,7 +15,7 @@ struct LogsPane: Component, Hashable {
 
   mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
     guard press.action == .olderIndexes || press.action == .newerIndexes else { return nil }
-    let last: LogIndex = scene.run.indexLast
+    let last: LogIndex = scene.trace?.view.lastIndex ?? scene.run.indexLast
     let target: Int = max(Int(lastShown ?? last) + (press.count ?? 1) * (press.action == .olderIndexes ? -1 : 1), 1)
     lastShown = target >= Int(last) ? nil : LogIndex(target)
     return []
@@ -31,6 +31,9 @@ struct LogsPane: Component, Hashable {
     default: []
     }
   }
+
+  /// Scrolls so that an index is visible, or to the end of the logs.
+  mutating func show(_ index: LogIndex?) { lastShown = index.map { $0 + 2 } }
 
   /// The indexes that could fit into a width at the narrowest cell size.
   func window(width: Int, lastIndex: LogIndex) -> ClosedRange<LogIndex> {
@@ -52,6 +55,7 @@ struct LogsPane: Component, Hashable {
     let cell: LogCell = node.cells[position]
     let entry: String = "\(node.name) has ‘\(cell.value)’ at index \(index)" + (cell.term.map { ", term \($0)" } ?? "")
     return switch cell.state {
+    case .empty where !cell.isKnown: "The trace does not report what \(node.name) has at index \(index)."
     case .empty: "\(node.name) has no entry at index \(index)."
     case .compacted: "\(node.name) has index \(index) only in its snapshot."
     case .selfApproved: entry + ", self-approved."

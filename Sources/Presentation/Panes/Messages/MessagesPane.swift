@@ -40,7 +40,7 @@ struct MessagesPane: Component, Hashable {
     return offers
   }
 
-  mutating func select(_ number: MessageNumber) { chosen = .message(number) }
+  mutating func select(_ number: MessageNumber?) { chosen = number.map { .message($0) } }
 
   mutating func settle(_ run: Run) {
     let pending: [MessageNumber] = run.messagesInFlight.map(\.number)
@@ -65,8 +65,8 @@ struct MessagesPane: Component, Hashable {
     case .changeLook: mode = mode == .grouped ? .unfolded : mode == .unfolded ? .queue : .grouped
     case .zoomIn: if isDense { isDense = false } else { mode = .unfolded }
     case .zoomOut: if mode == .grouped { isDense = true } else { mode = .grouped }
-    case .olderIndexes: return [.seek(scene.run.cursor - steps * Self.pageEventCount)]
-    case .newerIndexes: return [.seek(scene.run.cursor + steps * Self.pageEventCount)]
+    case .olderIndexes: return [.seek(scene.cursor - steps * Self.pageEventCount)]
+    case .newerIndexes: return [.seek(scene.cursor + steps * Self.pageEventCount)]
     default: return nil
     }
     return []

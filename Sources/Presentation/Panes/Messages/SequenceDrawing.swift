@@ -41,8 +41,9 @@ struct SequenceDrawing {
       let count: Int = view.messages.count { $0.status == status }
       return count > 0 ? "\(count) \(status.word)" : nil
     }
+    let none: String = view.isComplete ? "none in flight" : "none known to be in flight"
     let title: String =
-      (mode == .queue ? "Message queue: " : "Messages: ") + (counts.isEmpty ? "none in flight" : counts.joined(separator: ", "))
+      (mode == .queue ? "Message queue: " : "Messages: ") + (counts.isEmpty ? none : counts.joined(separator: ", "))
     let room: Rect = canvas.panel(.messages, StyledText(title, .title, .bold), isFocused: isFocused, in: rect)
     draw(in: room, framedBy: rect, on: &canvas)
   }
@@ -56,6 +57,7 @@ struct SequenceDrawing {
     if shown.contains(where: { $0.status == .lost }) { parts.append("× lost") }
     if shown.contains(where: { $0.status == .blocked }) { parts.append("ø blocked") }
     if shown.contains(where: { $0.status == .held }) { parts.append("■ held") }
+    if shown.contains(where: { $0.status == .unknown }) { parts.append("? arrival unknown") }
     if Lanes(view, width: room.width).gutter < 8 { parts.append("1 2 3 delay") }
     let more: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more (\(canvas.keys.name(of: .enlarge)))", .warning)] : []
     canvas.writeLegend(more + parts.map { StyledText($0, .dim) }, below: frame)
@@ -171,6 +173,7 @@ struct SequenceDrawing {
     case .held: "■"
     case .blocked: "ø"
     case .lost: "×"
+    case .unknown: "?"
     }
   }
 

@@ -14,6 +14,7 @@ struct SequenceLabel {
   func text(_ group: MessageGroup, isSingle: Bool, width: Int) -> StyledText {
     let content: MessageView.Content = group.content
     let kind: String = names.name(of: content.kind)
+    let prefersNames: Bool = prefersNames && !content.isForeign
     let number: String = isSingle ? "#\(group.messages[0].number) " : ""
     let style: Style = Style(content.role)
     var head: StyledText = StyledText(number, .dim) + StyledText(group.route(in: view) + " ", content.role, .bold)
@@ -23,12 +24,12 @@ struct SequenceLabel {
       style)
     if !content.value.isEmpty { head.append(" " + content.value, content.role, .bold) }
     let detail: StyledText = StyledText(content.detail.isEmpty ? "" : ", " + content.detail, style)
-    let status: StyledText = StyledText(status(of: group, among: [.lost, .blocked, .held, .inFlight]), .text)
+    let status: StyledText = StyledText(status(of: group, among: [.lost, .blocked, .held, .inFlight, .unknown]), .text)
     let moving: Int = group.messages.count { $0.status == .inFlight }
     let briefs: [StyledText] = [self.status(of: group, among: [.inFlight]), moving > 0 ? " (\(moving) in flight)" : ""].map {
       head + StyledText($0)
     }
-    let name: StyledText = StyledText(prefersNames ? "" : "  " + kind, .dim)
+    let name: StyledText = StyledText(prefersNames || content.isForeign ? "" : "  " + kind, .dim)
     let forms: [StyledText] = [
       head + detail + status + name, isSingle ? head + status + name : head + detail + status, head + status,
     ]

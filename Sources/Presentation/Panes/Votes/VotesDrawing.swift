@@ -12,6 +12,7 @@ struct VotesDrawing {
 
   /// The header and as many tallies as fit. Open tallies come first. The thresholds are spelled out once per kind of tally.
   func lines(width: Int, height: Int) -> [StyledText] {
+    if view.tallies.isEmpty && !view.isComplete { return StyledText("No votes are reported here.", .dim).wrapped(toColumns: width) }
     let tallies: ArraySlice<VoteTally> = view.tallies.prefix(max(height - 1, 0))
     let titleWidth: Int = tallies.map(\.title.count).max() ?? 0
     let wanted: Int = titleWidth + 1 + (tallies.flatMap(\.options).map(\.label.columns).max() ?? 0) + 1
@@ -19,7 +20,7 @@ struct VotesDrawing {
     let step: Int = free - 3 * view.nodes.count >= min(wanted, 15) ? 3 : 2
     let labelWidth: Int = max(min(wanted, free - step * view.nodes.count), 0)
 
-    let names: [String] = view.nodes.map { (step == 3 ? $0.name : "\($0.id)").padded(toColumns: step) }
+    let names: [String] = view.nodes.map { String($0.name.suffix(step - 1)).padded(toColumns: step) }
     var lines: [StyledText] = [StyledText((step == 3 ? "" : "node").padded(toColumns: labelWidth) + names.joined(), .dim)]
     var explained: Set<[String]> = []
     var blocks: [[StyledText]] = tallies.enumerated().map { position, tally in

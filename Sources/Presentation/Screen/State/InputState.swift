@@ -1,4 +1,5 @@
 import RaftSession
+import TerminalUI
 
 /// What the user is in the middle of typing or dragging, and what they typed before.
 struct InputState: Sendable {
@@ -20,6 +21,18 @@ struct InputState: Sendable {
   /// The clickable areas of the last frame.
   var hits: [Hit] = []
   var dragged: Hit?
+
+  /// The pane under the pointer.
+  func pane(at position: Point) -> Pane? {
+    for hit in hits.reversed() where hit.rect.contains(position) { if case .pane(let pane) = hit.target { return pane } }
+    return nil
+  }
+
+  /// The event under the pointer while the timeline is dragged, even if the pointer has moved off it.
+  func draggedEvent(at position: Point) -> Int? {
+    guard let dragged, case .timeline(let events) = dragged.target, !events.isEmpty else { return nil }
+    return events[min(max(position.x - dragged.rect.x, 0), events.count - 1)]
+  }
 }
 
 /// An event on a branch.

@@ -1,0 +1,26 @@
+/// What the clients of a run asked and were told, as plain values. Times only give an order.
+public struct ClientHistoryView: Hashable, Sendable {
+  public struct Operation: Hashable, Sendable {
+    public var client: String
+    /// `put x=1` or `get x→1`
+    public var text: String
+    public var start: Int
+    /// Nil if the client got no answer.
+    public var end: Int?
+    /// Whether it belongs to the smallest set of operations that cannot be linearized.
+    public var isCulprit: Bool = false
+
+    public init(client: String, text: String, start: Int, end: Int?) {
+      (self.client, self.text, self.start, self.end) = (client, text, start, end)
+    }
+  }
+
+  /// In the order of their calls.
+  public var operations: [Operation] = []
+  /// Crashes, restarts and elections, in order.
+  public var marks: [SequenceNote] = []
+  /// One sentence on whether the history is linearizable.
+  public var verdict: String = ""
+
+  public init() {}
+}

@@ -1,0 +1,85 @@
+import ClusterView
+import RaftExport
+import RaftTraces
+import TerminalUI
+
+/// Shows the clients' operations as bars, and which of them cannot be linearized.
+struct ClientHistoryOverlay: Component {
+  static let place: String = "the client history"
+  static let allOffers: [KeyOffer] =
+    [
+      KeyOffer(.columnLeft, .columnRight, label: "scroll", help: "Scroll through time."), KeyOffer.rows("clients", place: .bar),
+      KeyOffer(.start, .end, label: "ends", help: "Go to the start or the end.", place: .bar),
+      KeyOffer(.choose, label: "all/highlighted", help: "Show all operations, or only those that cannot be linearized."),
+    ] + KeyOffer.close(opener: .clientHistory)
+  static let opener: Opener = Opener([.character("v")], .clientHistory, .view, "clients", "Show the clients' operations as bars.") {
+    $0.refusal(of: .clientHistory) ?? orders($0)
+  }
+
+  private let view: ClientHistoryView
+  private var drawing: ClientHistoryDrawing
+  private var onlyCulprits: Bool = false
+  /// The last column that is shown.
+  private var end: Int
+  private var firstRow: Int = 0
+
+  private static func orders(_ scene: Scene) -> [Order] {
+    // A simulated run goes through the trace format, so that both kinds of run share one picture and one search.
+    let run: TraceRun? = scene.trace?.run ?? (try? TraceReader.runs(in: TraceExport.text(of: scene.run, to: scene.cursor)))?.first
+    guard let view = run?.clientHistory, !view.operations.isEmpty else {
+      return [.problem(scene.trace == nil ? "No client has proposed or read anything yet." : "The trace has no call events.")]
+    }
+    return [.open(ClientHistoryOverlay(view, time: scene.trace?.step ?? .max))]
+  }
+
+  init(_ view: ClientHistoryView, time: Int) {
+    self.view = view
+    drawing = ClientHistoryDrawing(view)
+    end = drawing.column(at: time) + 20
+    guard let culprits = drawing.culpritColumns else { return }
+    end = culprits.upperBound + 4
+    if culprits.count > 60 { toggle() }
+  }
+
+  private mutating func toggle() {
+    onlyCulprits.toggle()
+    drawing = ClientHistoryDrawing(view, onlyCulprits: onlyCulprits)
+    end = (drawing.culpritColumns?.upperBound ?? 0) + 4
+  }
+
+  var takesCounts: Bool { true }
+
+  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+    let steps: Int = press.count ?? 1
+    switch press.action {
+    case .columnLeft: end -= 20 * steps
+    case .columnRight: end += 20 * steps
+    case .start: end = 0
+    case .end: end = drawing.width
+    case .rowDown: firstRow += steps
+    case .rowUp: firstRow = max(firstRow - steps, 0)
+    case .choose: if drawing.culpritColumns != nil { toggle() }
+    default: return press.closing
+    }
+    return []
+  }
+
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+    let width: Int = max(rect.width - 4, 1)
+    let span: Int = max(width - drawing.gutter, 1)
+    end = max(min(end, drawing.width), span)
+    let lines: [StyledText] = drawing.lines(from: end - span, width: width, canvas.glyphs)
+    let hasCulprits: Bool = drawing.culpritColumns != nil
+    let hints: [KeyOffer] = offers.filter { hasCulprits || $0.actions != [.choose] }
+    let room: Rect = canvas.box("Client history", hints, width: rect.width, height: min(max(lines.count + 6, 12), rect.height - 2))
+    let scope: String = onlyCulprits ? " The other \(view.operations.count { !$0.isCulprit }) are hidden." : ""
+    canvas.write(StyledText(view.verdict, hasCulprits ? .error : .text, .bold) + StyledText(scope, .dim), row: 0, in: room)
+    canvas.write(lines[0], row: 2, in: room)
+    let rows: Rect = room.rows(3, count: max(room.height - 4, 0))
+    firstRow = min(firstRow, max(lines.count - 1 - rows.height, 0))
+    for (row, line) in lines.dropFirst(1 + firstRow).enumerated() { canvas.write(line, row: row, in: rows) }
+    canvas.drawMore(first: firstRow, count: lines.count - 1, beside: rows)
+    let more: String = (end > span ? "← earlier  " : "") + (end < drawing.width ? "later →  " : "")
+    canvas.write(StyledText(more, .warning) + StyledText("[ call  ] return  ..? no answer", .dim), row: room.height - 1, in: room)
+  }
+}

@@ -1,0 +1,65 @@
+import ClusterView
+import Raft
+import RaftTraces
+import TerminalUI
+
+extension TraceScreen {
+  public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
+    var canvas: Canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
+    var scene: Scene = scene(width: ScreenLayout.logsWidth(in: size))
+    let needs: ScreenLayout.Needs = ScreenLayout.Needs(
+      nodeCount: run.nodeCount, logRows: LogsDrawing.height(for: scene.cluster), lowerPane: focus.lowerPane, isPresenting: isPresenting,
+      enlargesMessages: focus.enlargesMessages)
+    let layout: ScreenLayout = ScreenLayout(size: size, needs)
+    (scene.glyphs, scene.layout) = (glyphs, layout)
+
+    let source: String =
+      (runs.count > 1 ? "run \(runNumber + 1)/\(runs.count) " : "") + (run.title ?? title).cut(toColumns: 28, ellipsis: "…")
+    StatusLine(
+      view: scene.cluster, event: step, eventCount: run.stepCount,
+      mode: play.isPlaying ? "playing \(play.text)" : isLive ? "live" : "paused",
+      isLive: isLive, count: input.count, seed: nil, source: source
+    ).draw(in: layout.status, on: &canvas)
+    for pane in Pane.allCases where !layout[pane].isEmpty {
+      (canvas.owner, scene.isFocused) = (.pane(pane), pane == focus.pane)
+      panes[pane].draw(in: layout[pane], on: &canvas, scene)
+    }
+    canvas.owner = .main
+    if !layout.inspector.isEmpty { InspectorDrawing(view: scene.inspector(isBrief: true)).drawPane(in: layout.inspector, on: &canvas) }
+    if layout.kind == .tiny { canvas.drawSizeNotice(in: layout.notice) } else { drawLines(layout, scene, on: &canvas) }
+    for position in stack.indices { canvas.draw(overlay: &stack[position], at: position, scene) }
+    if let top = stack.last {
+      canvas.drawKeyBar(of: top)
+    } else {
+      canvas.drawKeyBar(input.pendingLetter?.offers ?? footerOffers, last: KeyOffer(.help, label: "help"), in: layout.hints)
+    }
+    input.hits = canvas.hits
+    return canvas.buffer
+  }
+
+  private func drawLines(_ layout: ScreenLayout, _ scene: Scene, on canvas: inout Canvas) {
+    canvas.drawPaneSummaries(scene, layout, lowerPane: focus.enlargesMessages ? nil : focus.lowerPane)
+    let headline: Headline = run.headline(at: step)
+    Banner(text: headline.lead, role: headline.tone.role).draw(in: layout.banner, on: &canvas)
+    HeadlineText(headline: headline, advice: "").draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &canvas)
+    if !layout.timeline.isEmpty {
+      Timeline(view: run.timeline(at: step, resolution: layout.timeline.width - 2)).draw(in: layout.timeline, on: &canvas)
+    }
+    // Without a notice, the line shows the event as it is in the file.
+    let line: StyledText =
+      notice.map { StyledText(" " + $0.text, $0.role) }
+      ?? (step == 0 ? StyledText() : StyledText(" \(run.location(of: step).line): \(run.sourceText(of: step))", .dim))
+    canvas.write(line, row: 0, in: layout.notice)
+  }
+
+  private var footerOffers: [KeyOffer] {
+    var offers: [KeyOffer] = [
+      KeyOffer(.back, .forward, label: "step"), KeyOffer(.previousMilestone, .nextMilestone, label: "milestone"),
+      KeyOffer(.why, label: "report"), KeyOffer(.inspect, label: "inspect"), KeyOffer(.search, label: "search"),
+      KeyOffer(.nextPane, label: "pane"), KeyOffer(.clientHistory, label: "clients"), KeyOffer(.export, label: "export"),
+      KeyOffer(.leave, label: "quit"),
+    ]
+    if runs.count > 1 { offers.insert(KeyOffer(.branches, label: "runs"), at: 3) }
+    return offers
+  }
+}

@@ -1,0 +1,43 @@
+import TerminalUI
+
+extension TraceScreen {
+  /// Handles a mouse event, using the clickable areas of the last frame.
+  mutating func handle(_ event: MouseEvent) {
+    switch event.action {
+    case .wheelDown, .wheelUp:
+      let action: Action = event.action == .wheelDown ? .rowDown : .rowUp
+      if let top = stack.last {
+        if top.offers.contains(where: { $0.actions.contains(action) }) { handleInOverlay(action == .rowDown ? .down : .up, as: action) }
+        return
+      }
+      focus.pane = input.pane(at: event.position) ?? focus.pane
+      perform(action)
+    case .press(.left): if let hit = input.hits.last(where: { $0.rect.contains(event.position) }) { click(hit, at: event.position) }
+    case .drag: if let target = input.draggedEvent(at: event.position) { seek(to: target) }
+    case .release: input.dragged = nil
+    default: break
+    }
+  }
+
+  private mutating func click(_ hit: Hit, at position: Point) {
+    let scene: Scene = scene(width: 400)
+    switch (hit.target, hit.owner) {
+    case (.event(let number), _): seek(to: number)
+    case (.timeline, _):
+      input.dragged = hit
+      seek(to: input.draggedEvent(at: position) ?? step)
+    case (.pane(let pane), _): focus.pane = pane
+    case (.action(let action), _): perform(action)
+    case (.key(let key), _): handle(key)
+    case (.beside, _):
+      if let top = stack.last { handleInOverlay(.escape, as: top.offers.flatMap(\.actions).first { $0 == .close || $0 == .stay }) }
+    case (.nothing, _), (_, .main): break
+    case (_, .pane(let pane)):
+      let orders: [Order] = panes[pane].click(hit.target, scene)
+      perform(orders)
+    case (_, .top(let position)):
+      let orders: [Order] = stack.indices.contains(position) ? stack[position].click(hit.target, scene) : []
+      perform(orders)
+    }
+  }
+}

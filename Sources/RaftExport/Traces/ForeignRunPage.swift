@@ -1,0 +1,78 @@
+import ClusterView
+import Raft
+import RaftSession
+import RaftTraces
+import TextFormats
+
+/// Writes another program's run as the same web page as a simulated run.
+enum ForeignRunPage {
+  private static let stepCountMax: Int = 5000
+  private static let indexCount: LogIndex = 24
+  private static let rowCount: Int = 12
+
+  /// The page opens at `step`. Of a longer run it has the events that lead up to that step, and a few more.
+  static func export(_ run: TraceRun, title: String, step: Int) -> ExportedText {
+    let last: Int = min(max(step + stepCountMax / 10, stepCountMax), run.stepCount)
+    let first: Int = max(last - stepCountMax, 0)
+    let names: [String] = run.nodeNames
+    let milestones: [Int: SequenceNote] = Dictionary(run.milestones.map { ($0.event, $0) }) { _, later in later }
+    let times: [UInt64]? = times(of: run, steps: first + 1..<last + 1)
+    var encoder: ViewEncoder = ViewEncoder(names: .etcd)
+    let events: [String] = (first...last).map { (current: Int) -> String in
+      let end: LogIndex = max(run.lastIndex(at: current), 1)
+      var view: ClusterView = run.view(at: current, indexes: end - min(end, indexCount) + 1...end)
+      view.sequence = view.sequence.suffix(rowCount)
+      let line: TraceEventLine? = current > 0 ? run.line(of: current) : nil
+      let text: [String] = line.map { [($0.node.map { names[Int($0) - 1] + " " } ?? "") + $0.text] } ?? []
+      var members: [(String, String)] = [
+        ("time", "\(times?[max(current - first - 1, 0)] ?? 0)"), ("lines", text.jsonArray(\.json)),
+        ("view", encoder.changes(in: view, headline: run.headline(at: current))),
+      ]
+      if let milestone = milestones[current], milestone.kind != .commit { members.append(("milestone", milestone.text.json)) }
+      return JSONText.object(members)
+    }
+    // The diagram numbers events from the start of the run, and the page from its own first event.
+    let diagram: TimeDiagram = diagram(of: run, first: 1, last: last, times: first == 0 ? times : nil)
+    let data: String = JSONText.object([
+      ("events", JSONText.array(events)), ("parts", JSONText.array(encoder.parts)), ("axis", diagram.axis.json), ("diagram", diagram.json),
+      ("start", "\(step - first)"),
+    ])
+    let range: String = last - first < run.stepCount ? " (events \(first) to \(last) of \(run.stepCount))" : ""
+    return ExportedText(WebPage.run.text(title: title + range, data: data))
+  }
+
+  /// The times of some steps since the first of them. Nil unless the file has times, and they never go back.
+  static func times(of run: TraceRun, steps: Range<Int>) -> [UInt64]? {
+    guard let origin = steps.lazy.compactMap(run.time).first else { return nil }
+    var (times, latest): ([UInt64], Int) = ([], origin)
+    for step in steps {
+      let time: Int = run.time(of: step) ?? latest
+      guard time >= latest else { return nil }
+      latest = time
+      times.append(UInt64(time - origin))
+    }
+    return times
+  }
+
+  /// Without times there is nothing to draw to scale, so the diagram is empty.
+  static func diagram(of run: TraceRun, first: Int, last: Int, times: [UInt64]?) -> TimeDiagram {
+    let view: ClusterView = run.view(at: last, indexes: 1...1, messagesFrom: times == nil ? last + 1 : first)
+    let source: DiagramSource = DiagramSource(foreign: view, firstEvent: first, times: times ?? [])
+    return TimeDiagram(source, axis: TimeDiagram.axis(for: [source], origin: 0), names: .etcd)
+  }
+}
+
+extension TimeDiagram {
+  /// The messages of another program's run. Nil if its file has no usable times.
+  public init?(_ run: TraceRun, from first: Int, to last: Int) {
+    guard first <= last, let times = ForeignRunPage.times(of: run, steps: first..<last + 1) else { return nil }
+    self = ForeignRunPage.diagram(of: run, first: first, last: last, times: times)
+  }
+}
+
+extension DiagramSource {
+  fileprivate init(foreign view: ClusterView, firstEvent: Int, times: [UInt64]) {
+    let rows: [SequenceRow] = view.sequence.filter { (firstEvent..<firstEvent + times.count).contains($0.firstEvent) }
+    (self.view, self.firstEvent, self.times, self.rows) = (view, firstEvent, times, rows.sorted { $0.firstEvent < $1.firstEvent })
+  }
+}

@@ -1,0 +1,117 @@
+/// The committed entries. Collecting them checks that they never change, and that later leaders have them.
+struct Commits: Sendable {
+  struct Commit: Sendable {
+    var entry: TraceEntry
+    /// The lowest term in which a node knew it to be committed.
+    @Compact var term: Int?
+    let position: Int32
+    let node: Node
+  }
+
+  private(set) var byIndex: [Int: Commit] = [:]
+  /// The lines that raised the commit index beyond every other node's. Only a leader does that, so they cannot be part of a follower's
+  /// step.
+  private(set) var firstPositions: Set<Int32> = []
+
+  init(_ replay: Replay, _ findings: inout Findings) {
+    // For each node, the highest index that it has committed in this life and that has been compared.
+    var checked: [Int] = replay.nodes.map { _ in 0 }
+    var highest: Int = 0
+    let seesEveryCommit: Bool =
+      replay.isInOrder && replay.events.isTotallyOrdered && !replay.reported.contains(.gap)
+      && replay.nodes.allSatisfy { $0.reported.contains(.commit) || $0.lines.count == 1 }
+    replay.forEachLine { node, line in
+      let (current, before): (NodeLine, NodeState) = (replay.nodes[Int(node)].lines[line], replay.nodes[Int(node)][line - 1])
+      if current.state.life != before.life { checked[Int(node)] = 0 }
+      if let changed = current.changedIndex, changed <= checked[Int(node)] {
+        checkUnchanged(changed...checked[Int(node)], node, line, replay, &findings)
+      }
+      guard let commit = current.state.commit, commit != before.commit || current.changedIndex != nil else { return }
+      let isFirst: Bool = seesEveryCommit && commit > highest && current.state.role == .leader
+      if isFirst { firstPositions.insert(current.position) }
+      highest = max(highest, commit)
+      if commit > checked[Int(node)], let top = record(after: checked[Int(node)], node, line, isFirst: isFirst, replay, &findings) {
+        checked[Int(node)] = top
+      }
+    }
+  }
+
+  /// Records the entries that a line commits, and returns the last of them. Nil if the rest of the step may still replace them.
+  private mutating func record(after checked: Int, _ node: Node, _ line: Int, isFirst: Bool, _ replay: Replay, _ findings: inout Findings)
+    -> Int?
+  {
+    let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
+    let window: NodeHistory.Window = replay.window(of: node, from: line)
+    let state: NodeState = history[line]
+    let top: Int = min(state.commit ?? 0, state.log.tip.map(logs.index) ?? 0)
+    guard top > checked, let cell = logs.cell(at: top, in: state.log) else { return nil }
+    let isKnown: Bool = logs.entry(of: cell).term != nil && byIndex[top]?.entry == logs.entry(of: cell)
+    let isSettled: Bool = !window.isCutShort && window.lines.allSatisfy { logs.cell(at: top, in: history[$0].log) == cell }
+    guard isFirst || isKnown || isSettled else { return nil }
+    // The step may print its new term after the commit index.
+    let term: Int? = isFirst ? state.term : window.isCutShort ? nil : history[window.lines.upperBound].term
+    for cell in logs.cells(from: checked + 1, to: top, in: state.log) where logs.entry(of: cell) != TraceEntry() {
+      let (index, entry): (Int, TraceEntry) = (logs.index(of: cell), logs.entry(of: cell))
+      guard var known = byIndex[index] else {
+        byIndex[index] = Commit(entry: entry, term: term, position: history.lines[line].position, node: node)
+        continue
+      }
+      if known.entry.differs(from: entry, comparingTerms: !replay.isFast) {
+        findings.add(.committedEntries, at: history.lines[line].position, node: node, index: index) {
+          "\(replay.subject(node)) committed \(replay.describe(entry)) at index \(index), but \(replay.name(known.node)) committed "
+            + "\(replay.describe(known.entry)) there (\(replay.place(known.position)))."
+        }
+      } else if term ?? .max < known.term ?? .max || (known.entry.value == nil && entry.value != nil) {
+        (known.term, known.entry.value) = ([term, known.term].compactMap(\.self).min(), known.entry.value ?? entry.value)
+        byIndex[index] = known
+      }
+    }
+    return top
+  }
+
+  private func checkUnchanged(_ indexes: ClosedRange<Int>, _ node: Node, _ line: Int, _ replay: Replay, _ findings: inout Findings) {
+    let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
+    let last: Int = logs.lastIndex(of: history[line].log) ?? 0
+    // A Fast Raft follower may briefly lose a committed value while it gets a new term.
+    func isChanged(_ index: Int, in log: NodeLog) -> Bool {
+      guard let known = byIndex[index], index > log.snapshotIndex else { return false }
+      return logs.entry(at: index, in: log)?.differs(from: known.entry, comparingTerms: !replay.isFast)
+        ?? (!replay.isFast && logs.log(log, lacks: index))
+    }
+    let candidates: [Int] = logs.cells(from: indexes.lowerBound, to: indexes.upperBound, in: history[line].log).map(logs.index)
+    guard let index = (candidates + [last + 1]).first(where: { indexes.contains($0) && isChanged($0, in: history[line].log) }),
+      replay.holds(node, after: line, { isChanged(index, in: $0.log) }), let known = byIndex[index]
+    else { return }
+    findings.add(.committedEntries, at: history.lines[line].position, node: node, index: index) {
+      let action: String = logs.entry(at: index, in: history[line].log).map { "put \(replay.describe($0)) at" } ?? "deleted its entry at"
+      return "\(replay.subject(node)) \(action) index \(index), where it had already committed \(replay.describe(known.entry))."
+    }
+  }
+
+  /// Checks leader completeness. By log matching, it is enough to look for the last entry that was committed before each term.
+  func checkLeaders(_ elections: Elections, _ replay: Replay, _ findings: inout Findings) {
+    var lastByTerm: [Int: Int] = [:]
+    for (index, commit) in byIndex { if let term = commit.term { lastByTerm[term] = max(lastByTerm[term] ?? 0, index) } }
+    var frontiers: [(term: Int, index: Int)] = []
+    for term in lastByTerm.keys.sorted() { frontiers.append((term, max(lastByTerm[term] ?? 0, frontiers.last?.index ?? 0))) }
+    for election in elections.all {
+      func isMissing(_ index: Int) -> Bool {
+        guard let commit = byIndex[index], commit.term ?? .max < election.term, index > election.log.snapshotIndex else { return false }
+        return replay.logs.entry(at: index, in: election.log)?.differs(from: commit.entry, comparingTerms: !replay.isFast)
+          ?? replay.logs.log(election.log, lacks: index)
+      }
+      let count: Int = frontiers.partitionPoint { $0.term >= election.term }
+      guard count > 0 else { continue }
+      // In Fast Raft an equal value does not imply equal values before it.
+      let last: Int = frontiers[count - 1].index
+      guard let index = (max(last - (replay.isFast ? 64 : 8), 0)...last).first(where: isMissing), let commit = byIndex[index] else {
+        continue
+      }
+      findings.add(.leaderCompleteness, at: max(election.position, commit.position), node: election.node, index: index) {
+        "\(replay.subject(election.node)) became leader in term \(election.term) (\(replay.place(election.position))) without "
+          + "\(replay.describe(commit.entry)) at index \(index), which \(replay.name(commit.node)) committed in term \(commit.term ?? 0) "
+          + "(\(replay.place(commit.position)))."
+      }
+    }
+  }
+}

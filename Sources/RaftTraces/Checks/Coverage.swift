@@ -1,0 +1,55 @@
+/// A check that could not run.
+public struct SkippedCheck: Hashable, Sendable {
+  public let rule: TraceRule
+  /// The events that it needs, or why it does not apply.
+  public let reason: String
+}
+
+extension Replay {
+  /// The checks of Raft's own rules that the run's events are not enough for.
+  var skippedChecks: [SkippedCheck] {
+    let sentTerms: Bool = messages.messages.contains { $0.isAppend && $0.isNamed && $0.details.term != nil }
+    let hasGrants: Bool = messages.messages.contains { $0.kind == .voteResponse && $0.details.granted != nil }
+    let hasAppends: Bool = reported.contains(.receive) && messages.messages.contains { $0.isAppend && $0.details.endIndex != nil }
+    let hasVotes: Bool = reported.contains([.term, .vote]) || (hasGrants && (reported.contains(.term) || sentTerms))
+
+    func need(_ isMet: Bool, _ text: String) -> [String] { isMet ? [] : [text] }
+    let terms: [String] = need(reported.contains(.term), "state.term")
+    let leaders: [String] = reported.contains([.role, .term]) || sentTerms ? [] : need(reported.contains(.role), "state.role") + terms
+    let logs: [String] = need(reported.contains(.entryTerms), "log with the term of each entry")
+    let commits: [String] = need(reported.contains(.commit), "state.commit")
+    let votes: [String] = hasVotes ? [] : need(reported.contains(.vote), "state.vote") + terms
+    let grants: [String] = need(hasGrants, "send with granted")
+    let restarts: [String] = need(reported.contains(.restart), "restart")
+    let needs: [(TraceRule, [String])] = [
+      (.durableVote, votes + grants + restarts), (.upToDateVote, votes + logs), (.truncateOnConflict, logs + (hasAppends ? [] : terms)),
+      (.commitOwnTerm, leaders + terms + logs + commits), (.commitMatchedEntries, commits + (hasAppends ? [] : leaders + logs)),
+      (.electionQuorum, leaders + grants), (.commitQuorum, leaders + terms + logs + commits), (.termsIncrease, terms), (.oneVote, votes),
+      (.oneLeader, leaders), (.leaderAppendOnly, need(reported.contains(.role), "state.role") + terms + logs), (.logMatching, logs),
+      (.leaderCompleteness, leaders + terms + logs + commits), (.committedEntries, logs + commits),
+      (.appliedValues, need(reported.contains(.appliedValues), "apply with value")),
+    ]
+    return needs.compactMap { (rule: TraceRule, missing: [String]) -> SkippedCheck? in
+      if isFast && [.commitOwnTerm, .commitMatchedEntries, .commitQuorum].contains(rule) {
+        return SkippedCheck(rule: rule, reason: "Fast Raft commits by other rules")
+      }
+      let distinct: [String] = missing.indices.filter { missing.firstIndex(of: missing[$0]) == $0 }.map { missing[$0] }
+      return missing.isEmpty ? nil : SkippedCheck(rule: rule, reason: "needs " + distinct.joined(separator: ", "))
+    }
+  }
+
+  /// The nodes that the checks cannot fully cover, because they leave out what other nodes report.
+  var coverageNotes: [String] {
+    let kinds: [(Reported, String)] = [(.term, "state.term"), (.role, "state.role"), (.log, "log"), (.commit, "state.commit")]
+    var notes: [String] = kinds.compactMap { (kind: Reported, word: String) -> String? in
+      let silent: [Node] = allNodes.filter { !self[$0].reported.contains(kind) }
+      return reported.contains(kind) && !silent.isEmpty ? "No \(word) from \(silent.map(name).joined(separator: ", "))." : nil
+    }
+    let ambiguous: [Int32: Int] = messages.ambiguousReceives
+    if let first = ambiguous.keys.min() {
+      notes.append("Receives that match several sends, and are not assigned to one: \(ambiguous.count), first at \(place(first)).")
+    }
+    if messages.unmatchedCount > 0 && reported.contains(.send) { notes.append("Receives that match no send: \(messages.unmatchedCount).") }
+    return notes
+  }
+}

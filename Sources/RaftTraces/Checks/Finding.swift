@@ -1,0 +1,46 @@
+/// A step that breaks a rule, or may have.
+public struct Finding: Hashable, Sendable {
+  public enum Certainty: String, Hashable, Sendable {
+    case violation
+    /// It depends on something that the run does not report, such as its membership.
+    case warning
+    /// A correct Raft can do this too, so it is only shown before a violation.
+    case suspicion
+  }
+
+  public let rule: TraceRule
+  public let certainty: Certainty
+  /// The event's number in the run, starting at 1.
+  public let step: Int
+  /// What the node did.
+  public let text: String
+  let node: Node?
+  /// The log index that it concerns.
+  public let index: Int?
+}
+
+/// Collects the earliest finding of each rule and certainty. Later ones are usually its consequences.
+struct Findings {
+  private var earliest: [Finding] = []
+
+  mutating func add(
+    _ rule: TraceRule, _ certainty: Finding.Certainty = .violation, at position: Int32, node: Node?, index: Int? = nil, text: () -> String
+  ) {
+    let known: Int? = earliest.firstIndex { $0.rule == rule && $0.certainty == certainty }
+    if let known {
+      guard earliest[known].step > position + 1 else { return }
+      earliest.remove(at: known)
+    }
+    earliest.append(Finding(rule: rule, certainty: certainty, step: Int(position) + 1, text: text(), node: node, index: index))
+  }
+
+  /// In the order of the run, with a cause before a symptom in the same step.
+  var sorted: [Finding] {
+    let violations: [Finding] = earliest.filter { $0.certainty == .violation }
+    let first: Int = violations.map(\.step).min() ?? 0
+    func rank(_ finding: Finding) -> (Int, Int, String) {
+      (finding.step, TraceRule.allCases.firstIndex(of: finding.rule) ?? 0, finding.certainty.rawValue)
+    }
+    return earliest.filter { $0.certainty != .suspicion || $0.step < first }.sorted { rank($0) < rank($1) }
+  }
+}

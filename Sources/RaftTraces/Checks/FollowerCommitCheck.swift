@@ -1,0 +1,94 @@
+/// Checks that a follower commits only entries that are known to match its leader's.
+struct FollowerCommitCheck {
+  /// How far the appends that a node has received show its log to match.
+  private struct Match {
+    /// The term of the latest leader that it has heard from.
+    var term: Int = 0
+    var index: Int?
+    /// What an earlier leader's appends showed, which counts until the node's next send.
+    var earlierIndex: Int?
+
+    var bound: Int? { index.map { max($0, earlierIndex ?? 0) } }
+  }
+
+  let replay: Replay
+  let elections: Elections
+
+  func run(_ findings: inout Findings) {
+    guard !replay.isFast else { return }
+    for node in replay.allNodes {
+      let history: NodeHistory = replay[node]
+      var (match, highest): (Match, Int) = (Match(), 0)
+      for line in history.lines.indices.dropFirst() {
+        let state: NodeState = history[line]
+        if state.life != history[line - 1].life { match = Match() }
+        if history.lines[line].kind == .receive { receive(node, line, into: &match) }
+        if history.lines[line].kind == .send && replay.isInOrder { match.earlierIndex = nil }
+        // After a restart, a node may restore any commit index that it had before.
+        guard let commit = state.commit, commit > highest else { continue }
+        highest = commit
+        if history[line - 1].commit != nil || match.index != nil { check(commit, node, line, match, &findings) }
+      }
+    }
+  }
+
+  private func receive(_ node: Node, _ line: Int, into match: inout Match) {
+    let message: TraceMessage? = replay.message(node, at: line)
+    var reach: Int = .max
+    if let message, let kind = message.kind, kind != .snapshot {
+      let details: SendReport.Details = message.details
+      guard message.isAppend || details.commit ?? 0 > 0 else { return }
+      // Like etcd/raft, a leader may send heartbeats without a position, and limit their commit index to what it knows to match.
+      let hasPosition: Bool = message.isAppend && (details.prevIndex ?? 0 > 0 || details.entryCount ?? 0 > 0)
+      reach = isRejected(message, node, line) ? 0 : (hasPosition ? details.endIndex : details.commit) ?? .max
+    }
+    let term: Int = message?.details.term ?? match.term
+    if term > match.term { match = Match(term: term, index: nil, earlierIndex: match.bound) }
+    if term == match.term { match.index = max(match.index ?? 0, reach) }
+  }
+
+  /// Whether the append fails its consistency check, both before and after the rest of the step.
+  private func isRejected(_ append: TraceMessage, _ node: Node, _ line: Int) -> Bool {
+    guard append.isAppend, let index = append.details.prevIndex, index > 0 else { return false }
+    func fails(_ state: NodeState) -> Bool {
+      guard index > state.log.snapshotIndex else { return false }
+      let expected: TraceEntry = TraceEntry(term: append.details.prevTerm == 0 ? nil : append.details.prevTerm)
+      return replay.logs.entry(at: index, in: state.log)?.differs(from: expected) ?? replay.logs.log(state.log, lacks: index)
+    }
+    return fails(replay[node][line]) && replay.holds(node, after: line, fails)
+  }
+
+  private func check(_ commit: Int, _ node: Node, _ line: Int, _ match: Match, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    let window: NodeHistory.Window = replay.window(of: node, from: line)
+    let end: NodeState = history[window.lines.upperBound]
+    guard !window.isCutShort, commit > end.log.snapshotIndex, history[line].role != .leader || end.role != .leader else { return }
+    var match: Match = match
+    for later in line...window.lines.upperBound where history.lines[later].kind == .receive { receive(node, later, into: &match) }
+    let term: Int = max(end.term ?? 0, match.term)
+    let entries: [TraceEntry?] = window.lines.map { replay.logs.entry(at: commit, in: history[$0].log) }
+    // The node may have been the leader when it committed, and an entry of the leader's own term always matches.
+    let terms: [Int] = [history[line].term, term].compactMap(\.self)
+    if terms.contains(where: { elections[$0]?.node == node }) && !isFollower(node, line) { return }
+    if entries.contains(where: { $0?.term ?? -1 >= min(history[line].term ?? term, term) }) { return }
+    let isFollowing: Bool = isFollower(node, line) || (match.term > 0 && match.term == history[line].term && history[line].role != .leader)
+
+    var reason: String?
+    if isFollowing, let bound = match.bound, commit > bound, history.reported.contains(.receive) {
+      reason = "The appends that it had received show a match with the leader's log only up to index \(bound)."
+    }
+    if let entry = entries[0], entry.term != nil, entries.allSatisfy({ $0 == entry }), end.term == history[line].term,
+      let leader = elections[end.term], leader.node != node,
+      replay.logs.entry(at: commit, in: leader.log)?.differs(from: entry) ?? replay.logs.log(leader.log, lacks: commit)
+    {
+      let mismatch: String = "It has \(replay.describe(entry)) there, which the leader of term \(leader.term) does not have."
+      reason = reason.map { "\($0) \(mismatch)" } ?? mismatch
+    }
+    guard let reason else { return }
+    findings.add(.commitMatchedEntries, at: history.lines[line].position, node: node, index: commit) {
+      "\(replay.subject(node)) advanced its commit index to \(commit), beyond the last entry known to match. \(reason)"
+    }
+  }
+
+  private func isFollower(_ node: Node, _ line: Int) -> Bool { replay[node][line].role == .follower || replay[node][line].role == .learner }
+}

@@ -1,0 +1,85 @@
+/// Checks that a leader commits only entries of its own term that a majority has.
+struct LeaderCommitCheck {
+  private let replay: Replay
+  private let elections: Elections
+  private let commits: Commits
+  /// For each node and term, how far the node's entries of that term have reached, and since when.
+  private var reaches: [[Int: [(index: Int, position: Int32)]]] = []
+
+  init(replay: Replay, elections: Elections, commits: Commits) {
+    (self.replay, self.elections, self.commits) = (replay, elections, commits)
+    let isTimed: Bool = replay.isInOrder && replay.events.isTotallyOrdered
+    for history in replay.nodes {
+      var reach: [Int: [(index: Int, position: Int32)]] = [:]
+      for line in history.lines.indices where history.lines[line].kind == .log {
+        guard let tip = history[line].log.tip, let term = replay.logs.entry(of: tip).term,
+          replay.logs.index(of: tip) > reach[term]?.last?.index ?? 0
+        else { continue }
+        reach[term, default: []].append((replay.logs.index(of: tip), isTimed ? history.lines[line].position : 0))
+      }
+      reaches.append(reach)
+    }
+  }
+
+  func run(_ findings: inout Findings) {
+    guard !replay.isFast else { return }
+    for node in replay.allNodes {
+      let history: NodeHistory = replay[node]
+      for line in history.lines.indices.dropFirst() where history.lines[line].kind == .state {
+        let state: NodeState = history[line]
+        guard let commit = state.commit, commit > history[line - 1].commit ?? .max, let term = state.term, state.role ?? .leader == .leader,
+          let election = elections[term], election.node == node, election.line <= line, commit > state.log.snapshotIndex,
+          // It may have learned of a commit by an earlier leader.
+          commits.byIndex[commit]?.term ?? term >= term, isOwnDecision(node, line)
+        else { continue }
+        checkTerm(node, line, term: term, &findings)
+        checkQuorum(node, line, commit: commit, term: term, &findings)
+      }
+    }
+  }
+
+  /// Whether the commit index cannot have come from an append that also ends the node's leadership.
+  private func isOwnDecision(_ node: Node, _ line: Int) -> Bool {
+    let history: NodeHistory = replay[node]
+    if commits.firstPositions.contains(history.lines[line].position) { return true }
+    let term: Int? = history[line].term
+    let received: Int? = history.nearest(.receive, from: line, direction: -1).flatMap { replay.message(node, at: $0)?.details.term }
+    return received ?? 0 <= term ?? 0 && replay.window(of: node, from: line).lines.allSatisfy { history[$0].term == term }
+  }
+
+  private func checkTerm(_ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    // A program may raise the commit index one entry at a time, and apply each entry on the way.
+    var last: Int = line
+    while last + 1 < history.lines.count, history.lines[last + 1].kind == .state || history.lines[last + 1].kind == .apply,
+      history[last + 1].term == term
+    {
+      last += 1
+      if history[last].commit != history[last - 1].commit { return }
+    }
+    guard let commit = history[line].commit, let entry = replay.logs.entry(at: commit, in: history[line].log), entry.term ?? term < term,
+      replay.membership(of: history[line])?.value.voters.count != 1
+    else { return }
+    findings.add(.commitOwnTerm, at: history.lines[line].position, node: node, index: commit) {
+      "\(replay.subject(node)), the leader of term \(term), advanced its commit index to \(commit), but that entry is from the older term "
+        + "\(entry.term ?? 0)."
+    }
+  }
+
+  private func checkQuorum(_ node: Node, _ line: Int, commit: Int, term: Int, _ findings: inout Findings) {
+    let position: Int32 = replay[node].lines[line].position
+    guard replay.logs.entry(at: commit, in: replay[node][line].log)?.term == term else { return }
+    func mayHaveStored(_ voter: Node) -> Bool {
+      let reach: [(index: Int, position: Int32)] = reaches[Int(voter)][term] ?? []
+      let first: Int = reach.partitionPoint { $0.index >= commit }
+      if voter == node || (first < reach.count && reach[first].position < position) { return true }
+      let history: NodeHistory = replay[voter]
+      let state: NodeState = history[history.line(at: Int(position))]
+      return history.reported.contains(.gap) || !state.log.hasKnownEnd || state.log.tip.flatMap { replay.logs.entry(of: $0).term } == nil
+    }
+    guard let verdict = replay.quorum(of: node, around: line, mayHaveStored), !verdict.isReached else { return }
+    findings.add(.commitQuorum, verdict.certainty, at: position, node: node, index: commit) {
+      "\(replay.subject(node)), the leader of term \(term), committed index \(commit) when the entry had reached at most \(verdict.text)"
+    }
+  }
+}

@@ -1,0 +1,152 @@
+import Raft
+import RaftSimulation
+
+/// Checks every change of a log: log matching, leader append-only, and that a follower truncates only on a conflict.
+struct LogCheck {
+  private let replay: Replay
+  private let elections: Elections
+  private var invariants: PartialInvariants = PartialInvariants()
+  /// For each node, the line that last added entries, and its latest send or apply.
+  private var lastGrowth: [Int]
+  private var lastOutput: [Int]
+  /// The highest term that any node has reported so far.
+  private var highestTerm: Int = 0
+
+  init(replay: Replay, elections: Elections) {
+    (self.replay, self.elections) = (replay, elections)
+    lastGrowth = replay.nodes.map { _ in 0 }
+    lastOutput = lastGrowth
+  }
+
+  mutating func run(_ findings: inout Findings) {
+    let replay: Replay = replay
+    replay.forEachLine { node, line in
+      let current: NodeLine = replay.nodes[Int(node)].lines[line]
+      highestTerm = max(highestTerm, current.state.term ?? 0)
+      if current.isOutput { lastOutput[Int(node)] = line }
+      guard let changed = current.changedIndex else { return }
+      checkMatching(node, line, from: changed, &findings)
+      checkRemoval(node, line, from: changed, &findings)
+      if !replay.logs.log(current.state.log, lacks: changed) { lastGrowth[Int(node)] = line }
+    }
+  }
+
+  private mutating func checkMatching(_ node: Node, _ line: Int, from first: Int, _ findings: inout Findings) {
+    let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
+    let window: NodeHistory.Window = replay.window(of: node, from: line)
+    // A crash may undo the step, and a single node can then lead the same term again.
+    if window.isCutShort && replay.membership(of: history[line])?.value.voters.count == 1 { return }
+    let settled: NodeLog = history[window.lines.upperBound].log
+    for cell in logs.cells(from: first, to: .max, in: history[line].log) {
+      let (index, entry): (Int, TraceEntry) = (logs.index(of: cell), logs.entry(of: cell))
+      guard let term = entry.term else { continue }
+      let position: EntryPosition = EntryPosition(term: Term(term), index: LogIndex(index))
+      // The snapshot that comes before the entry may be printed after it.
+      let previous: TraceEntry? = logs.entry(at: index - 1, in: history[line].log)
+      let isFirm: Bool =
+        index > first || (!window.isCutShort && (settled.snapshotIndex != index - 1 || previous == logs.entry(at: index - 1, in: settled)))
+      let previousTerm: Int = isFirm ? previous?.term ?? 0 : 0
+      let id: NodeID = NodeID(node + 1)
+      if let value = entry.value, !invariants.append(at: position, value: UInt64(value.number), node: id) {
+        report(node, line, index: index, term: term, differingAt: index, &findings)
+      }
+      if !invariants.append(at: position, previousTerm: Term(previousTerm), node: id) {
+        report(node, line, index: index, term: term, differingAt: index - 1, &findings)
+      }
+    }
+  }
+
+  private func report(_ node: Node, _ line: Int, index: Int, term: Int, differingAt: Int, _ findings: inout Findings) {
+    let own: TraceEntry = replay.logs.entry(at: differingAt, in: replay[node][line].log) ?? TraceEntry()
+    findings.add(.logMatching, at: replay[node].lines[line].position, node: node, index: differingAt) {
+      var rival: (position: Int32, text: String) = (.max, "another log had a different one")
+      for other in replay.allNodes {
+        for earlier in replay[other].lines where earlier.kind == .log && earlier.position < rival.position {
+          guard replay.logs.entry(at: index, in: earlier.state.log)?.term == term,
+            let entry = replay.logs.entry(at: differingAt, in: earlier.state.log), entry.differs(from: own)
+          else { continue }
+          rival = (earlier.position, "\(replay.name(other)) had \(replay.describe(entry)) there (\(replay.place(earlier.position)))")
+        }
+      }
+      let after: String = differingAt == index ? "" : ", before entry \(index) of term \(term)"
+      return "\(replay.subject(node)) has \(replay.describe(own)) at index \(differingAt)\(after), but \(rival.text)."
+    }
+  }
+
+  private func checkRemoval(_ node: Node, _ line: Int, from changed: Int, _ findings: inout Findings) {
+    let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
+    let (old, new): (NodeLog, NodeLog) = (history[line - 1].log, history[line].log)
+    guard let oldLast = old.tip.map(logs.index), oldLast >= changed, let newLast = logs.lastIndex(of: new) else { return }
+    let replaced: Int? = logs.cells(from: changed, to: newLast, in: old).first { (cell: LogTree.Cell) -> Bool in
+      logs.entry(at: logs.index(of: cell), in: new)?.differs(from: logs.entry(of: cell)) == true
+    }.map(logs.index)
+    let index: Int = replaced ?? newLast + 1
+    guard let removed = logs.entry(at: index, in: old), removed.term != nil, staysRemoved(removed, at: index, node, line) else { return }
+    // Without crash events, a shorter log may be a restart that lost what no message had revealed.
+    if !replay.reported.contains(.restart) && history.reported.contains(.send) && lastOutput[Int(node)] < lastGrowth[Int(node)] { return }
+    let position: Int32 = history.lines[line].position
+    if let term = history[line].term, history[line].role == .leader, elections[term]?.node == node {
+      guard staysLeader(node, line, replacement: logs.entry(at: index, in: new)) else { return }
+      findings.add(.leaderAppendOnly, at: position, node: node, index: index) {
+        "\(replay.subject(node)) \(replaced == nil ? "deleted" : "overwrote") \(replay.describe(removed)) at index \(index) while it was "
+          + "the leader of term \(term)."
+      }
+    } else if replaced == nil, let reason = unjustified(removed, at: index, node, line) {
+      findings.add(.truncateOnConflict, at: position, node: node, index: index) {
+        "\(replay.subject(node)) truncated its log and deleted \(Replay.entries(index, oldLast)) without a conflict. \(reason)"
+      }
+    }
+  }
+
+  /// Whether the rest of the step neither puts the entry back nor covers it with a snapshot.
+  private func staysRemoved(_ entry: TraceEntry, at index: Int, _ node: Node, _ line: Int) -> Bool {
+    let history: NodeHistory = replay[node]
+    let window: NodeHistory.Window = replay.window(of: node, from: line)
+    guard !window.isCutShort else { return false }
+    let hasReceives: Bool = history.reported.contains(.receive)
+    var hasReplied: Bool = false
+    for other in line...window.lines.upperBound {
+      // The receive after a reply begins another step, in whatever order the lines of a step are printed.
+      if history.lines[other].kind == .receive && hasReplied && hasReceives { break }
+      hasReplied = hasReplied || history.lines[other].isReply
+      let log: NodeLog = history[other].log
+      if log.snapshotIndex > history[line - 1].log.snapshotIndex { return false }
+      if !replay.logs.log(log, lacks: index) && replay.logs.entry(at: index, in: log)?.differs(from: entry) != true { return false }
+    }
+    return true
+  }
+
+  private func staysLeader(_ node: Node, _ line: Int, replacement: TraceEntry?) -> Bool {
+    let term: Int? = replay[node][line].term
+    // Only this node creates entries of its term, and only a later leader can make it step down and change its log.
+    if replacement?.term == term { return true }
+    let isLatest: Bool = highestTerm == term && replay.nodes.allSatisfy { $0.reported.intersection([.term, .gap]) == .term }
+    return (replay.events.isTotallyOrdered && isLatest) || replay.holds(node, after: line) { $0.role == .leader && $0.term == term }
+  }
+
+  /// Why no append can have required a truncation. Nil if one may have.
+  private func unjustified(_ removed: TraceEntry, at index: Int, _ node: Node, _ line: Int) -> String? {
+    let history: NodeHistory = replay[node]
+    let end: Int = replay.window(of: node, from: line).lines.upperBound
+    let previous: Int? = history.nearest(.receive, from: line, direction: -1)
+    let first: Int = min(history.nearest(.send, from: line, direction: -1) ?? line, previous ?? line)
+    let received: [TraceMessage?] = (first...end).filter { history.lines[$0].kind == .receive }.map { replay.message(node, at: $0) }
+    if received.contains(where: { $0?.kind == nil || $0?.kind == .snapshot }) { return nil }
+    let appends: [TraceMessage] = received.compactMap(\.self).filter(\.isAppend)
+    // An append that reaches the index either conflicts there or fails its consistency check, and both allow deleting the entry.
+    let mayConflict: Bool = appends.contains { $0.details.endIndex ?? .max >= index }
+    if !mayConflict, let append = appends.last(where: { $0.details.endIndex == index - 1 }) {
+      return
+        "The append that it received (\(replay.place(append.position))) ends at index \(index - 1) and says nothing about later entries."
+    }
+    let terms: Set<Int> = Set((line...end).compactMap { history[$0].term } + appends.compactMap(\.details.term))
+    let latest: [Int] = terms.filter { $0 >= history[line].term ?? 0 }
+    let leadersHaveIt: Bool = latest.allSatisfy { term in
+      removed.term == term || elections[term].flatMap { replay.logs.entry(at: index, in: $0.log) }?.term == removed.term
+    }
+    guard let term = latest.max(), leadersHaveIt, history[line].term != nil || appends.allSatisfy({ $0.details.term != nil }) else {
+      return nil
+    }
+    return "The leader of term \(term) has the same entry at index \(index)."
+  }
+}

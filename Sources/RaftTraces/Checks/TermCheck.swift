@@ -1,0 +1,54 @@
+/// Checks that terms never decrease, and looks for acknowledged entries that a restart has lost.
+struct TermCheck {
+  let replay: Replay
+
+  func run(_ findings: inout Findings) {
+    for node in replay.allNodes {
+      checkTerms(of: node, &findings)
+      checkLogSurvives(of: node, &findings)
+    }
+  }
+
+  private func checkTerms(of node: Node, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    // A restart may lose a term that no message has revealed.
+    var (floor, revealed): ((term: Int, line: Int), (term: Int, line: Int)) = ((0, 0), (0, 0))
+    for line in history.lines.indices.dropFirst() {
+      let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
+      if state.life != before.life { floor = revealed }
+      guard let term = state.term else { continue }
+      if term < floor.term && term != before.term && replay.holds(node, after: line, { $0.term ?? .max < floor.term }) {
+        findings.add(.termsIncrease, at: history.lines[line].position, node: node) {
+          let restart: String = history[floor.line].life == state.life ? "" : " after a restart"
+          return "\(replay.subject(node)) went back to term \(term)\(restart), although it had reached term \(floor.term) "
+            + "(\(replay.place(history.lines[floor.line].position)))."
+        }
+      }
+      if term > floor.term && (history.lines[line].isOutput || !history.reported.contains(.send)) { floor = (term, line) }
+      guard history.lines[line].kind == .send, let message = replay.message(node, at: line) else { continue }
+      // With asynchronous writes, a message can be older than the state in memory.
+      let isSilent: Bool =
+        message.kind == .preVote || message.kind == .preVoteResponse || (message.kind == nil && message.details.term == nil)
+      let shown: Int = isSilent ? 0 : min(term, message.details.term ?? term)
+      if shown > revealed.term { revealed = (shown, line) }
+    }
+  }
+
+  /// This is never proof, because the reply may have acknowledged only a part of the log.
+  private func checkLogSurvives(of node: Node, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    var acknowledged: Int?
+    for line in history.lines.indices {
+      if history.lines[line].isReply, replay.message(node, at: line)?.details.success == true { acknowledged = line }
+      guard history.lines[line].kind == .log, let reply = acknowledged else { continue }
+      acknowledged = nil
+      guard history[reply].life != history[line].life, let last = replay.logs.lastIndex(of: history[reply].log),
+        replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) })
+      else { continue }
+      findings.add(.durableLog, .suspicion, at: history.lines[line].position, node: node, index: last) {
+        "\(replay.subject(node)) has no entry \(last) after a restart. It had that entry when it accepted an append "
+          + "(\(replay.place(history.lines[reply].position)))."
+      }
+    }
+  }
+}

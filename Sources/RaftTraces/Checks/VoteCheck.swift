@@ -1,0 +1,190 @@
+import Raft
+
+/// Checks that a node votes once per term, remembers that vote after a restart, and votes only for an up-to-date log.
+struct VoteCheck {
+  private struct Ballot {
+    let candidate: Node
+    let line: Int
+    /// The send that told another node about the vote.
+    var revealedAt: Int?
+    var isCompared: Bool = false
+  }
+
+  private struct LogEnd: Comparable {
+    let term: Int
+    let index: Int
+
+    static func < (left: LogEnd, right: LogEnd) -> Bool { (left.term, left.index) < (right.term, right.index) }
+  }
+
+  private struct Campaign: Hashable {
+    let node: Node
+    let term: Int
+  }
+
+  private let replay: Replay
+  private let elections: Elections
+  /// The best log that a node may have campaigned with in a term.
+  private var campaigns: [Campaign: LogEnd] = [:]
+  /// Whether grants may be pre-votes that look like votes.
+  private let hasHiddenPreVotes: Bool
+  /// The current node's vote in each term.
+  private var ballots: [Int: Ballot] = [:]
+  private var lastOutput: Int = 0
+
+  init(replay: Replay, elections: Elections) {
+    (self.replay, self.elections) = (replay, elections)
+    let kinds: Set<MessageKind> = replay.messages.kinds
+    hasHiddenPreVotes = (replay.reported.contains(.preCandidate) || kinds.contains(.preVote)) && !kinds.contains(.preVoteResponse)
+    for message in replay.messages.messages where message.kind == .vote {
+      guard let term = message.details.term, let index = message.details.lastIndex, let last = message.details.lastTerm else { continue }
+      note(LogEnd(term: last, index: index), for: Campaign(node: message.from, term: term))
+    }
+    for node in replay.allNodes {
+      let history: NodeHistory = replay[node]
+      for line in history.lines.indices.dropFirst() {
+        guard let term = history[line].term, term != history[line - 1].term else { continue }
+        for other in [line, replay.window(of: node, from: line).lines.upperBound] {
+          // Entries of the term itself were added after the campaign.
+          if let end = end(of: history[other].log), end.term < term { note(end, for: Campaign(node: node, term: term)) }
+        }
+      }
+    }
+  }
+
+  private mutating func note(_ end: LogEnd, for campaign: Campaign) { campaigns[campaign] = max(campaigns[campaign] ?? end, end) }
+
+  private func end(of log: NodeLog) -> LogEnd? {
+    guard let index = replay.logs.lastIndex(of: log), let term = log.tip.flatMap({ replay.logs.entry(of: $0).term }) else { return nil }
+    return LogEnd(term: term, index: index)
+  }
+
+  mutating func run(_ findings: inout Findings) {
+    for node in replay.allNodes {
+      (ballots, lastOutput) = ([:], 0)
+      let history: NodeHistory = replay[node]
+      for line in history.lines.indices.dropFirst() {
+        if history.lines[line].isOutput { lastOutput = line }
+        if history.lines[line].kind == .state { checkState(node, line, &findings) }
+        if history.lines[line].kind == .send { checkSend(node, line, &findings) }
+      }
+    }
+  }
+
+  private mutating func checkState(_ node: Node, _ line: Int, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
+    guard let term = state.term, let vote = state.vote, vote != before.vote || term != before.term else { return }
+    guard case .node(let candidate) = vote else {
+      guard let former = ballots[term] else { return }
+      // Only a vote that is cleared ahead of a new term can be misplaced, and a restored one is not.
+      let isRestored: Bool = before.vote == nil && history[former.line].life != state.life
+      let window: NodeHistory.Window = isRestored ? replay.window(of: node, from: line) : replay.termWindow(of: node, from: line)
+      let isSettled: Bool =
+        !window.isCutShort && window.lines.allSatisfy { history[$0].term == term && history[$0].vote != .node(former.candidate) }
+      if isSettled || isRestoredState(node, line, lacking: former.candidate) {
+        report(former, replacedBy: nil, node, line, term: term, &findings)
+      }
+      return
+    }
+    let window: NodeHistory.Window = replay.termWindow(of: node, from: line)
+    let later: ClosedRange<Int> = line...window.lines.upperBound
+    // The vote may be printed ahead of its term, or be left over from the previous term.
+    let raise: Int? = later.first { history[$0].term != term }
+    if let raise, history[raise].vote == nil || history[raise].vote == vote { return }
+    if vote == before.vote && later.contains(where: { history[$0].term == term && history[$0].vote != vote }) { return }
+    if window.isCutShort && (ballots[term] != nil || vote == before.vote) { return }
+    cast(for: candidate, term: term, node, line, isGrant: false, &findings)
+  }
+
+  /// Whether the line is the state that the node loaded at a restart, and nothing completes it with the vote.
+  private func isRestoredState(_ node: Node, _ line: Int, lacking candidate: Node) -> Bool {
+    let history: NodeHistory = replay[node]
+    guard replay.isInOrder, history.reported.contains(.receive), history[line - 1].vote == nil || history[line - 1].term == nil,
+      history.nearest(.receive, from: line, direction: -1) == nil, history.nearest(.receive, from: line, direction: 1) != nil
+    else { return false }
+    return (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy {
+      history[$0].term != history[line].term || history[$0].vote != .node(candidate)
+    }
+  }
+
+  private mutating func checkSend(_ node: Node, _ line: Int, _ findings: inout Findings) {
+    let state: NodeState = replay[node][line]
+    guard let message = replay.message(node, at: line), message.kind == .vote || message.kind == .voteResponse,
+      let term = message.details.term ?? (replay.isInOrder ? state.term : nil)
+    else { return }
+    let candidate: Node = message.kind == .vote ? node : message.to
+    let isConfirmed: Bool = state.term == term && state.vote == .node(candidate)
+    // A pre-vote leaves the voter in its term.
+    let isInTerm: Bool =
+      state.term ?? term >= term || replay[node][replay.window(of: node, from: line).lines.upperBound].term ?? term >= term
+    let isGrant: Bool = message.kind == .voteResponse && message.details.granted == true && !hasHiddenPreVotes && isInTerm
+    guard isGrant || (isConfirmed && (message.kind == .vote || message.details.granted != false)) else { return }
+    cast(for: candidate, term: term, node, line, isGrant: true, &findings)
+    if ballots[term]?.revealedAt == nil { ballots[term]?.revealedAt = line }
+  }
+
+  private mutating func cast(for candidate: Node, term: Int, _ node: Node, _ line: Int, isGrant: Bool, _ findings: inout Findings) {
+    if let former = ballots[term], former.candidate != candidate {
+      // Some programs store the leader as their vote. That grants nothing, since the election is over.
+      let isLeaderNoted: Bool = !isGrant && elections[term].map { $0.node == candidate && isBefore($0, node, line) } == true
+      if isLeaderNoted { return }
+      report(former, replacedBy: candidate, node, line, term: term, &findings)
+      ballots[term] = nil
+    }
+    let ballot: Ballot = ballots[term] ?? Ballot(candidate: candidate, line: line)
+    ballots[term] = ballot
+    let hasGrants: Bool = replay[node].reported.contains(.send) && replay.messages.kinds.contains(.voteResponse)
+    let isOpen: Bool = replay.events.isTotallyOrdered && replay[candidate].reported.contains(.role) && !replay.reported.contains(.gap)
+    let isBeforeElection: Bool = isOpen && elections[term].map { !isBefore($0, node, line) } ?? true
+    guard candidate != node, !ballot.isCompared, isGrant || (!hasGrants && isBeforeElection) else { return }
+    ballots[term]?.isCompared = true
+    compareLogs(ballot, term: term, node, grantedAt: line, &findings)
+  }
+
+  private func isBefore(_ election: Elections.Election, _ node: Node, _ line: Int) -> Bool {
+    election.position < replay[node].lines[line].position || !replay.events.isTotallyOrdered
+  }
+
+  private func report(_ former: Ballot, replacedBy candidate: Node?, _ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    let isSameLife: Bool = history[former.line].life == history[line].life
+    // A restart may lose a vote that no message has revealed, and restarts need not be reported.
+    let isCertain: Bool = former.revealedAt != nil || (isSameLife && (!history.reported.contains(.send) || lastOutput > former.line))
+    let isRestart: Bool = !isSameLife && history.lines[former.line..<line].contains { $0.kind == .restart }
+    findings.add(isRestart ? .durableVote : .oneVote, isCertain ? .violation : .suspicion, at: history.lines[line].position, node: node) {
+      func name(_ other: Node) -> String { other == node ? "itself" : replay.name(other) }
+      let now: String = candidate.map { "voted for \(name($0))" } ?? "has no vote"
+      let place: String = replay.place(history.lines[former.revealedAt ?? former.line].position)
+      return "\(replay.subject(node)) \(now) in term \(term)\(isRestart ? " after a restart" : ""), although it had voted for "
+        + "\(name(former.candidate)) in that term (\(place))."
+    }
+  }
+
+  private func compareLogs(_ ballot: Ballot, term: Int, _ node: Node, grantedAt line: Int, _ findings: inout Findings) {
+    let history: NodeHistory = replay[node]
+    guard let theirs = campaigns[Campaign(node: ballot.candidate, term: term)], history[ballot.line].life == history[line].life else {
+      return
+    }
+    // A program that handles several messages at once may have changed its log since it decided.
+    var moments: [Int] = [ballot.line, line]
+    var receive: Int? = history.nearest(.receive, from: ballot.line, direction: -1)
+    while let earlier = receive, earlier > ballot.line - TraceLimits.nodes {
+      if let request = replay.message(node, at: earlier), request.kind == .vote, request.from == ballot.candidate,
+        request.details.term ?? term == term
+      {
+        moments.append(earlier)
+        break
+      }
+      receive = history.nearest(.receive, from: earlier, direction: -1)
+    }
+    let ends: [LogEnd] = moments.compactMap { end(of: history[$0].log) }
+    guard ends.count == moments.count, let own = ends.min(), own > theirs, own.term < term else { return }
+    findings.add(.upToDateVote, at: history.lines[ballot.line].position, node: node, index: own.index) {
+      let candidate: String = theirs.index == 0 ? "is empty" : "ends at index \(theirs.index) in term \(theirs.term)"
+      return "\(replay.subject(node)) voted for \(replay.name(ballot.candidate)) in term \(term), although its own log is more up to date: "
+        + "it ends at index \(own.index) in term \(own.term), and the candidate's \(candidate)."
+        + (theirs.index >= own.index ? " The candidate's log is at least as long, but its last term is earlier." : "")
+    }
+  }
+}

@@ -1,0 +1,156 @@
+import ClusterView
+import RaftSimulation
+
+/// The client operations of a run, and whether they are linearizable.
+struct ClientCalls: Sendable {
+  private struct Call: Sendable {
+    var report: ClientReport
+    let start: Int
+    var end: Int?
+    /// What a get returned. `.some(nil)` is a missing key.
+    var result: Symbol??
+  }
+
+  private var calls: [Call] = []
+  private var culprits: Set<Int> = []
+  private var verdict: String = "The run has no call events."
+  /// Why linearizability was not checked, or not for every key.
+  private(set) var skipReason: String?
+
+  init(_ replay: Replay, _ findings: inout Findings) {
+    let isWhole: Bool = pair(replay)
+    guard !calls.isEmpty else {
+      skipReason = "needs call, return"
+      return
+    }
+    let moments: [TraceEvent] = calls.flatMap { [$0.start, $0.end ?? $0.start] }.map { replay.events[$0] }
+    let isOneFile: Bool = moments.allSatisfy { $0.line.file == moments[0].line.file }
+    if !isWhole {
+      skipReason = "a call is missing, or its line is damaged"
+    } else if !isOneFile && moments.contains(where: { $0.time == nil }) {
+      skipReason = "needs the calls and returns of all clients in one file, or a time on each"
+    } else {
+      // The clocks of several processes may disagree.
+      check(replay, certainty: isOneFile ? .violation : .warning, &findings)
+    }
+    if let skipReason, culprits.isEmpty { verdict = "Linearizability is not fully checked: \(skipReason)." }
+  }
+
+  /// Pairs calls with returns, and returns whether no call is missing.
+  private mutating func pair(_ replay: Replay) -> Bool {
+    var (open, isWhole): ([Symbol: [Int]], Bool) = ([:], true)
+    var answered: Set<Symbol> = []
+    for position in replay.events.indices {
+      switch replay.events[position].body {
+      case .call(let report):
+        // A second call with the ID of an open one is a retry.
+        let isRetry: Bool = open[report.id]?.suffix(64).contains { calls[$0].report.isSameRequest(as: report) } ?? false
+        if isRetry { continue }
+        open[report.id, default: []].append(calls.count)
+        calls.append(Call(report: report, start: position))
+      case .return(let report):
+        let waiting: [Int] = (open[report.id] ?? []).suffix(64).filter {
+          report.client == nil || calls[$0].report.client ?? report.client == report.client
+        }
+        guard let number = waiting.last, report.client != nil || waiting.count == 1 else {
+          if waiting.isEmpty && !answered.contains(report.id) { isWhole = false }
+          continue
+        }
+        guard !report.hasFailed else { continue }
+        (calls[number].end, calls[number].result) = (position, report.value)
+        answered.insert(report.id)
+        open[report.id]?.removeAll { $0 == number }
+        if open[report.id]?.isEmpty == true { open[report.id] = nil }
+      case .gap(.clientOperation), .gap(.anything): isWhole = false
+      default: break
+      }
+    }
+    return isWhole
+  }
+
+  private mutating func check(_ replay: Replay, certainty: Finding.Certainty, _ findings: inout Findings) {
+    let symbols: SymbolTable = replay.events.source.symbols
+    var (histories, unknown): ([Int32: [KeyOperation]], Set<Int32>) = ([:], [])
+    for (number, call) in calls.enumerated() {
+      let key: Int32 = call.report.key?.number ?? -1
+      let kind: KeyOperation.Kind? = Self.kind(of: call, symbols)
+      guard let kind, let value = kind == .get ? call.result : call.report.value, kind != .get || call.end != nil else {
+        // A get without a result says nothing, but an unknown write could explain any result.
+        if kind != .get { unknown.insert(key) }
+        continue
+      }
+      histories[key, default: []].append(
+        KeyOperation(number: number, kind: kind, value: value.map(symbols.bytes) ?? [], start: call.start, end: call.end))
+    }
+    var (budget, undecidedCount): (Int, Int) = (2_000_000 + 20 * calls.count, 0)
+    var earliest: [KeyOperation] = []
+    for key in histories.keys.sorted() where !unknown.contains(key) {
+      var history: [KeyOperation] = histories[key] ?? []
+      // Keys are taken in order of appearance. Once one is wrong, only what happened before that matters.
+      if let end = earliest.compactMap(\.end).max() { history = history.filter { $0.kind == .get ? $0.end ?? .max < end : $0.start < end } }
+      switch KeySearch.verdict(of: history, budget: &budget) {
+      case .linearizable: break
+      case .undecided: undecidedCount += 1
+      case .violated:
+        earliest = CulpritSearch.culprits(in: history)
+        budget -= 500_000
+      }
+      if budget < 0 && !earliest.isEmpty { break }
+    }
+    let unchecked: Int = unknown.count { histories[$0] != nil }
+    if unchecked > 0 { skipReason = "keys with an operation other than get, put and append, or a write without a value: \(unchecked)" }
+    if undecidedCount > 0 { skipReason = "keys with too many concurrent operations: \(undecidedCount)" }
+    if histories.isEmpty { skipReason = "needs get, put or append with a value" }
+    verdict = "The history is linearizable."
+    guard let last = earliest.filter({ $0.kind == .get }).compactMap(\.end).max() else { return }
+    culprits = Set(earliest.map(\.number))
+    verdict =
+      earliest.count == 1
+      ? "No write explains the highlighted operation." : "No order explains the \(earliest.count) highlighted operations."
+    findings.add(.linearizable, certainty, at: Int32(last), node: nil) {
+      let shown: [String] = earliest.suffix(8).map { (operation: KeyOperation) -> String in
+        let call: Call = calls[operation.number]
+        let end: String = call.end.map { "returned at \(replay.place(Int32($0)))" } ?? "no return"
+        return "\(Self.text(of: call, replay)) (called at \(replay.place(Int32(call.start))), \(end))"
+      }
+      let more: String = earliest.count > shown.count ? "\(earliest.count - shown.count) earlier ones; " : ""
+      return "These client operations cannot be linearized: \(more)\(shown.joined(separator: "; "))."
+    }
+  }
+
+  private static func kind(of call: Call, _ symbols: SymbolTable) -> KeyOperation.Kind? {
+    call.report.operation.flatMap { KeyOperation.Kind(rawValue: symbols[$0].lowercased()) }
+  }
+
+  private static func text(of call: Call, _ replay: Replay) -> String {
+    let name: String = [call.report.operation.map(replay.text) ?? "call", call.report.key.map(replay.text)].compactMap(\.self).joined(
+      separator: " ")
+    func text(_ value: Symbol?) -> String { value.map(replay.text).flatMap { $0.isEmpty ? nil : $0 } ?? "nothing" }
+    switch kind(of: call, replay.events.source.symbols) {
+    case .get: return name + (call.result.map { "→" + text($0) } ?? "")
+    case .put: return name + (call.report.value.map { "=" + text($0) } ?? "")
+    case .append: return name + (call.report.value.map { "+=" + text($0) } ?? "")
+    case nil: return name + (call.report.value.map { " " + text($0) } ?? "")
+    }
+  }
+
+  /// The operations with steps as their times. The caller adds the marks.
+  func view(_ replay: Replay) -> ClientHistoryView {
+    var view: ClientHistoryView = ClientHistoryView()
+    view.verdict = verdict
+    for (number, call) in calls.enumerated() {
+      var operation: ClientHistoryView.Operation = ClientHistoryView.Operation(
+        client: call.report.client.map(replay.text) ?? "?", text: Self.text(of: call, replay), start: call.start + 1,
+        end: call.end.map { $0 + 1 })
+      operation.isCulprit = culprits.contains(number)
+      view.operations.append(operation)
+    }
+    return view
+  }
+}
+
+extension ClientReport {
+  fileprivate func isSameRequest(as other: ClientReport) -> Bool {
+    client == other.client && operation == other.operation && key == other.key && value == other.value
+  }
+}

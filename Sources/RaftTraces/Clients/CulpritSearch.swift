@@ -1,0 +1,51 @@
+/// Shrinks a history that is not linearizable until no operation can be left out, or until its budget is used up.
+///
+/// A write stays as long as a remaining get may have seen it. Without that rule any get alone would look wrong. With it, a subset of a
+/// linearizable history is linearizable, so the result proves the violation by itself.
+struct CulpritSearch {
+  private var budget: Int = 3_000_000
+
+  static func culprits(in operations: [KeyOperation]) -> [KeyOperation] {
+    var search: CulpritSearch = CulpritSearch()
+    return search.shrink(operations)
+  }
+
+  private mutating func shrink(_ all: [KeyOperation]) -> [KeyOperation] {
+    var sweepBudget: Int = budget + 100 * all.count
+    // Nothing that starts after the first unexplained return is needed, and neither is a get that returns after it.
+    let time: Int = KeySearch.sweep(all, budget: &sweepBudget).time ?? .max
+    var kept: [KeyOperation] = all.filter { $0.kind == .get ? $0.end ?? .max <= time : $0.start <= time }
+    var size: Int = max(kept.count / 2, 1)
+    while budget > 0 {
+      var (start, hasShrunk): (Int, Bool) = (0, false)
+      while start < kept.count && budget > 0 {
+        let smaller: [KeyOperation] = removing(start..<min(start + size, kept.count), from: kept)
+        if smaller.count < kept.count && KeySearch.verdict(of: smaller, budget: &budget) == .violated {
+          (kept, hasShrunk) = (smaller, true)
+        } else {
+          start += size
+        }
+      }
+      if size == 1 && !hasShrunk { break }
+      size = max(size / 2, 1)
+    }
+    return kept
+  }
+
+  private mutating func removing(_ range: Range<Int>, from operations: [KeyOperation]) -> [KeyOperation] {
+    let gets: [KeyOperation] = operations.indices.filter { !range.contains($0) && operations[$0].kind == .get }.map { operations[$0] }
+    let hasAppends: Bool = operations.contains { $0.kind == .append }
+    let results: Set<ArraySlice<UInt8>> = hasAppends ? [] : Set(gets.map(\.value))
+    budget -= operations.count
+    return operations.indices.filter { (position: Int) -> Bool in
+      let operation: KeyOperation = operations[position]
+      guard range.contains(position), budget > 0 else { return true }
+      guard operation.kind != .get else { return false }
+      guard hasAppends else { return results.contains(operation.value) }
+      return gets.reversed().contains { (get: KeyOperation) -> Bool in
+        budget -= 1 + get.value.count / 64
+        return operation.isVisible(in: get)
+      }
+    }.map { operations[$0] }
+  }
+}

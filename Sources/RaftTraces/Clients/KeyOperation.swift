@@ -1,0 +1,22 @@
+/// A get, put or append of one key. A missing key and an empty value are the same, because many stores do not tell them apart.
+struct KeyOperation: Sendable {
+  enum Kind: String, Sendable {
+    case get, put, append
+  }
+
+  /// The position in the run's list of operations.
+  let number: Int
+  let kind: Kind
+  let value: ArraySlice<UInt8>
+  let start: Int
+  /// Nil if the operation may take effect at any later time, or never.
+  let end: Int?
+
+  /// Whether a get may have seen this write.
+  func isVisible(in get: KeyOperation) -> Bool {
+    guard start < get.end ?? .max else { return false }
+    if kind == .put { return get.value.starts(with: value) }
+    guard let first = value.first else { return false }
+    return get.value.indices.contains { get.value[$0] == first && get.value[$0...].starts(with: value) }
+  }
+}

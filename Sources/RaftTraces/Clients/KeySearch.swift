@@ -1,0 +1,132 @@
+import RaftSimulation
+
+/// Decides whether the operations on one key are linearizable.
+///
+/// The simulation's checker knows no appends and needs quadratic memory, so it decides only short histories of gets and puts. For the rest,
+/// this sweeps over time and keeps every state that the key can be in (Lowe, Testing for linearizability, 2017, section 4).
+struct KeySearch {
+  /// A value, as the range of the sorted results of gets that start with it. All values that no get can extend are the same empty range.
+  private struct Value: Hashable {
+    var results: Range<Int> = 0..<0
+    var length: Int = 0
+  }
+
+  private struct State: Hashable {
+    var value: Value
+    /// The pending operations that have already taken effect, in ascending order.
+    var done: [Int] = []
+  }
+
+  private static let shortCount: Int = 2000
+  private static let stateCountMax: Int = 20_000
+
+  private let operations: [KeyOperation]
+  private var results: [ArraySlice<UInt8>] = []
+  private var pending: [Int] = []
+
+  /// - Parameter budget: The number of states that may still be visited.
+  static func verdict(of operations: [KeyOperation], budget: inout Int) -> LinearizabilityVerdict {
+    guard operations.count <= shortCount, !operations.contains(where: { $0.kind == .append }) else {
+      return sweep(operations, budget: &budget).verdict
+    }
+    budget -= operations.count
+    let plain: [ClientOperation] = operations.map { (operation: KeyOperation) -> ClientOperation in
+      // One scalar per byte, so that strings are equal only if their bytes are.
+      let text: String = String(String.UnicodeScalarView(operation.value.map { Unicode.Scalar($0) }))
+      let action: ClientOperation.Action = operation.kind == .put ? .write(text) : .read(text)
+      return ClientOperation(key: "", action: action, invoked: operation.start, answered: operation.end)
+    }
+    let empty: ClientOperation = ClientOperation(key: "", action: .write(""), invoked: -2, answered: -1)
+    let verdict: LinearizabilityVerdict = Linearizability.verdict(of: [empty] + plain, stepsMax: 1000 + 50 * operations.count)
+    return verdict == .undecided ? sweep(operations, budget: &budget).verdict : verdict
+  }
+
+  /// - Returns: The verdict, and for a violation the time of the first return that no order explains.
+  static func sweep(_ operations: [KeyOperation], budget: inout Int) -> (verdict: LinearizabilityVerdict, time: Int?) {
+    var search: KeySearch = KeySearch(operations)
+    return search.run(budget: &budget)
+  }
+
+  private init(_ operations: [KeyOperation]) {
+    self.operations = operations
+    for result in operations.filter({ $0.kind == .get }).map(\.value).sorted(by: { $0.lexicographicallyPrecedes($1) })
+    where result != results.last { results.append(result) }
+  }
+
+  private mutating func run(budget: inout Int) -> (verdict: LinearizabilityVerdict, time: Int?) {
+    var moments: [(time: Int, operation: Int, isEnd: Bool)] = []
+    let longest: [KeyOperation] = results.indices.filter { $0 + 1 == results.count || !results[$0 + 1].starts(with: results[$0]) }
+      .map { KeyOperation(number: 0, kind: .get, value: results[$0], start: 0, end: nil) }
+    for (position, operation) in operations.enumerated() {
+      if let end = operation.end {
+        moments += [(operation.start, position, false), (end, position, true)]
+        continue
+      }
+      // An unanswered write that no get saw may as well never have happened.
+      budget -= operation.kind == .put ? 1 : longest.reduce(0) { $0 + 1 + $1.value.count / 256 }
+      if budget < 0 { return (.undecided, nil) }
+      let isSeen: Bool =
+        operation.kind == .put ? !applying(operation, to: Value()).results.isEmpty : longest.contains(where: operation.isVisible)
+      if isSeen { moments.append((operation.start, position, false)) }
+    }
+    moments.sort { ($0.time, $0.isEnd ? 1 : 0, $0.operation) < ($1.time, $1.isEnd ? 1 : 0, $1.operation) }
+
+    var states: Set<State> = [State(value: Value(results: results.indices))]
+    for moment in moments {
+      guard moment.isEnd else {
+        pending.append(moment.operation)
+        continue
+      }
+      guard let next = complete(moment.operation, from: states, budget: &budget) else { return (.undecided, nil) }
+      if next.isEmpty { return (.violated, moment.time) }
+      // An operation that has taken effect in every state no longer needs to be tracked.
+      let settled: [Int] = pending.filter { number in
+        number == moment.operation || (operations[number].end == nil && next.allSatisfy { $0.done.contains(number) })
+      }
+      pending.removeAll(where: settled.contains)
+      states = Set(next.map { State(value: $0.value, done: $0.done.filter { !settled.contains($0) }) })
+    }
+    return (.linearizable, nil)
+  }
+
+  /// The states in which an operation has taken effect, after any of the other pending ones. Nil if there are too many.
+  private func complete(_ target: Int, from states: Set<State>, budget: inout Int) -> [State]? {
+    var (seen, stack, complete): (Set<State>, [State], [State]) = (states, Array(states), [])
+    var cost: Int = 0
+    while var state = stack.popLast() {
+      cost += 1 + pending.count / 4
+      if cost > budget || seen.count > Self.stateCountMax {
+        // The cost so far depends on the order of a set, and must not reach the result.
+        budget -= Self.stateCountMax
+        return nil
+      }
+      // A get that can return now loses nothing by doing so.
+      state.done += pending.filter { !state.done.contains($0) && isResult(operations[$0], of: state.value) }
+      state.done.sort()
+      if state.done.contains(target) {
+        complete.append(state)
+        continue
+      }
+      for write in pending where operations[write].kind != .get && !state.done.contains(write) {
+        let next: State = State(value: applying(operations[write], to: state.value), done: (state.done + [write]).sorted())
+        // An unanswered write is only worth taking if a get can see it.
+        if operations[write].end == nil && next.value.results.isEmpty { continue }
+        if seen.insert(next).inserted { stack.append(next) }
+      }
+    }
+    budget -= cost
+    return complete
+  }
+
+  private func isResult(_ get: KeyOperation, of value: Value) -> Bool {
+    get.kind == .get && !value.results.isEmpty && get.value.count == value.length && get.value == results[value.results.lowerBound]
+  }
+
+  private func applying(_ write: KeyOperation, to old: Value) -> Value {
+    let base: Value = write.kind == .put ? Value(results: results.indices) : old
+    func part(_ result: ArraySlice<UInt8>) -> ArraySlice<UInt8> { result.dropFirst(base.length).prefix(write.value.count) }
+    let first: Int = results[base.results].partitionPoint { !part($0).lexicographicallyPrecedes(write.value) }
+    let end: Int = results[first..<base.results.upperBound].partitionPoint { part($0) != write.value }
+    return first == end ? Value() : Value(results: first..<end, length: base.length + write.value.count)
+  }
+}

@@ -1,0 +1,68 @@
+/// Translates etcd/raft's state traces. Each line has a node's whole state, so only what changed becomes an event.
+struct EtcdDecoder: Sendable {
+  private struct Known: Sendable {
+    var state: StateReport?
+    var lastIndex: Int?
+    var membership: Membership<Symbol> = Membership(voters: [])
+  }
+
+  private var nodes: [Symbol: Known] = [:]
+
+  /// The trace event in a line, which etcd's logger wraps in an object of its own.
+  static func record(in fields: Fields) -> Fields? {
+    let record: Fields = fields.object(.event) ?? fields
+    return record[.nid] != nil && record[.name] != nil ? record : nil
+  }
+
+  mutating func events(_ record: Fields, _ symbols: inout SymbolTable) throws(LineError) -> [TraceEvent] {
+    let node: Symbol = try record.require(.nid, symbols.intern(.nid, of: record))
+    let name: String = record.scanner.string(try record.require(.name, record[.name]))
+    let hard: Fields = try record.require(.state, record.object(.state))
+    var bodies: [TraceEvent.Body] = []
+    if name == "InitState", nodes.removeValue(forKey: node) != nil { bodies.append(.restart) }
+    let before: Known = nodes[node] ?? Known()
+
+    var now: Known = Known(lastIndex: try record.number(.log))
+    now.state = StateReport(
+      role: try EventDecoder.role(record), term: try hard.number(.term), vote: symbols.intern(.vote, of: hard),
+      commit: try hard.number(.commit))
+    let halves: [[Symbol]] = try record.list(.conf).map { half in
+      record.scanner.children(of: half).map { symbols.intern($0.value, in: record.scanner) }
+    }
+    now.membership = Membership(voters: halves.first ?? [], outgoing: halves.dropFirst().first ?? [])
+    if let state = now.state, state != before.state { bodies.append(.state(state)) }
+    // Only the length of the log is traced, so its entries stay unknown.
+    if let last = now.lastIndex, last != before.lastIndex { bodies.append(.log(from: last + 1, [])) }
+    if now.membership != before.membership { bodies.append(.config(now.membership)) }
+    nodes[node] = now
+
+    if let message = record.object(.msg) {
+      let send: SendReport = try Self.report(message, &symbols)
+      if name.hasPrefix("Send") { bodies.append(.send(send)) }
+      if name.hasPrefix("Receive"), let id = send.id { bodies.append(.receive(id: id)) }
+    }
+    return bodies.map { TraceEvent(body: $0, node: node) }
+  }
+
+  /// Messages have no IDs, so their contents identify them.
+  private static func report(_ message: Fields, _ symbols: inout SymbolTable) throws(LineError) -> SendReport {
+    let type: Symbol = try message.require(.type, symbols.intern(.type, of: message))
+    let isAccepted: Bool? = message.flag(.reject).map { !$0 }
+    let (index, logTerm): (Int?, Int?) = (try message.number(.index), try message.number(.logTerm))
+    var details: SendReport.Details = SendReport.Details(term: try message.number(.term), isIDContent: true)
+    switch symbols[type] {
+    case "MsgApp":
+      (details.prevIndex, details.prevTerm) = (index, logTerm)
+      (details.entryCount, details.commit) = (try message.number(.entries), try message.number(.commit))
+    case "MsgHeartbeat": details.commit = try message.number(.commit)
+    case "MsgAppResp": details.success = isAccepted
+    case "MsgVote", "MsgPreVote": (details.lastIndex, details.lastTerm) = (index, logTerm)
+    case "MsgVoteResp", "MsgPreVoteResp": details.granted = isAccepted
+    default: break
+    }
+    let identifying: [Field] = [.type, .term, .from, .to, .entries, .logTerm, .index, .commit, .reject]
+    let id: [UInt8] = identifying.flatMap { (message[$0].map(message.scanner.text) ?? []) + [0x20] }
+    let to: Symbol = try message.require(.to, symbols.intern(.to, of: message))
+    return SendReport(id: symbols.intern(id), to: to, type: type, details: details)
+  }
+}

@@ -1,0 +1,102 @@
+/// The keys that the reader understands.
+enum Field: Int, CaseIterable {
+  case node, event, time, incarnation, role, term, vote, commit, from, entries, index, value, id, to, type
+  case prevIndex, prevTerm, lastIndex, lastTerm, granted, success, preVote, isPreVote, voters, outgoing, client, op, key, text, ok, error
+  // etcd/raft's state traces.
+  case ts, name, nid, state, log, conf, msg, logTerm, reject
+
+  fileprivate static let table: WordTable<Field> = WordTable(allCases.map { ("\($0)", $0) })
+}
+
+/// Looks words up by a hash that ignores letter case, hyphens, underscores and spaces, so that no string has to be built.
+struct WordTable<Value: Sendable>: Sendable {
+  private let values: [UInt64: Value]
+
+  init(_ words: [(String, Value)]) {
+    values = Dictionary(uniqueKeysWithValues: words.map { word, value in (Array(word.utf8).withUnsafeBytes(Self.hash), value) })
+  }
+
+  subscript(span: JSONSpan, in scanner: JSONScanner) -> Value? {
+    span.kind == .string ? values[Self.hash(scanner.slice(span.start, span.end))] : nil
+  }
+
+  /// FNV-1a.
+  private static func hash(_ bytes: UnsafeRawBufferPointer) -> UInt64 {
+    var (hash, position): (UInt64, Int) = (0xCBF2_9CE4_8422_2325, 0)
+    while position < bytes.count {
+      let byte: UInt8 = bytes[position]
+      if byte != 0x2D && byte != 0x5F && byte != 0x20 { hash = (hash ^ UInt64(byte | 0x20)) &* 0x100_0000_01B3 }
+      position += 1
+    }
+    return hash
+  }
+}
+
+/// The known members of one JSON object.
+struct Fields {
+  private static let count: Int = Field.allCases.count
+
+  let scanner: JSONScanner
+  /// The position after the object.
+  private(set) var end: Int = 0
+  /// The syntax error, if there is one. The members before it are still available.
+  private(set) var error: LineError?
+  private var spans: [JSONSpan?] = Array(repeating: nil, count: Fields.count)
+
+  init(_ scanner: JSONScanner, at start: Int) {
+    self.scanner = scanner
+    do throws(LineError) {
+      end = try scanner.scan(at: start) { key, value in
+        if let key, let field = Field.table[key, in: scanner] { spans[field.rawValue] = value }
+      }
+    } catch { self.error = error }
+  }
+
+  /// The value, even if it is null.
+  func raw(_ field: Field) -> JSONSpan? { spans[field.rawValue] }
+
+  /// The value, unless it is missing or null.
+  subscript(field: Field) -> JSONSpan? {
+    guard let span = spans[field.rawValue], span.kind != .null else { return nil }
+    return span
+  }
+
+  func object(_ field: Field) -> Fields? { self[field].flatMap { $0.kind == .object ? Fields(scanner, at: $0.start) : nil } }
+
+  func flag(_ field: Field) -> Bool? { self[field].flatMap { $0.kind == .true ? true : $0.kind == .false ? false : nil } }
+
+  /// A term or an index. Programs use -1 for "none yet", which is 0 here.
+  func number(_ field: Field) throws(LineError) -> Int? {
+    guard let span = self[field] else { return nil }
+    guard let number = scanner.integer(span), number <= TraceLimits.number else {
+      throw LineError("\"\(field)\" must be a whole number below 2^61")
+    }
+    return max(number, 0)
+  }
+
+  func require<Value>(_ field: Field, _ value: Value?) throws(LineError) -> Value {
+    guard let value else { throw LineError("this event needs \"\(field)\"") }
+    return value
+  }
+
+  /// The elements of a list, which is empty if it is missing or null.
+  func list(_ field: Field) throws(LineError) -> [JSONSpan] {
+    guard let span = self[field] else { return [] }
+    guard span.kind == .array else { throw LineError("\"\(field)\" must be a list") }
+    return scanner.children(of: span).map(\.value)
+  }
+}
+
+extension SymbolTable {
+  mutating func intern(_ span: JSONSpan, in scanner: JSONScanner) -> Symbol {
+    var isPlain: Bool = span.kind == .string && !span.hasEscapes
+    if span.kind == .number {
+      var position: Int = span.start
+      while scanner[position] &- 0x30 < 10 { position += 1 }
+      isPlain = position == span.end
+    }
+    return isPlain ? intern(scanner.slice(span.start, span.end)) : intern(scanner.text(span))
+  }
+
+  mutating func intern(_ field: Field, of fields: Fields) -> Symbol? { fields[field].map { intern($0, in: fields.scanner) } }
+}

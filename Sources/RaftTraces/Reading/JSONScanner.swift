@@ -1,0 +1,180 @@
+/// Why a line is not a valid event.
+struct LineError: Error {
+  let cause: String
+
+  init(_ cause: String) { self.cause = cause }
+}
+
+/// Where a JSON value is in its line.
+struct JSONSpan {
+  enum Kind {
+    case string, number, object, array, null, `true`, `false`
+  }
+
+  var kind: Kind
+  /// For a string, the bytes between the quotes.
+  var start: Int
+  var end: Int
+  var hasEscapes: Bool = false
+}
+
+/// Finds the values in one line of JSON without building them.
+///
+/// `JSONDecoder` does not fit: the object is surrounded by other text, keys ignore letter case, strings may be invalid UTF-8, and the
+/// members before a syntax error still say which node's event was lost.
+struct JSONScanner {
+  let bytes: UnsafeRawBufferPointer
+
+  /// The byte at a position, or 0 past the end.
+  subscript(position: Int) -> UInt8 { position < bytes.count ? bytes[position] : 0 }
+
+  func slice(_ start: Int, _ end: Int) -> UnsafeRawBufferPointer { UnsafeRawBufferPointer(rebasing: bytes[start..<end]) }
+
+  func skippingSpace(_ start: Int) -> Int {
+    var position: Int = start
+    while position < bytes.count, bytes[position] == 0x20 || bytes[position] == 0x09 || bytes[position] == 0x0D { position += 1 }
+    return position
+  }
+
+  /// Visits the elements of the array, or the members of the object, that opens at `start`. Elements have no key.
+  ///
+  /// - Returns: The position after its end.
+  @discardableResult
+  func scan(at start: Int, depth: Int = 0, _ visit: (_ key: JSONSpan?, _ value: JSONSpan) -> Void) throws(LineError) -> Int {
+    guard depth < TraceLimits.nesting else { throw LineError("the JSON is nested more than \(TraceLimits.nesting) levels deep") }
+    let isObject: Bool = self[start] != UInt8(ascii: "[")
+    let close: UInt8 = isObject ? UInt8(ascii: "}") : UInt8(ascii: "]")
+    var position: Int = skippingSpace(start + 1)
+    if self[position] == close { return position + 1 }
+    while true {
+      var key: JSONSpan?
+      if isObject {
+        guard self[position] == UInt8(ascii: "\"") else { throw expected("a key in double quotes", at: position) }
+        key = try string(at: &position)
+        position = skippingSpace(position)
+        guard self[position] == UInt8(ascii: ":") else { throw expected("a colon", at: position) }
+        position = skippingSpace(position + 1)
+      }
+      let value: JSONSpan = try value(at: &position, depth: depth)
+      position = skippingSpace(position)
+      guard self[position] == close || self[position] == UInt8(ascii: ",") else {
+        throw expected("a comma or \(isObject ? "}" : "]")", at: position)
+      }
+      visit(key, value)
+      if self[position] == close { return position + 1 }
+      position = skippingSpace(position + 1)
+    }
+  }
+
+  /// The members or elements of a value that has already been scanned.
+  func children(of span: JSONSpan) -> [(key: JSONSpan?, value: JSONSpan)] {
+    var children: [(key: JSONSpan?, value: JSONSpan)] = []
+    if span.kind == .object || span.kind == .array { _ = try? scan(at: span.start) { children.append(($0, $1)) } }
+    return children
+  }
+
+  private func value(at position: inout Int, depth: Int) throws(LineError) -> JSONSpan {
+    let (start, first): (Int, UInt8) = (position, self[position])
+    if first == UInt8(ascii: "\"") { return try string(at: &position) }
+    if first == UInt8(ascii: "{") || first == UInt8(ascii: "[") {
+      position = try scan(at: start, depth: depth + 1) { _, _ in }
+      return JSONSpan(kind: first == UInt8(ascii: "{") ? .object : .array, start: start, end: position)
+    }
+    while Self.isWordByte(self[position]) { position += 1 }
+    var span: JSONSpan = JSONSpan(kind: .number, start: start, end: position)
+    if first &- 0x30 < 10 || first == UInt8(ascii: "-") { return span }
+    switch String(decoding: slice(start, position), as: UTF8.self) {
+    case "null": span.kind = .null
+    case "true": span.kind = .true
+    case "false": span.kind = .false
+    // Python writes these.
+    case "NaN", "Infinity": break
+    default: throw expected("a value", at: position == bytes.count ? position : start)
+    }
+    return span
+  }
+
+  private static func isWordByte(_ byte: UInt8) -> Bool {
+    byte &- 0x30 < 10 || (byte | 0x20) &- 0x61 < 26 || byte == 0x2B || byte == 0x2D || byte == 0x2E
+  }
+
+  func string(at position: inout Int) throws(LineError) -> JSONSpan {
+    var span: JSONSpan = JSONSpan(kind: .string, start: position + 1, end: position + 1)
+    while span.end < bytes.count && bytes[span.end] != 0x22 {
+      if bytes[span.end] == 0x5C { (span.hasEscapes, span.end) = (true, span.end + 1) }
+      span.end += 1
+    }
+    guard span.end < bytes.count else { throw expected("a closing quote", at: bytes.count) }
+    position = span.end + 1
+    return span
+  }
+
+  private func expected(_ what: String, at position: Int) -> LineError {
+    LineError(position >= bytes.count ? "the line ends inside its JSON object" : "invalid JSON at byte \(position + 1); expected \(what)")
+  }
+}
+
+extension JSONScanner {
+  /// A whole number, which may be written as `5`, `5.0` or `"5"`.
+  func integer(_ span: JSONSpan) -> Int? {
+    guard span.kind == .number || span.kind == .string else { return nil }
+    var (value, position): (Int, Int) = (0, span.start)
+    while position < span.end && position - span.start < 18 && bytes[position] &- 0x30 < 10 {
+      value = value * 10 + Int(bytes[position] - 0x30)
+      position += 1
+    }
+    if position == span.end { return position > span.start ? value : nil }
+    let text: String = String(decoding: slice(span.start, span.end), as: UTF8.self)
+    return Int(text) ?? Double(text).flatMap { Int(exactly: $0) }
+  }
+
+  func double(_ span: JSONSpan) -> Double? {
+    guard span.kind == .number else { return nil }
+    return integer(span).map { Double($0) } ?? Double(String(decoding: slice(span.start, span.end), as: UTF8.self))
+  }
+
+  /// A string's contents, or any other value in a canonical form, so that spacing and the order of keys do not make values differ.
+  func text(_ span: JSONSpan) -> [UInt8] { span.kind == .string ? unescaped(span) : canonical(span) }
+
+  func string(_ span: JSONSpan) -> String { String(decoding: text(span), as: UTF8.self) }
+
+  private func canonical(_ span: JSONSpan) -> [UInt8] {
+    switch span.kind {
+    case .string: return [0x22] + unescaped(span) + [0x22]
+    case .number: return integer(span).map { Array(String($0).utf8) } ?? Array(slice(span.start, span.end))
+    case .null, .true, .false: return Array(slice(span.start, span.end))
+    case .array, .object:
+      var parts: [[UInt8]] = children(of: span).map { (key: JSONSpan?, value: JSONSpan) -> [UInt8] in
+        key.map { canonical($0) + [0x3A] + canonical(value) } ?? canonical(value)
+      }
+      if span.kind == .object { parts.sort { $0.lexicographicallyPrecedes($1) } }
+      return [bytes[span.start]] + Array(parts.joined(separator: [0x2C])) + [bytes[span.end - 1]]
+    }
+  }
+
+  private func unescaped(_ span: JSONSpan) -> [UInt8] {
+    guard span.hasEscapes else { return Array(slice(span.start, span.end)) }
+    let controls: [Unicode.Scalar: UInt8] = ["n": 0x0A, "r": 0x0D, "t": 0x09, "b": 0x08, "f": 0x0C]
+    var (result, position): ([UInt8], Int) = ([], span.start)
+    while position < span.end {
+      // Consecutive \u escapes are decoded together, because two of them may form a surrogate pair.
+      var units: [UInt16] = []
+      while position + 6 <= span.end, bytes[position] == 0x5C, bytes[position + 1] == UInt8(ascii: "u"),
+        let unit = UInt16(String(decoding: slice(position + 2, position + 6), as: UTF8.self), radix: 16)
+      {
+        units.append(unit)
+        position += 6
+      }
+      if !units.isEmpty {
+        result += String(decoding: units, as: UTF16.self).utf8
+      } else if bytes[position] == 0x5C {
+        result.append(controls[Unicode.Scalar(self[position + 1])] ?? self[position + 1])
+        position += 2
+      } else {
+        result.append(bytes[position])
+        position += 1
+      }
+    }
+    return result
+  }
+}

@@ -1,0 +1,45 @@
+/// Collects the bytes of one file into lines, however they are chunked.
+struct LineSplitter: Sendable {
+  /// The bytes since the last line break, cut off just above the limit.
+  private(set) var pending: [UInt8] = []
+  private var isUTF16: Bool?
+  private var undecoded: [UInt8] = []
+
+  /// Calls `take` for each line that the bytes complete. An oversized line is cut to one byte more than the limit.
+  mutating func split(_ chunk: [UInt8], _ take: (UnsafeRawBufferPointer) -> Void) {
+    decoded(chunk).withUnsafeBytes { (bytes: UnsafeRawBufferPointer) in
+      var start: Int = 0
+      while start < bytes.count {
+        var end: Int = start
+        while end < bytes.count && bytes[end] != 0x0A { end += 1 }
+        pending.append(contentsOf: UnsafeRawBufferPointer(rebasing: bytes[start..<min(end, start + room)]))
+        if end < bytes.count {
+          pending.withUnsafeBytes(take)
+          pending.removeAll(keepingCapacity: true)
+        }
+        start = end + 1
+      }
+    }
+  }
+
+  private var room: Int { TraceLimits.lineBytes + 1 - pending.count }
+
+  /// Drops a byte order mark, and converts the UTF-16 that PowerShell's `>` writes.
+  private mutating func decoded(_ chunk: [UInt8]) -> [UInt8] {
+    if isUTF16 == false { return chunk }
+    undecoded += chunk
+    if isUTF16 == nil {
+      guard undecoded.count >= 3 else { return [] }
+      isUTF16 = undecoded.starts(with: [0xFF, 0xFE])
+      undecoded.removeFirst(isUTF16 == true ? 2 : undecoded.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0)
+    }
+    if isUTF16 == false {
+      defer { undecoded = [] }
+      return undecoded
+    }
+    var units: [UInt16] = (0..<undecoded.count / 2).map { UInt16(undecoded[2 * $0]) | UInt16(undecoded[2 * $0 + 1]) << 8 }
+    if let last = units.last, UTF16.isLeadSurrogate(last) { units.removeLast() }
+    undecoded.removeFirst(2 * units.count)
+    return Array(String(decoding: units, as: UTF16.self).utf8)
+  }
+}

@@ -1,0 +1,119 @@
+/// One event, as the file reports it.
+struct TraceEvent: Sendable {
+  enum Body: Sendable {
+    indirect case state(StateReport)
+    case log(from: Int, [TraceEntry])
+    case slot(index: Int, value: Symbol?)
+    case snapshot(TraceEntry, index: Int)
+    case send(SendReport)
+    case receive(id: Symbol)
+    case config(Membership<Symbol>)
+    case apply(index: Int, value: Symbol?)
+    case crash, restart
+    indirect case call(ClientReport)
+    indirect case `return`(ClientReport)
+    /// A `note` event has its own text. Any other line is its own text.
+    case note(Symbol?)
+    /// A new run, with the name of its test.
+    case reset(Symbol?)
+    /// Stands in for a damaged line. Without a node, it affects every node.
+    case gap(Loss)
+  }
+
+  /// What a damaged line may have reported.
+  enum Loss: Sendable {
+    case message, clientOperation, nodeState, anything
+  }
+
+  var body: Body
+  var node: Symbol?
+  var line: SourceLine = SourceLine()
+  /// In microseconds.
+  @Compact var time: Int? = nil
+  @Compact var incarnation: Int? = nil
+}
+
+/// Where a line came from, and where its text is stored.
+struct SourceLine: Sendable {
+  var file: Int32 = 0
+  var number: Int32 = 0
+  var chunk: Int32 = 0
+  var start: Int32 = 0
+  var end: Int32 = 0
+}
+
+enum TraceRole: String, Sendable, CaseIterable {
+  case follower, candidate, leader, learner
+  case preCandidate = "pre-candidate"
+}
+
+/// The fields of a `state` event. Nil means that the event does not mention the field.
+struct StateReport: Hashable, Sendable {
+  var role: TraceRole?
+  @Compact var term: Int? = nil
+  /// `.some(nil)` is a reported null.
+  var vote: Symbol??
+  @Compact var commit: Int? = nil
+}
+
+struct TraceEntry: Hashable, Sendable {
+  @Compact var term: Int? = nil
+  var value: Symbol?
+
+  /// Whether the known parts of two entries contradict each other.
+  func differs(from other: TraceEntry, comparingTerms: Bool = true) -> Bool {
+    if comparingTerms, let term, let otherTerm = other.term, term != otherTerm { return true }
+    return value != nil && other.value != nil && value != other.value
+  }
+}
+
+/// The fields of a `send` event. It is a class so that the event and the table of messages can share it.
+final class SendReport: Sendable {
+  struct Details: Sendable {
+    @Compact var term: Int? = nil
+    @Compact var prevIndex: Int? = nil
+    @Compact var prevTerm: Int? = nil
+    @Compact var entryCount: Int? = nil
+    @Compact var commit: Int? = nil
+    @Compact var lastIndex: Int? = nil
+    @Compact var lastTerm: Int? = nil
+    var granted: Bool?
+    var success: Bool?
+    var isPreVote: Bool = false
+    /// Whether the ID is made of the message's contents, so that sends with the same ID are identical.
+    var isIDContent: Bool = false
+
+    /// The last index that an append covers.
+    var endIndex: Int? { prevIndex.flatMap { index in entryCount.map { index + $0 } } }
+  }
+
+  let id: Symbol?
+  let to: Symbol
+  let type: Symbol?
+  let details: Details
+
+  init(id: Symbol?, to: Symbol, type: Symbol?, details: Details) {
+    (self.id, self.to, self.type, self.details) = (id, to, type, details)
+  }
+}
+
+struct Membership<Node: Hashable & Sendable>: Hashable, Sendable {
+  var voters: [Node]
+  var outgoing: [Node] = []
+
+  /// Whether the nodes include a majority of the voters, and of the outgoing voters too.
+  func hasQuorum(_ isIncluded: (Node) -> Bool) -> Bool {
+    [voters, outgoing].allSatisfy { $0.isEmpty || 2 * $0.count(where: isIncluded) > $0.count }
+  }
+}
+
+/// The fields of a `call` or `return` event.
+struct ClientReport: Sendable {
+  var id: Symbol
+  var client: Symbol?
+  var operation: Symbol?
+  var key: Symbol?
+  /// `.some(nil)` is a reported null.
+  var value: Symbol??
+  var hasFailed: Bool
+}

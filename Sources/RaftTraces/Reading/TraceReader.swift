@@ -1,0 +1,177 @@
+import Raft
+
+/// Reads the events of one or more files, incrementally. It performs no I/O.
+public struct TraceReader: Sendable {
+  private static let marker: [UInt8] = Array("@raft".utf8)
+  private static let testStart: [UInt8] = Array("=== RUN".utf8)
+  private static let problemCountMax: Int = 20
+
+  /// The first damaged lines, each as `file:line: cause`.
+  public private(set) var problems: [String] = []
+  public private(set) var damagedCount: Int = 0
+  /// The valid events, not counting notes and resets.
+  public private(set) var eventCount: Int = 0
+  /// The last lines that were cut off, each as `file:line`.
+  public private(set) var cutOffLines: [String] = []
+  private(set) var source: TraceSource
+  private var splitters: [LineSplitter]
+  private var lineCounts: [Int]
+  private var byteCount: Int = 0
+  private var etcd: EtcdDecoder = EtcdDecoder()
+  private var line: SourceLine = SourceLine()
+  /// Whether the line that is being read ends its file without a line break.
+  private var isUnterminated: Bool = false
+
+  /// - Parameter files: The names to use in messages.
+  public init(files: [String]) {
+    source = TraceSource(files: files)
+    splitters = files.map { _ in LineSplitter() }
+    lineCounts = files.map { _ in 0 }
+  }
+
+  /// Reads the next bytes of a file.
+  ///
+  /// - Throws: If the input exceeds a limit.
+  public mutating func read(_ bytes: [UInt8], file: Int = 0) throws(TraceError) {
+    byteCount += bytes.count
+    guard byteCount <= TraceLimits.totalBytes else { throw tooLarge("\(TraceLimits.totalBytes >> 20) MiB", file: file) }
+    var splitter: LineSplitter = LineSplitter()
+    swap(&splitter, &splitters[file])
+    splitter.split(bytes) { take($0, file: file) }
+    splitters[file] = splitter
+    guard source.events.count <= TraceLimits.events else { throw tooLarge("\(TraceLimits.events / 1_000_000) million events", file: file) }
+  }
+
+  /// Reads a file's last line if it has no line break. Call it once, when no more bytes can arrive.
+  public mutating func finish(file: Int = 0) {
+    let rest: [UInt8] = splitters[file].pending
+    splitters[file] = LineSplitter()
+    isUnterminated = true
+    rest.withUnsafeBytes { take($0, file: file) }
+    isUnterminated = false
+  }
+
+  private func tooLarge(_ limit: String, file: Int) -> TraceError {
+    TraceError("\(source.files[file]): the input exceeds the limit of \(limit); split it, or trace a shorter run")
+  }
+
+  private mutating func take(_ bytes: UnsafeRawBufferPointer, file: Int) {
+    lineCounts[file] += 1
+    let scanner: JSONScanner = JSONScanner(bytes: bytes)
+    let first: Int = scanner.skippingSpace(0)
+    guard first < bytes.count, source.events.count <= TraceLimits.events else { return }
+    let isOversized: Bool = bytes.count > TraceLimits.lineBytes
+    let length: Int = isOversized ? 200 : bytes.count - (bytes[bytes.count - 1] == 0x0D ? 1 : 0)
+    line = source.store(scanner.slice(0, length), file: file, number: lineCounts[file])
+    if isOversized {
+      let start: Int? = scanner[first] == UInt8(ascii: "{") ? first : Self.eventStart(in: scanner, from: 0)
+      report(LineError("the line is longer than the limit of \(TraceLimits.lineBytes >> 20) MiB"), start.map { Fields(scanner, at: $0) })
+    } else if bytes[0] == UInt8(ascii: "="), bytes.starts(with: Self.testStart) {
+      let name: UnsafeRawBufferPointer = scanner.slice(min(scanner.skippingSpace(Self.testStart.count), length), length)
+      add(TraceEvent(body: .reset(source.symbols.intern(name))))
+      _ = takeMarkedEvents(scanner)
+    } else if !(scanner[first] == UInt8(ascii: "{") && takeBareEvent(scanner, at: first)) && !takeMarkedEvents(scanner) {
+      add(TraceEvent(body: .note(nil)))
+    }
+  }
+
+  /// Reads a line that is only a JSON object. Returns false if it is some other JSON, such as the program's own logging.
+  private mutating func takeBareEvent(_ scanner: JSONScanner, at start: Int) -> Bool {
+    let fields: Fields = Fields(scanner, at: start)
+    if let record = EtcdDecoder.record(in: fields) {
+      do throws(LineError) {
+        if let error = fields.error { throw error }
+        for var event in try etcd.events(record, &source.symbols) {
+          event.time = EventDecoder.microseconds(fields, .ts, unit: 1_000_000)
+          add(event)
+        }
+      } catch { report(error, fields) }
+      return true
+    }
+    let name: EventDecoder.Name? = EventDecoder.name(in: fields)
+    let needsNoNode: Bool = name == .reset || name == .call || name == .return
+    let isBroken: Bool = fields.error != nil && (name != nil || fields[.node] != nil || fields[.ts] != nil)
+    guard isBroken || (name != nil && (fields[.node] != nil || needsNoNode)) else { return false }
+    decode(fields)
+    // Concurrent printing can put a second event on the line.
+    let next: Int = scanner.skippingSpace(fields.end)
+    if fields.error == nil && next < scanner.bytes.count { takeEvents(scanner, startingAt: scanner[next] == 0x7B ? next : nil) }
+    return true
+  }
+
+  private mutating func takeMarkedEvents(_ scanner: JSONScanner) -> Bool {
+    guard let start = Self.eventStart(in: scanner, from: 0) else { return false }
+    // A logger, or go test -json, has put the event into a JSON string.
+    if scanner[scanner.skippingSpace(start + 1)] == 0x5C {
+      var position: Int = start - 1
+      if let span = try? scanner.string(at: &position) {
+        scanner.text(span).withUnsafeBytes { takeEvents(JSONScanner(bytes: $0), startingAt: 0) }
+        return true
+      }
+    }
+    takeEvents(scanner, startingAt: start)
+    return true
+  }
+
+  private mutating func takeEvents(_ scanner: JSONScanner, startingAt first: Int?) {
+    var (next, errorCount): (Int?, Int) = (first, 0)
+    // Each error may have scanned the whole line, so their number is limited.
+    while let start = next, errorCount < 8 {
+      let fields: Fields = Fields(scanner, at: start)
+      decode(fields)
+      if fields.error != nil { errorCount += 1 }
+      let end: Int = scanner.skippingSpace(max(fields.end, start + 1))
+      let isAdjacent: Bool = fields.error == nil && scanner[end] == 0x7B && EventDecoder.name(in: Fields(scanner, at: end)) != nil
+      next = isAdjacent ? end : Self.eventStart(in: scanner, from: end)
+    }
+  }
+
+  /// The position of the next object that follows a marker.
+  static func eventStart(in scanner: JSONScanner, from start: Int) -> Int? {
+    var position: Int = start
+    while position < scanner.bytes.count {
+      if scanner.bytes[position] == 0x40, scanner.bytes[position...].starts(with: marker) {
+        let object: Int = scanner.skippingSpace(position + marker.count)
+        if scanner[object] == UInt8(ascii: "{") || object == scanner.bytes.count { return object }
+      }
+      position += 1
+    }
+    return nil
+  }
+
+  private mutating func decode(_ fields: Fields) {
+    do throws(LineError) { add(try EventDecoder.event(fields, &source.symbols)) } catch { report(error, fields) }
+  }
+
+  private mutating func add(_ event: TraceEvent) {
+    var event: TraceEvent = event
+    event.line = line
+    switch event.body {
+    case .note, .reset, .gap: break
+    default: eventCount += 1
+    }
+    source.events.append(event)
+  }
+
+  /// Reports a damaged line, and records what may be lost with it, so that the checks do not rely on that.
+  private mutating func report(_ error: LineError, _ fields: Fields?) {
+    let place: String = "\(source.files[Int(line.file)]):\(line.number)"
+    let isCutOff: Bool = isUnterminated && fields?.error != nil && line.end - line.start < TraceLimits.lineBytes
+    if isCutOff {
+      cutOffLines.append(place)
+    } else {
+      damagedCount += 1
+      if problems.count < Self.problemCountMax { problems.append("\(place): \(error.cause)") }
+    }
+    guard let fields else { return add(TraceEvent(body: .note(nil))) }
+    var node: Symbol? = source.symbols.intern(.node, of: fields)
+    var loss: TraceEvent.Loss? = .anything
+    if let name = EventDecoder.name(in: fields) { loss = name.loss }
+    if isCutOff {
+      // Nothing follows the line, so it only leaves its node in the middle of a step.
+      node = node ?? source.events.last?.node
+      loss = loss == .anything ? .nodeState : loss
+    }
+    add(TraceEvent(body: loss.map(TraceEvent.Body.gap) ?? .note(nil), node: node))
+  }
+}

@@ -1,0 +1,25 @@
+import Raft
+
+/// Everything that has been read: the events in order of arrival, and their text.
+struct TraceSource: Sendable {
+  private static let chunkBytes: Int = 1 << 20
+
+  let files: [String]
+  var events: PagedArray<TraceEvent> = PagedArray()
+  var symbols: SymbolTable = SymbolTable()
+  private var chunks: [[UInt8]] = [[]]
+
+  init(files: [String]) { self.files = files }
+
+  mutating func store(_ text: UnsafeRawBufferPointer, file: Int, number: Int) -> SourceLine {
+    if chunks[chunks.count - 1].count + text.count > Self.chunkBytes {
+      chunks.append([])
+      chunks[chunks.count - 1].reserveCapacity(Self.chunkBytes)
+    }
+    let (chunk, start): (Int, Int) = (chunks.count - 1, chunks[chunks.count - 1].count)
+    chunks[chunk].append(contentsOf: text)
+    return SourceLine(file: Int32(file), number: Int32(number), chunk: Int32(chunk), start: Int32(start), end: Int32(start + text.count))
+  }
+
+  func text(of line: SourceLine) -> ArraySlice<UInt8> { chunks[Int(line.chunk)][Int(line.start)..<Int(line.end)] }
+}

@@ -1,0 +1,90 @@
+import Raft
+
+struct TraceMessage: Sendable {
+  let report: SendReport
+  let position: Int32
+  let from: Node
+  let to: Node
+  /// Nil if neither the name nor the fields say what it is.
+  let kind: MessageKind?
+  let isNamed: Bool
+  /// Whether a receive matches this send and others too.
+  var isAmbiguous: Bool = false
+  /// The position of the first receive.
+  var receivedAt: Int32?
+  /// The previous send with the same ID and receiver.
+  fileprivate var twin: Int32?
+
+  var details: SendReport.Details { report.details }
+  var isAppend: Bool { kind == .append || kind == .heartbeat }
+}
+
+/// The messages of a run, with each receive matched to its send.
+struct MessageTable: Sendable {
+  private(set) var messages: PagedArray<TraceMessage> = PagedArray()
+  /// For each receive that matches several sends, their number.
+  private(set) var ambiguousReceives: [Int32: Int] = [:]
+  private(set) var unmatchedCount: Int = 0
+  private(set) var kinds: Set<MessageKind> = []
+  /// For each position in the run, the message that is sent or received there, or -1.
+  private var numbers: [Int32] = []
+
+  init() {}
+
+  init(events: RunEvents, nodes: [Symbol: Node]) {
+    var classifier: MessageClassifier = MessageClassifier()
+    for event in events { if case .send(let send) = event.body { classifier.learn(send.type, events.source.symbols) } }
+    numbers = Array(repeating: -1, count: events.count)
+    var latest: [Int: (number: Int32, count: Int32)] = [:]
+    var early: [(position: Int, key: Int)] = []
+    for position in events.indices {
+      let event: TraceEvent = events[position]
+      guard let node = event.node.flatMap({ nodes[$0] }) else { continue }
+      switch event.body {
+      case .send(let send):
+        guard let to = nodes[send.to] else { continue }
+        let (kind, isNamed): (MessageKind?, Bool) = classifier.classify(send)
+        var message: TraceMessage = TraceMessage(report: send, position: Int32(position), from: node, to: to, kind: kind, isNamed: isNamed)
+        numbers[position] = Int32(messages.count)
+        if let key = send.id.map({ Self.key($0, to) }) {
+          let twin: (number: Int32, count: Int32)? = latest[key]
+          message.twin = twin?.number
+          latest[key] = (numbers[position], (twin?.count ?? 0) + 1)
+        }
+        if let kind { kinds.insert(kind) }
+        messages.append(message)
+      case .receive(let id):
+        if let sends = latest[Self.key(id, node)] { match(position, sends) } else { early.append((position, Self.key(id, node))) }
+      default: break
+      }
+    }
+    // A program may print a send after the message has already arrived.
+    for (position, key) in early {
+      if let sends = latest[key] { match(position, sends) } else { unmatchedCount += 1 }
+    }
+  }
+
+  private static func key(_ id: Symbol, _ receiver: Node) -> Int { Int(id.number) << 8 | Int(receiver) }
+
+  private mutating func match(_ position: Int, _ sends: (number: Int32, count: Int32)) {
+    numbers[position] = sends.number
+    guard sends.count > 1 else {
+      let first: Int32 = messages[Int(sends.number)].receivedAt ?? .max
+      messages[Int(sends.number)].receivedAt = min(first, Int32(position))
+      return
+    }
+    ambiguousReceives[Int32(position)] = Int(sends.count)
+    var next: Int32? = sends.number
+    while let number = next, !messages[Int(number)].isAmbiguous {
+      messages[Int(number)].isAmbiguous = true
+      next = messages[Int(number)].twin
+    }
+  }
+
+  /// The message that is sent or received at a position. Nil if it is unknown which, unless all candidates are identical.
+  func message(at position: Int32) -> TraceMessage? {
+    guard position >= 0, numbers[Int(position)] >= 0 else { return nil }
+    let message: TraceMessage = messages[Int(numbers[Int(position)])]
+    return message.isAmbiguous && !message.details.isIDContent && ambiguousReceives[position] != nil ? nil : message
+  }
+}

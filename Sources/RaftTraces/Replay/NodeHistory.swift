@@ -1,0 +1,140 @@
+/// A node's position in its run's list of nodes.
+typealias Node = Int8
+
+enum Vote: Hashable, Sendable {
+  case nobody
+  case node(Node)
+}
+
+/// What is known about a node after one of its events. Nil means unknown.
+struct NodeState: Sendable {
+  @Compact var term: Int? = nil
+  @Compact var commit: Int? = nil
+  @Compact var applied: Int? = nil
+  var log: NodeLog = NodeLog()
+  var role: TraceRole?
+  var vote: Vote?
+  var isDown: Bool = false
+  /// The position in the run's list of memberships.
+  var membership: Int32?
+  /// Increases whenever the state becomes unknown: at a restart, and after a damaged line.
+  var life: Int32 = 0
+}
+
+/// One event of a node, with the state after it.
+struct NodeLine: Sendable {
+  enum Kind: Sendable {
+    case start, state, log, snapshot, send, receive, apply, crash, restart, gap, other
+  }
+
+  var state: NodeState
+  /// For a `log` event, the first index that it changed.
+  @Compact var changedIndex: Int? = nil
+  /// The event's position in the run. It is -1 for the state at the start.
+  var position: Int32
+  var kind: Kind
+  /// Whether the event sends a reply.
+  var isReply: Bool = false
+
+  var isOutput: Bool { kind == .send || kind == .apply }
+}
+
+/// The kinds of events and fields that a node or a run reports.
+struct Reported: OptionSet, Sendable {
+  let rawValue: UInt16
+
+  static let role: Reported = Reported(rawValue: 1 << 0)
+  static let term: Reported = Reported(rawValue: 1 << 1)
+  static let vote: Reported = Reported(rawValue: 1 << 2)
+  static let commit: Reported = Reported(rawValue: 1 << 3)
+  static let log: Reported = Reported(rawValue: 1 << 4)
+  static let entryTerms: Reported = Reported(rawValue: 1 << 5)
+  static let snapshot: Reported = Reported(rawValue: 1 << 6)
+  static let send: Reported = Reported(rawValue: 1 << 7)
+  static let receive: Reported = Reported(rawValue: 1 << 8)
+  static let appliedValues: Reported = Reported(rawValue: 1 << 9)
+  static let restart: Reported = Reported(rawValue: 1 << 10)
+  static let slot: Reported = Reported(rawValue: 1 << 11)
+  static let config: Reported = Reported(rawValue: 1 << 12)
+  static let learner: Reported = Reported(rawValue: 1 << 13)
+  static let preCandidate: Reported = Reported(rawValue: 1 << 14)
+  /// A damaged line may have held one of the events.
+  static let gap: Reported = Reported(rawValue: 1 << 15)
+}
+
+/// Every state of one node.
+struct NodeHistory: Sendable {
+  /// The lines among which a step ends. A rule is broken only if it is broken after every one of them.
+  struct Window {
+    var lines: ClosedRange<Int>
+    /// Whether a crash or the end of the input may have interrupted the step.
+    var isCutShort: Bool = false
+  }
+
+  /// Bounds the search for the end of a step, which keeps the checks linear.
+  private static let changesPerStepMax: Int = 32
+
+  let name: String
+  var reported: Reported = []
+  /// The first line is the state at the start.
+  var lines: [NodeLine] = []
+  /// For each index, the values that its slot has held, with the lines that set them.
+  var slots: [Int: [(line: Int, value: Symbol?)]] = [:]
+
+  subscript(line: Int) -> NodeState { lines[line].state }
+
+  /// The last line at or before a position in the run.
+  func line(at position: Int) -> Int { lines.partitionPoint { $0.position > position } - 1 }
+
+  /// Where the step of a line ends.
+  ///
+  /// By the format's rules, that is the node's next send or apply. If none comes soon, or if the run prints changes after its sends, the
+  /// step may end at any line up to a sign that another step has begun.
+  func window(from first: Int, isInOrder: Bool, isComplete: Bool) -> Window {
+    var (receives, replies, terms, changes, hasOutput): (Int, Int, Int, Int, Bool) = (0, 0, 0, 0, false)
+    // A log change, a commit and another log change do not fit into one step after its first line.
+    var phase: Int = 0
+    for line in first + 1..<lines.count {
+      switch lines[line].kind {
+      case .crash, .restart, .gap: return Window(lines: first...line - 1, isCutShort: !hasOutput)
+      case .send, .apply:
+        if isInOrder { return Window(lines: line...line) }
+        hasOutput = true
+        if lines[line].isReply { replies += 1 }
+      case .receive: receives += 1
+      case .state, .log, .snapshot:
+        changes += 1
+        if lines[line].state.term != lines[line - 1].state.term { terms += 1 }
+        if phase == 1 ? lines[line].state.commit != lines[line - 1].state.commit : lines[line].kind == .log { phase += 1 }
+      case .start, .other: break
+      }
+      if receives == 2 || replies == 2 || terms == 2 || phase == 3 || changes > Self.changesPerStepMax {
+        return Window(lines: first...line - 1)
+      }
+    }
+    let last: Int = lines.count - 1
+    return isComplete ? Window(lines: last...last) : Window(lines: first...last, isCutShort: true)
+  }
+
+  /// The nearest line of a kind before or after a line, within the same life and a bounded distance.
+  func nearest(_ kind: NodeLine.Kind, from line: Int, direction: Int) -> Int? {
+    var other: Int = line + direction
+    while lines.indices.contains(other) && abs(other - line) <= 8 * Self.changesPerStepMax && self[other].life == self[line].life {
+      if lines[other].kind == kind { return other }
+      other += direction
+    }
+    return nil
+  }
+}
+
+extension RandomAccessCollection where Index == Int {
+  /// The first index whose element satisfies a predicate that is false up to some point and true after it.
+  func partitionPoint(where isAfter: (Element) -> Bool) -> Int {
+    var (low, high): (Int, Int) = (startIndex, endIndex)
+    while low < high {
+      let middle: Int = (low + high) / 2
+      if isAfter(self[middle]) { high = middle } else { low = middle + 1 }
+    }
+    return low
+  }
+}

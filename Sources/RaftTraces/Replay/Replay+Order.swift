@@ -1,0 +1,59 @@
+extension Replay {
+  /// Whether the node ever prints a send or an apply ahead of a change or a receive that it depends on. Its sends then do not mark the
+  /// ends of its steps.
+  func printsLate(_ node: NodeHistory) -> Bool {
+    var unanswered: [Int] = nodes.map { _ in 0 }
+    var countsReplies: Bool = node.reported.contains(.receive)
+    var (hasReplied, hasReceived): (Bool, Bool) = (false, false)
+    for line in node.lines.indices {
+      let (state, position): (NodeState, Int32) = (node[line], node.lines[line].position)
+      switch node.lines[line].kind {
+      case .receive:
+        (hasReplied, hasReceived) = (false, true)
+        if let message = messages.message(at: position) { unanswered[Int(message.from)] += 1 } else { countsReplies = false }
+      case .send:
+        guard let message = messages.message(at: position) else { continue }
+        if isAhead(message, of: line, node) { return true }
+        hasReplied = node.lines[line].isReply
+        if hasReplied && message.kind != .fastVote { unanswered[Int(message.to)] -= 1 }
+        if countsReplies && hasReceived && unanswered[Int(message.to)] < 0 { return true }
+      case .restart, .gap: hasReplied = false
+      case .apply:
+        guard let index = state.applied else { continue }
+        if (state.commit ?? index) < index && changes(node, after: line, { $0.commit ?? 0 >= index }) { return true }
+        if logs.log(state.log, lacks: index) && changes(node, after: line, { !logs.log($0.log, lacks: index) }) { return true }
+      case .log where hasReplied && node.lines[line].changedIndex != nil:
+        func explains(_ direction: Int) -> Bool {
+          let append: TraceMessage? = node.nearest(.receive, from: line, direction: direction).flatMap {
+            messages.message(at: node.lines[$0].position)
+          }
+          return append?.isAppend == true && append?.details.endIndex == logs.lastIndex(of: state.log)
+        }
+        if explains(-1) && !explains(1) && state.log.snapshotIndex == node[line - 1].log.snapshotIndex { return true }
+      default: break
+      }
+    }
+    return false
+  }
+
+  /// Whether a message contains something that its sender reports only afterwards.
+  private func isAhead(_ message: TraceMessage, of line: Int, _ node: NodeHistory) -> Bool {
+    guard message.kind != .preVote && message.kind != .preVoteResponse else { return false }
+    let (state, details): (NodeState, SendReport.Details) = (node[line], message.details)
+    if let term = details.term, term > state.term ?? term { return changes(node, after: line) { $0.term == term } }
+    guard details.term == nil || details.term == state.term else { return false }
+    if message.kind == .voteResponse && details.granted == true && state.vote != .node(message.to) {
+      return changes(node, after: line) { $0.vote == .node(message.to) }
+    }
+    guard message.isAppend else { return false }
+    if let end = details.endIndex, logs.log(state.log, lacks: end) { return changes(node, after: line) { !logs.log($0.log, lacks: end) } }
+    if let commit = details.commit, commit > state.commit ?? commit { return changes(node, after: line) { $0.commit ?? 0 >= commit } }
+    return state.role == .candidate && changes(node, after: line) { $0.role == .leader }
+  }
+
+  /// Whether a condition becomes true within what may be the same step.
+  private func changes(_ node: NodeHistory, after line: Int, _ condition: (NodeState) -> Bool) -> Bool {
+    (line..<min(line + 2 * TraceLimits.nodes, node.lines.count)).lazy.prefix { node[$0].life == node[line].life }
+      .contains { condition(node[$0]) }
+  }
+}

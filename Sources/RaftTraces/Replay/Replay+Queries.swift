@@ -1,0 +1,37 @@
+extension Replay {
+  /// Visits the lines of all nodes in the order of the run.
+  func forEachLine(_ visit: (Node, Int) -> Void) {
+    var next: [Int] = nodes.map { _ in 1 }
+    for position in events.indices {
+      guard let node = node(of: events[position]).map({ Int($0) }) else { continue }
+      while next[node] < nodes[node].lines.count && nodes[node].lines[next[node]].position <= position {
+        visit(Node(node), next[node])
+        next[node] += 1
+      }
+    }
+  }
+
+  /// Whether a condition holds wherever the step of a line may end. False if the step may be incomplete.
+  func holds(_ node: Node, after line: Int, _ condition: (NodeState) -> Bool) -> Bool {
+    let window: NodeHistory.Window = window(of: node, from: line)
+    return !window.isCutShort && window.lines.allSatisfy { condition(nodes[Int(node)][$0]) }
+  }
+
+  /// The same as ``window(of:from:)``, except that only a send with a term shows that no new term belongs to the step.
+  func termWindow(of node: Node, from line: Int) -> NodeHistory.Window {
+    let window: NodeHistory.Window = window(of: node, from: line)
+    guard self[node].lines[window.lines.upperBound].kind == .send, message(node, at: window.lines.upperBound)?.details.term == nil else {
+      return window
+    }
+    let loose: NodeHistory.Window = self[node].window(from: line, isInOrder: false, isComplete: isComplete)
+    return (line...loose.lines.upperBound).allSatisfy { self[node][$0].term == self[node][line].term } ? window : loose
+  }
+
+  func message(_ node: Node, at line: Int) -> TraceMessage? { messages.message(at: nodes[Int(node)].lines[line].position) }
+
+  /// The voters that a node counts, and whether it reports them. Nil if the run reports memberships, but not this one.
+  func membership(of state: NodeState) -> (value: Membership<Node>, isReported: Bool)? {
+    if let number = state.membership { return (memberships[Int(number)], true) }
+    return reported.contains(.config) ? nil : (Membership(voters: allNodes.filter { !self[$0].reported.contains(.learner) }), false)
+  }
+}

@@ -1,0 +1,35 @@
+extension Replay {
+  private static let valueLength: Int = 60
+
+  /// A node's name in a sentence: `node 2`, or `alice`.
+  func name(_ node: Node) -> String {
+    let name: String = Self.shortened(self[node].name)
+    return Int(name) == nil ? name : "node \(name)"
+  }
+
+  /// The same at the start of a sentence. Other names keep their case.
+  func subject(_ node: Node) -> String { Int(self[node].name) == nil ? name(node) : "Node \(self[node].name)" }
+
+  func text(_ symbol: Symbol) -> String {
+    Self.shortened(String(decoding: events.source.symbols.bytes(of: symbol).prefix(4 * Self.valueLength + 4), as: UTF8.self))
+  }
+
+  func quoted(_ symbol: Symbol) -> String { "‘\(text(symbol))’" }
+
+  /// `‘x’ of term 2`
+  func describe(_ entry: TraceEntry) -> String { (entry.value.map(quoted) ?? "an entry") + (entry.term.map { " of term \($0)" } ?? "") }
+
+  /// `line 12`, or `n1.log:12` if the run has several files.
+  func place(_ position: Int32) -> String {
+    let line: SourceLine = events[Int(position)].line
+    return events.isTotallyOrdered ? "line \(line.number)" : "\(events.source.files[Int(line.file)]):\(line.number)"
+  }
+
+  /// `entry 5` or `entries 5 to 7`
+  static func entries(_ first: Int, _ last: Int) -> String { first >= last ? "entry \(first)" : "entries \(first) to \(last)" }
+
+  static func shortened(_ text: String, to length: Int = valueLength) -> String {
+    let scalars: [Unicode.Scalar] = Array(text.unicodeScalars.prefix(length + 1))
+    return scalars.count <= length ? text : String(String.UnicodeScalarView(scalars.prefix(length - 1))) + "…"
+  }
+}

@@ -1,0 +1,143 @@
+import Raft
+
+/// One run with the state of every node after every event.
+struct Replay: Sendable {
+  let events: RunEvents
+  let messages: MessageTable
+  private let numbers: [Symbol: Node]
+  private(set) var nodes: [NodeHistory]
+  private(set) var logs: LogTree = LogTree()
+  private(set) var memberships: [Membership<Node>] = []
+  /// What any node reports.
+  private(set) var reported: Reported
+  /// Whether every node prints its changes before the sends and applies that depend on them, as the format asks.
+  private(set) var isInOrder: Bool = true
+  /// False while more events may arrive.
+  let isComplete: Bool
+
+  /// Tells a node's current life from earlier ones, whose threads may still be printing.
+  private struct Life {
+    var incarnation: Int?
+    /// Whether the incarnation began without a `restart` event, which may still follow.
+    var isUnannounced: Bool = false
+    var awaitsRestart: Bool = false
+  }
+
+  init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
+    let roster: Roster = try Roster(events)
+    (self.events, self.isComplete, numbers) = (events, isComplete, roster.numbers)
+    messages = MessageTable(events: events, nodes: roster.numbers)
+    reported = roster.reported.reduce([]) { $0.union($1) }
+    nodes = roster.names.indices.map { (node: Int) -> NodeHistory in
+      var history: NodeHistory = NodeHistory(name: roster.names[node], reported: roster.reported[node])
+      history.lines.reserveCapacity(roster.eventCounts[node] + 16)
+      history.lines.append(
+        NodeLine(state: NodeState(log: roster.startsEmpty[node] ? LogTree.emptyLog : NodeLog()), position: -1, kind: .start))
+      return history
+    }
+    var lives: [Life] = nodes.map { _ in Life() }
+    for position in events.indices {
+      let event: TraceEvent = events[position]
+      switch event.body {
+      case .note, .reset, .call, .return: break
+      case .gap(let loss): addGap(loss, at: position, node: node(of: event))
+      default:
+        guard let node = node(of: event).map({ Int($0) }), admit(event, at: position, node: node, &lives[node]) else { continue }
+        if case .crash = event.body { lives[node].awaitsRestart = roster.crashesWithRestart.contains(position) }
+        apply(event.body, at: position, node: node)
+      }
+    }
+    isInOrder = !nodes.contains(where: printsLate)
+  }
+
+  func node(of event: TraceEvent) -> Node? { event.node.flatMap { numbers[$0] } }
+
+  subscript(node: Node) -> NodeHistory { nodes[Int(node)] }
+
+  var allNodes: Range<Node> { 0..<Node(nodes.count) }
+
+  /// Whether the run is Fast Raft, where a committed value may get a new term and commits need no classic quorum.
+  var isFast: Bool { reported.contains(.slot) || messages.kinds.contains(.fastProposal) || messages.kinds.contains(.fastVote) }
+
+  func window(of node: Node, from line: Int) -> NodeHistory.Window {
+    nodes[Int(node)].window(from: line, isInOrder: isInOrder, isComplete: isComplete)
+  }
+
+  /// Whether the event belongs to the node's current life. Starts a new life if the event implies one.
+  private mutating func admit(_ event: TraceEvent, at position: Int, node: Int, _ life: inout Life) -> Bool {
+    if let new = event.incarnation, let current = life.incarnation, new < current { return false }
+    let isDown: Bool = nodes[node].lines[nodes[node].lines.count - 1].state.isDown
+    let isNewer: Bool = event.incarnation.map { $0 > life.incarnation ?? .max } ?? false
+    switch event.body {
+    case .crash: return !isDown
+    case .restart:
+      let isRepeated: Bool = life.isUnannounced && !isDown && event.incarnation == life.incarnation
+      life = Life(incarnation: event.incarnation ?? life.incarnation)
+      return !isRepeated
+    default:
+      if isDown && !isNewer && (life.awaitsRestart || (event.incarnation != nil && event.incarnation == life.incarnation)) { return false }
+      if isDown || isNewer {
+        apply(.restart, at: position, node: node)
+        life.isUnannounced = isNewer
+      }
+      life.incarnation = event.incarnation ?? life.incarnation
+      return true
+    }
+  }
+
+  private mutating func apply(_ body: TraceEvent.Body, at position: Int, node: Int) {
+    var line: NodeLine = NodeLine(state: nodes[node].lines[nodes[node].lines.count - 1].state, position: Int32(position), kind: .other)
+    switch body {
+    case .state(let report):
+      line.kind = .state
+      if let term = report.term, let old = line.state.term, term != old { (line.state.role, line.state.vote) = (nil, nil) }
+      line.state.term = report.term ?? line.state.term
+      line.state.role = report.role ?? line.state.role
+      line.state.commit = report.commit ?? line.state.commit
+      if let vote = report.vote { line.state.vote = vote.flatMap { numbers[$0] }.map(Vote.node) ?? .nobody }
+    case .log(let from, let entries):
+      line.kind = .log
+      line.changedIndex = logs.write(entries, from: from, to: &line.state.log)
+    case .snapshot(let last, let index):
+      line.kind = .snapshot
+      let mayPrecede: Bool = follows(logFrom: index + 1, node: node)
+      logs.compact(&line.state.log, to: index, last: last)
+      if mayPrecede && line.state.log.tip.map(logs.index) == index { line.state.log.hasKnownEnd = false }
+    case .slot(let index, let value): nodes[node].slots[index, default: []].append((nodes[node].lines.count, value))
+    case .send: (line.kind, line.isReply) = (.send, messages.message(at: line.position)?.kind?.isResponse == true)
+    case .receive:
+      line.kind = .receive
+      // The node may replace its log without saying so.
+      if !nodes[node].reported.contains(.snapshot) && messages.message(at: line.position)?.kind == .snapshot { line.state.log = NodeLog() }
+    case .config(let membership):
+      let voters: [Node] = Set(membership.voters.compactMap { numbers[$0] }).sorted()
+      line.state.membership = voters.isEmpty ? nil : Int32(memberships.count)
+      memberships.append(Membership(voters: voters, outgoing: Set(membership.outgoing.compactMap { numbers[$0] }).sorted()))
+    case .apply(let index, _): (line.kind, line.state.applied) = (.apply, index)
+    case .crash: (line.kind, line.state.isDown) = (.crash, true)
+    case .restart: (line.kind, line.state) = (.restart, NodeState(life: line.state.life + 1))
+    case .call, .return, .note, .reset, .gap: return
+    }
+    nodes[node].lines.append(line)
+  }
+
+  /// Whether the node has just reported the entries after a snapshot, ahead of the snapshot itself.
+  private func follows(logFrom index: Int, node: Int) -> Bool {
+    guard let line = nodes[node].lines.suffix(TraceLimits.nodes).last(where: { $0.kind == .log }),
+      case .log(let from, _) = events[Int(line.position)].body
+    else { return false }
+    return from == index
+  }
+
+  private mutating func addGap(_ loss: TraceEvent.Loss, at position: Int, node: Node?) {
+    guard loss != .clientOperation else { return }
+    reported.insert(.gap)
+    for node in node.map({ [Int($0)] }) ?? Array(nodes.indices) {
+      guard let last = nodes[node].lines.last, last.kind != .gap else { continue }
+      nodes[node].reported.insert(.gap)
+      // A lost message counts as the receive of an unknown one, which can explain any change.
+      let state: NodeState = loss == .message ? last.state : NodeState(life: last.state.life + 1)
+      nodes[node].lines.append(NodeLine(state: state, position: Int32(position), kind: loss == .message ? .receive : .gap))
+    }
+  }
+}

@@ -1,0 +1,91 @@
+/// The nodes of a run and what each of them reports.
+struct Roster {
+  private(set) var numbers: [Symbol: Node] = [:]
+  private(set) var names: [String] = []
+  private(set) var reported: [Reported] = []
+  private(set) var eventCounts: [Int] = []
+  /// The nodes whose first `log` event starts at index 1. Their logs were empty until then.
+  private(set) var startsEmpty: [Bool] = []
+  /// The positions of the crashes that a `restart` event follows.
+  private(set) var crashesWithRestart: Set<Int> = []
+
+  private struct Survey {
+    var reported: Reported = []
+    var eventCount: Int = 0
+    var startsEmpty: Bool = false
+    var crashes: [Int] = []
+  }
+
+  /// - Throws: If the run has too many nodes.
+  init(_ events: RunEvents) throws(TraceError) {
+    let symbols: SymbolTable = events.source.symbols
+    var surveys: [Symbol: Survey] = [:]
+    var (named, votes): (Set<Symbol>, Set<Symbol>) = ([], [])
+    for position in events.indices {
+      let event: TraceEvent = events[position]
+      guard let node = event.node else { continue }
+      switch event.body {
+      case .note, .reset, .gap, .call, .return: continue
+      case .state(let report): if let vote = report.vote ?? nil { votes.insert(vote) }
+      case .send(let send): named.insert(send.to)
+      case .config(let membership): named.formUnion(membership.voters + membership.outgoing)
+      case .log(let from, _):
+        if surveys[node]?.reported.contains(.log) != true { surveys[node, default: Survey()].startsEmpty = from == 1 }
+      case .crash: surveys[node, default: Survey()].crashes.append(position)
+      case .restart:
+        crashesWithRestart.formUnion(surveys[node]?.crashes ?? [])
+        surveys[node]?.crashes = []
+      default: break
+      }
+      surveys[node, default: Survey()].eventCount += 1
+      surveys[node]?.reported.formUnion(Self.reported(by: event))
+    }
+    named.formUnion(surveys.keys)
+    named.formUnion(votes.filter { !Self.meansNoVote(symbols[$0]) })
+    guard named.count <= TraceLimits.nodes else {
+      let file: String = events.source.files[Int(events[0].line.file)]
+      throw TraceError("\(file): the run names \(named.count) nodes, but the limit is \(TraceLimits.nodes)")
+    }
+    // Shorter names first, so that node 10 follows node 9.
+    let sorted: [Symbol] = named.sorted { left, right in
+      let (first, second): (ArraySlice<UInt8>, ArraySlice<UInt8>) = (symbols.bytes(of: left), symbols.bytes(of: right))
+      return first.count != second.count ? first.count < second.count : first.lexicographicallyPrecedes(second)
+    }
+    for symbol in sorted {
+      let survey: Survey = surveys[symbol] ?? Survey()
+      numbers[symbol] = Node(names.count)
+      names.append(symbols[symbol])
+      reported.append(survey.reported)
+      eventCounts.append(survey.eventCount)
+      startsEmpty.append(survey.startsEmpty)
+    }
+  }
+
+  /// Only for a vote that names no node of the run.
+  private static func meansNoVote(_ text: String) -> Bool {
+    ["", "0", "none", "null", "nil", "false"].contains(text.lowercased()) || (Int(text) ?? 0) < 0
+  }
+
+  private static func reported(by event: TraceEvent) -> Reported {
+    var reported: Reported = event.incarnation == nil ? [] : .restart
+    switch event.body {
+    case .state(let report):
+      if let role = report.role {
+        reported.insert(role == .learner ? [.role, .learner] : role == .preCandidate ? [.role, .preCandidate] : .role)
+      }
+      if report.term != nil { reported.insert(.term) }
+      if report.vote != nil { reported.insert(.vote) }
+      if report.commit != nil { reported.insert(.commit) }
+    case .log(_, let entries): reported.insert(entries.first?.term == nil ? .log : [.log, .entryTerms])
+    case .slot: reported.insert(.slot)
+    case .snapshot: reported.insert(.snapshot)
+    case .send: reported.insert(.send)
+    case .receive: reported.insert(.receive)
+    case .config: reported.insert(.config)
+    case .apply(_, let value): if value != nil { reported.insert(.appliedValues) }
+    case .crash, .restart: reported.insert(.restart)
+    case .call, .return, .note, .reset, .gap: break
+    }
+    return reported
+  }
+}

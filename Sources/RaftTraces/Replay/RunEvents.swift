@@ -1,0 +1,102 @@
+import Raft
+
+/// The events of one run, in the order in which they are shown and checked.
+struct RunEvents: RandomAccessCollection, Sendable {
+  let source: TraceSource
+  /// Positions in the source.
+  let order: [Int32]
+  /// The name of the test, if the file has one.
+  let title: String?
+  /// Whether all events come from one file, so that their order is the order in which they happened.
+  let isTotallyOrdered: Bool
+
+  var startIndex: Int { 0 }
+  var endIndex: Int { order.count }
+  subscript(position: Int) -> TraceEvent { source.events[Int(order[position])] }
+}
+
+extension RunEvents {
+  /// The events of one file between two resets.
+  private struct Segment {
+    var title: Symbol?
+    var order: [Int32] = []
+    /// The nodes that report their own steps here. A test harness may report crashes and client calls for any node.
+    var nodes: Set<Symbol> = []
+    var hasEvents: Bool = false
+  }
+
+  /// Splits the files into runs. Files with different nodes are merged, and files that each hold a whole cluster are separate runs.
+  static func runs(in source: TraceSource) -> [RunEvents] {
+    var files: [[Segment]] = segments(in: source).filter { $0.contains(where: \.hasEvents) }
+    let clusters: [Set<Symbol>] = files.map { $0.reduce(into: []) { $0.formUnion($1.nodes) } }.filter { $0.count > 1 }
+    let groups: [[Segment]]
+    if clusters.dropFirst().contains(where: { $0.intersection(clusters[0]).count > 1 }) {
+      groups = files.joined().map { [$0] }
+    } else {
+      // If every file has the same resets, an empty segment is a node that took no part in that run.
+      if Set(files.map(\.count)).count > 1 { files = files.map { $0.filter(\.hasEvents) } }
+      groups = (0..<(files.map(\.count).max() ?? 0)).map { run in files.compactMap { run < $0.count ? $0[run] : nil } }
+    }
+    return groups.map { $0.filter(\.hasEvents) }.filter { !$0.isEmpty }.map { (parts: [Segment]) -> RunEvents in
+      RunEvents(
+        source: source, order: parts.count == 1 ? parts[0].order : merge(parts, source),
+        title: parts.lazy.compactMap(\.title).first.map { source.symbols[$0] }, isTotallyOrdered: parts.count == 1)
+    }
+  }
+
+  private static func segments(in source: TraceSource) -> [[Segment]] {
+    var finished: [[Segment]] = source.files.map { _ in [] }
+    var open: [Segment] = source.files.map { _ in Segment() }
+    for (position, event) in source.events.enumerated() {
+      let file: Int = Int(event.line.file)
+      switch event.body {
+      case .reset(let title):
+        finished[file].append(open[file])
+        open[file] = Segment(title: title ?? (open[file].hasEvents ? nil : open[file].title))
+        continue
+      case .note, .gap: break
+      case .call, .return, .crash, .restart: open[file].hasEvents = true
+      default:
+        open[file].hasEvents = true
+        if let node = event.node { open[file].nodes.insert(node) }
+      }
+      open[file].order.append(Int32(position))
+    }
+    return zip(finished, open).map { $0 + [$1] }
+  }
+
+  /// Keeps each file's order and puts a receive after its send. Times break ties; without them, the files advance evenly.
+  private static func merge(_ segments: [Segment], _ source: TraceSource) -> [Int32] {
+    // Several files of one node are its successive lives, in the order given.
+    var parts: [Segment] = []
+    for segment in segments {
+      if let same = parts.firstIndex(where: { !$0.nodes.isDisjoint(with: segment.nodes) }) {
+        parts[same].order += segment.order
+      } else {
+        parts.append(segment)
+      }
+    }
+    func key(_ id: Symbol, _ receiver: Symbol) -> Int { Int(id.number) << 32 | Int(receiver.number) }
+    var unsent: Set<Int> = []
+    for position in parts.lazy.flatMap(\.order) {
+      if case .send(let send) = source.events[Int(position)].body, let id = send.id { unsent.insert(key(id, send.to)) }
+    }
+    var (order, next, times): ([Int32], [Int], [Int]) = ([], parts.map { _ in 0 }, parts.map { _ in .min })
+    while true {
+      var best: (rank: (isBlocked: Int, time: Int, progress: Int), part: Int)?
+      for part in parts.indices where next[part] < parts[part].order.count {
+        let event: TraceEvent = source.events[Int(parts[part].order[next[part]])]
+        times[part] = event.time ?? times[part]
+        var isBlocked: Bool = false
+        if case .receive(let id) = event.body, let node = event.node { isBlocked = unsent.contains(key(id, node)) }
+        let rank: (Int, Int, Int) = (isBlocked ? 1 : 0, times[part], (next[part] << 30) / parts[part].order.count)
+        if best.map({ rank < $0.rank }) ?? true { best = (rank, part) }
+      }
+      guard let part = best?.part else { return order }
+      let position: Int32 = parts[part].order[next[part]]
+      if case .send(let send) = source.events[Int(position)].body, let id = send.id { unsent.remove(key(id, send.to)) }
+      order.append(position)
+      next[part] += 1
+    }
+  }
+}

@@ -1,0 +1,106 @@
+import TextFormats
+
+/// What `fastraft open --check` prints for a trace.
+public struct TraceReport {
+  private let runs: [TraceRun]
+
+  public init(_ runs: [TraceRun]) { self.runs = runs }
+
+  public var hasViolation: Bool { runs.contains { $0.firstViolation != nil } }
+
+  public var lines: [String] {
+    guard runs.count > 1 else { return runs.flatMap { Self.lines(of: $0) } }
+    var (lines, coverage): ([String], [String]) = ([], [])
+    for (number, run) in runs.enumerated() {
+      lines += ["Run \(number + 1): " + Self.summary(of: run)] + Self.findingLines(of: run)
+      // Most runs of a file report the same events.
+      if Self.coverageLines(of: run) != coverage { lines += Self.coverageLines(of: run) }
+      coverage = Self.coverageLines(of: run)
+      lines.append("")
+    }
+    return lines + ["\(runs.count { $0.firstViolation != nil }) of \(runs.count) runs break a rule."]
+  }
+
+  /// - Parameter step: A step whose violations are explained first, even if they are not the earliest.
+  public static func lines(of run: TraceRun, leadingWith step: Int? = nil) -> [String] {
+    let current: [Finding] = run.findings.filter { $0.step == step && $0.certainty == .violation && $0 != run.firstViolation }
+    let isLater: Bool = step != run.firstViolation?.step
+    return (isLater ? current.flatMap { details(of: $0, in: run) + [""] } : []) + [summary(of: run)] + findingLines(of: run)
+      + coverageLines(of: run)
+  }
+
+  private static func summary(of run: TraceRun) -> String {
+    let size: String = "\(run.nodeCount) node\(run.nodeCount == 1 ? "" : "s"), \(run.stepCount) event\(run.stepCount == 1 ? "" : "s")"
+    let verdict: String = run.firstViolation == nil ? "no violation found" : "VIOLATION"
+    return oneLine("\(run.title ?? run.location(of: 1).file): \(size): \(verdict)")
+  }
+
+  private static func findingLines(of run: TraceRun) -> [String] {
+    var lines: [String] = []
+    func add(_ heading: String, _ findings: [Finding], isDetailed: Bool) {
+      if !findings.isEmpty {
+        lines += ["", heading] + findings.flatMap { isDetailed ? details(of: $0, in: run) : [headline(of: $0, in: run)] }
+      }
+    }
+    let violations: [Finding] = run.findings.filter { $0.certainty == .violation }
+    add("First step that breaks a rule:", Array(violations.prefix(1)), isDetailed: true)
+    add(
+      "Possibly earlier, but the run does not report enough to be sure:", run.findings.filter { $0.certainty == .suspicion },
+      isDetailed: true)
+    add("Later, possibly as a consequence:", Array(violations.dropFirst()), isDetailed: false)
+    add("Warnings:", run.findings.filter { $0.certainty == .warning }, isDetailed: true)
+    return lines.isEmpty ? [] : lines + [""]
+  }
+
+  private static func headline(of finding: Finding, in run: TraceRun) -> String {
+    let (file, line): (String, Int) = run.location(of: finding.step)
+    return oneLine("\(file):\(line): \(finding.rule.rawValue): \(finding.text)")
+  }
+
+  public static func details(of finding: Finding, in run: TraceRun) -> [String] {
+    [
+      headline(of: finding, in: run), "  Line:   " + oneLine(run.sourceText(of: finding.step)), "  Rule:   " + finding.rule.statement,
+      "  Lesson: fastraft lesson " + finding.rule.lesson,
+    ]
+  }
+
+  private static func coverageLines(of run: TraceRun) -> [String] {
+    let skipped: [SkippedCheck] = run.skippedChecks
+    // The durable log is never more than a suspicion, so it is not a check of its own.
+    let checked: [TraceRule] = TraceRule.allCases.filter { rule in rule != .durableLog && !skipped.contains { $0.rule == rule } }
+    return ["Checked: " + (checked.isEmpty ? "nothing" : checked.map(\.rawValue).joined(separator: ", "))]
+      + skipped.map { "Not run: \($0.rule.rawValue) (\($0.reason))" } + run.replay.coverageNotes.map(oneLine)
+  }
+
+  /// Keeps a value or a name from starting a line of its own in the report.
+  static func oneLine(_ text: String) -> String {
+    String(String.UnicodeScalarView(text.unicodeScalars.map { $0.properties.isWhitespace ? " " : $0 }))
+  }
+
+  /// - Parameter problems: The damaged lines.
+  public func json(problems: [String]) -> String {
+    JSONText.object([
+      ("ok", "\(!hasViolation)"), ("runs", JSONText.array(runs.map(Self.json))),
+      ("problems", JSONText.array(problems.map(JSONText.string))),
+    ])
+  }
+
+  private static func json(of run: TraceRun) -> String {
+    let findings: [String] = run.findings.map { (finding: Finding) -> String in
+      let (file, line): (String, Int) = run.location(of: finding.step)
+      return JSONText.object([
+        ("rule", JSONText.string(finding.rule.rawValue)), ("certainty", JSONText.string(finding.certainty.rawValue)),
+        ("file", JSONText.string(file)), ("line", "\(line)"), ("event", "\(finding.step)"), ("text", JSONText.string(finding.text)),
+        ("statement", JSONText.string(finding.rule.statement)), ("lesson", JSONText.string(finding.rule.lesson)),
+      ])
+    }
+    let skipped: [String] = run.skippedChecks.map {
+      JSONText.object([("rule", JSONText.string($0.rule.rawValue)), ("reason", JSONText.string($0.reason))])
+    }
+    return JSONText.object([
+      ("title", run.title.map(JSONText.string) ?? "null"), ("nodes", "\(run.nodeCount)"), ("events", "\(run.stepCount)"),
+      ("findings", JSONText.array(findings)), ("notRun", JSONText.array(skipped)),
+      ("notes", JSONText.array(run.replay.coverageNotes.map(JSONText.string))),
+    ])
+  }
+}

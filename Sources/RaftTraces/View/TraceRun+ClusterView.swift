@@ -1,0 +1,160 @@
+import ClusterView
+import Raft
+
+extension TraceRun {
+  /// How many indexes above the logs are searched for self-approved entries.
+  private static let slotWindow: Int = 64
+
+  /// The cluster after a step.
+  ///
+  /// - Parameters:
+  ///   - indexes: The log indexes to include.
+  ///   - first: The first step whose messages are included. By default, the most recent ones are.
+  public func view(at step: Int, indexes: ClosedRange<LogIndex>, messagesFrom first: Int? = nil) -> ClusterView {
+    var view: ClusterView = logView(at: step, indexes: indexes)
+    let messages: [MessageView] = messageViews(at: step, from: first)
+    let start: Int = first ?? messages.first?.sentIn ?? 1
+    let range: Range<Int> = milestones.partitionPoint { $0.event >= min(start, step) }..<milestones.partitionPoint { $0.event > step }
+    var notes: [SequenceNote] = milestones[range].suffix(first == nil ? 100 : .max).map { (note: SequenceNote) -> SequenceNote in
+      var note: SequenceNote = note
+      note.text = (note.node.map { view.name(of: $0) + " " } ?? "") + note.text
+      return note
+    }
+    if step > 0, let count = replay.messages.ambiguousReceives[Int32(step - 1)], let node = line(of: step).node {
+      notes.append(SequenceNote(.other, event: step, node: node, text: "\(view.name(of: node)) receives one of \(count) matching sends"))
+    }
+    view.messages = messages.filter(\.status.isPending)
+    view.sequence = SequenceRow.rows(messages: messages, notes: notes)
+    view.tallies = tallies(states(at: step), at: step, view)
+    return view
+  }
+
+  /// The nodes and their logs, without messages and votes.
+  public func logView(at step: Int, indexes: ClosedRange<LogIndex>) -> ClusterView {
+    let (states, names): ([NodeState], [String]) = (states(at: step), nodeNames)
+    let range: ClosedRange<Int> = Int(indexes.lowerBound)...Int(indexes.upperBound)
+    let leader: NodeState? = latestLeader(states)
+    let committed: Int = states.compactMap(\.commit).max() ?? 0
+    var view: ClusterView = ClusterView()
+    view.isComplete = false
+    view.lastIndex = lastIndex(at: step)
+    view.term = Term(states.filter { !$0.isDown }.compactMap(\.term).max() ?? 0)
+    view.fastTrack = replay.isFast ? .open : .unsupported
+    view.violatedProperty = firstViolation.flatMap { $0.step <= step ? $0.rule.rawValue : nil }
+    view.columns = range.map { (index: Int) -> LogColumn in
+      var column: LogColumn = LogColumn(index: LogIndex(index))
+      // A trace does not say on which track Fast Raft committed an entry.
+      if index <= committed && !replay.isFast { column.track = .classic }
+      return column
+    }
+    view.nodes = replay.allNodes.map { (node: Node) -> NodeView in
+      let state: NodeState = states[Int(node)]
+      var row: NodeView = NodeView(id: Self.id(node), name: names[Int(node)], role: role(state, leader), term: Term(state.term ?? 0))
+      row.isTermKnown = state.term != nil
+      let line: Int = replay[node].line(at: step - 1)
+      row.cells = range.map { cell(node, line: line, index: $0, step: step, leader: leader) }
+      return row
+    }
+    if let membership = (leader ?? states.first)?.membership.map({ replay.memberships[Int($0)] }),
+      membership.voters.count < states.count || !membership.outgoing.isEmpty
+    {
+      func list(_ nodes: [Node]) -> String { nodes.map { names[Int($0)] }.joined(separator: " ") }
+      view.membership = "voters " + list(membership.voters) + (membership.outgoing.isEmpty ? "" : "; outgoing " + list(membership.outgoing))
+    }
+    return view
+  }
+
+  /// The highest index at which a node is known to have an entry.
+  public func lastIndex(at step: Int) -> LogIndex {
+    let last: Int = states(at: step).map { max($0.log.tip.map(replay.logs.index) ?? 0, $0.commit ?? 0, $0.applied ?? 0) }.max() ?? 0
+    guard replay.isFast else { return LogIndex(last) }
+    let top: Int? = (last + 1...last + Self.slotWindow).last { index in
+      replay.allNodes.contains { slot(of: $0, at: index, line: replay[$0].line(at: step - 1)) != nil }
+    }
+    return LogIndex(top ?? last)
+  }
+
+  func states(at step: Int) -> [NodeState] { replay.nodes.map { $0[$0.line(at: step - 1)] } }
+
+  private func latestLeader(_ states: [NodeState]) -> NodeState? {
+    states.filter { $0.role == .leader }.max { $0.term ?? 0 < $1.term ?? 0 }
+  }
+
+  private func role(_ state: NodeState, _ leader: NodeState?) -> NodeView.Role {
+    if state.isDown { return .crashed }
+    return switch state.role {
+    case .leader: state.term ?? .max < leader?.term ?? 0 ? .staleLeader : .leader
+    case .candidate: .candidate
+    case .preCandidate: .preCandidate
+    case .follower: .follower
+    case .learner: .learner
+    case nil: .unreported
+    }
+  }
+
+  private func slot(of node: Node, at index: Int, line: Int) -> Symbol? {
+    guard let versions = replay[node].slots[index] else { return nil }
+    let count: Int = versions.partitionPoint { $0.line > line }
+    return count > 0 && replay[node][versions[count - 1].line].life == replay[node][line].life ? versions[count - 1].value : nil
+  }
+
+  private func cell(_ node: Node, line: Int, index: Int, step: Int, leader: NodeState?) -> LogCell {
+    let current: NodeLine = replay[node].lines[line]
+    let log: NodeLog = current.state.log
+    var cell: LogCell = LogCell(.empty)
+    if index <= log.snapshotIndex {
+      cell.state = .compacted
+    } else if index <= log.tip.map(replay.logs.index) ?? 0 {
+      let entry: TraceEntry = replay.logs.entry(at: index, in: log) ?? TraceEntry()
+      let commit: Commits.Commit? = commits.byIndex[index].flatMap { $0.position < step ? $0 : nil }
+      let reference: TraceEntry? = commit?.entry ?? leader.flatMap { replay.logs.entry(at: index, in: $0.log) }
+      let isConflict: Bool = reference?.differs(from: entry, comparingTerms: !replay.isFast) ?? false
+      cell.state = index <= current.state.commit ?? 0 ? .committed : isConflict ? .conflict : .leaderApproved
+      (cell.value, cell.term, cell.isKnown) = (entry.value.map(value) ?? "?", entry.term.map { Term($0) }, entry.term != nil)
+      cell.isNew = current.position == step - 1 && index >= current.changedIndex ?? .max
+    } else if let held = slot(of: node, at: index, line: line) {
+      (cell.state, cell.value) = (.selfApproved, value(held))
+    } else {
+      cell.isKnown = log.hasKnownEnd
+    }
+    cell.isViolation = findings.contains { $0.step == step && $0.certainty == .violation && $0.node == node && $0.index == index }
+    return cell
+  }
+
+  private func value(_ symbol: Symbol) -> String {
+    let bytes: ArraySlice<UInt8> = replay.events.source.symbols.bytes(of: symbol)
+    return bytes.isEmpty ? "\"\"" : TraceReport.oneLine(String(decoding: bytes.prefix(1024), as: UTF8.self))
+  }
+
+  /// The copies of the leader's first uncommitted entry, and the votes of the highest term, as far as the nodes report them.
+  private func tallies(_ states: [NodeState], at step: Int, _ view: ClusterView) -> [VoteTally] {
+    func marks(_ owner: Node, _ isCounted: (NodeState) -> Bool) -> [NodeID: VoteTally.Mark] {
+      let voters: [Node] = replay.membership(of: states[Int(owner)]).map { $0.value.voters + $0.value.outgoing } ?? Array(replay.allNodes)
+      let pairs: [(NodeID, VoteTally.Mark)] = voters.map { voter in
+        (Self.id(voter), !isCounted(states[Int(voter)]) ? .missing : voter == owner ? .own : .counted)
+      }
+      return Dictionary(pairs) { first, _ in first }
+    }
+    var tallies: [VoteTally] = []
+    if let leader = view.leader.map({ Node($0.value - 1) }), let index = states[Int(leader)].commit.map({ $0 + 1 }),
+      let entry = replay.logs.entry(at: index, in: states[Int(leader)].log), entry.term != nil
+    {
+      var tally: VoteTally = VoteTally(title: "index \(index)", purpose: .replication)
+      let holders: [NodeID: VoteTally.Mark] = marks(leader) { replay.logs.entry(at: index, in: $0.log)?.term == entry.term }
+      tally.options = [VoteTally.Option(label: Replay.shortened(entry.value.map(value) ?? "?", to: 12), marks: holders)]
+      tally.note = "Nodes that report having the entry. The leader may not know of them yet."
+      tallies.append(tally)
+    }
+    guard let term = states.compactMap(\.term).max() else { return tallies }
+    var tally: VoteTally = VoteTally(title: "term \(term)", purpose: .election)
+    let winner: Node? = elections[term].flatMap { $0.position < step ? $0.node : nil }
+    for candidate in replay.allNodes where states.contains(where: { $0.term == term && $0.vote == .node(candidate) }) {
+      var option: VoteTally.Option = VoteTally.Option(
+        label: view.name(of: Self.id(candidate)), marks: marks(candidate) { $0.term == term && $0.vote == .node(candidate) })
+      option.hasLost = winner != nil && winner != candidate
+      tally.options.append(option)
+    }
+    if winner != nil { tally.outcome = .reached("elected") }
+    return tally.options.isEmpty ? tallies : tallies + [tally]
+  }
+}

@@ -1,0 +1,91 @@
+import ClusterView
+
+/// One checked run of a cluster. Its events are numbered from 1, and step 0 is the state before them.
+public struct TraceRun: Sendable {
+  let replay: Replay
+  let elections: Elections
+  let commits: Commits
+  private let calls: ClientCalls
+  /// The earliest finding for each rule, in the order of the run.
+  public let findings: [Finding]
+  /// Elections, crashes, restarts, first commits and violations, in order. Their texts leave out the node's name.
+  public let milestones: [SequenceNote]
+
+  init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
+    let replay: Replay = try Replay(events, isComplete: isComplete)
+    var found: Findings = Findings()
+    let elections: Elections = Elections(replay, &found)
+    let commits: Commits = Commits(replay, &found)
+    elections.checkQuorums(replay, &found)
+    commits.checkLeaders(elections, replay, &found)
+    TermCheck(replay: replay).run(&found)
+    do {
+      var votes: VoteCheck = VoteCheck(replay: replay, elections: elections)
+      votes.run(&found)
+      var logs: LogCheck = LogCheck(replay: replay, elections: elections)
+      logs.run(&found)
+    }
+    LeaderCommitCheck(replay: replay, elections: elections, commits: commits).run(&found)
+    FollowerCommitCheck(replay: replay, elections: elections).run(&found)
+    ApplyCheck(replay: replay).run(&found)
+    calls = ClientCalls(replay, &found)
+    (self.replay, self.elections, self.commits, findings) = (replay, elections, commits, found.sorted)
+    milestones = Self.milestones(replay, elections, findings)
+  }
+
+  /// The name of the test, if the file has one.
+  public var title: String? { replay.events.title.map { Replay.shortened($0) } }
+  public var stepCount: Int { replay.events.count }
+  public var nodeCount: Int { replay.nodes.count }
+
+  /// The earliest step that certainly breaks a rule.
+  public var firstViolation: Finding? { findings.first { $0.certainty == .violation } }
+
+  public var skippedChecks: [SkippedCheck] {
+    let skipped: [SkippedCheck] = replay.skippedChecks + (calls.skipReason.map { [SkippedCheck(rule: .linearizable, reason: $0)] } ?? [])
+    return skipped.filter { check in !findings.contains { $0.rule == check.rule && $0.certainty == .violation } }
+  }
+
+  /// The file and the line of an event.
+  public func location(of step: Int) -> (file: String, line: Int) {
+    let line: SourceLine = replay.events[step - 1].line
+    return (replay.events.source.files[Int(line.file)], Int(line.number))
+  }
+
+  /// An event's line as it is in the file, shortened if it is long.
+  public func sourceText(of step: Int, length: Int = 400) -> String {
+    let bytes: ArraySlice<UInt8> = replay.events.source.text(of: replay.events[step - 1].line).drop { $0 == 0x20 || $0 == 0x09 }
+    return Replay.shortened(String(decoding: bytes.prefix(4 * length + 4), as: UTF8.self), to: length)
+  }
+
+  public var clientHistory: ClientHistoryView {
+    var view: ClientHistoryView = calls.view(replay)
+    let names: [String] = nodeNames
+    for var mark in milestones where mark.kind == .crash || mark.kind == .restart || mark.kind == .elected {
+      mark.text = (mark.node.map { names[Int($0) - 1] + " " } ?? "") + mark.text
+      view.marks.append(mark)
+    }
+    return view
+  }
+}
+
+extension TraceReader {
+  /// Checks the runs that have been read so far.
+  ///
+  /// - Parameter isComplete: False while more lines may arrive, so that the last run may end in the middle of a step.
+  /// - Throws: If a run has too many nodes.
+  public func runs(isComplete: Bool = true) throws(TraceError) -> [TraceRun] {
+    let all: [RunEvents] = RunEvents.runs(in: source)
+    var runs: [TraceRun] = []
+    for events in all { runs.append(try TraceRun(events, isComplete: isComplete || runs.count < all.count - 1)) }
+    return runs
+  }
+
+  /// Reads and checks a trace that is already in memory.
+  public static func runs(in text: String, file: String = "trace") throws(TraceError) -> [TraceRun] {
+    var reader: TraceReader = TraceReader(files: [file])
+    try reader.read(Array(text.utf8))
+    reader.finish()
+    return try reader.runs()
+  }
+}

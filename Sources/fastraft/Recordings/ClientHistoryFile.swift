@@ -1,0 +1,46 @@
+import ClusterView
+import Presentation
+import RaftSimulation
+import RaftTraces
+import TerminalUI
+import TextFormats
+
+/// Writes the client history of `fastraft chaos` as a trace, so that `fastraft open` can draw it.
+struct ClientHistoryFile {
+  private var lines: [(clock: Int, text: String)] = []
+
+  /// Requests have no client of their own, so each takes the first client that is idle. One that got no answer stays open.
+  init(_ history: [String: [ClientOperation]]) {
+    let operations: [ClientOperation] = history.keys.sorted().flatMap { history[$0] ?? [] }.sorted { $0.invoked < $1.invoked }
+    var idleFrom: [Int] = []
+    for (number, operation) in operations.enumerated() {
+      let client: Int = idleFrom.firstIndex { $0 < operation.invoked } ?? idleFrom.count
+      if client == idleFrom.count { idleFrom.append(0) }
+      idleFrom[client] = operation.answered ?? operation.invoked
+      let identity: [(String, String)] = [("id", "\(number + 1)"), ("client", "\(client + 1)")]
+      var (call, result): ([(String, String)], [(String, String)]) = ([("key", JSONText.string(operation.key))], [])
+      switch operation.action {
+      case .write(let value): call += [("op", "\"put\""), ("value", JSONText.string(value))]
+      case .read(let value): (call, result) = (call + [("op", "\"get\"")], [("value", value.map(JSONText.string) ?? "null")])
+      }
+      add("call", identity + call, at: operation.invoked)
+      if let answered = operation.answered { add("return", identity + result, at: answered) }
+    }
+  }
+
+  /// Adds a crash or a restart.
+  mutating func mark(_ event: String, node: Int, at clock: Int) { add(event, [("node", "\"S\(node)\"")], at: clock) }
+
+  mutating func markElection(node: Int, term: UInt64, at clock: Int) {
+    add("state", [("node", "\"S\(node)\""), ("role", "\"leader\""), ("term", "\(term)")], at: clock)
+  }
+
+  private mutating func add(_ event: String, _ members: [(String, String)], at clock: Int) {
+    lines.append((clock, "@raft " + JSONText.object([("event", JSONText.string(event))] + members) + "\n"))
+  }
+
+  var text: String { lines.sorted { $0.clock < $1.clock }.map(\.text).joined() }
+
+  /// The picture of the operations that cannot be linearized.
+  var picture: [String] { (try? TraceReader.runs(in: text))?.first?.clientHistory.text(width: 100, glyphs: Output.glyphs) ?? [] }
+}

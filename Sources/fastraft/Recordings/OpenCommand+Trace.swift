@@ -1,0 +1,104 @@
+import ArgumentParser
+import ClusterView
+import Platform
+import Presentation
+import Raft
+import RaftTraces
+import TerminalUI
+import UserFiles
+
+extension OpenCommand {
+  /// How long a file must stay unchanged before its last step counts as finished.
+  private static let quietTime: Duration = .seconds(1)
+
+  func openTrace(_ files: [String]) throws {
+    let input: TraceInput = try TraceInput(files)
+    guard check || plain || isatty(STDOUT_FILENO) == 0 else { return try show(input, readsStandardInput: files.contains("-")) }
+    try input.read(waits: true)
+    let (runs, warnings): ([TraceRun], [String]) = try input.check(isComplete: true)
+    guard !runs.isEmpty else { throw input.noEvents }
+    guard check || plain else { throw Failure.unusable("standard output is not a terminal; use --check or --plain for text output") }
+    for warning in warnings { Output.error("fastraft: warning: \(warning)") }
+    let report: TraceReport = TraceReport(runs)
+    if json {
+      try Output.document(report.json(problems: warnings) + "\n")
+    } else {
+      for run in runs where plain { try printEvents(of: run) }
+      for line in report.lines { try Output.line(line) }
+      for run in runs where run.findings.contains(where: { $0.rule == .linearizable }) {
+        for line in [""] + run.clientHistory.text(width: 100, glyphs: Output.glyphs) { try Output.line(line) }
+      }
+    }
+    if check && report.hasViolation { throw ExitCode(1) }
+  }
+
+  private func printEvents(of run: TraceRun) throws {
+    let names: [String] = run.nodeNames
+    for step in 1...run.stepCount {
+      let line: TraceEventLine = run.line(of: step)
+      try Output.line("\(step)".padded(toColumns: 8) + (line.node.map { names[Int($0) - 1] + " " } ?? "") + line.text)
+    }
+    try Output.line("")
+  }
+
+  private func show(_ input: TraceInput, readsStandardInput: Bool) throws {
+    let setting: ScreenSetting = try ScreenSetting(look)
+    var (runs, warnings, isComplete): ([TraceRun], [String], Bool) = try waitForEvents(input)
+    if readsStandardInput {
+      // The keys have to come from the terminal itself.
+      let terminal: Int32 = open("/dev/tty", O_RDWR)
+      guard terminal >= 0, dup2(terminal, STDIN_FILENO) >= 0 else {
+        throw Failure.unusable("no terminal for the keys; use --check or --plain")
+      }
+      close(terminal)
+    }
+    var model: TraceScreen = TraceScreen(
+      runs: runs, title: input.title, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse,
+      keyMap: setting.keyMap)
+    model.update(runs, isLive: !isComplete)
+    model.isPresenting = audience.present
+    if audience.autoplay { model.autoplay() }
+    if let first = warnings.first { model.report(problem: first) }
+    defer { for warning in warnings { Output.error("fastraft: warning: \(warning)") } }
+
+    var loop: ScreenLoop<TraceScreen> = try ScreenLoop(model: model, setting: setting)
+    var (isStale, lastInput, nextCheck): (Bool, ContinuousClock.Instant, ContinuousClock.Instant) = (false, .now, .now)
+    loop.feed = { model in
+      do {
+        if try input.read(waits: false) { (isStale, lastInput) = (true, .now) }
+        let isQuiet: Bool = !input.hasOpenPipe && .now - lastInput >= Self.quietTime
+        guard .now >= nextCheck, isStale || (isQuiet && !isComplete) else { return .same }
+        // The checks look ahead, so they run again from the start. They get at most a fifth of the time.
+        let (start, known): (ContinuousClock.Instant, Int) = (.now, warnings.count)
+        (runs, warnings) = try input.check(isComplete: isQuiet)
+        (isStale, isComplete, nextCheck) = (false, isQuiet, .now + (.now - start) * 4)
+        model.update(runs, isLive: !isQuiet)
+        if warnings.count > known, let last = warnings.last { model.report(problem: last) }
+        return .changed
+      } catch {
+        model.update([], isLive: false)
+        model.report(problem: "\(error)")
+        return .last
+      }
+    }
+    try loop.run()
+  }
+
+  /// Reads until there is something to show, for as long as more may come.
+  private func waitForEvents(_ input: TraceInput) throws -> ([TraceRun], [String], isComplete: Bool) {
+    var rounds: Int = 0
+    while true {
+      try input.read(waits: false)
+      let isComplete: Bool = !input.hasOpenPipe && !input.wasWritten(withinSeconds: 1)
+      let isOver: Bool = !input.hasOpenPipe && !input.wasWritten(withinSeconds: 10)
+      if input.reader.eventCount > 0 || isComplete {
+        let (runs, warnings): ([TraceRun], [String]) = try input.check(isComplete: isComplete)
+        if !runs.isEmpty { return (runs, warnings, isComplete) }
+        if isOver { throw input.noEvents }
+      }
+      if rounds == 10 { Output.error("fastraft: waiting for the first event in \(input.title)") }
+      rounds += 1
+      usleep(50_000)
+    }
+  }
+}

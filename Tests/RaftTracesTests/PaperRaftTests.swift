@@ -1,0 +1,76 @@
+import RaftTraces
+import TestSupport
+import Testing
+
+@Suite("An independent Raft")
+struct PaperRaftTests {
+  private static let rules: [PaperRaft.Bug: TraceRule] = [
+    .truncatesOnEveryAppend: .truncateOnConflict, .comparesLogsByLength: .upToDateVote, .forgetsVote: .durableVote,
+    .commitsOldTermByCount: .commitOwnTerm, .commitsBeyondLastNewEntry: .commitMatchedEntries,
+  ]
+
+  /// Every fourth seed reports everything. The others draw which events they report, and in which order.
+  @Test("A correct Raft is never accused, however it prints", arguments: 0..<4)
+  func correct(part: UInt64) throws {
+    var (committing, accused) = (0, 0)
+    let seeds = Seeds.range(usual: 1000).filter { $0 / 4 % 4 == part }
+    for seed in seeds where accused < 4 {
+      let raft = PaperRaft(seed: seed, actionCount: 200)
+      let style = seed % 4 == 1 ? PrintStyle() : PrintStyle(seed: seed)
+      #expect(!raft.isUnsafe)
+      if raft.steps.contains(where: { $0.after.commitIndex > 1 }) { committing += 1 }
+      guard let run = try PrintStyle.check(style.files(of: raft).map { $0.map(\.text) }), let finding = run.findings.first else { continue }
+      accused += 1
+      Issue.record("seed \(seed), \(style): \(TraceReport.details(of: finding, in: run).prefix(2))")
+    }
+    #expect(accused > 0 || committing > seeds.count / 3)
+  }
+
+  @Test("The report names the rule and the line of a planted bug", arguments: PaperRaft.Bug.allCases)
+  func planted(bug: PaperRaft.Bug) throws {
+    var shown = 0
+    for seed: UInt64 in 1...3000 where shown < 25 {
+      let raft = PaperRaft(seed: seed, bug: bug, actionCount: 400)
+      guard raft.steps.contains(where: \.deviates) else { continue }
+      var style = PrintStyle()
+      (style.filePerNode, style.printsWholeLog) = (seed % 5 == 0, seed % 7 == 0)
+      if seed % 2 == 1 { style.order = .shuffledBeforeOutput }
+      let files = style.files(of: raft)
+      let run = try #require(try PrintStyle.check(files.map { $0.map(\.text) }))
+      guard let finding = run.firstViolation else {
+        #expect(!raft.isUnsafe, "seed \(seed) is unsafe, but nothing was found")
+        continue
+      }
+      let (file, line) = run.location(of: finding.step)
+      let step = raft.steps[files[try #require(Int(file))][line - 1].step]
+      #expect(finding.rule == Self.rules[bug] && step.deviates, "seed \(seed): \(TraceReport.details(of: finding, in: run).prefix(2))")
+      shown += 1
+    }
+    #expect(shown == 25)
+  }
+
+  @Test("Damaged lines do not get a correct Raft accused")
+  func damaged() throws {
+    for seed: UInt64 in 1...60 {
+      var random = SplitMix(seed)
+      let lines = PrintStyle().files(of: PaperRaft(seed: seed, actionCount: 200))[0].map { line in
+        random.below(40) == 0 ? String(line.text.prefix(24 + random.below(line.text.count - 24))) : line.text
+      }
+      let run = try #require(try PrintStyle.check([lines]))
+      #expect(run.findings.isEmpty, "seed \(seed): \(run.findings)")
+    }
+  }
+
+  @Test("A run that is still being written is not accused at any line")
+  func growing() throws {
+    for seed: UInt64 in 1...4 {
+      var style = PrintStyle()
+      (style.order, style.printsFieldsSeparately, style.truncatesSeparately) = (.shuffledBeforeOutput, true, true)
+      var reader = TraceReader(files: ["live"])
+      for line in style.files(of: PaperRaft(seed: seed, actionCount: 90))[0] {
+        try reader.read(Array((line.text + "\n").utf8))
+        #expect(try reader.runs(isComplete: false).flatMap(\.findings).isEmpty)
+      }
+    }
+  }
+}
