@@ -171,9 +171,10 @@ let tools: [Target] = [
     linkerSettings: [.linkedLibrary("util", .when(platforms: [.linux]))]),
   tool(
     "fastraft-bench", at: "Benchmarks/Sources/fastraft-bench",
-    ["CAllocationCounter", "CPseudoTerminal", "NcursesTerminal", "Presentation", "RaftCoding", "UserFiles", argumentParser]),
+    ["CAllocationCounter", "CPseudoTerminal", "NcursesTerminal", "Presentation", "RaftCoding", "RaftTraces", "UserFiles", argumentParser]),
   tool(
-    "fuzz-inputs", at: "Tools/Fuzzing", ["Platform", "RaftCoding", "RaftExport", "RaftTranscripts", "RaftVerification", "UserFiles"],
+    "fuzz-inputs", at: "Tools/Fuzzing",
+    ["Platform", "RaftCoding", "RaftExport", "RaftTraces", "RaftTranscripts", "RaftVerification", "UserFiles"],
     exclude: ["Corpus", "fuzz"]),
   tool("screen-monkey", at: "Tools/ScreenMonkey", ["NcursesTerminal", "Presentation"]),
   tool("terminal-probe", at: "Tools/TerminalProbe", ["NcursesTerminal", "TerminalUI", "UserFiles"]),

@@ -15,7 +15,7 @@ import UserFiles
     // Overlays and modes beside those of a first session.
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
       events, split, presenter, lesson, lessonPresented,
-      comparison, explore, opening, pasted
+      comparison, explore, opening, pasted, clients
     // Messages in time and space.
     case diagram, diagramInTime
     // Members who are not just voters.
@@ -32,7 +32,7 @@ import UserFiles
         [(120, 36)]
       case .votes, .tally, .events, .help, .links, .palette, .inspector, .branches, .why, .whyNot, .legend, .gallery, .leaving, .read,
         .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .explore, .opening,
-        .pasted:
+        .pasted, .clients:
         [(80, 24)]
       }
     }
@@ -49,6 +49,9 @@ import UserFiles
     let stage = try Stage()
     switch moment {
     case .first: break
+    case .clients:
+      try stage.application.load(scenario: try #require(BuiltInScenario.named("break-reads-unconfirmed")).text, from: "stale read")
+      stage.type("Gv")
     case .votes:
       stage.type("p")
       stage.press(.enter)

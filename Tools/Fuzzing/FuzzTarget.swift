@@ -2,20 +2,23 @@ import Platform
 import Raft
 import RaftCoding
 import RaftExplanation
+import RaftExport
 import RaftLessons
 import RaftRecording
 import RaftSession
+import RaftTraces
 import RaftTranscripts
 import RaftVerification
 import UserFiles
 
 /// A parser of untrusted input. For any bytes, it must either return a value or throw an error.
 enum FuzzTarget: String, CaseIterable {
-  case scenario, lesson, transcript, token, theme, configuration, trace, message, order
+  case scenario, lesson, transcript, token, theme, configuration, trace, message, order, events
 
   /// Parses the bytes and uses the result as the program would.
   func take(_ bytes: [UInt8]) {
     if self == .message { return Self.takeMessage(bytes) }
+    if self == .events { return Self.takeEvents(bytes) }
     // Add a valid checksum. Otherwise almost every input would be rejected before reaching the parser.
     if self == .token { return Self.open(ShareToken.text(of: bytes)) }
     // The program rejects files that aren't valid UTF-8 before parsing them.
@@ -31,7 +34,7 @@ enum FuzzTarget: String, CaseIterable {
     case .configuration: _ = try? Configuration.read(text, file: "input.toml")
     case .trace: Self.takeTrace(text)
     case .order: if let order = ClusterOrder(text) { precondition(ClusterOrder("\(order)") == order, "passed on, it is another order") }
-    case .message, .token: break
+    case .message, .token, .events: break
     }
   }
 
@@ -40,6 +43,23 @@ enum FuzzTarget: String, CaseIterable {
     if let scenario = try? Scenario.parse(text, file: "input") { _ = try? StateTrace.text(ofCommandsIn: scenario) }
     let lines = text.split(separator: "\n").compactMap { try? JSONDecoder().decode(TraceValue.self, from: Data($0.utf8)) }
     _ = TraceModule.text(of: [FullTrace(lines: lines)])
+  }
+
+  /// Reads another program's trace, as one file or as two that a form feed separates, and then checks, shows and exports its runs.
+  private static func takeEvents(_ bytes: [UInt8]) {
+    let files: [ArraySlice<UInt8>] = bytes.split(separator: 0x0C, maxSplits: 1, omittingEmptySubsequences: false)
+    var reader: TraceReader = TraceReader(files: files.indices.map { "input\($0)" })
+    for (number, file) in files.enumerated() {
+      try? reader.read(Array(file), file: number)
+      reader.finish(file: number)
+    }
+    guard let runs = try? reader.runs() else { return }
+    _ = (TraceReport(runs).lines, TraceReport(runs).json(problems: reader.problems))
+    for run in runs {
+      _ = (run.clientHistory, run.timeline(at: 0, resolution: 80), run.search("x", from: 0, direction: 1))
+      for step in 0...run.stepCount { _ = run.inspector(at: step, node: 1, message: run.currentMessage(at: step)) }
+      for format in ExportFormat.allCases { _ = format.export(run, title: "input", to: run.stepCount) }
+    }
   }
 
   /// Runs only a few lines. That is enough to exercise each command, and long runs would just time out.

@@ -8,6 +8,6 @@ struct Benchmark: ParsableCommand {
     abstract: "What the core and the screen cost.",
     subcommands: [
       CodingBenchmark.self, CoreBenchmark.self, ExportBenchmark.self, FrameBenchmark.self, JournalBenchmark.self, LoadingBenchmark.self,
-      RecordingBenchmark.self,
+      RecordingBenchmark.self, TraceBenchmark.self,
     ])
 }

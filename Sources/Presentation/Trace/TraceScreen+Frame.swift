@@ -13,8 +13,9 @@ extension TraceScreen {
     let layout: ScreenLayout = ScreenLayout(size: size, needs)
     (scene.glyphs, scene.layout) = (glyphs, layout)
 
+    let file: String = title.split(separator: "/").last.map(String.init) ?? title
     let source: String =
-      (runs.count > 1 ? "run \(runNumber + 1)/\(runs.count) " : "") + (run.title ?? title).cut(toColumns: 28, ellipsis: "…")
+      (runs.count > 1 ? "run \(runNumber + 1)/\(runs.count) " : "") + (run.title ?? file).cut(toColumns: 28, ellipsis: "…")
     StatusLine(
       view: scene.cluster, event: step, eventCount: run.stepCount,
       mode: play.isPlaying ? "playing \(play.text)" : isLive ? "live" : "paused",

@@ -20,7 +20,14 @@ struct ForeignRunExport {
   /// The run's lines as they were read, merged into one file.
   var sourceLines: String {
     let distinct: [Int] = steps.filter { $0 == 1 || run.location(of: $0) != run.location(of: $0 - 1) }
-    return distinct.map { run.sourceText(of: $0, length: TraceLimits.lineBytes) + "\n" }.joined()
+    return distinct.map { Self.printable(run.sourceText(of: $0, length: TraceLimits.lineBytes)) + "\n" }.joined()
+  }
+
+  /// Writes what is unsafe to print as a JSON escape, which means the same inside a string.
+  private static func printable(_ line: String) -> String {
+    line.unicodeScalars.map {
+      "\t\"\\".unicodeScalars.contains($0) ? String($0) : String(String($0).json.unicodeScalars.dropFirst().dropLast())
+    }.joined()
   }
 
   var jsonLines: String {

@@ -144,7 +144,10 @@ public struct TraceExport {
     if isNew || kept < max(written.entries.count, count) {
       written.entries.removeSubrange(kept...)
       for offset in kept..<count { if let entry = replica.log.entry(at: first + LogIndex(offset)) { written.entries.append(entry) } }
-      let entries: String = written.entries[kept...].jsonArray { JSONText.object([("term", "\($0.term)"), ("value", Self.value($0))]) }
+      let entries: String = written.entries[kept...].jsonArray { (entry: Entry) -> String in
+        let identity: [(String, String)] = entry.content == .none ? [] : [("contentId", "\(entry.content)".json)]
+        return JSONText.object([("term", "\(entry.term)"), ("value", Self.value(entry))] + identity)
+      }
       write(node, "log", [("from", "\(first + LogIndex(kept))"), ("entries", entries)])
     }
 

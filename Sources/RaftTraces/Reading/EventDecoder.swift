@@ -55,7 +55,8 @@ enum EventDecoder {
       for span in try fields.list(.entries) {
         guard span.kind == .object else { throw LineError("each entry must be an object with \"term\" and an optional \"value\"") }
         let entry: Fields = Fields(fields.scanner, at: span.start)
-        entries.append(TraceEntry(term: try entry.number(.term), value: symbols.intern(.value, of: entry)))
+        let (value, contentID): (Symbol?, Symbol?) = (symbols.intern(.value, of: entry), symbols.intern(.contentID, of: entry))
+        entries.append(TraceEntry(term: try entry.number(.term), value: value, contentID: contentID))
       }
       _ = try fields.require(.entries, fields.raw(.entries))
       return .log(from: try index(.from, fields), entries)

@@ -2,6 +2,7 @@
 enum Field: Int, CaseIterable {
   case node, event, time, incarnation, role, term, vote, commit, from, entries, index, value, id, to, type
   case prevIndex, prevTerm, lastIndex, lastTerm, granted, success, preVote, isPreVote, voters, outgoing, client, op, key, text, ok, error
+  case contentID
   // etcd/raft's state traces.
   case ts, name, nid, state, log, conf, msg, logTerm, reject
 

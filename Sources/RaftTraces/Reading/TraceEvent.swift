@@ -59,10 +59,13 @@ struct StateReport: Hashable, Sendable {
 struct TraceEntry: Hashable, Sendable {
   @Compact var term: Int? = nil
   var value: Symbol?
+  /// Tells entries with equal values apart where their terms cannot, as in Fast Raft.
+  var contentID: Symbol?
 
   /// Whether the known parts of two entries contradict each other.
   func differs(from other: TraceEntry, comparingTerms: Bool = true) -> Bool {
     if comparingTerms, let term, let otherTerm = other.term, term != otherTerm { return true }
+    if contentID != nil && other.contentID != nil && contentID != other.contentID { return true }
     return value != nil && other.value != nil && value != other.value
   }
 }

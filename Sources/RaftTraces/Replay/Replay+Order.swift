@@ -3,20 +3,23 @@ extension Replay {
   /// ends of its steps.
   func printsLate(_ node: NodeHistory) -> Bool {
     var unanswered: [Int] = nodes.map { _ in 0 }
-    var countsReplies: Bool = node.reported.contains(.receive)
-    var (hasReplied, hasReceived): (Bool, Bool) = (false, false)
+    // Fast Raft answers one message with several.
+    var countsReplies: Bool = node.reported.contains(.receive) && !isFast
+    var hasReplied: Bool = false
     for line in node.lines.indices {
       let (state, position): (NodeState, Int32) = (node[line], node.lines[line].position)
       switch node.lines[line].kind {
       case .receive:
-        (hasReplied, hasReceived) = (false, true)
+        hasReplied = false
         if let message = messages.message(at: position) { unanswered[Int(message.from)] += 1 } else { countsReplies = false }
       case .send:
         guard let message = messages.message(at: position) else { continue }
         if isAhead(message, of: line, node) { return true }
         hasReplied = node.lines[line].isReply
-        if hasReplied && message.kind != .fastVote { unanswered[Int(message.to)] -= 1 }
-        if countsReplies && hasReceived && unanswered[Int(message.to)] < 0 { return true }
+        guard hasReplied && countsReplies else { continue }
+        let next: Int? = unanswered[Int(message.to)] > 0 ? nil : node.nearest(.receive, from: line, direction: 1)
+        if let next, messages.message(at: node.lines[next].position)?.from == message.to { return true }
+        unanswered[Int(message.to)] = max(unanswered[Int(message.to)] - 1, 0)
       case .restart, .gap: hasReplied = false
       case .apply:
         guard let index = state.applied else { continue }

@@ -53,7 +53,8 @@ struct LogsDrawing {
     let gapCount: Int = view.nodes.count - 1 - Self.wallCount(view)
     let step: Int = spare >= gapCount + 3 ? 2 : 1
     spare -= (hasKey ? 1 : 0) + (step - 1) * gapCount
-    let headerHeight: Int = 1 + min(max(spare, 0), view.isComplete ? 2 : 1)
+    // A trace reports neither delays nor tracks.
+    let headerHeight: Int = 1 + min(max(spare, 0), view.isComplete ? 2 : view.fastTrack == .unsupported ? 1 : 0)
     drawHeader(columns, height: headerHeight, labelWidth: labelWidth, in: rect, on: &canvas)
 
     var line: Int = headerHeight + (spare >= 5 ? 1 : 0)

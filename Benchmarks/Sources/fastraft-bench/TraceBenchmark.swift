@@ -1,0 +1,155 @@
+import ArgumentParser
+import Foundation
+import RaftTraces
+
+/// `fastraft-bench trace`: the time and memory that it takes to read and check a trace.
+struct TraceBenchmark: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "trace", abstract: "Check traces of 100,000 and 1,000,000 lines.",
+    discussion: "Growth is the processor time per line relative to the short trace, so 1.0 is linear. Each trace gets its own process.")
+
+  enum Input: String, CaseIterable, ExpressibleByArgument {
+    /// Five nodes that report everything, with a new leader every 50 entries.
+    case everything
+    case filePerNode = "file-per-node"
+    /// A new leader for every entry.
+    case elections
+    /// One node, and a new entry on every line.
+    case longLog = "long-log"
+    /// Eight concurrent clients on one key, and a stale read at the end.
+    case clients
+  }
+
+  @Option(help: .hidden) var input: Input?
+  @Option(help: .hidden) var lines: Int = 0
+
+  func run() throws {
+    if let input { return try measure(input) }
+    print("input           lines     MB  seconds  peak MB  growth")
+    for input in Input.allCases {
+      var usual: Double?
+      for count in [100_000, 1_000_000] {
+        let figures: [Double] = try measureInChild(input, lines: count)
+        usual = usual ?? figures[1] / Double(count)
+        let growth: Double = figures[1] / Double(count) / (usual ?? 1)
+        let text: String = String(format: "%8d %6.0f %8.2f %8.0f %7.2f", count, figures[0], figures[1], figures[2], growth)
+        print(input.rawValue.padding(toLength: 13, withPad: " ", startingAt: 0) + text)
+      }
+    }
+  }
+
+  private func measureInChild(_ input: Input, lines: Int) throws -> [Double] {
+    let (process, pipe): (Process, Pipe) = (Process(), Pipe())
+    process.executableURL = Bundle.main.executableURL
+    (process.arguments, process.standardOutput) = (["trace", "--input", input.rawValue, "--lines", "\(lines)"], pipe)
+    try process.run()
+    let output: String = String(decoding: pipe.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+    process.waitUntilExit()
+    let figures: [Double] = output.split(whereSeparator: \.isWhitespace).compactMap { Double($0) }
+    guard figures.count == 3 else { throw ExitCode(1) }
+    return figures
+  }
+
+  /// Prints the megabytes read, the seconds, and the peak megabytes. Making up the lines is not timed.
+  private func measure(_ input: Input) throws {
+    var generator: TraceGenerator = TraceGenerator(input: input)
+    var reader: TraceReader = TraceReader(files: generator.files.indices.map { "n\($0).log" })
+    var (ticks, byteCount): (clock_t, Int) = (0, 0)
+    while generator.lineCount < lines {
+      for _ in 0..<100 { generator.addRound() }
+      if generator.lineCount >= lines && input == .clients { generator.addStaleRead() }
+      let start: clock_t = clock()
+      for (file, bytes) in generator.files.enumerated() { try reader.read(bytes, file: file) }
+      ticks += clock() - start
+      byteCount += generator.files.reduce(0) { $0 + $1.count }
+      generator.files = generator.files.map { _ in [] }
+    }
+    let start: clock_t = clock()
+    let runs: [TraceRun] = try reader.runs()
+    let report: [String] = TraceReport(runs).lines
+    ticks += clock() - start
+    guard runs.count == 1, reader.damagedCount == 0, runs[0].findings.map(\.rule) == (input == .clients ? [.linearizable] : []) else {
+      throw ValidationError("wrong verdict: \(report)")
+    }
+    var usage: rusage = rusage()
+    getrusage(0, &usage)
+    #if canImport(Darwin)
+      let peak: Double = Double(usage.ru_maxrss)
+    #else
+      let peak: Double = Double(usage.ru_maxrss) * 1024
+    #endif
+    print(Double(byteCount) / 1e6, Double(ticks) / Double(CLOCKS_PER_SEC), peak / 1e6)
+  }
+}
+
+/// Makes up the output of a correct Raft, one entry or one batch of client operations at a time.
+private struct TraceGenerator {
+  let input: TraceBenchmark.Input
+  var files: [[UInt8]]
+  private(set) var lineCount: Int = 0
+  private var (term, index, lastTerm, id): (Int, Int, Int, Int) = (0, 0, 0, 0)
+
+  init(input: TraceBenchmark.Input) { (self.input, files) = (input, Array(repeating: [], count: input == .filePerNode ? 5 : 1)) }
+
+  private mutating func add(_ node: Int, _ event: String, _ fields: String) {
+    files[node % files.count] += #"    raft_test.go:40: @raft {"node": \#(node), "event": "\#(event)", \#(fields)}\#n"#.utf8
+    lineCount += 1
+  }
+
+  private mutating func message(from: Int, to: Int, _ type: String, _ fields: String) {
+    id += 1
+    add(from, "send", #""id": \#(id), "to": \#(to), "type": "\#(type)", "term": \#(term), \#(fields)"#)
+    add(to, "receive", #""id": \#(id)"#)
+  }
+
+  mutating func addRound() {
+    if input == .clients { return addOperations() }
+    if input != .longLog && (input == .elections || index % 50 == 0) { elect() }
+    index += 1
+    let leader: Int = term % 5
+    let entry: String = #""from": \#(index), "entries": [{"term": \#(max(term, 1)), "value": "command \#(index)"}]"#
+    add(leader, "log", entry)
+    guard input != .longLog else { return }
+    for peer in 0..<5 where peer != leader {
+      message(
+        from: leader, to: peer, "AppendEntries",
+        #""prevIndex": \#(index - 1), "prevTerm": \#(lastTerm), "entries": 1, "commit": \#(index - 1)"#)
+      add(peer, "log", entry)
+      if index > 1 { commit(index - 1, at: peer) }
+      message(from: peer, to: leader, "AppendEntriesReply", #""success": true"#)
+    }
+    commit(index, at: leader)
+    lastTerm = term
+  }
+
+  private mutating func commit(_ index: Int, at node: Int) {
+    add(node, "state", #""commit": \#(index)"#)
+    add(node, "apply", #""index": \#(index), "value": "command \#(index)""#)
+  }
+
+  private mutating func elect() {
+    term += 1
+    let leader: Int = term % 5
+    add(leader, "state", #""role": "candidate", "term": \#(term), "vote": \#(leader)"#)
+    for peer in 0..<5 where peer != leader {
+      message(from: leader, to: peer, "RequestVote", #""lastIndex": \#(index), "lastTerm": \#(lastTerm)"#)
+      add(peer, "state", #""role": "follower", "term": \#(term), "vote": \#(leader)"#)
+      message(from: peer, to: leader, "RequestVoteReply", #""granted": true"#)
+    }
+    add(leader, "state", #""role": "leader""#)
+  }
+
+  private mutating func addOperations() {
+    for client in 0..<8 {
+      let operation: String = client % 2 == 0 ? #""put", "value": "v\#(id + client)""# : #""get""#
+      add(0, "call", #""id": \#(id + client), "client": \#(client), "key": "k", "op": \#(operation)"#)
+    }
+    for client in 0..<8 { add(0, "return", #""id": \#(id + client), "value": "v\#(id + client / 2 * 2)""#) }
+    id += 8
+  }
+
+  mutating func addStaleRead() {
+    add(0, "call", #""id": \#(id), "client": 0, "key": "k", "op": "get""#)
+    add(0, "return", #""id": \#(id), "value": "v0""#)
+  }
+}

@@ -1,0 +1,100 @@
+import Foundation
+import TestSupport
+import Testing
+
+@Suite("fastraft open with a trace")
+struct OpenTraceTests {
+  private static let leader = #"@raft {"node": 0, "event": "state", "role": "leader", "term": 1}"# + "\n"
+  private static let rival = #"@raft {"node": 1, "event": "state", "role": "leader", "term": 1}"# + "\n"
+
+  private static func program(_ name: String) -> String? {
+    let directories = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":")
+    return directories.map { "\($0)/\(name)" }.first { FileManager.default.isExecutableFile(atPath: $0) }
+  }
+
+  @Test(
+    "The exit status is 0, 1, or 2 for unusable input",
+    arguments: [
+      (leader, 0, "no violation found"), (leader + rival.dropLast(9), 0, "stdin:2: the last line is cut off"),
+      (leader + "@raft {oops}\n" + leader, 0, "stdin:2: invalid JSON"), ("ok\n" + leader + rival, 1, "stdin:3: one-leader"),
+      ("PASS\n", 2, "has no trace events"), ("@raft {oops}\n", 2, "stdin:1: invalid JSON"),
+    ] as [(String, Int32, String)])
+  func status(input: String, status: Int32, words: String) throws {
+    let result = try Fastraft.run(["open", "-", "--check"], input: input)
+    #expect(result.status == status && (result.output + result.errors).contains(words), "\(result)")
+  }
+
+  @Test("A directory of files, JSON, plain text and exports") func forms() throws {
+    let files = try TemporaryFiles()
+    try files.write(Self.leader, to: "n0.frlog")
+    #expect(try Fastraft.run(["open", "n0.frlog", "--plain"], in: files.directory).output.contains("0 is the leader in term 1"))
+    #expect(try Fastraft.run(["export", "n0.frlog", "--format", "text"], in: files.directory).output.contains("LEADER"))
+    try FileManager.default.moveItem(at: files.file("n0.frlog"), to: files.file("n0.log"))
+    try files.write(Self.rival, to: "n1.log")
+    let result = try Fastraft.run(["open", files.directory.path, "--check", "--json"])
+    let object = try JSONSerialization.jsonObject(with: Data(result.output.utf8)) as? [String: Any]
+    #expect(result.status == 1 && object?["ok"] as? Bool == false && result.output.contains(#"n1.log","line":1"#))
+  }
+
+  /// Both programs elect node 0, which then commits an entry of an older term.
+  private func expectFigure8(_ result: Command.Result) throws {
+    #expect(result.status == 0, "\(result.errors)")
+    let check = try Fastraft.run(["open", "--check"], input: result.output)
+    #expect(check.status == 1 && check.output.contains(": commit-own-term: ") && check.errors.isEmpty, "\(check)")
+    #expect(!check.output.contains("match no send"))
+  }
+
+  @Test("The Go emitter", .enabled(if: program("go") != nil, "go is not installed")) func go() throws {
+    let files = try TemporaryFiles()
+    try files.write(try SourceTree.text("Documentation/emitters/trace.go").replacing("package raft", with: "package main"), to: "trace.go")
+    try files.write(
+      """
+      package main
+
+      func main() {
+        Trace(0, "log", Fields{"from": 1, "entries": []Fields{{"term": 1, "value": "<x>"}}})
+        Trace(0, "state", Fields{"role": "leader", "term": 2, "vote": 0, "commit": 0})
+        Trace(1, "receive", Fields{"id": TraceSend(0, 1, "AppendEntries", Fields{"term": 2, "prevIndex": 0, "entries": 1})})
+        Trace(0, "state", Fields{"commit": 1})
+      }
+      """, to: "main.go")
+    var environment = ProcessInfo.processInfo.environment
+    environment["GOCACHE"] = files.file("cache").path
+    let go = try #require(Self.program("go"))
+    try expectFigure8(
+      Command(program: go, arguments: ["run", "main.go", "trace.go"], environment: environment, directory: files.directory).run())
+  }
+
+  @Test("The Python emitter", .enabled(if: program("python3") != nil, "python3 is not installed")) func python() throws {
+    let script = """
+      from raft_trace import *
+      trace_log("a", 1, [(1, b"bytes")])
+      trace("a", "state", role="leader", term=2, vote="a", commit=0)
+      trace("b", "receive", id=trace_send("a", "b", "AppendEntries", term=2, prevIndex=0, entries=1))
+      trace("a", "state", commit=1)
+      """
+    let (python, directory) = (try #require(Self.program("python3")), SourceTree.root.appending(path: "Documentation/emitters"))
+    try expectFigure8(Command(program: python, arguments: ["-B", "-c", script], directory: directory).run())
+  }
+}
+
+extension OpenTraceTests {
+  @Test(
+    "The screen follows a growing file and a pipe",
+    .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)),
+    arguments: [#""$0" open "$1""#, #"{ cat "$1"; until [ -s "$1.next" ]; do sleep 0.1; done; cat "$1.next"; } | "$0" open -"#])
+  func live(script: String) throws {
+    let terminal = try TerminalHarness(width: 120, height: 36)
+    let file = terminal.file("run.log")
+    try Data(Self.leader.utf8).write(to: file)
+    try terminal.start("/bin/sh", "-c", script, Fastraft.path, file.path)
+    try terminal.wait(for: "event 1/1")
+    let handle = try FileHandle(forWritingTo: file)
+    try handle.seekToEnd()
+    try handle.write(contentsOf: Data(Self.rival.utf8))
+    try Data(Self.rival.utf8).write(to: terminal.file("run.log.next"))
+    try terminal.wait(for: "VIOLATED: one-leader")
+    try terminal.press("q")
+    #expect(try terminal.exitStatus() == 0)
+  }
+}

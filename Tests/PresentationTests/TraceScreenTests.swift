@@ -1,0 +1,108 @@
+import RaftExport
+import RaftSession
+import RaftTraces
+import TerminalUI
+import Testing
+import UserFiles
+
+@testable import Presentation
+
+@Suite("The screen of a trace")
+struct TraceScreenTests {
+  private static let twoLeaders = """
+    @raft {"node":"ann","event":"state","role":"leader","term":2}
+    @raft {"node":"ann","event":"send","id":1,"to":"bob","type":"Ping","mood":"cheerful"}
+    @raft {"node":"bob","event":"receive","id":1}
+    @raft {"node":"bob","event":"state","role":"leader","term":2}
+    FAIL: TestElection
+    """
+
+  private func screen(_ text: String, keys: String = "") throws -> TraceScreen {
+    var screen = TraceScreen(runs: try TraceReader.runs(in: text), title: "run.log")
+    for key in keys { screen.handle(key == "\n" ? .enter : .character(key)) }
+    return screen
+  }
+
+  private func picture(_ screen: TraceScreen, _ width: Int = 120, _ height: Int = 36) -> String {
+    var screen = screen
+    return screen.frame(size: Size(width: width, height: height), glyphs: .unicode).picture()
+  }
+
+  @Test("It opens at the first wrong step, with the program's own names") func opening() throws {
+    let text = picture(try screen(Self.twoLeaders))
+    for words in ["event 4/5", "VIOLATED: one-leader", "ann→bob Ping", "bob became leader in term 2"] { #expect(text.contains(words)) }
+    #expect(!text.contains("Msg") && picture(try screen(Self.twoLeaders, keys: "w")).contains("fastraft lesson leader-election"))
+  }
+
+  @Test(arguments: [
+    ("g", 0), ("2h", 2), ("G", 5), ("gL", 1), ("H", 1), ("/CHEERFUL\n", 2), ("magG'a", 4), (":line 3\n", 3), (":goto 9\n", 5),
+  ])
+  func travel(keys: String, step: Int) throws { #expect(try screen(Self.twoLeaders, keys: keys).step == step) }
+
+  @Test("The inspector shows unknown fields") func inspector() throws {
+    #expect(picture(try screen(Self.twoLeaders, keys: "2gi"), 80, 40).contains("mood  cheerful"))
+  }
+
+  @Test("Keys that would act on the cluster explain why they cannot", arguments: "pPoKxXt.SfM|cCdDsr+")
+  func refusal(key: Character) throws {
+    #expect(picture(try screen(Self.twoLeaders, keys: String(key))).contains("nothing can act on them"))
+  }
+
+  @Test("It follows new events until the user moves, and stops at a violation") func following() throws {
+    let lines = Self.twoLeaders.split(separator: "\n")
+    func runs(_ count: Int) throws -> [TraceRun] { try TraceReader.runs(in: lines.prefix(count).joined(separator: "\n")) }
+    var (idle, moved) = (try screen(String(lines[0])), try screen(String(lines[0]), keys: "h"))
+    idle.update(try runs(3), isLive: true)
+    #expect(idle.step == 3 && picture(idle).contains("live"))
+    idle.update(try runs(5), isLive: true)
+    moved.update(try runs(5), isLive: true)
+    #expect(idle.step == 4 && moved.step == 0)
+  }
+
+  @Test("The list of runs opens another run") func runs() throws {
+    let text = "=== RUN TestA\n" + Self.twoLeaders.prefix { $0 != "\n" } + "\n=== RUN TestB\n" + Self.twoLeaders
+    #expect(picture(try screen(text)).contains("run 2/2 TestB") && picture(try screen(text, keys: "Bk\n")).contains("run 1/2 TestA"))
+  }
+
+  @Test("Rows scroll where nodes do not fit") func manyNodes() throws {
+    let text = (1...64).map { #"@raft {"node":"server-\#($0)","event":"state","role":"follower"}"# }.joined(separator: "\n")
+    #expect(picture(try screen(text), 80, 24).contains("server-64 follower"))
+    #expect(picture(try screen(text, keys: "63k"), 80, 24).contains("server-1  follower"))
+  }
+
+  @Test("Any key works at any size", arguments: [(1, 1), (80, 24), (120, 36), (210, 60)])
+  func anyKey(width: Int, height: Int) throws {
+    var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named("break-m25")).scenario(), file: "m25")
+    _ = runner.runToEnd()
+    let start = try screen(TraceExport.text(of: runner.run))
+    for binding in KeyBinding.table {
+      var screen = start
+      for key in [.tab] + binding.keys.prefix(1) { screen.handle(key) }
+      #expect(screen.frame(size: Size(width: width, height: height), glyphs: .ascii).picture().allSatisfy { $0.isASCII })
+    }
+  }
+
+  @Test("Text from the file stays text on the screen and in every export") func hostileText() throws {
+    let bad = #"\u001b]0;x\u0007</script><b>\n%%end;\u202e"#
+    let text = """
+      === RUN \u{1B}[31m<b>
+      @raft {"node":"<b>\\u001b","event":"log","from":1,"entries":[{"term":1,"value":"\(bad)"}],"time":1}
+      @raft {"node":"<b>\\u001b","event":"send","id":1,"to":"a b","type":"\(bad)","\(bad)":1,"time":2}
+      @raft {"node":"a b","event":"receive","id":1,"time":3}
+      @raft {"event":"call","id":1,"client":"\(bad)","op":"get","key":"\(bad)"}
+      @raft {"event":"return","id":1,"value":"\(bad)"}
+      """
+    let (start, theme) = (try screen(text), try ThemeLibrary { _ in nil }.theme(named: "dark"))
+    func isHarmless(_ text: String) -> Bool { !text.unicodeScalars.contains { ($0.value < 0x20 && $0 != "\n") || $0 == "\u{202E}" } }
+    for keys in ["", "w", "v", "Y", "B", "2gi"] { #expect(isHarmless(picture(try screen(text, keys: keys)))) }
+    for format in ExportFormat.allCases {
+      let exported = format.export(start.run, title: "<b>", to: start.step).text
+      #expect(isHarmless(exported), "\(format)")
+      if format == .html || format == .mermaid { #expect(!exported.contains("<b>") && !exported.contains("\n%%end"), "\(format)") }
+    }
+    for part in [nil, ScreenPart.logs, .messages, .votes] {
+      let svg = start.picture(.svg, of: part, from: nil, size: Size(width: 120, height: 36), glyphs: .unicode, theme: theme)
+      #expect(isHarmless(svg) && !svg.contains("<b>") && svg.contains("<svg"))
+    }
+  }
+}

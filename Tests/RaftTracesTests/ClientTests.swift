@@ -1,0 +1,67 @@
+import TestSupport
+import Testing
+
+@testable import RaftTraces
+
+@Suite("Client histories")
+struct ClientTests {
+  /// Tries every order.
+  private func isLinearizable(_ rest: [KeyOperation], value: [UInt8] = []) -> Bool {
+    if rest.allSatisfy({ $0.end == nil }) { return true }
+    return rest.contains { first in
+      guard !rest.contains(where: { $0.end ?? .max < first.start }), first.kind != .get || Array(first.value) == value else { return false }
+      return isLinearizable(
+        rest.filter { $0.number != first.number }, value: first.kind == .append ? value + first.value : Array(first.value))
+    }
+  }
+
+  @Test("The search agrees with trying every order, and its culprits are a minimal proof")
+  func random() {
+    var violations = 0
+    for seed in Seeds.range(usual: 600) {
+      var random = SplitMix(seed)
+      var times = Array(0..<12).shuffled(using: &random)[...]
+      let operations = (0..<6).map { number -> KeyOperation in
+        let pair = [times.removeFirst(), times.removeFirst()].sorted()
+        let kind: KeyOperation.Kind = [.get, .get, .put, seed % 2 == 0 ? .append : .put][random.below(4)]
+        let value = (0..<(kind == .get && seed % 2 == 0 ? random.below(3) : 1)).map { _ in UInt8(97 + random.below(2)) }
+        return KeyOperation(
+          number: number, kind: kind, value: value[...], start: pair[0], end: kind != .get && random.below(5) == 0 ? nil : pair[1])
+      }.sorted { $0.start < $1.start }
+      var budget = 100_000
+      let expected = isLinearizable(operations)
+      #expect(KeySearch.sweep(operations, budget: &budget).verdict == (expected ? .linearizable : .violated), "seed \(seed)")
+      #expect(KeySearch.verdict(of: operations, budget: &budget) == (expected ? .linearizable : .violated), "seed \(seed)")
+      guard !expected else { continue }
+      violations += 1
+      let culprits = CulpritSearch.culprits(in: operations)
+      #expect(!isLinearizable(culprits), "seed \(seed)")
+      for get in culprits where get.kind == .get { #expect(isLinearizable(culprits.filter { $0.number != get.number }), "seed \(seed)") }
+    }
+    #expect(violations > Seeds.count(usual: 600) / 10 && violations < Seeds.count(usual: 600) * 9 / 10)
+  }
+
+  private func history(_ operations: [(op: String, value: String)]) -> String {
+    operations.enumerated().map { id, step in
+      #"0 call id:\#(id) client:1 op:"\#(step.op)" key:"k" value:"\#(step.op == "get" ? "" : step.value)""# + "\n"
+        + #"0 return id:\#(id) value:"\#(step.op == "get" ? step.value : "")""#
+    }.joined(separator: "\n")
+  }
+
+  @Test("A stale read is highlighted with the write that it saw and the one that it missed")
+  func stale() throws {
+    let text = history([("get", ""), ("Put", "a"), ("get", "a"), ("put", "b"), ("get", "a"), ("put", "c")])
+    let view = try #require(try reader("0 crash\n" + text).runs().first).clientHistory
+    #expect(
+      view.operations.filter(\.isCulprit).map(\.text) == ["Put k=a", "put k=b", "get k→a"] && view.marks.map(\.text) == ["0 crashes"])
+  }
+
+  @Test("An append that is applied twice is found, but nothing is concluded from an incomplete history")
+  func appends() throws {
+    let twice = history([("append", "a"), ("append", "b"), ("get", "abb")])
+    #expect(try findings(twice) == ["6 linearizable"])
+    #expect(try findings(history([("append", "a"), ("append", "b"), ("get", "ab")])) == [])
+    #expect(try findings(history([("put", "a"), ("delete", ""), ("get", "")])) == [])
+    #expect(try findings(#"@raft {"event":"call","id":9,"op":"app"# + "\n" + twice) == [])
+  }
+}

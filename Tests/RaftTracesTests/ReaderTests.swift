@@ -1,0 +1,91 @@
+import ClusterView
+import Foundation
+import RaftTraces
+import TestSupport
+import Testing
+
+@Suite("Reading traces")
+struct ReaderTests {
+  private static let event = #"{"node": 1, "event": "state", "term": 7}"#
+  private static let example = SourceTree.root.appending(path: "../shared/etcd-raft/traces/example.ndjson").standardized.path
+
+  @Test(
+    "An event is found in ordinary output, however the bytes are chunked",
+    arguments: [
+      Array("\u{1B}[32m12:00 x_test.go:4: @raft \(event)\u{1B}[0m\r\n".utf8), Array("\u{FEFF}\(event)\n".utf8),
+      Array(#"@raft {"Node": "1", "EVENT": "State", "Term": "7", "extra": [NaN, {"x": "@raft {"}]}"#.utf8),
+      Array(#"{"Action":"output","Output":"@raft {\"node\":1,\"event\":\"state\",\"term\":7}\n"}"#.utf8),
+      Array(#"@raft {"node": 1, "event": "crash"}@raft \#(event)"#.utf8), [0xFF, 0, 0xC3] + Array("\n@raft \(event)\n".utf8),
+      [0xFF, 0xFE] + "😀\r\n@raft \(event)\r\n".utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] },
+    ])
+  func found(bytes: [UInt8]) throws {
+    for size in [1, 7, bytes.count] {
+      var reader = TraceReader(files: ["f"])
+      for start in stride(from: 0, to: bytes.count, by: size) { try reader.read(Array(bytes[start...].prefix(size))) }
+      reader.finish()
+      let run = try #require(try reader.runs().first)
+      #expect(reader.problems.isEmpty && run.view(at: run.stepCount, indexes: 1...1).term == 7)
+    }
+  }
+
+  @Test("Damaged lines are reported with their numbers, and a cut-off last line is tolerated")
+  func damaged() throws {
+    let long = #"@raft {"node":0,"event":"note","text":""# + String(repeating: "x", count: TraceLimits.lineBytes) + #""}"#
+    let deep = #"@raft {"node":0,"x":"# + String(repeating: "[", count: 100_000)
+    let lines = [
+      "0 state term:1", #"@raft {"node": 0, "event": "state", "term": }"#, "0 log from:0 entries:[]", "0 stat", #"0 state role:"boss""#,
+      "0 state term:1e30", long, deep, "see @raft in the manual", #"@raft {"node": 0, "ev"#,
+    ]
+    let reader = try reader(lines.joined(separator: "\n"))
+    #expect(reader.problems.map { $0.prefix(5) } == (2...8).map { "f0:\($0):"[...] })
+    #expect(reader.problems[2].hasSuffix(#"did you mean "state"?"#) && reader.problems[5].hasSuffix("limit of 1 MiB"))
+    #expect(reader.cutOffLines == ["f0:10"] && reader.eventCount == 1)
+  }
+
+  @Test("Too many nodes are refused") func nodes() throws {
+    #expect(try reader((0..<TraceLimits.nodes).map { "\($0) crash" }.joined(separator: "\n")).runs().first?.nodeCount == TraceLimits.nodes)
+    #expect(throws: TraceError.self) { try reader((0...TraceLimits.nodes).map { "\($0) crash" }.joined(separator: "\n")).runs() }
+  }
+
+  @Test("Files are merged so that a receive follows its send, whatever their times")
+  func merged() throws {
+    let run = try #require(try reader("0 receive id:1 time:1\n0 crash time:9", "1 send id:1 to:0 time:5\n1 crash time:6").runs().first)
+    #expect((1...4).map { "\(run.location(of: $0).file):\(run.location(of: $0).line)" } == ["f1:1", "f0:1", "f1:2", "f0:2"])
+    let whole = "0 state term:1\n1 state term:1"
+    #expect(try reader(whole, whole).runs().count == 2)
+  }
+
+  @Test("What a run does not report is unknown")
+  func unknown() throws {
+    let run = try #require(try reader("0 log from:2 entries:[{term:1}]\n0 send id:1 to:1\n1 state term:1\n0 restart").runs().first)
+    let view = run.view(at: 3, indexes: 1...3)
+    #expect(view.nodes.map(\.role) == [.unreported, .unreported] && view.nodes.map(\.termText) == ["?", "1"])
+    #expect(view.nodes.map { $0.cells.map(\.isKnown) } == [[false, true, true], [false, false, false]])
+    #expect(view.sequence.first?.group?.messages.first?.status == .unknown)
+    #expect(run.view(at: 4, indexes: 2...2).nodes[0].cells.map(\.isKnown) == [false])
+  }
+
+  @Test(
+    "etcd/raft's example passes, and ambiguous receives say so",
+    .enabled(if: FileManager.default.fileExists(atPath: example), "no ../shared/etcd-raft"))
+  func etcd() throws {
+    let text = try String(contentsOfFile: Self.example, encoding: .utf8)
+    let run = try #require(try TraceReader.runs(in: text).first)
+    let view = run.view(at: run.stepCount, indexes: 129...129)
+    #expect(run.findings.isEmpty && run.nodeNames == (1...10).map(String.init) && view.leader == 2 && view.lastIndex == 129)
+    #expect(run.search("sends match", from: 0, direction: 1) != nil && run.skippedChecks.contains { $0.rule == .logMatching })
+    let usurper = #"{"event":{"name":"BecomeLeader","nid":"3","state":{"term":2,"vote":"2","commit":129},"role":"StateLeader","log":129}}"#
+    #expect(try TraceReader.runs(in: text + "\n" + usurper).first?.findings.contains { $0.rule == .oneLeader } == true)
+  }
+
+  @Test("The manual states the limits and names every rule")
+  func manual() throws {
+    let text = try SourceTree.text("Documentation/Traces.md")
+    let limits = [
+      "together | \(TraceLimits.totalBytes >> 20) MiB", "notes | \(TraceLimits.events / 1_000_000) million", "run | \(TraceLimits.nodes) ",
+      "line | \(TraceLimits.lineBytes >> 20) MiB", "JSON | \(TraceLimits.nesting) ",
+    ]
+    for words in limits + TraceRule.allCases.map({ "`\($0.rawValue)`" }) { #expect(text.contains(words)) }
+    for rule in TraceRule.allCases { #expect(try !SourceTree.text("Sources/RaftLessons/Lessons/BuiltIn/\(rule.lesson).lesson").isEmpty) }
+  }
+}
