@@ -28,6 +28,25 @@ import Testing
     }
   }
 
+  @Test("Files with a large state, whose headers are written in the background, continue each other")
+  func largeHeaders() throws {
+    let directory = try TemporaryDirectory()
+    var options = RecorderOptions()
+    options.bytesMax = 12 << 20
+    let recorder = FlightRecorder(directory: directory.path, options: options)
+    var node = try node()
+    try work(&node, String(repeating: "v", count: 1_100_000))
+    node.record(to: recorder)
+    for number in 0..<30 {
+      try work(&node, String(repeating: "\(number % 10)", count: 100_000))
+      if number % 8 == 7 { recorder.flush() }
+    }
+    for number in 0..<40 { try work(&node, "\(number)") }
+    recorder.flush()
+    let report = try MergeReport(checking: [directory.path])
+    #expect(report.agrees && report.nodes[0].gaps.isEmpty && report.nodes[0].fileCount == 2, "\(report.lines) \(report.problems)")
+  }
+
   @Test("A write failure is reported without stopping the node, and recording resumes")
   func trouble() throws {
     let directory = try TemporaryDirectory()
@@ -57,7 +76,7 @@ import Testing
     let recorder = FlightRecorder(directory: directory.path, options: options)
     var node = try node()
     node.record(to: recorder)
-    #expect(recorder.problem?.contains("of 100 that") == true)
+    #expect(recorder.problem?.contains("the limit of 100") == true)
     #expect(try directory.files.isEmpty)
     try work(&node, "a")
   }

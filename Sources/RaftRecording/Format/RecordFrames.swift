@@ -7,8 +7,15 @@ struct RecordFrames {
   /// The previous record's checksum. Checksums are chained so that removed or reordered records are detected.
   private var sum: UInt32 = 0
 
+  init() {}
+
+  private init(bytes: [UInt8], sum: UInt32) { (self.bytes, self.sum) = (bytes, sum) }
+
   /// Clears the buffer without resetting the checksum chain.
   mutating func removeAll() { bytes.removeAll(keepingCapacity: true) }
+
+  /// An empty buffer that continues the checksum chain.
+  var continuation: RecordFrames { RecordFrames(bytes: [], sum: sum) }
 
   mutating func append(_ record: [UInt8]) { append(record[...]) }
 

@@ -9,7 +9,8 @@ import Synchronization
 /// ```
 ///
 /// Each input is handed to the operating system before any of its effects leave the node. If the process is killed, the recording can only
-/// be missing inputs that had no effect on other nodes. See <doc:RecordingANode>.
+/// be missing inputs that had no effect on other nodes. The exception is a new file that starts with more than 1 MiB of state, which is
+/// written in the background while inputs are buffered. See <doc:RecordingANode>.
 public final class FlightRecorder: Sendable {
   private let tape: Mutex<RecordEncoder>
 
@@ -31,8 +32,8 @@ public final class FlightRecorder: Sendable {
   /// The reason that the recorder can't currently write files, or nil if there is no error.
   public var problem: String? { tape.withLock { $0.problem } }
 
-  /// Writes any buffered records. The buffer only ever holds inputs whose effects haven't left the node.
-  public func flush() { tape.withLock { $0.flush() } }
+  /// Writes any buffered records.
+  public func flush() { tape.withLock { $0.flushAll() } }
 
   deinit { tape.withLock { $0.close() } }
 }

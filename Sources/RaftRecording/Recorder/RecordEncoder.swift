@@ -48,11 +48,7 @@ struct RecordEncoder {
     var heading = RecordingHeader(config: node.replica.config, node: node)
     (heading.hashesPayloads, heading.recorderStart) = (writer.hashesPayloads, start)
     (heading.inputCount, heading.time) = (inputCount, time)
-    if asked.forFile && file != nil {
-      writer.removeAll()
-      RecordingHeader.write(heading, to: &writer)
-      file?.begin(with: writer.bytes, of: node.replica.id)
-    }
+    if asked.forFile { file?.begin(with: heading) }
     if asked.forNewcomers {
       for stream in newcomers { stream.begin(with: heading) }
       observers += newcomers
@@ -66,7 +62,9 @@ struct RecordEncoder {
   mutating func note(_ input: NodeInput, _ replica: inout Replica) -> Bool {
     inputCount += 1
     if isRecording { record(input, &replica) }
-    let isFileDue = file?.isDue(atInput: inputCount) ?? false
+    // The node's storage does not have this `Ready`'s write yet.
+    if case .ready = input { return false }
+    let isFileDue = file?.isDue(atInput: inputCount, firstIndex: replica.log.storage.firstIndex()) ?? false
     asked = isFileDue || !newcomers.isEmpty ? (isFileDue, !newcomers.isEmpty) : nil
     return asked != nil
   }
@@ -109,6 +107,12 @@ struct RecordEncoder {
     if batch.lengths.isEmpty { return }
     observers.removeAll { !$0.take(batch) }
     batch = RecordBatch()
+  }
+
+  /// Flushes, even if that has to wait for the file's header.
+  mutating func flushAll() {
+    file?.finishHeader()
+    flush()
   }
 
   /// Flushes, closes the file and ends all streams.

@@ -6,6 +6,8 @@ struct RecordingFileWriter {
   private static let inputsPerTrial: UInt64 = 4096
   /// The buffer is flushed when it exceeds this size.
   private static let bytesHeldMax = 1 << 16
+  /// A larger state is written in the background, because the node's thread must keep sending heartbeats.
+  private static let foregroundByteCountMax: Int = 1 << 20
 
   private let directory: String
   private let options: RecorderOptions
@@ -19,6 +21,11 @@ struct RecordingFileWriter {
   /// The size of the current file's header. A file holds at least this many bytes of inputs too. Otherwise a large state would cause a
   /// rotation on every input.
   private var headingByteCount = 0
+  /// The file whose header is being written, and the records that follow it.
+  private var next: NewRecordingFile?
+  private var backlog: RecordBatch = RecordBatch()
+  /// The log's first index when the state was found too large. It can only shrink by a compaction.
+  private var oversizedFrom: LogIndex?
 
   init(directory: String, options: RecorderOptions) {
     self.directory = directory
@@ -26,60 +33,77 @@ struct RecordingFileWriter {
   }
 
   /// Returns whether it is time to rotate the file or, after a failure, to retry.
-  func isDue(atInput inputCount: UInt64) -> Bool {
-    if !isRecording { return problem != nil && inputCount % Self.inputsPerTrial == 0 }
+  func isDue(atInput inputCount: UInt64, firstIndex: @autoclosure () -> LogIndex) -> Bool {
+    if next != nil { return false }
+    if !isRecording { return problem != nil && inputCount % Self.inputsPerTrial == 0 && firstIndex() != oversizedFrom }
     return (ring?.bytesInFile ?? 0) >= max(ring?.bytesInFileMax ?? .max, 2 * headingByteCount)
   }
 
-  /// Starts a new file with the given encoded header.
-  mutating func begin(with heading: [UInt8], of node: NodeID) {
+  /// Starts a new file.
+  mutating func begin(with header: RecordingHeader) {
+    finishHeader()
+    let storage: MemoryStorage = header.node.storage
+    let indexes: Range<LogIndex> = storage.firstIndex()..<storage.lastIndex() + 1
+    let payloadByteCount: Int = indexes.reduce(storage.snapshot().data.count) { $0 + (storage.entry(at: $1)?.data.count ?? 0) }
+    oversizedFrom = !header.hashesPayloads && payloadByteCount > options.bytesMax / 2 ? indexes.lowerBound : nil
+    if oversizedFrom != nil { return stop(NewRecordingFile.tooLarge(payloadByteCount, bytesMax: options.bytesMax)) }
+    let isLarge: Bool = payloadByteCount + 32 * indexes.count > Self.foregroundByteCountMax
+    next = NewRecordingFile(header: header, ring: ring, directory: directory, bytesMax: options.bytesMax, isInBackground: isLarge)
+    (ring, isRecording) = (nil, true)
     flush()
-    records = RecordFrames()
-    records.append(heading)
-    if records.bytes.count > options.bytesMax / 2 {
-      let size = "\(records.bytes.count) bytes, of \(options.bytesMax) that the recordings may have together"
-      return stop("the node's state takes \(size)")
-    }
-    headingByteCount = records.bytes.count
-    do throws(FileCalls.Failure) {
-      if ring == nil { ring = try RecordingRing(directory: directory, node: node, bytesMax: options.bytesMax) }
-      try ring?.begin(with: RecordingFormat.magic + records.bytes)
-    } catch { return stop("\(directory): \(error.reason)") }
-    records.removeAll()
-    isRecording = true
-    if problem != nil {
-      problem = nil
-      options.report?("records again")
-    }
   }
 
   /// Buffers a record until the next flush.
   mutating func append(_ record: [UInt8]) {
     guard isRecording else { return }
+    if next != nil {
+      backlog.append(record)
+      if backlog.bytes.count > options.bytesMax / 2 { finishHeader() }
+      return
+    }
     records.append(record)
     if records.bytes.count > Self.bytesHeldMax { flush() }
   }
 
   /// Stops recording and reports the reason. The node keeps running.
   mutating func stop(_ reason: String) {
+    if next != nil { finishHeader() }
     let isNews = problem == nil
-    problem = "does not record: \(reason)"
+    problem = "recording paused: \(reason)"
     isRecording = false
     records = RecordFrames()
     ring?.close()
-    if isNews { options.report?("does not record: \(reason)") }
+    if isNews { options.report?("recording paused: \(reason)") }
   }
 
-  /// Writes the buffered records to the file.
+  /// Writes the buffered records to the file, unless its header is still being written.
   mutating func flush() {
-    guard isRecording, !records.bytes.isEmpty else { return }
+    if let outcome: NewRecordingFile.Outcome = next?.outcome { continueFile(after: outcome) }
+    guard isRecording, next == nil, !records.bytes.isEmpty else { return }
     do throws(FileCalls.Failure) { try ring?.append(records.bytes) } catch { return stop("\(directory): \(error.reason)") }
     records.removeAll()
   }
 
+  /// Waits for the header, and flushes.
+  mutating func finishHeader() {
+    next?.wait()
+    flush()
+  }
+
+  private mutating func continueFile(after outcome: NewRecordingFile.Outcome) {
+    (next, ring, records, headingByteCount) = (nil, outcome.ring, outcome.frames, outcome.headerByteCount)
+    defer { backlog = RecordBatch() }
+    if let reason: String = outcome.problem { return stop(reason) }
+    records.append(backlog)
+    if problem != nil {
+      problem = nil
+      options.report?("recording resumed")
+    }
+  }
+
   /// Flushes and closes the file.
   mutating func close() {
-    flush()
+    finishHeader()
     ring?.close()
   }
 }
