@@ -8,16 +8,17 @@ import Raft
   import Glibc
 #endif
 
-/// A log's directory: `log`, its replacement `log.new` while that is being written, and `lock`.
+/// A log's directory: `log`, `lock`, and a replacement while it is being written: `log.new`, or `log.next` in the background.
 ///
 /// It is shared by the copies of one log, which never write concurrently.
 final class LogDirectory: @unchecked Sendable {
-  private let path: String
+  let path: String
   private let node: NodeID
   private let calls: DiskCalls
   private let lock: DirectoryLock
   private var file: LogFile
   private var version: Int = 1
+  private var successor: SuccessorLog?
 
   var byteCount: Int { file.byteCount }
   var isBroken: Bool { file.breakage != nil }
@@ -40,12 +41,13 @@ final class LogDirectory: @unchecked Sendable {
 
   func release() { lock.release() }
 
-  func contents() throws(SystemError) -> [UInt8] { try file.contents() }
+  func contents() throws(SystemError) -> [UInt8] { try file.read(at: 0, count: file.byteCount) }
 
   /// Removes what a crash left behind, and syncs the rest: the previous process may have died before a sync.
   func recover(version: Int, byteCount: Int) throws(SystemError) {
     self.version = version
     unlink("\(path)/log.new")
+    unlink("\(path)/log.next")
     if byteCount < file.byteCount { try file.truncate(to: byteCount) }
     try file.sync()
     try Self.sync(directory: path, calls)
@@ -54,24 +56,55 @@ final class LogDirectory: @unchecked Sendable {
   /// Raises the format version in the first line, in place.
   func upgrade(to version: Int) throws(SystemError) {
     if version <= self.version { return }
+    abandonSuccessor()
     try file.overwrite(at: LogFormat.opening.utf8.count, with: UInt8(ascii: "0") + UInt8(version))
     try file.sync()
     self.version = version
   }
 
-  func append(_ payload: [UInt8], mustSync: Bool) throws(SystemError) {
-    try file.append(LogFormat.record(payload, at: file.byteCount, synced: file.syncedByteCount))
+  func append(_ record: LogRecord, mustSync: Bool) throws(SystemError) {
+    try file.append(LogFormat.record(record.encoded(), at: file.byteCount, synced: file.syncedByteCount))
     if mustSync { try file.sync() }
+    successor?.follow(record)
+  }
+
+  /// Starts a successor, which receives every record from now on.
+  func beginSuccessor(for index: LogIndex) -> SuccessorLog {
+    abandonSuccessor()
+    let next: SuccessorLog = SuccessorLog(
+      index: index, path: "\(path)/log.next", firstLine: LogFormat.firstLine(of: node, version: version), calls: calls)
+    successor = next
+    return next
+  }
+
+  /// Atomically replaces the log by its successor. Returns false if none is ready for the snapshot at `index`.
+  func adoptSuccessor(for index: LogIndex) throws(SystemError) -> Bool {
+    defer { abandonSuccessor() }
+    guard successor?.index == index, let next: LogFile = try successor?.finish() else { return false }
+    try replace { () throws(SystemError) in next }
+    return true
+  }
+
+  private func abandonSuccessor() {
+    successor?.abandon()
+    successor = nil
   }
 
   /// Atomically replaces the log by one that holds `records`.
   func replace(with records: [LogRecord]) throws(SystemError) {
+    abandonSuccessor()
+    try replace { () throws(SystemError) in
+      try Self.writeImage(records, after: LogFormat.firstLine(of: node, version: version), in: path, calls)
+    }
+  }
+
+  private func replace(by makeFile: () throws(SystemError) -> LogFile) throws(SystemError) {
     if let breakage = file.breakage { throw breakage }
     // Opened first, so that running out of file descriptors cannot fail the replacement after the rename.
     let directory: Int32 = open(path, O_RDONLY | O_CLOEXEC)
     if directory < 0 { throw SystemError("open", path) }
     defer { close(directory) }
-    let next: LogFile = try Self.writeImage(records, after: LogFormat.firstLine(of: node, version: version), in: path, calls)
+    let next: LogFile = try makeFile()
     var failure: SystemError?
     if rename(next.path, filePath) != 0 {
       failure = SystemError("rename", next.path)
@@ -92,12 +125,24 @@ final class LogDirectory: @unchecked Sendable {
   ) throws(SystemError) -> LogFile {
     var isComplete: Bool = false
     defer { if !isComplete { unlink("\(path)/log.new") } }
-    var file: LogFile = try LogFile("\(path)/log.new", isNew: true, calls: calls)
+    let file: LogFile = try LogFile("\(path)/log.new", isNew: true, calls: calls)
     try file.append(firstLine)
-    for record in records { try file.append(LogFormat.record(record.encoded(), at: file.byteCount, synced: 0)) }
+    try file.append(image: records)
     try file.sync()
     isComplete = true
     return file
+  }
+
+  /// The entries of a directory, or none if it cannot be read.
+  static func names(in path: String) -> [String] {
+    guard let listing = opendir(path) else { return [] }
+    defer { closedir(listing) }
+    var names: [String] = []
+    while let entry: UnsafeMutablePointer<dirent> = readdir(listing) {
+      let name: UnsafeRawPointer = UnsafeRawPointer(entry) + (MemoryLayout<dirent>.offset(of: \.d_name) ?? 0)
+      names.append(String(cString: name.assumingMemoryBound(to: CChar.self)))
+    }
+    return names
   }
 
   /// Like `mkdir -p`.
@@ -123,7 +168,7 @@ final class LogDirectory: @unchecked Sendable {
     }
   }
 
-  private static func sync(directory path: String, _ calls: DiskCalls) throws(SystemError) {
+  static func sync(directory path: String, _ calls: DiskCalls) throws(SystemError) {
     let directory: Int32 = open(path, O_RDONLY | O_CLOEXEC)
     if directory < 0 { throw SystemError("open", path) }
     defer { close(directory) }

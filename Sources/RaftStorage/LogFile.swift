@@ -1,3 +1,5 @@
+import Dispatch
+
 #if canImport(Darwin)
   import Darwin
 #elseif canImport(Musl)
@@ -7,7 +9,11 @@
 #endif
 
 /// An append-only file. An append either succeeds or leaves the file unchanged.
-struct LogFile: ~Copyable {
+final class LogFile {
+  /// A sync of the log may have to wait for the unsynced data of other files.
+  private static let unsyncedByteCountMax: Int = 4 << 20
+  private static let closingQueue: DispatchQueue = DispatchQueue(label: "raft.storage.close")
+
   var path: String
   private let descriptor: Int32
   private let calls: DiskCalls
@@ -27,22 +33,36 @@ struct LogFile: ~Copyable {
     syncedByteCount = 0
   }
 
-  deinit { close(descriptor) }
+  deinit {
+    var status: stat = stat()
+    // Closing a removed file frees its blocks and cached pages, which takes long for a large one.
+    if byteCount > Self.unsyncedByteCountMax && fstat(descriptor, &status) == 0 && status.st_nlink == 0 {
+      Self.closingQueue.async { [descriptor] in close(descriptor) }
+    } else {
+      close(descriptor)
+    }
+  }
 
-  func contents() throws(SystemError) -> [UInt8] {
+  static func remove(_ path: String) { unlink(path) }
+
+  static func move(_ path: String, to destination: String) throws(SystemError) {
+    if rename(path, destination) != 0 { throw SystemError("rename", path) }
+  }
+
+  func read(at offset: Int, count wanted: Int) throws(SystemError) -> [UInt8] {
     var failure: SystemError?
-    let bytes = [UInt8](unsafeUninitializedCapacity: byteCount) { buffer, count in
-      while count < byteCount {
-        let step = pread(descriptor, buffer.baseAddress! + count, byteCount - count, off_t(count))
+    let bytes = [UInt8](unsafeUninitializedCapacity: wanted) { buffer, count in
+      while count < wanted {
+        let step = pread(descriptor, buffer.baseAddress! + count, wanted - count, off_t(offset + count))
         if step > 0 { count += step } else if step == 0 || errno != EINTR { break }
       }
-      if count < byteCount { failure = SystemError("read", path) }
+      if count < wanted { failure = SystemError("read", path) }
     }
     if let failure { throw failure }
     return bytes
   }
 
-  mutating func append(_ bytes: [UInt8]) throws(SystemError) {
+  func append(_ bytes: [UInt8]) throws(SystemError) {
     if let breakage { throw breakage }
     var written = 0
     while written < bytes.count {
@@ -59,8 +79,14 @@ struct LogFile: ~Copyable {
     throw failure
   }
 
+  /// Appends to a large file, and syncs it every few megabytes.
+  func appendPaced(_ bytes: [UInt8]) throws(SystemError) {
+    try append(bytes)
+    if byteCount - syncedByteCount >= Self.unsyncedByteCountMax { try sync() }
+  }
+
   /// Makes the file durable. A failure is permanent: the kernel may have dropped the dirty pages, and a second sync would report success.
-  mutating func sync() throws(SystemError) {
+  func sync() throws(SystemError) {
     if let breakage { throw breakage }
     if calls.sync(descriptor) != 0 {
       let failure = SystemError("sync", path)
@@ -71,12 +97,12 @@ struct LogFile: ~Copyable {
   }
 
   /// Overwrites one byte, which cannot be torn.
-  mutating func overwrite(at offset: Int, with byte: UInt8) throws(SystemError) {
+  func overwrite(at offset: Int, with byte: UInt8) throws(SystemError) {
     if let breakage { throw breakage }
     if [byte].withUnsafeBytes({ calls.write(descriptor, $0, offset) }) != 1 { throw SystemError("write", path) }
   }
 
-  mutating func truncate(to count: Int) throws(SystemError) {
+  func truncate(to count: Int) throws(SystemError) {
     if calls.truncate(descriptor, count) != 0 { throw SystemError("truncate", path) }
     byteCount = count
   }

@@ -37,7 +37,7 @@ enum LogRecord {
   }
 
   /// The records that recreate `state`.
-  static func image(of state: MemoryStorage) throws(StorageError) -> [LogRecord] {
+  static func image(of state: MemoryStorage, metadata: [UInt8]) throws(StorageError) -> [LogRecord] {
     let latest = state.snapshot()
     let base = state.firstIndex() - 1
     var start = StorageWrite(hardState: state.hardState, slotWrites: state.slots.map { .insert($0) })
@@ -53,6 +53,7 @@ enum LogRecord {
       next += LogIndex(entries.count)
     }
     if latest.index > base { records.append(.snapshot(latest)) }
+    if !metadata.isEmpty { records.append(.metadata(metadata)) }
     return records
   }
 }

@@ -21,6 +21,8 @@ public struct SystemError: Error, Hashable, Sendable, CustomStringConvertible {
     self.number = number
   }
 
+  var isMissingFile: Bool { number == ENOENT }
+
   /// The error in one line.
   public var description: String { "\(call) \(path): \(String(cString: strerror(number)))" }
 }

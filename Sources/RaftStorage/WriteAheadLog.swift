@@ -43,7 +43,11 @@ public struct WriteAheadLog: DurableStorage {
     }
     truncatedByteCount = directory.byteCount - reader.offset
     try directory.recover(version: reader.version, byteCount: reader.offset)
+    SnapshotFile.removeAll(except: SnapshotFile(reference: memory.snapshot().data), in: path)
   }
+
+  /// The log's directory, in which a server also stores large snapshots.
+  public var snapshotDirectory: String? { directory.path }
 
   /// The size of the log file. It grows with each write and shrinks with each snapshot.
   public var byteCount: Int { directory.byteCount }
@@ -64,7 +68,7 @@ public struct WriteAheadLog: DurableStorage {
       return try replace(with: next)
     }
     if let first = write.entries.first, first.index > lastIndex() + 1 { throw .gap(last: lastIndex(), first: first.index) }
-    do { try directory.append(write.encoded(), mustSync: mustSync) } catch { throw .failed(error) }
+    do { try directory.append(.write(write), mustSync: mustSync) } catch { throw .failed(error) }
     try memory.write(write)
   }
 
@@ -74,7 +78,7 @@ public struct WriteAheadLog: DurableStorage {
   public mutating func saveMetadata(_ bytes: [UInt8], mustSync: Bool) throws(StorageError) {
     do {
       try directory.upgrade(to: 2)
-      try directory.append(LogRecord.metadata(bytes).encoded(), mustSync: mustSync)
+      try directory.append(.metadata(bytes), mustSync: mustSync)
     } catch { throw .failed(error) }
     metadata = bytes
   }
@@ -83,15 +87,27 @@ public struct WriteAheadLog: DurableStorage {
   ///
   /// - Throws: ``Raft/StorageError``; the log is unchanged.
   public mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) {
-    var next = memory
-    try next.createSnapshot(at: snapshot.index, confState: snapshot.confState, data: snapshot.data)
-    let end = snapshot.index - min(LogIndex(leadingEntries), snapshot.index)
-    if end >= next.firstIndex() { try next.compact(to: end) }
-    try replace(with: next)
+    var next: MemoryStorage = memory
+    try next.keep(snapshot, trailingEntries: leadingEntries)
+    let isAdopted: Bool
+    do { isAdopted = try directory.adoptSuccessor(for: snapshot.index) } catch { throw .failed(error) }
+    if isAdopted { memory = next } else { try replace(with: next) }
+  }
+
+  /// Returns the slow part of ``keep(_:leadingEntries:)``, which may run on another thread while writes continue.
+  ///
+  /// When it has finished, call ``keep(_:leadingEntries:)`` with the same arguments. Until then, the log is unchanged.
+  ///
+  /// - Throws: ``Raft/StorageError``.
+  public func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
+    var next: MemoryStorage = memory
+    try next.keep(snapshot, trailingEntries: leadingEntries)
+    let successor: SuccessorLog = directory.beginSuccessor(for: snapshot.index)
+    return { [next, metadata] in try successor.write { try LogRecord.image(of: next, metadata: metadata) } }
   }
 
   private mutating func replace(with next: MemoryStorage) throws(StorageError) {
-    let image: [LogRecord] = try LogRecord.image(of: next) + (metadata.isEmpty ? [] : [.metadata(metadata)])
+    let image: [LogRecord] = try LogRecord.image(of: next, metadata: metadata)
     do { try directory.replace(with: image) } catch { throw .failed(error) }
     memory = next
   }
@@ -115,4 +131,13 @@ public struct WriteAheadLog: DurableStorage {
 
   /// The latest snapshot.
   public func snapshot() throws(StorageError) -> Snapshot { memory.snapshot() }
+}
+
+extension MemoryStorage {
+  /// Stores a local snapshot, and compacts all but `trailingEntries` of the entries that it covers.
+  package mutating func keep(_ snapshot: Snapshot, trailingEntries: Int) throws(StorageError) {
+    try createSnapshot(at: snapshot.index, confState: snapshot.confState, data: snapshot.data)
+    let end: LogIndex = snapshot.index - min(LogIndex(trailingEntries), snapshot.index)
+    if end >= firstIndex() { try compact(to: end) }
+  }
 }

@@ -99,6 +99,53 @@ import Testing
     #expect(!FileManager.default.fileExists(atPath: leftover))
   }
 
+  @Test("compacts in the background without losing the writes in between", arguments: 0...3)
+  func preparedSnapshot(stepsBeforeCrash: Int) throws {
+    var log = try logWithEntries(100)
+    try log.log.saveMetadata([1], mustSync: true)
+    let snapshot = Snapshot(data: [7], confState: ConfState(voters: [1]), index: 90, term: 1)
+    let prepare = try log.log.prepareToKeep(snapshot, leadingEntries: 10)
+    try log.write(StorageWrite(entries: entries(101...110)), mustSync: true)
+    if stepsBeforeCrash > 0 { try prepare() }
+    let replacement = Entry(term: 2, index: 106, data: [1])
+    try log.write(StorageWrite(hardState: HardState(term: 2, commit: 100), entries: [replacement]), mustSync: true)
+    try log.log.saveMetadata([2], mustSync: true)
+    // Only the prepared file can succeed.
+    try FileManager.default.createDirectory(atPath: "\(log.directory.path)/log.new", withIntermediateDirectories: false)
+    if stepsBeforeCrash > 1 { try log.log.keep(snapshot, leadingEntries: 10) }
+    if stepsBeforeCrash > 2 { try log.write(StorageWrite(hardState: HardState(term: 3, commit: 100)), mustSync: true) }
+    let found = try LogUnderTest.reopen(log, crash: .power)
+    #expect(found.firstIndex() == (stepsBeforeCrash > 1 ? 81 : 1) && found.log.metadata == [2])
+    #expect(try found.entries(from: 81, to: found.lastIndex() + 1, sizeInBytesMax: .max) == entries(81...105) + [replacement])
+    #expect(try found.initialState().hardState.term == (stepsBeforeCrash > 2 ? 3 : 2))
+    #expect(!FileManager.default.fileExists(atPath: "\(log.directory.path)/log.next"))
+  }
+
+  @Test("drops a prepared compaction when the leader's snapshot overtakes it") func overtaken() throws {
+    var log = try logWithEntries(9)
+    let (own, leaders) = (Snapshot(data: [1], index: 9, term: 1), Snapshot(data: [2], index: 20, term: 2))
+    let prepare = try log.log.prepareToKeep(own, leadingEntries: 0)
+    try log.write(StorageWrite(hardState: HardState(term: 2, commit: 20), snapshot: leaders), mustSync: true)
+    try prepare()
+    #expect(!FileManager.default.fileExists(atPath: "\(log.directory.path)/log.next"))
+    #expect(throws: StorageError.self) { try log.log.keep(own, leadingEntries: 0) }
+    #expect(try log.reopened().snapshot() == leaders)
+  }
+
+  @Test("removes the snapshot files that it does not refer to, and no other file") func snapshotFiles() throws {
+    var log = try logWithEntries(9)
+    let path = log.directory.path
+    let writers = try [5, 7, 8, 9].map { try SnapshotFileWriter(index: $0, directory: path) }
+    for writer in writers { try writer.append([1, 2, 3]) }
+    for writer in writers.dropLast() { try writer.finish() }
+    try Data().write(to: URL(filePath: "\(path)/5-notes"))
+    try log.log.keep(Snapshot(data: writers[1].contents.reference, index: 7, term: 1), leadingEntries: 0)
+    let file = try #require(SnapshotFile(reference: try log.reopened().snapshot().data))
+    #expect(try FileManager.default.contentsOfDirectory(atPath: path).sorted() == ["5-notes", file.name, "lock", "log"])
+    #expect(try file.index == 7 && file.read(at: 1, count: 9, in: path) == [2, 3])
+    withExtendedLifetime(writers) {}
+  }
+
   @Test("creates missing parents and syncs them") func parents() throws {
     let (directory, disk) = (try TemporaryDirectory(), FaultyDisk())
     _ = try WriteAheadLog(directory: "\(directory.path)/data/cluster/1/", node: 1, calls: disk.calls)

@@ -1,0 +1,71 @@
+import Raft
+import RaftCoding
+
+/// A snapshot's data in a file beside the log. The log stores only ``reference``, so that the data need not be in memory.
+package struct SnapshotFile: Hashable, Sendable {
+  static let suffix: String = ".frsnap"
+  static let temporarySuffix: String = ".tmp"
+  /// A server's snapshot starts with the length of its header, which is never this large.
+  private static let referencePrefix: [UInt8] = [0xFF, 0xFF, 0xFF, 0xFF] + Array("snapshot file 1 ".utf8)
+
+  package let index: LogIndex
+  package let byteCount: Int
+  /// CRC-32C.
+  package let checksum: UInt32
+
+  package var reference: [UInt8] { Self.referencePrefix + "\(index) \(byteCount) \(checksum)".utf8 }
+
+  /// It includes the checksum, since two nodes may serialize the same state differently.
+  var name: String { "\(index)-\(String(checksum, radix: 16))\(Self.suffix)" }
+
+  init(index: LogIndex, byteCount: Int, checksum: UInt32) { (self.index, self.byteCount, self.checksum) = (index, byteCount, checksum) }
+
+  /// Returns nil if `data` is not a reference.
+  package init?(reference data: [UInt8]) {
+    guard data.starts(with: Self.referencePrefix) else { return nil }
+    let words: [String] = data.dropFirst(Self.referencePrefix.count).prefix(64).split(separator: UInt8(ascii: " ")).map {
+      String(decoding: $0, as: UTF8.self)
+    }
+    guard words.count == 3, let index: LogIndex = LogIndex(words[0]), let byteCount: Int = Int(words[1]), byteCount > 0,
+      let checksum: UInt32 = UInt32(words[2])
+    else { return nil }
+    self.init(index: index, byteCount: byteCount, checksum: checksum)
+  }
+
+  package func matches(_ bytes: [UInt8]) -> Bool { bytes.count == byteCount && bytes.withUnsafeBytes { CheckSum.sum(of: $0) } == checksum }
+
+  /// Reads up to `count` bytes at `offset`.
+  package func read(at offset: Int, count: Int, in directory: String) throws -> [UInt8] {
+    try LogFile("\(directory)/\(name)", isNew: false, calls: .system).read(at: offset, count: min(count, byteCount - offset))
+  }
+
+  /// - Throws: ``LogFileError/damaged(file:offset:reason:)`` if the file is missing or has changed; ``SystemError``.
+  package func verify(in directory: String) throws {
+    func damage(_ reason: String) -> LogFileError { .damaged(file: "\(directory)/\(name)", offset: 0, reason: reason) }
+    let file: LogFile
+    do throws(SystemError) { file = try LogFile("\(directory)/\(name)", isNew: false, calls: .system) } catch {
+      if error.isMissingFile { throw damage("the snapshot is missing") }
+      throw error
+    }
+    if file.byteCount != byteCount { throw damage("the snapshot has \(file.byteCount) bytes instead of \(byteCount)") }
+    var sum: UInt32 = 0
+    for offset in stride(from: 0, to: byteCount, by: 1 << 20) {
+      sum = try file.read(at: offset, count: min(1 << 20, byteCount - offset)).withUnsafeBytes { CheckSum.sum(of: $0, after: sum) }
+    }
+    if sum != checksum { throw damage("the snapshot's checksum is wrong") }
+  }
+
+  /// Removes the complete snapshots before `index`.
+  package static func removeAll(before index: LogIndex, in directory: String) {
+    for name in LogDirectory.names(in: directory) where name.hasSuffix(suffix) {
+      if let found: LogIndex = LogIndex(name.prefix { $0 != "-" }), found < index { LogFile.remove("\(directory)/\(name)") }
+    }
+  }
+
+  /// Removes what an earlier process has left: every snapshot, complete or not, except `current`.
+  static func removeAll(except current: SnapshotFile?, in directory: String) {
+    for name in LogDirectory.names(in: directory) where name != current?.name {
+      if name.hasSuffix(suffix) || name.hasSuffix(suffix + temporarySuffix) { LogFile.remove("\(directory)/\(name)") }
+    }
+  }
+}

@@ -1,0 +1,76 @@
+import Raft
+import Synchronization
+
+/// A compacted copy of a log, which another thread writes while the log itself continues to grow.
+final class SuccessorLog: @unchecked Sendable {
+  private struct State {
+    /// The records that were appended to the log and have not been copied yet.
+    var backlog: [LogRecord] = []
+    var isAbandoned: Bool = false
+    var isReady: Bool = false
+  }
+
+  /// Catching up ends after this many rounds, or after a round that copies less than ``remainderByteCountMax``.
+  private static let roundCountMax: Int = 8
+  private static let remainderByteCountMax: Int = 1 << 20
+
+  /// The index of the snapshot that it is compacted for.
+  let index: LogIndex
+  private let path: String
+  private let firstLine: [UInt8]
+  private let calls: DiskCalls
+  private let state: Mutex<State> = Mutex(State())
+  /// Belongs to the copying thread until `isReady` is set.
+  private var file: LogFile?
+
+  init(index: LogIndex, path: String, firstLine: [UInt8], calls: DiskCalls) {
+    (self.index, self.path, self.firstLine, self.calls) = (index, path, firstLine, calls)
+  }
+
+  func follow(_ record: LogRecord) { state.withLock { if !$0.isAbandoned { $0.backlog.append(record) } } }
+
+  func abandon() {
+    state.withLock { $0 = State(isAbandoned: true) }
+    LogFile.remove(path)
+  }
+
+  /// Writes `image`, and then most of what has been appended since. Runs on the copying thread.
+  func write(image: () throws -> [LogRecord]) throws {
+    defer { if !state.withLock({ $0.isReady }) { abandon() } }
+    let file: LogFile = try LogFile(path, isNew: true, calls: calls)
+    try file.append(firstLine)
+    try file.append(image: try image())
+    for _ in 0..<Self.roundCountMax {
+      let start: Int = file.byteCount
+      try copyBacklog(to: file)
+      if file.byteCount - start < Self.remainderByteCountMax { break }
+    }
+    self.file = file
+    state.withLock { $0.isReady = !$0.isAbandoned }
+  }
+
+  /// Copies the remaining records. Runs on the log's thread.
+  ///
+  /// - Returns: the complete and durable file, or nil if ``write(image:)`` has not succeeded.
+  func finish() throws(SystemError) -> LogFile? {
+    guard state.withLock({ $0.isReady }), let file else { return nil }
+    try copyBacklog(to: file)
+    return file
+  }
+
+  private func copyBacklog(to file: LogFile) throws(SystemError) {
+    let records: [LogRecord] = state.withLock { state in
+      defer { state.backlog = [] }
+      return state.backlog
+    }
+    try file.append(image: records)
+    if file.syncedByteCount < file.byteCount { try file.sync() }
+  }
+}
+
+extension LogFile {
+  /// Appends records to a file that is not the log yet. See ``LogFormat``.
+  func append(image records: [LogRecord]) throws(SystemError) {
+    for record in records { try appendPaced(LogFormat.record(record.encoded(), at: byteCount, synced: 0)) }
+  }
+}
