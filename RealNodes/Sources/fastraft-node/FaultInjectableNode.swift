@@ -29,7 +29,7 @@ struct FaultInjectableNode {
     case .campaign: Task { try? await keys.node.campaign() }
     case .transfer: Task { try? await keys.node.transferLeadership(to: id) }
     case .propose(let value): Task { try? await keys.node.propose(Array(value.utf8)) }
-    case .put(let key, let value): Task { try? await keys.write(KeyValueCommand(key: Array(key.utf8), value: Array(value.utf8))) }
+    case .put(let key, let value): Task { try? await keys.write(KeyValueCommand(key: Array(key.utf8), value: ArraySlice(value.utf8))) }
     }
   }
 }

@@ -34,6 +34,8 @@ import RaftStorage
   @Option(help: "Without TLS: also accept this name in the Host header, for example behind a proxy. Repeatable.")
   var allowHost: [String] = []
   @Flag(help: "Use classic Raft without the fast track. This is fixed for the life of the cluster.") var classic: Bool = false
+  @Flag(help: "Always try the fast track, for demonstrations. By default a node measures both tracks and uses the faster one.")
+  var fast: Bool = false
   @Option(help: "What to record for fastraft open: everything, hashes instead of keys and values, or nothing.")
   var record: RecordingMode = .all
   @Option(help: "Write the recording of the node at this observer address to standard output.") var observe: String?
@@ -62,6 +64,7 @@ import RaftStorage
     }
     if tokenFile != nil && !allowFaults { throw ValidationError("--token-file is for fault commands; expected --allow-faults too") }
     if let logBytes, logBytes < 1024 { throw ValidationError("expected --log-bytes of at least 1024, found \(logBytes)") }
+    if fast && classic { throw ValidationError("expected --fast or --classic, not both") }
     if quotaBytes < 1 { throw ValidationError("expected a positive --quota-bytes, found \(quotaBytes)") }
     _ = try memberList()
   }
@@ -94,6 +97,7 @@ import RaftStorage
     if let nodes {
       var options: [String] = ["--record", record.rawValue, "--quota-bytes", "\(quotaBytes)"] + allowHost.map { "--allow-host=\($0)" }
       if classic { options.append("--classic") }
+      if fast { options.append("--fast") }
       if let logBytes { options += ["--log-bytes", "\(logBytes)"] }
       let faults: FaultAPI? = try faultAPI(beside: ":\(port)")
       return try await Supervisor(nodeCount: nodes, port: port, directory: data, options: options, faults: faults).run()

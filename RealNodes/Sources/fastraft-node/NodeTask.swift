@@ -53,6 +53,7 @@ struct NodeTask {
   private var config: ServerConfig {
     var config: ServerConfig = ServerConfig(id: id, members: members)
     config.raft.enableFastPath = !options.classic
+    config.forcesFastTrack = options.fast
     config.stateMachineVersion = KeyValueMachine.latestVersion
     if let logBytes: Int = options.logBytes {
       config.snapshotThresholdBytes = logBytes

@@ -20,7 +20,7 @@ import Testing
       for (key, value) in pairs { try await servers.insist(1, "keys/\(key)", put: value) }
       try await eventually("a snapshot") {
         try await servers.insist(1, "keys/filler", put: "x")
-        return servers.log(of: 1).contains(" a snapshot")
+        return servers.log(of: 1).contains("saved a snapshot")
       }
       await servers.kill(1)
       try await servers.start(1)
@@ -34,7 +34,7 @@ import Testing
       await servers.use(["--log-bytes", "1024"])
       try await servers.start(1)
       try await servers.insist(1, "keys/big", put: String(repeating: "v", count: 5000))
-      try await eventually("a snapshot") { servers.log(of: 1).contains(" a snapshot") }
+      try await eventually("a snapshot") { servers.log(of: 1).contains("saved a snapshot") }
       await servers.kill(1)
       let url = servers.data(of: 1).appending(path: "log")
       let intact = try Data(contentsOf: url)
@@ -48,6 +48,29 @@ import Testing
       try await servers.start(1)
       #expect(try await servers.insist(1, "keys/big").count == 5000)
       #expect(servers.log(of: 1).contains("truncated 7 bytes"))
+    }
+  }
+
+  @Test("A snapshot file that is damaged or missing stops the node") func damagedSnapshotFile() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      await servers.use(["--log-bytes", "1024"])
+      try await servers.start(1)
+      try await servers.insist(1, "keys/big", put: String(repeating: "v", count: 5000))
+      try await eventually("a snapshot") { servers.log(of: 1).contains("saved a snapshot") }
+      try await servers.stop(1)
+      let saved = try files.contentsOfDirectory(at: servers.data(of: 1), includingPropertiesForKeys: nil).filter {
+        $0.pathExtension == "frsnap"
+      }
+      let intact = try saved.map { try Data(contentsOf: $0) }
+      for (url, data) in zip(saved, intact) { try (data.dropLast() + [~data[data.count - 1]]).write(to: url) }
+      try await servers.start(1)
+      #expect(try await servers.exitStatus(of: 1) == 65 && servers.log(of: 1).contains("the snapshot's checksum is wrong"))
+      for url in saved { try files.removeItem(at: url) }
+      try await servers.start(1)
+      #expect(try await servers.exitStatus(of: 1) == 65 && servers.log(of: 1).contains("the snapshot is missing"))
+      for (url, data) in zip(saved, intact) { try data.write(to: url) }
+      try await servers.start(1)
+      #expect(try await servers.insist(1, "keys/big").count == 5000)
     }
   }
 

@@ -85,6 +85,7 @@ import Testing
     defer { try? FileManager.default.removeItem(at: directory) }
     let result = try await Shell.run([fastraft.path, "chaos", "--time", "60", "--port", "\(PortBlock.take())", "--data", directory.path])
     #expect(result.status == 0 && result.output.contains("linearizable") && result.output.contains("arrived as sent"), "\(result.output)")
+    #expect(result.output.hasSuffix("all checks passed\n") && !result.output.contains("unknown"), "\(result.output)")
     #expect(!result.output.contains(" 0 × "), "every kind of fault is drawn: \(result.output)")
   }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import RaftServer
 import Testing
 
 @testable import fastraft_node
@@ -14,7 +15,13 @@ import Testing
     (0..<Int.random(in: 0...3, using: &random)).flatMap { _ in Self.pieces[Int.random(in: Self.pieces.indices, using: &random)].utf8 }
   }
 
-  private func put(_ key: String, _ value: String) -> KeyValueCommand { KeyValueCommand(key: Array(key.utf8), value: Array(value.utf8)) }
+  private func put(_ key: String, _ value: String) -> KeyValueCommand {
+    KeyValueCommand(key: Array(key.utf8), value: ArraySlice(value.utf8))
+  }
+
+  private func object(_ pairs: [(key: [UInt8], value: ArraySlice<UInt8>)]) throws -> [UInt8] {
+    try ByteSource { try JSON.writeObject(pairs, to: $0) }.collect()
+  }
 
   private var upgraded: KeyValueMachine {
     var machine = KeyValueMachine()
@@ -23,11 +30,11 @@ import Testing
   }
 
   @Test("stores exactly the bytes of every write that it accepts, before and after the upgrade") func bytes() throws {
-    var (random, machine, model) = (SeededNumbers(state: 1), KeyValueMachine(), [[UInt8]: [UInt8]]())
+    var (random, machine, model) = (SeededNumbers(state: 1), KeyValueMachine(), [[UInt8]: ArraySlice<UInt8>]())
     var refusedCount = 0
     for step in 1...4000 {
-      let command = KeyValueCommand(key: text(&random), value: step % 4 == 0 ? nil : text(&random))
-      try #require(KeyValueCommand(decoding: command.bytes) == command)
+      let command = KeyValueCommand(key: text(&random), value: step % 4 == 0 ? nil : text(&random)[...])
+      try #require(KeyValueCommand(decoding: command.bytes[...]) == command)
       if machine.supports(command) {
         try #require(machine.apply(command.bytes) != .undecodable)
         model[command.key] = command.value
@@ -41,16 +48,16 @@ import Testing
       for (key, value) in model { try #require(machine.lookUp(key)?.value == value, "\(key)") }
     }
     #expect((100..<1500).contains(refusedCount))
-    #expect(machine.json == JSON.object(model.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { ($0.key, $0.value) }))
+    #expect(try machine.json.collect() == object(model.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { ($0.key, $0.value) }))
   }
 
-  @Test("writes JSON as Foundation does") func json() {
+  @Test("writes JSON as Foundation does") func json() throws {
     for piece in Self.pieces + ["\u{8}", "\t", "\u{C}"] {
-      #expect(JSON.object([(Array("k\(piece)".utf8), Array("v\(piece)".utf8))]) == JSON.encode(["k\(piece)": "v\(piece)"]))
+      #expect(try object([(Array("k\(piece)".utf8), ArraySlice("v\(piece)".utf8))]) == JSON.encode(["k\(piece)": "v\(piece)"]))
     }
   }
 
-  @Test("keeps the old meaning of commands before the upgrade") func legacy() {
+  @Test("keeps the old meaning of commands before the upgrade") func legacy() throws {
     var machine = KeyValueMachine()
     #expect(machine.apply(Array("a=\u{301}".utf8)) == .undecodable)
     for command in ["g=\u{301}x=y", "caf\u{E9}=1", "cafe\u{301}=2", #"{"put":{"key":"j","value":"b"}}"#, "d=1", #"{"delete":{"key":"d"}}"#]
@@ -58,15 +65,15 @@ import Testing
       #expect(machine.apply(Array(command.utf8)) == .applied(revision: nil))
     }
     machine.upgrade(to: 1)
-    #expect(machine.json == Array("{\"caf\u{E9}\":\"2\",\"g=\u{301}x\":\"y\",\"j\":\"b\"}".utf8))
+    #expect(try machine.json.collect() == Array("{\"caf\u{E9}\":\"2\",\"g=\u{301}x\":\"y\",\"j\":\"b\"}".utf8))
   }
 
   @Test("encodes commands as readable text") func encoding() {
     #expect(put("greeting", "hello").bytes == Array("greeting=hello".utf8))
     let command = KeyValueCommand(key: Array("a=b".utf8), ifMatch: .oneOf([7, 8]), ifNoneMatch: .any, idempotencyKey: Array("x;)".utf8))
     #expect(command.bytes == Array("%(match=7,8;unless=*;id=x%3B%29)-a%3Db".utf8))
-    #expect(KeyValueCommand(decoding: command.bytes) == command)
-    for text in ["", "x", "%(", "%(later=1)a=b", "%zz=1"] { #expect(KeyValueCommand(decoding: Array(text.utf8)) == nil) }
+    #expect(KeyValueCommand(decoding: command.bytes[...]) == command)
+    for text in ["", "x", "%(", "%(later=1)a=b", "%zz=1"] { #expect(KeyValueCommand(decoding: ArraySlice(text.utf8)) == nil) }
   }
 
   @Test("remembers idempotency keys across a snapshot, and forgets the oldest") func deduplication() throws {
@@ -75,7 +82,7 @@ import Testing
     let result = machine.apply(first.bytes)
     _ = machine.apply(put("k", "second").bytes)
     machine = try KeyValueMachine(restoring: machine.snapshot)
-    #expect(machine.apply(first.bytes) == result && machine.lookUp(first.key)?.value == Array("second".utf8))
+    #expect(machine.apply(first.bytes) == result && machine.lookUp(first.key)?.value == ArraySlice("second".utf8))
     for number in 1...ByteStore.receiptCountMax { _ = machine.apply(Array("%(id=\(number))-x".utf8)) }
     #expect(machine.apply(first.bytes) != result)
   }

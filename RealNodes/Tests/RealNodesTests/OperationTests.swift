@@ -4,21 +4,9 @@ import RaftServer
 import Testing
 
 @Suite("Deadlines, status and compaction", .serialized, .timeLimit(.minutes(2))) struct OperationTests {
-  /// Starts three nodes and returns the leader and a follower.
-  private func start(_ servers: ServerNodes, disks: [NodeID: DiskFaults] = [:]) async throws -> (leader: NodeID, follower: NodeID) {
-    for id: NodeID in 1...3 { try await servers.start(id, disk: disks[id] ?? DiskFaults()) }
-    var leader: NodeID?
-    try await eventually("a leader") {
-      leader = await servers.nodes[1]?.status.softState.leader
-      return leader != nil
-    }
-    for node in await servers.nodes.values { try await eventually("a read") { (try? await node.read { _ in }) != nil } }
-    return (try #require(leader), NodeID(try #require(leader).value % 3 + 1))
-  }
-
   @Test("A read times out at a node that gets heartbeats but no entries") func readDeadline() async throws {
     let servers = try ServerNodes { ($0.tick, $0.requestTimeoutTicks) = (.milliseconds(50), 40) }
-    let (leader, follower) = try await start(servers)
+    let (leader, follower) = try await servers.startCluster()
     await servers.links[leader]?.change(linkTo: follower, .block(.append, true))
     _ = try await servers.nodes[leader]?.propose([1])
     await #expect(throws: ServerError.readUnconfirmed) { try await servers.nodes[follower]?.read { $0.commands } }
@@ -27,7 +15,7 @@ import Testing
 
   @Test("A write that the old leader never got is answered after the leader change, not at its deadline") func lostForward() async throws {
     let servers = try ServerNodes { ($0.tick, $0.requestTimeoutTicks, $0.raft.enableFastPath) = (.milliseconds(50), 1_000_000, false) }
-    let (leader, follower) = try await start(servers)
+    let (leader, follower) = try await servers.startCluster()
     let node = try #require(await servers.nodes[follower])
     await servers.links[follower]?.change(linkTo: leader, .block(.propose, true))
     let write = Task { try await node.propose([1]) }
@@ -39,7 +27,7 @@ import Testing
 
   @Test("Writes during planned handovers succeed, once each") func handover() async throws {
     let servers = try ServerNodes { ($0.tick, $0.raft.electionTicks, $0.raft.enableFastPath) = (.milliseconds(50), 20, false) }
-    var leader = try await start(servers).leader
+    var leader = try await servers.startCluster().leader
     let (nodes, count) = (await servers.nodes, Counter())
     let writers = nodes.map { id, node in
       Task {
@@ -69,7 +57,7 @@ import Testing
   @Test("A leader whose disk is full stops claiming to lead") func stalledLeader() async throws {
     let servers = try ServerNodes { $0.tick = .milliseconds(50) }
     let disks: [NodeID: DiskFaults] = [1: DiskFaults(), 2: DiskFaults(), 3: DiskFaults()]
-    let leader = try await start(servers, disks: disks).leader
+    let leader = try await servers.startCluster(disks: disks).leader
     let node = try #require(await servers.nodes[leader])
     disks[leader]?.isStalled = true
     let write = Task { try await node.propose([1]) }
@@ -86,14 +74,14 @@ import Testing
     let node = try await servers.start(1, members: 1...1)
     // The state machine ignores commands that start with a zero byte.
     for _ in 1...100 { _ = try await node.propose([UInt8](repeating: 0, count: 20_000)) }
-    #expect(try Data(contentsOf: servers.directory.appending(path: "1/log")).count < 500_000)
+    try await eventually("a short log") { try Data(contentsOf: servers.directory.appending(path: "1/log")).count < 500_000 }
     try await servers.end()
   }
 
   @Test("A failing snapshot is not retried for every write, and succeeds later") func snapshotBackoff() async throws {
     let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.requestTimeoutTicks) = (1_000, 1000) }
     let node = try await servers.start(1, members: 1...1)
-    let (obstacle, log) = (servers.directory.appending(path: "1/log.new"), servers.directory.appending(path: "1/log"))
+    let (obstacle, log) = (servers.directory.appending(path: "1/log.next"), servers.directory.appending(path: "1/log"))
     try FileManager.default.createDirectory(at: obstacle, withIntermediateDirectories: true)
     for _ in 1...200 { _ = try await node.propose([UInt8](repeating: 0, count: 100)) }
     #expect((1..<20).contains(await node.readLocally { $0.snapshotCount.value }))

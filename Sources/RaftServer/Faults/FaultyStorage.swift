@@ -21,6 +21,15 @@
       try base.keep(snapshot, leadingEntries: leadingEntries)
     }
 
+    /// Prepares a snapshot, unless the disk is stalled or has failed.
+    public func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
+      try faults.requireWorking()
+      return try base.prepareToKeep(snapshot, leadingEntries: leadingEntries)
+    }
+
+    /// The snapshot directory of the wrapped storage.
+    public var snapshotDirectory: String? { base.snapshotDirectory }
+
     /// Saves metadata, unless the disk is stalled or has failed.
     public mutating func saveMetadata(_ bytes: [UInt8], mustSync: Bool) throws(StorageError) {
       try faults.requireWorking()

@@ -132,14 +132,36 @@
     }
 
     private func finish(_ head: HTTPRequestHead, with response: HTTPListener.Response) {
-      guard let context else { return }
       let keepsAlive: Bool = head.isKeepAlive && !isInputClosed && !connections.isClosing
+      let connection: String? = keepsAlive ? (head.version == .http1_0 ? "keep-alive" : nil) : "close"
+      let hasBody: Bool = sendHead(of: response, isHead: head.method == .HEAD, connection: connection)
+      guard hasBody, let source: ByteSource = response.stream?.source, let context else { return endResponse(keepsAlive: keepsAlive) }
+      let (eventLoop, channel): (any EventLoop, any Channel) = (context.eventLoop, context.channel)
+      let bound: NIOLoopBound<HTTPHandler> = NIOLoopBound(self, eventLoop: eventLoop)
+      Worker("http").start {
+        do {
+          try source.forEachChunk { chunk in
+            let buffer: ByteBuffer = ByteBuffer(bytes: chunk)
+            try eventLoop.flatSubmit { bound.value.sendChunk(buffer, on: eventLoop) }.wait()
+          }
+          eventLoop.execute { bound.value.endResponse(keepsAlive: keepsAlive && !bound.value.isInputClosed) }
+        } catch { channel.close(promise: nil) }
+      }
+    }
+
+    private func sendChunk(_ buffer: ByteBuffer, on eventLoop: any EventLoop) -> EventLoopFuture<Void> {
+      guard let context else { return eventLoop.makeFailedFuture(ChannelError.ioOnClosedChannel) }
+      close(after: options.idleTimeout)
+      return context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(buffer))))
+    }
+
+    private func endResponse(keepsAlive: Bool) {
+      guard let context else { return }
       // Set first: writing the response may deliver the next pipelined request.
       state = keepsAlive ? .idle : .closing
       connections.mark(context.channel, isBusy: false)
-      let connection: String? = keepsAlive ? (head.version == .http1_0 ? "keep-alive" : nil) : "close"
       let bound: NIOLoopBound<HTTPHandler> = NIOLoopBound(self, eventLoop: context.eventLoop)
-      send(response, isHead: head.method == .HEAD, connection: connection)?.whenComplete { _ in
+      sendEnd()?.whenComplete { _ in
         let handler: HTTPHandler = bound.value
         if !keepsAlive {
           handler.context?.close(promise: nil)
@@ -149,18 +171,29 @@
       }
     }
 
-    @discardableResult
-    private func send(_ response: HTTPListener.Response, isHead: Bool, connection: String?) -> EventLoopFuture<Void>? {
-      guard let context else { return nil }
+    private func send(_ response: HTTPListener.Response, isHead: Bool, connection: String?) {
+      _ = sendHead(of: response, isHead: isHead, connection: connection)
+      _ = sendEnd()
+    }
+
+    /// Writes the head, and the body unless it is streamed. Returns whether the response has a body.
+    private func sendHead(of response: HTTPListener.Response, isHead: Bool, connection: String?) -> Bool {
+      guard let context else { return false }
       let status: HTTPResponseStatus = HTTPResponseStatus(statusCode: response.status)
       var headers: HTTPHeaders = HTTPHeaders(response.headers.sorted { $0.key < $1.key }.map { ($0.key, $0.value) })
-      if status.mayHaveResponseBody { headers.replaceOrAdd(name: "content-length", value: "\(response.body.count)") }
+      if status.mayHaveResponseBody {
+        headers.replaceOrAdd(name: "content-length", value: "\(response.stream?.byteCount ?? response.body.count)")
+      }
       headers.replaceOrAdd(name: "x-content-type-options", value: "nosniff")
       if let connection { headers.replaceOrAdd(name: "connection", value: connection) }
       context.write(wrapOutboundOut(.head(HTTPResponseHead(version: .http1_1, status: status, headers: headers))), promise: nil)
-      if !isHead && status.mayHaveResponseBody {
-        context.write(wrapOutboundOut(.body(.byteBuffer(ByteBuffer(bytes: response.body)))), promise: nil)
-      }
+      if isHead || !status.mayHaveResponseBody { return false }
+      if response.stream == nil { context.write(wrapOutboundOut(.body(.byteBuffer(ByteBuffer(bytes: response.body)))), promise: nil) }
+      return true
+    }
+
+    private func sendEnd() -> EventLoopFuture<Void>? {
+      guard let context else { return nil }
       let written: EventLoopFuture<Void> = context.writeAndFlush(wrapOutboundOut(.end(nil)))
       lastWrite = written
       return written

@@ -4,7 +4,7 @@
   import NIOPosix
   import ServiceLifecycle
 
-  /// A minimal HTTP/1.1 server for a node's clients. Use a web framework for routing, streaming or HTTP/2.
+  /// A minimal HTTP/1.1 server for a node's clients. Use a web framework for routing, streamed requests or HTTP/2.
   ///
   /// ```swift
   /// let listener = HTTPListener(address: "127.0.0.1:8001") { request in .init(status: 200, text: "you asked for \(request.path)") }
@@ -35,6 +35,8 @@
       public var body: [UInt8]
       /// The headers by lowercase name. The listener sets `content-length`, `connection` and `x-content-type-options`.
       public var headers: [String: String] = ["content-type": "application/octet-stream"]
+      /// Replaces `body`.
+      var stream: (byteCount: Int, source: ByteSource)?
 
       /// A binary response.
       public init(status: Int, body: [UInt8]) { (self.status, self.body) = (status, body) }
@@ -43,6 +45,22 @@
       public init(status: Int = 200, text: String) {
         self.init(status: status, body: Array("\(text)\n".utf8))
         headers["content-type"] = "text/plain; charset=utf-8"
+      }
+
+      /// A binary response of any size. A background thread reads the source once for its length, and again as the client receives it.
+      ///
+      /// - Throws: what the source throws the first time. A later error closes the connection.
+      public init(status: Int, streaming source: ByteSource) async throws {
+        let (byteCount, body): (Int, [UInt8]) = try await Worker("http").run {
+          var (byteCount, body): (Int, [UInt8]) = (0, [])
+          try source.write { piece in
+            byteCount += piece.count
+            if byteCount <= 1 << 20 { body += piece } else { body = [] }
+          }
+          return (byteCount, body)
+        }
+        self.init(status: status, body: body)
+        if body.count < byteCount { stream = (byteCount, source) }
       }
 
       /// A copy with a header set, or removed if `value` is nil.

@@ -22,20 +22,25 @@
       var watermark: Watermark = Watermark()
     }
 
+    /// What this release understands besides Raft's messages. Level 1 adds snapshot files and ``SnapshotSignal``.
+    static let currentLevel: UInt64 = 1
+
     var sender: Identity
     var receiver: Memory?
+    var level: UInt64 = Credentials.currentLevel
 
     var text: String {
-      let words: [UInt64] = sender.words + (receiver?.words ?? [UInt64](repeating: 0, count: Memory.wordCount))
+      let words: [UInt64] = sender.words + (receiver?.words ?? [UInt64](repeating: 0, count: Memory.wordCount)) + [level]
       return words.map { String($0, radix: 16) }.joined(separator: ":")
     }
   }
 
   extension Credentials {
     init?(_ text: String) {
-      let words: [UInt64] = text.split(separator: ":").prefix(10).compactMap { UInt64($0, radix: 16) }
-      guard words.count == 10 else { return nil }
+      let words: [UInt64] = text.split(separator: ":").prefix(11).compactMap { UInt64($0, radix: 16) }
+      guard words.count >= 10 else { return nil }
       self.init(sender: Identity(words: Array(words[..<4])), receiver: words[4] == 0 ? nil : Memory(words: Array(words[4...])))
+      level = words.count > 10 ? words[10] : 0
     }
   }
 

@@ -58,26 +58,46 @@
       return credentials
     }
 
+    /// Remembers a peer's run. Its messages are delayed until that is durable.
     private func accept(_ text: String, of peer: NodeID) throws {
-      let sender: Credentials.Identity = try check(text, of: peer).sender
-      if identity.peers[peer]?.identity == sender { return }
-      var next: StorageIdentity = identity
-      guard next.remember(sender, of: peer, members: state.members) else { throw PeerRejection("node \(peer) has restarted since") }
-      do { try node.storage.saveMetadata(next.encoded, mustSync: true) } catch {
-        if node.storage.isBroken { fail(error) }
-        throw error
+      let credentials: Credentials = try check(text, of: peer)
+      if identity.peers[peer]?.identity != credentials.sender {
+        guard identity.remember(credentials.sender, of: peer, members: state.members) else {
+          throw PeerRejection("node \(peer) has restarted since")
+        }
+        legacyPeers.remove(peer)
+        unsavedPeers.insert(peer)
+        hasUnsavedIdentity = true
+        saveIdentity()
       }
-      identity = next
-      legacyPeers.remove(peer)
+      peerLevels = peerLevels.filter { identity.peers[$0.key] != nil }
+      peerLevels[peer] = credentials.level
     }
 
-    /// Saves the watermarks. Losing them only weakens the detection, so they are not synced and a full disk is tolerated.
-    func saveWatermarks() {
-      guard hasUnsavedWatermarks, failure == nil else { return }
-      do {
-        try node.storage.saveMetadata(identity.encoded, mustSync: false)
-        hasUnsavedWatermarks = false
-      } catch { if node.storage.isBroken { fail(error) } }
+    /// Saves the identity in the background. Losing watermarks only weakens the detection, so they are not synced.
+    func saveIdentity() {
+      guard hasUnsavedIdentity, !isSavingIdentity else { return }
+      isSavingIdentity = true
+      startJob { node in
+        while node.hasUnsavedIdentity, node.failure == nil, await node.writeIdentity(), !node.unsavedPeers.isEmpty {}
+        node.isSavingIdentity = false
+      }
+    }
+
+    /// Returns false if the disk rejects it. A later tick tries again.
+    private func writeIdentity() async -> Bool {
+      let (saved, mustSync): (StorageIdentity, Bool) = (identity, !unsavedPeers.isEmpty)
+      hasUnsavedIdentity = false
+      do { try await disk.run { try $0.saveMetadata(saved.encoded, mustSync: mustSync) } } catch {
+        hasUnsavedIdentity = true
+        if disk.summary.isBroken { fail(error) }
+        return false
+      }
+      guard mustSync else { return true }
+      unsavedPeers = unsavedPeers.filter { saved.peers[$0]?.identity != identity.peers[$0]?.identity }
+      releaseDelayedMessages()
+      scheduleWork()
+      return true
     }
 
     /// Stops the node if a message from the current or a later leader proves that acknowledged entries are gone, here or there.
@@ -109,7 +129,7 @@
     private func stop(havingLostState evidence: String) -> DataLossError {
       identity.evidenceOfLoss = evidence
       // If this fails, the peers still refuse the node after a restart.
-      try? node.storage.saveMetadata(identity.encoded, mustSync: true)
+      disk.runAndWait { [bytes = identity.encoded] in try $0.saveMetadata(bytes, mustSync: true) }
       let error: DataLossError = .ownState(of: config.raft.id, evidence: evidence)
       fail(error)
       return error

@@ -61,6 +61,11 @@
 
     mutating func heard(from member: NodeID, at tick: Int) { lastHeard[member] = tick }
 
+    /// Whether a member responds, but lags by more than an election timeout.
+    func isCatchingUp(_ member: NodeID, match: LogIndex, at tick: Int) -> Bool {
+      lastHeard[member, default: .min] >= tick - 2 * electionTicks && match < recentCommits.first ?? 0
+    }
+
     mutating func tick(commit: LogIndex, isLeader: Bool) {
       recentCommits.append(commit)
       if recentCommits.count > electionTicks { recentCommits.removeFirst() }

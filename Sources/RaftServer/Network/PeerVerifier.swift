@@ -13,7 +13,7 @@
     /// batch of messages.
     func check(_ credentials: String?, of peer: NodeID) throws
 
-    /// Durably records the credentials of `peer`, or throws if the connection must be closed.
+    /// Records the credentials of `peer`, or throws if the connection must be closed.
     func accept(_ credentials: String, of peer: NodeID) throws
   }
 #endif

@@ -17,7 +17,7 @@
       public var security: (any ConnectionSecurity)?
       /// The maximum number of incoming connections. Each peer needs one.
       public var connectionsMax: Int = 256
-      /// The maximum size of a frame. A snapshot must fit in one.
+      /// The maximum size of a frame. A snapshot must fit in one only if it is sent to an older release, or is not stored as a file.
       public var frameByteCountMax: Int = 1 << 30
       /// The maximum number of bytes queued for one peer. One batch may exceed it.
       public var waitingByteCountMax: Int = 64 << 20

@@ -15,9 +15,7 @@
     private let version: UInt16
     private let snapshot: [UInt8]
 
-    init<Machine: StateMachine>(_ state: ReplicatedState<Machine>) {
-      (version, snapshot) = (state.cluster.stateMachineVersion, state.machine.snapshot)
-    }
+    fileprivate init(version: UInt16, snapshot: [UInt8]) { (self.version, self.snapshot) = (version, snapshot) }
 
     /// Reads ``encoded``.
     ///
@@ -43,7 +41,9 @@
     public init<Machine: StateMachine>(salvaging storage: some Storage, stateMachine: Machine) throws {
       if storage.lastIndex() == 0 { throw Unusable(description: "the log is empty") }
       let latest: Snapshot = try storage.snapshot()
-      var state: ReplicatedState<Machine> = try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest)
+      let files: SnapshotStore = SnapshotStore(directory: (storage as? any ServerStorage)?.snapshotDirectory)
+      var state: ReplicatedState<Machine> =
+        try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest, from: files)
       var entries: [Entry] = []
       if storage.lastIndex() > latest.index {
         entries = try storage.entries(from: latest.index + 1, to: storage.lastIndex() + 1, sizeInBytesMax: .max)
@@ -58,20 +58,23 @@
           guard let members: ConfState = try? scratch.applyConfChange(change) else { continue }
           state.changeMembers(to: members, by: change.asV2, ClusterInfo(), at: entry.index)
         } else if entry.data.count >= RequestID.byteCount {
-          _ = state.apply(Array(entry.data[RequestID.byteCount...]), at: entry.index)
+          _ = state.apply(entry)
         } else if let version: UInt16 = state.upgradeVersion(in: entry.data) {
           state.upgrade(to: version)
         }
       }
-      self.init(state)
+      self.init(version: state.cluster.stateMachineVersion, snapshot: state.machine.snapshot)
     }
 
     /// The backup as bytes.
     public var encoded: [UInt8] { firstLine + snapshot }
 
     private var firstLine: [UInt8] {
-      let sum: UInt32 = snapshot.withUnsafeBytes { CheckSum.sum(of: $0, after: UInt32(version)) }
-      return Array("fastraft backup 1, version \(version), crc32c \(String(sum, radix: 16))\n".utf8)
+      Self.firstLine(version: version, checksum: snapshot.withUnsafeBytes { CheckSum.sum(of: $0, after: UInt32(version)) })
+    }
+
+    fileprivate static func firstLine(version: UInt16, checksum: UInt32) -> [UInt8] {
+      Array("fastraft backup 1, version \(version), crc32c \(String(checksum, radix: 16))\n".utf8)
     }
 
     /// Makes empty storage that of a founding member of a new cluster. Restore the same backup with the same members on each of them.
@@ -87,8 +90,9 @@
       for address in members.values { _ = try NetworkAddress(address) }
       var cluster: ClusterInfo = ClusterInfo(members, founders: ClusterInfo.founders(members, salt: firstLine))
       cluster.stateMachineVersion = version
-      let first: Snapshot = Snapshot(
-        data: cluster.snapshotHeader + snapshot, confState: ConfState(voters: members.keys.sorted()), index: 1, term: 1)
+      let data: [UInt8] = try SnapshotStore(directory: storage.snapshotDirectory).save(
+        ByteSource(snapshot).prefixed(with: cluster.snapshotHeader), at: 1, inlineByteCountMax: SnapshotStore.inlineByteCountMax)
+      let first: Snapshot = Snapshot(data: data, confState: ConfState(voters: members.keys.sorted()), index: 1, term: 1)
       try storage.write(StorageWrite(hardState: HardState(term: 1, commit: 1), snapshot: first), mustSync: true)
       // This also marks the log as one that older releases must not open.
       try storage.saveMetadata(StorageIdentity().encoded, mustSync: true)
@@ -96,12 +100,29 @@
   }
 
   extension ReplicatedNode {
-    /// A backup that includes every write that completed before the call. It is serialized off the node's thread.
+    /// A backup that includes every write that completed before the call.
     ///
     /// - Throws: as ``read(_:)``.
     public nonisolated func backup() async throws -> Backup {
+      let (version, source): (UInt16, ByteSource) = try await captureBackup()
+      return Backup(version: version, snapshot: try await Worker("backup").run { try source.collect() })
+    }
+
+    /// The ``Backup/encoded`` bytes of ``backup()``, without holding them in memory.
+    ///
+    /// - Throws: as ``read(_:)``.
+    public nonisolated func backupSource() async throws -> ByteSource {
+      let (version, source): (UInt16, ByteSource) = try await captureBackup()
+      return try await Worker("backup").run {
+        var sum: UInt32 = UInt32(version)
+        try source.write { piece in sum = piece.withUnsafeBytes { [sum] in CheckSum.sum(of: $0, after: sum) } }
+        return source.prefixed(with: Backup.firstLine(version: version, checksum: sum))
+      }
+    }
+
+    private func captureBackup() async throws -> (version: UInt16, source: ByteSource) {
       try await read { _ in }
-      return Backup(await state)
+      return (state.cluster.stateMachineVersion, state.machine.captureSnapshot())
     }
   }
 #endif

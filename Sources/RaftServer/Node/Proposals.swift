@@ -22,11 +22,13 @@
     /// Maps the tracker's numbers to request numbers.
     private var tracked: [UInt64: UInt64] = [:]
     private var inFlightCount: Int = 0
-    private var lastRefusal: String = "there is no leader"
+    /// Why the queued proposals have not been submitted.
+    var lastRefusal: String = "there is no leader"
     /// When to give up on the proposals that were handed to the leaders before `term`.
     private var abandonment: (term: Term, tick: Int)?
 
     var isEmpty: Bool { proposals.isEmpty }
+    var count: Int { proposals.count }
     var hasQueued: Bool { !queue.isEmpty }
 
     mutating func add(_ number: UInt64, _ payload: [UInt8], _ waiter: Waiter, deadline: Int) {

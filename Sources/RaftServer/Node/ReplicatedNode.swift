@@ -17,7 +17,7 @@
   /// let same = try await node.read { $0.sum }       // linearizable
   /// ```
   ///
-  /// It runs on its transport's thread, including disk syncs. Requests that arrive meanwhile are batched into the next write and message.
+  /// It runs on its transport's thread. Disk writes and snapshots have threads of their own, so they do not delay heartbeats.
   public actor ReplicatedNode<Machine: StateMachine, Store: ServerStorage>: Service {
     enum Phase { case new, running, leaving, ended }
 
@@ -28,31 +28,48 @@
     let session: UInt64
     /// Whether the storage keeps metadata.
     let hasIdentity: Bool
+    let disk: Disk<Store>
+    let snapshots: SnapshotStore
+    let snapshotWorker: Worker = Worker("snapshot")
+    let transferWorker: Worker = Worker("transfer")
 
-    var node: RawNode<Store>
+    /// Its storage is a copy of the log, which includes the writes that the disk has not finished.
+    var node: RawNode<MemoryStorage>
+    var writes: WriteQueue = WriteQueue()
     var state: ReplicatedState<Machine>
     var proposals: Proposals<Machine.Answer> = Proposals()
-    var heldProposals: HeldProposals = HeldProposals()
+    /// Forwarded proposals that arrived during a leader change. Raft would drop them without telling the proposer.
+    var heldProposals: HeldMessages = HeldMessages()
+    /// See ``delayUntilWritten(_:)``.
+    var delayedMessages: HeldMessages = HeldMessages()
     var reads: Reads = Reads()
     var changes: MembershipChanges = MembershipChanges()
     var gate: MembershipGate
-    var snapshots: SnapshotSchedule
+    var schedule: SnapshotSchedule
+    var transfers: SnapshotTransfers = SnapshotTransfers()
+    var chooser: TrackChooser = TrackChooser()
+    var latencySamples: [LatencySample] = []
     var metrics: NodeMetrics
     var identity: StorageIdentity
     /// True at first, so that the record of this run is soon no longer the last in the log, where damage would truncate it.
-    var hasUnsavedWatermarks: Bool = true
+    var hasUnsavedIdentity: Bool = true
+    var isSavingIdentity: Bool = false
+    /// The peers whose current run is not durably remembered yet.
+    var unsavedPeers: Set<NodeID> = []
+    /// The ``Credentials/level`` of each peer that has connected with version 2 of the handshake.
+    var peerLevels: [NodeID: UInt64] = [:]
     /// The peers that have connected with version 1 of the handshake.
     var legacyPeers: Set<NodeID> = []
     var nextUpgradeAt: Int = 0
     var storedCommit: LogIndex
     var appliedTerm: Term = 0
-    var stalled: StalledWrite?
     /// Ticks since the start.
     private(set) var now: Int = 0
     private(set) var failure: (any Error)?
     private(set) var phase: Phase = .new
     private var addressTrials: [NodeID: (address: String, tick: Int)] = [:]
     private var isWorkScheduled: Bool = false
+    private var jobCount: Int = 0
     private var requestCount: UInt64 = 0
 
     /// The transport's executor.
@@ -75,7 +92,11 @@
     ) throws {
       var config: ServerConfig = config
       if config.raft.seed == 0 { config.raft.seed = .random(in: 1 ... .max) }
+      config.raft.asyncStorageWrites = true
+      // Heartbeats share a connection with the entries, and a follower buffers what its disk has not written yet.
+      if config.raft.inflightBytesMax == 0 { config.raft.inflightBytesMax = max(32 << 20, config.raft.sizePerMessageMax) }
       self.transport = transport
+      var storage: Store = storage
       var logger: Logger = logger
       logger[metadataKey: "raft.node"] = "\(config.raft.id)"
       self.logger = logger
@@ -86,7 +107,9 @@
       let latest: Snapshot = try storage.snapshot()
       // The log may start before the snapshot, which already includes those entries.
       config.raft.applied = latest.index
-      let state: ReplicatedState<Machine> = try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest)
+      let snapshots: SnapshotStore = SnapshotStore(directory: storage.snapshotDirectory)
+      let state: ReplicatedState<Machine> =
+        try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest, from: snapshots)
       try config.requireSupport(for: state.cluster.stateMachineVersion)
       // A node that crashed before its first entry was written has promised nothing, and bootstraps again.
       let members: [NodeID: String] = storage.lastIndex() == 0 ? config.members : [:]
@@ -96,9 +119,11 @@
         Peer(id: $0.key, context: MembershipNote(cluster: ClusterInfo([$0.key: $0.value], founders: founders)).encoded)
       }
       storedCommit = try storage.initialState().hardState.commit
-      var node: RawNode<Store> = try RawNode(config: config.raft, storage: storage, logger: LogBridge(logger))
-      try node.storage.saveMetadata(identity.encoded, mustSync: true)
-      hasIdentity = !node.storage.metadata.isEmpty
+      var node: RawNode<MemoryStorage> = try RawNode(
+        config: config.raft, storage: MemoryStorage(mirroring: storage), logger: LogBridge(logger))
+      try storage.saveMetadata(identity.encoded, mustSync: true)
+      hasIdentity = !storage.metadata.isEmpty
+      disk = Disk(storage)
       node.record(to: recorder)
       if !peers.isEmpty { try node.bootstrap(peers: peers) }
       self.node = node
@@ -107,7 +132,8 @@
       self.identity = identity
       session = config.raft.seed
       gate = MembershipGate(electionTicks: config.raft.electionTicks)
-      snapshots = SnapshotSchedule(index: latest.index, logByteCount: latest.data.count)
+      self.snapshots = snapshots
+      schedule = SnapshotSchedule(thresholdBytes: config.snapshotThresholdBytes, latest: latest)
       metrics = NodeMetrics(node: config.raft.id)
     }
 
@@ -167,10 +193,12 @@
         if isHandedOver && proposals.isEmpty && heldProposals.isEmpty { break }
         try? await awaitTick()
       }
-      saveWatermarks()
       phase = .ended
+      snapshots.cancel()
+      transfers.incoming?.events.finish()
       await transport.stop()
-      node.storage.close()
+      while jobCount > 0 { try? await Task.sleep(for: .milliseconds(1)) }
+      await closeDisk()
       proposals.failAll()
       reads.failAll()
       changes.failAll()
@@ -180,37 +208,46 @@
       now += 1
       proposals.expire(at: now)
       heldProposals.expire(at: now)
+      delayedMessages.expire(at: now)
       reads.expire(at: now)
       reads.retry(requestedBy: now - config.raft.electionTicks)
       changes.expire(at: now)
       gate.tick(commit: storedCommit, isLeader: node.basicStatus.softState.role == .leader)
-      // A stalled node behaves as if it were down, so the others continue without it.
-      if stalled == nil { node.tick() }
+      if diskProblem == nil { node.tick() }
+      tickTransfers()
+      if schedule.isRunning && schedule.backoff.allowsAttempt(at: now) { announceSnapshot() }
       if now % 10 == 1 { metrics.measure(node.basicStatus, config.raft.enableFastPath ? node.fastStatus : nil) }
-      if now % 20 == 1 { saveWatermarks() }
+      if now % 20 == 1 || !unsavedPeers.isEmpty { saveIdentity() }
       scheduleWork()
     }
 
-    private func handle(_ event: TransportEvent) {
-      if phase == .ended || failure != nil || stalled != nil { return }
+    func handle(_ event: TransportEvent) {
+      if phase == .ended || failure != nil || diskProblem != nil { return }
       switch event {
       case .messages(let messages): for message in messages where failure == nil { receive(message) }
       case .unreachable(let peer):
         node.reportUnreachable(peer)
         tryOtherAddress(of: peer)
-      case .snapshotSent(let peer, let succeeded): node.reportSnapshot(peer, succeeded: succeeded)
+      case .snapshotSent(let peer, let succeeded):
+        // For a file, only the offer has been sent.
+        if !succeeded || transfers.outgoing[peer] == nil { node.reportSnapshot(peer, succeeded: succeeded) }
       }
       scheduleWork()
     }
 
-    private func receive(_ message: Message) {
+    func receive(_ message: Message) {
+      if delayUntilWritten(message) { return }
       checkForDataLoss(message)
-      if failure != nil || interceptMembershipMessage(message) { return }
-      if identity.observe(message) { hasUnsavedWatermarks = true }
+      if failure != nil || interceptSnapshotMessage(message) || interceptMembershipMessage(message) { return }
+      if identity.observe(message) { hasUnsavedIdentity = true }
       if message.kind == .heartbeatResponse && state.members.names(message.from) { gate.heard(from: message.from, at: now) }
       if message.kind == .propose && (node.basicStatus.softState.leader == nil || node.basicStatus.leadTransferee != nil) {
         return heldProposals.hold(message, until: now + 2 * config.raft.electionTicks)
       }
+      step(message)
+    }
+
+    func step(_ message: Message) {
       do { try node.step(message) } catch { logger.debug("message rejected: \(error)", metadata: ["raft.peer": "\(message.from)"]) }
     }
 
@@ -231,6 +268,16 @@
       }
     }
 
+    /// Runs work that waits for another thread. The storage stays open until all jobs have finished.
+    func startJob(_ job: @escaping @Sendable (isolated ReplicatedNode) async -> Void) {
+      if phase == .ended { return }
+      jobCount += 1
+      Task {
+        await job(self)
+        self.jobCount -= 1
+      }
+    }
+
     func nextRequestID() -> RequestID {
       requestCount += 1
       return RequestID(session: session, number: requestCount)
@@ -238,10 +285,10 @@
   }
 
   extension ReplicatedNode {
-    /// The Raft status. A node that is stalled or stopped reports itself as a follower without a leader, since it no longer takes part.
+    /// The Raft status. A node that is paused or stopped reports itself as a follower without a leader, since it no longer takes part.
     public var status: BasicStatus {
       var status: BasicStatus = node.basicStatus
-      if stalled != nil || failure != nil || phase == .ended { (status.softState, status.leadTransferee) = (SoftState(), nil) }
+      if diskProblem != nil || failure != nil || phase == .ended { (status.softState, status.leadTransferee) = (SoftState(), nil) }
       return status
     }
 
@@ -249,7 +296,7 @@
     public var problem: String? {
       if let failure { return "\(failure)" }
       if phase != .running { return ServerError.notRunning.description }
-      if let stalled { return "the disk rejects writes: \(stalled.error)" }
+      if let diskProblem { return diskProblem }
       return node.basicStatus.softState.leader == nil ? "there is no leader" : nil
     }
 

@@ -13,22 +13,23 @@
 
     init(_ machine: Machine) { self.machine = machine }
 
-    /// A snapshot's data is the length of the ``ClusterInfo`` in four bytes, the info, and the state machine's snapshot.
-    init(restoring snapshot: Snapshot) throws {
-      let data: [UInt8] = snapshot.data
-      guard data.count >= 4 else { throw RaftError.malformedMessage("a snapshot of \(data.count) bytes") }
-      let count: Int = Int(data.withUnsafeBytes { UInt32(littleEndian: $0.loadUnaligned(as: UInt32.self)) })
-      guard data.count >= 4 + count else { throw RaftError.malformedMessage("a snapshot ends within its addresses") }
-      cluster = ClusterInfo(decoding: data[4..<4 + count])
-      machine = try Machine(restoring: Array(data[(4 + count)...]))
+    /// The serialized state is the length of the ``ClusterInfo`` in four bytes, the info, and the state machine's snapshot.
+    init(restoring snapshot: Snapshot, from store: SnapshotStore) throws {
+      let reader: ByteReader = try store.reader(of: snapshot)
+      guard reader.remainingCount >= 4 else { throw RaftError.malformedMessage("a snapshot of \(reader.remainingCount) bytes") }
+      let count: Int = Int(try reader.read(4).withUnsafeBytes { UInt32(littleEndian: $0.loadUnaligned(as: UInt32.self)) })
+      guard reader.remainingCount >= count else { throw RaftError.malformedMessage("a snapshot ends within its addresses") }
+      cluster = ClusterInfo(decoding: try reader.read(count))
+      machine = try Machine(readingSnapshot: reader)
       (appliedIndex, membershipIndex, members) = (snapshot.index, snapshot.index, snapshot.confState)
     }
 
-    var encoded: [UInt8] { cluster.snapshotHeader + machine.snapshot }
+    func captureSnapshot() -> ByteSource { machine.captureSnapshot().prefixed(with: cluster.snapshotHeader) }
 
-    mutating func apply(_ command: [UInt8], at index: LogIndex) -> Machine.Answer {
-      appliedIndex = index
-      return machine.apply(command)
+    /// Applies the command that follows the entry's request ID.
+    mutating func apply(_ entry: Entry) -> Machine.Answer {
+      appliedIndex = entry.index
+      return machine.apply(sharing: entry.data[RequestID.byteCount...])
     }
 
     /// Skips an entry without a command.

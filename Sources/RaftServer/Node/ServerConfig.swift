@@ -3,15 +3,16 @@
 
   /// The settings of a ``ReplicatedNode``.
   public struct ServerConfig: Sendable {
-    /// The settings of the Raft node. If its seed is 0, the server draws one.
+    /// The settings of the Raft node. If its seed is 0, the server draws one. Storage writes are always asynchronous.
     public var raft: Config
     /// The founding members and their addresses, identical on all of them. Empty for a node that joins later.
     ///
     /// It bootstraps empty storage. After that, the membership comes from the log, and an address here is only tried when the log's fails.
     public var members: [NodeID: String]
-    /// The length of a tick. The election timeout is 10 to 20 ticks, so a disk sync must take well under 10.
+    /// The length of a tick. The election timeout is 10 to 20 ticks. A node pauses while a disk write takes longer than 100.
     public var tick: Duration = .milliseconds(50)
-    /// The log size that triggers a snapshot. The log must also have doubled since the last one, so a large state is not rewritten constantly.
+    /// The log size that triggers a snapshot. The log must also reach two thirds of the state's size, so that a large state is not rewritten
+    /// constantly. While another node takes one, the log may grow by half, and while a follower catches up, to three times that size.
     public var snapshotThresholdBytes: Int = 64 << 20
     /// How many entries are retained before a snapshot, for followers that lag slightly. They are also limited to a quarter of
     /// ``snapshotThresholdBytes``.
@@ -23,12 +24,18 @@
     /// The highest version of the state machine that this program supports. See ``StateMachine/upgrade(to:)``. A node refuses to start with a
     /// lower version than it has run with before.
     public var stateMachineVersion: UInt16 = 0
+    /// Whether a follower always tries the fast track, for demonstrations. Otherwise it measures both tracks and uses the faster one. See
+    /// ``ReplicatedNode/track``.
+    public var forcesFastTrack: Bool = false
 
-    /// The default settings: the fast track, pre-vote, a leader that steps down when it loses its quorum or is removed, and decision records
+    /// The default settings: the fast track with its extensions, pre-vote, a leader that steps down when it loses its quorum or is removed, and decision records
     /// for the metrics.
     public init(id: NodeID, members: [NodeID: String]) {
       raft = Config(id: id)
       raft.enableFastPath = true
+      // The extensions of the fast track. One belongs here only if members of every release can work with a node that uses it.
+      raft.appendsEagerly = true
+      raft.avoidsStalls = true
       raft.checkQuorum = true
       raft.preVote = true
       raft.stepDownOnRemoval = true

@@ -28,10 +28,32 @@
 
     /// The serialized state.
     var snapshot: [UInt8] { get }
+
+    /// Captures the current state, and returns a source of its ``snapshot`` that a background thread reads while commands are applied.
+    ///
+    /// The default serializes the state at once, on the thread that sends heartbeats. That is too slow beyond a few megabytes. A machine with
+    /// value semantics can return `ByteSource { try $0(self.snapshot[...]) }`, and a very large one should write piece by piece.
+    func captureSnapshot() -> ByteSource
+
+    /// Restores the state from a ``snapshot`` that is read piece by piece. The default reads all of it and calls ``init(restoring:)``.
+    init(readingSnapshot reader: ByteReader) throws
+
+    /// Like ``apply(_:)``, which the default calls, but without copying the command out of its log entry. A machine that stores slices of
+    /// `command` shares their memory with the log.
+    mutating func apply(sharing command: ArraySlice<UInt8>) -> Answer
   }
 
   extension StateMachine {
     /// Does nothing.
     public mutating func upgrade(to version: UInt16) {}
+
+    /// Serializes the state at once.
+    public func captureSnapshot() -> ByteSource { ByteSource(snapshot) }
+
+    /// Reads the whole snapshot into memory.
+    public init(readingSnapshot reader: ByteReader) throws { try self.init(restoring: reader.read(reader.remainingCount)) }
+
+    /// Copies the command.
+    public mutating func apply(sharing command: ArraySlice<UInt8>) -> Answer { apply(Array(command)) }
   }
 #endif

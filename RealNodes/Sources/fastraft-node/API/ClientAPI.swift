@@ -16,6 +16,8 @@ struct ClientAPI {
     var learners: [UInt64]
     var addresses: [String: String]
     var storeVersion: UInt16
+    var track: String
+    var trackReason: String
     var problem: String?
   }
 
@@ -47,7 +49,7 @@ struct ClientAPI {
       try await node.read { _ in }
       return Response(text: "ok")
     case ("metrics", nil): return await exposition()
-    case ("backup", nil): return Response(status: 200, body: try await node.backup().encoded)
+    case ("backup", nil): return try await Response(status: 200, streaming: node.backupSource())
     case ("orders", nil): throw HTTPError(403, "orders have a port of their own, which --allow-faults opens")
     default: throw HTTPError(404, "there are /keys, /keys/KEY, /status, /health, /metrics, /backup, /leader/ID and /members/ID")
     }
@@ -87,13 +89,14 @@ struct ClientAPI {
   }
 
   private func status() async -> Status {
-    let (status, members): (BasicStatus, ConfState) = (await node.status, await node.members)
+    let (status, members, track): (BasicStatus, ConfState, TrackChoice) = (await node.status, await node.members, await node.track)
     return Status(
       node: status.id.value, role: Self.name(of: status.softState.role), leader: status.softState.leader?.value ?? 0,
       term: status.hardState.term.value, commitIndex: status.hardState.commit, appliedIndex: status.applied,
       voters: members.voters.map(\.value), learners: members.learners.map(\.value),
       addresses: Dictionary(uniqueKeysWithValues: await node.addresses.map { ("\($0.key)", $0.value) }),
-      storeVersion: await node.readLocally { $0.version }, problem: await node.problem)
+      storeVersion: await node.readLocally { $0.version }, track: track.isFast ? "fast" : "classic", trackReason: track.reason,
+      problem: await node.problem)
   }
 
   private func exposition() async -> Response {

@@ -11,9 +11,12 @@ struct KeysAPI {
   let quota: Int
 
   func list() async throws -> Response {
-    // Serialized here rather than in the closure, which runs on the node's thread.
-    let machine: KeyValueMachine = try await node.read { $0 }
-    return Response(json: machine.json)
+    let json: ByteSource = try await node.read { $0.json }
+    let line: ByteSource = ByteSource { sink in
+      try json.write(to: sink)
+      try sink([UInt8(ascii: "\n")])
+    }
+    return try await Response(status: 200, streaming: line).with("content-type", "application/json")
   }
 
   func respond(to request: HTTPListener.Request, key: [UInt8]) async throws -> Response {
@@ -24,7 +27,7 @@ struct KeysAPI {
     case "GET", "HEAD": return try await read(command)
     case "PUT":
       guard String(validating: request.body, as: UTF8.self) != nil else { throw HTTPError(400, "a value has to be UTF-8 text") }
-      command.value = request.body
+      command.value = request.body[...]
     case "DELETE": break
     default: return .methodNotAllowed("GET, HEAD, PUT, DELETE")
     }
@@ -44,13 +47,15 @@ struct KeysAPI {
     // Version 0 has no revisions, and 0 is never an ETag.
     if query.ifMatch?.contains(revision ?? 0) == false { throw HTTPError(412, "the value has another ETag") }
     var response: Response = Response(status: query.ifNoneMatch?.contains(revision ?? 0) == true ? 304 : 200, text: "")
-    response.body = value + [UInt8(ascii: "\n")]
+    response.body = Array(value) + [UInt8(ascii: "\n")]
     return response.with("etag", revision.map { "\"\($0)\"" })
   }
 
   func write(_ command: KeyValueCommand) async throws -> Response {
-    try await requireSupport(for: command)
-    if await node.readLocally({ [quota] in $0.exceeds(quota, with: command) }) {
+    let (version, exceedsQuota): (UInt16, Bool) = await node.readLocally { [quota] in ($0.version, $0.exceeds(quota, with: command)) }
+    if version == 0 { try await requireSupport(for: command) }
+    // The cluster may have upgraded in the meantime.
+    if version > 0 ? exceedsQuota : await node.readLocally({ [quota] in $0.exceeds(quota, with: command) }) {
       throw HTTPError(507, "the store has reached its quota of \(quota) bytes; delete keys or raise --quota-bytes")
     }
     switch try await node.propose(command.bytes) {

@@ -1,7 +1,10 @@
+import RaftServer
+
 /// Version 1 of the state machine: keys and values are bytes, each value has a revision, and retries are deduplicated.
 struct ByteStore {
   struct Item: Hashable {
-    var value: [UInt8]
+    /// A slice of its log entry, so that the two share their memory.
+    var value: ArraySlice<UInt8>
     var revision: UInt64
   }
 
@@ -16,7 +19,7 @@ struct ByteStore {
   static let receiptCountMax: Int = 100_000
   static let magic: [UInt8] = Array("fastraft store 1\n".utf8)
 
-  private(set) var items: [[UInt8]: Item] = [:]
+  private(set) var items: ShardedDictionary<[UInt8], Item> = ShardedDictionary()
   /// The size of all keys and values.
   private(set) var byteCount: Int = 0
   private var revision: UInt64 = 1
@@ -25,14 +28,14 @@ struct ByteStore {
   private var receiptOrder: ArraySlice<[UInt8]> = []
 
   init(_ legacy: LegacyStore) {
-    for (key, value) in legacy.values { set(Array(key.utf8), to: Item(value: Array(value.utf8), revision: 1)) }
+    for (key, value) in legacy.values { set(Array(key.utf8), to: Item(value: ArraySlice(value.utf8), revision: 1)) }
   }
 
-  var sortedItems: [(key: [UInt8], value: Item)] { items.sorted { $0.key.lexicographicallyPrecedes($1.key) } }
+  var sortedItems: [(key: [UInt8], value: Item)] { items.elements.sorted { $0.key.lexicographicallyPrecedes($1.key) } }
 
   func hasReceipt(for command: KeyValueCommand) -> Bool { command.idempotencyKey.flatMap { receipts[$0] } != nil }
 
-  mutating func apply(_ bytes: [UInt8]) -> WriteResult {
+  mutating func apply(_ bytes: ArraySlice<UInt8>) -> WriteResult {
     guard let command: KeyValueCommand = KeyValueCommand(decoding: bytes) else { return .undecodable }
     guard let id: [UInt8] = command.idempotencyKey else { return execute(command).map { .applied(revision: $0) } ?? .conditionFailed }
     // FNV-1a.
@@ -69,41 +72,35 @@ struct ByteStore {
 extension ByteStore {
   /// ``magic``, the revision, the items in key order, and the receipts from oldest to newest. Numbers are 64 bits, little-endian, and each
   /// list and byte string is prefixed with its length.
-  var snapshot: [UInt8] {
-    var data: [UInt8] = Self.magic
-    data.reserveCapacity(byteCount + 24 * items.count + 64 * receipts.count + 64)
-    func write(_ number: UInt64) { withUnsafeBytes(of: number.littleEndian) { data.append(contentsOf: $0) } }
-    func write(bytes: [UInt8]) {
-      write(UInt64(bytes.count))
-      data += bytes
+  func writeSnapshot(to sink: ByteSource.Sink) throws {
+    func write(_ number: UInt64) throws { try sink(withUnsafeBytes(of: number.littleEndian) { ArraySlice($0) }) }
+    func write(bytes: ArraySlice<UInt8>) throws {
+      try write(UInt64(bytes.count))
+      try sink(bytes)
     }
-    write(revision)
-    write(UInt64(items.count))
-    for (key, item) in sortedItems {
-      write(bytes: key)
-      write(bytes: item.value)
-      write(item.revision)
+    let items: [(key: [UInt8], value: Item)] = sortedItems
+    try sink(Self.magic[...])
+    try write(revision)
+    try write(UInt64(items.count))
+    for (key, item) in items {
+      try write(bytes: key[...])
+      try write(bytes: item.value)
+      try write(item.revision)
     }
-    write(UInt64(receiptOrder.count))
+    try write(UInt64(receiptOrder.count))
     for id in receiptOrder {
-      write(bytes: id)
-      write(receipts[id]?.commandHash ?? 0)
-      write(receipts[id]?.revision ?? 0)
+      try write(bytes: id[...])
+      try write(receipts[id]?.commandHash ?? 0)
+      try write(receipts[id]?.revision ?? 0)
     }
-    return data
   }
 
-  init(restoring data: [UInt8]) throws {
-    var rest: ArraySlice<UInt8> = data.dropFirst(Self.magic.count)
-    func take(_ count: UInt64) throws -> ArraySlice<UInt8> {
-      guard count <= rest.count else { throw NodeError("the store's snapshot is incomplete") }
-      defer { rest = rest.dropFirst(Int(count)) }
-      return rest.prefix(Int(count))
-    }
-    func number() throws -> UInt64 { try take(8).withUnsafeBytes { UInt64(littleEndian: $0.loadUnaligned(as: UInt64.self)) } }
-    func bytes() throws -> [UInt8] { Array(try take(number())) }
+  init(readingSnapshot reader: ByteReader) throws {
+    func number() throws -> UInt64 { try reader.read(8).withUnsafeBytes { UInt64(littleEndian: $0.loadUnaligned(as: UInt64.self)) } }
+    func bytes() throws -> [UInt8] { try reader.read(Int(clamping: number())) }
+    _ = try reader.read(Self.magic.count)
     revision = try number()
-    for _ in 0..<(try number()) { set(try bytes(), to: Item(value: try bytes(), revision: try number())) }
+    for _ in 0..<(try number()) { set(try bytes(), to: Item(value: try bytes()[...], revision: try number())) }
     for _ in 0..<(try number()) {
       let id: [UInt8] = try bytes()
       remember(Receipt(commandHash: try number(), revision: try number()), as: id)

@@ -1,4 +1,5 @@
 import Foundation
+import RaftServer
 
 enum JSON {
   /// Equal values give equal bytes.
@@ -10,20 +11,21 @@ enum JSON {
   }
 
   /// An object of UTF-8 strings. `JSONEncoder` would merge keys that are canonically equivalent.
-  static func object(_ pairs: [(key: [UInt8], value: [UInt8])]) -> [UInt8] {
-    var json: [UInt8] = [UInt8(ascii: "{")]
-    for (key, value) in pairs {
-      if json.count > 1 { json.append(UInt8(ascii: ",")) }
-      append(key, to: &json)
-      json.append(UInt8(ascii: ":"))
-      append(value, to: &json)
+  static func writeObject(_ pairs: [(key: [UInt8], value: ArraySlice<UInt8>)], to sink: ByteSource.Sink) throws {
+    try sink([UInt8(ascii: "{")])
+    for (position, pair) in pairs.enumerated() {
+      try sink(ArraySlice((position == 0 ? "\"" : ",\"").utf8))
+      try writeEscaped(pair.key[...], to: sink)
+      try sink(ArraySlice("\":\"".utf8))
+      try writeEscaped(pair.value, to: sink)
+      try sink([UInt8(ascii: "\"")])
     }
-    json.append(UInt8(ascii: "}"))
-    return json
+    try sink([UInt8(ascii: "}")])
   }
 
-  private static func append(_ string: [UInt8], to json: inout [UInt8]) {
-    json.append(UInt8(ascii: "\""))
+  private static func writeEscaped(_ string: ArraySlice<UInt8>, to sink: ByteSource.Sink) throws {
+    guard string.contains(where: { $0 < 0x20 || $0 == UInt8(ascii: "\"") || $0 == UInt8(ascii: "\\") }) else { return try sink(string) }
+    var json: [UInt8] = []
     for byte in string {
       switch byte {
       case UInt8(ascii: "\""), UInt8(ascii: "\\"): json += [UInt8(ascii: "\\"), byte]
@@ -36,6 +38,6 @@ enum JSON {
       default: json.append(byte)
       }
     }
-    json.append(UInt8(ascii: "\""))
+    try sink(json[...])
   }
 }

@@ -20,7 +20,7 @@ struct KeyValueCommand: Hashable {
 
   var key: [UInt8]
   /// Nil deletes the key.
-  var value: [UInt8]?
+  var value: ArraySlice<UInt8>?
   var ifMatch: Revisions?
   var ifNoneMatch: Revisions?
   var idempotencyKey: [UInt8]?
@@ -34,22 +34,24 @@ struct KeyValueCommand: Hashable {
     if value == nil { bytes.append(UInt8(ascii: "-")) }
     // Version 0 takes a leading brace for JSON.
     bytes += PercentEncoding.encode(key, escaping: key.first == UInt8(ascii: "{") ? "={" : "=")
-    if let value { bytes += [UInt8(ascii: "=")] + value }
+    guard let value else { return bytes }
+    bytes.append(UInt8(ascii: "="))
+    bytes += value
     return bytes
   }
 }
 
 extension KeyValueCommand {
-  init?(decoding bytes: [UInt8]) {
+  init?(decoding bytes: ArraySlice<UInt8>) {
     self.init(key: [])
-    var rest: ArraySlice<UInt8> = bytes[...]
+    var rest: ArraySlice<UInt8> = bytes
     if rest.starts(with: "%(".utf8) {
       guard let end: Int = rest.firstIndex(of: UInt8(ascii: ")")) else { return nil }
-      for option in rest[2..<end].split(separator: UInt8(ascii: ";")) { guard read(option: option) else { return nil } }
+      for option in rest[..<end].dropFirst(2).split(separator: UInt8(ascii: ";")) { guard read(option: option) else { return nil } }
       rest = rest[(end + 1)...]
     }
     if let equals: Int = rest.firstIndex(of: UInt8(ascii: "=")) {
-      (value, rest) = (Array(rest[(equals + 1)...]), rest[..<equals])
+      (value, rest) = (rest[(equals + 1)...], rest[..<equals])
     } else if rest.popFirst() != UInt8(ascii: "-") {
       return nil
     }

@@ -18,25 +18,44 @@ struct KeyValueMachine: StateMachine {
 
   init() {}
 
-  init(restoring data: [UInt8]) throws {
-    if data.starts(with: ByteStore.magic) { store = try ByteStore(restoring: data) } else { legacy = try LegacyStore(restoring: data) }
+  init(restoring data: [UInt8]) throws { try self.init(readingSnapshot: ByteReader(data)) }
+
+  init(readingSnapshot reader: ByteReader) throws {
+    if try reader.peek(min(ByteStore.magic.count, reader.remainingCount)) == ByteStore.magic {
+      store = try ByteStore(readingSnapshot: reader)
+    } else {
+      legacy = try LegacyStore(restoring: reader.read(reader.remainingCount))
+    }
   }
 
   var version: UInt16 { store == nil ? 0 : 1 }
-  var snapshot: [UInt8] { store?.snapshot ?? legacy.snapshot }
-  /// All keys and values as a JSON object.
-  var json: [UInt8] { store.map { JSON.object($0.sortedItems.map { ($0.key, $0.value.value) }) } ?? legacy.snapshot }
+  /// The source throws only if its sink does.
+  var snapshot: [UInt8] { (try? captureSnapshot().collect()) ?? [] }
 
-  mutating func apply(_ command: [UInt8]) -> WriteResult {
+  func captureSnapshot() -> ByteSource {
+    ByteSource { sink in if let store { try store.writeSnapshot(to: sink) } else { try sink(legacy.snapshot[...]) } }
+  }
+
+  /// All keys and values as a JSON object.
+  var json: ByteSource {
+    ByteSource { sink in
+      guard let store else { return try sink(legacy.snapshot[...]) }
+      try JSON.writeObject(store.sortedItems.map { ($0.key, $0.value.value) }, to: sink)
+    }
+  }
+
+  mutating func apply(_ command: [UInt8]) -> WriteResult { apply(sharing: command[...]) }
+
+  mutating func apply(sharing command: ArraySlice<UInt8>) -> WriteResult {
     if let result: WriteResult = store?.apply(command) { return result }
-    return legacy.apply(command) ? .applied(revision: nil) : .undecodable
+    return legacy.apply(Array(command)) ? .applied(revision: nil) : .undecodable
   }
 
   mutating func upgrade(to version: UInt16) { if store == nil { (store, legacy) = (ByteStore(legacy), LegacyStore()) } }
 
-  func lookUp(_ key: [UInt8]) -> (value: [UInt8], revision: UInt64?)? {
+  func lookUp(_ key: [UInt8]) -> (value: ArraySlice<UInt8>, revision: UInt64?)? {
     if let store { return store.items[key].map { ($0.value, $0.revision) } }
-    return legacy.values[String(decoding: key, as: UTF8.self)].map { (Array($0.utf8), nil) }
+    return legacy.values[String(decoding: key, as: UTF8.self)].map { (ArraySlice($0.utf8), nil) }
   }
 
   /// Whether the current version would apply `command` exactly.
@@ -44,7 +63,7 @@ struct KeyValueMachine: StateMachine {
 
   /// Whether `command` would grow the keys and values beyond `quota`. Version 0 does not track its size.
   func exceeds(_ quota: Int, with command: KeyValueCommand) -> Bool {
-    guard let store, let value: [UInt8] = command.value, !store.hasReceipt(for: command) else { return false }
+    guard let store, let value: ArraySlice<UInt8> = command.value, !store.hasReceipt(for: command) else { return false }
     let growth: Int = value.count - (store.items[command.key]?.value.count ?? -command.key.count)
     return growth > 0 && store.byteCount + growth > quota
   }

@@ -53,7 +53,9 @@ struct LegacyStore {
     case .delete(let found) where command.value == nil: key = found
     default: return false
     }
-    guard key.utf8.elementsEqual(command.key), survivesSnapshot(command.key), survivesSnapshot(command.value ?? []) else { return false }
+    guard key.utf8.elementsEqual(command.key), survivesSnapshot(command.key), survivesSnapshot(Array(command.value ?? [])) else {
+      return false
+    }
     if let stored: Dictionary<String, String>.Index = values.index(forKey: key) { return values[stored].key.utf8.elementsEqual(key.utf8) }
     // Allowing only one spelling of a new key keeps two concurrent writes from colliding.
     return key.utf8.allSatisfy { $0 < 0x80 } || key.precomposedStringWithCanonicalMapping.utf8.elementsEqual(key.utf8)

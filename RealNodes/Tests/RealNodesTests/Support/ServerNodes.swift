@@ -9,6 +9,8 @@ import RaftStorage
 struct History: StateMachine {
   var commands: [String] = []
   let snapshotCount = Counter()
+  /// Snapshots wait here.
+  let gate = Gate()
 
   init() {}
   init(restoring data: [UInt8]) throws { commands = String(decoding: data, as: UTF8.self).split(separator: "\n").map(String.init) }
@@ -23,6 +25,13 @@ struct History: StateMachine {
   var snapshot: [UInt8] {
     snapshotCount.add()
     return Array(commands.joined(separator: "\n").utf8)
+  }
+
+  func captureSnapshot() -> ByteSource {
+    ByteSource { sink in
+      gate.pass()
+      try sink(snapshot[...])
+    }
   }
 }
 
@@ -40,13 +49,17 @@ private struct LegacyTransport: Transport {
 
 /// Nodes in this process, with real sockets and files.
 actor ServerNodes {
-  typealias Node = ReplicatedNode<History, FaultyStorage<WriteAheadLog>>
+  typealias Node = ReplicatedNode<History, FaultyStorage<GatedLog>>
+
+  static let frameByteCountMax = 400_000
 
   let directory = FileManager.default.temporaryDirectory.appending(path: "real-nodes-\(UUID().uuidString)")
   private let port = PortBlock.take()
   private let configure: @Sendable (inout ServerConfig) -> Void
   private var runs: [NodeID: Task<Void, any Error>] = [:]
   private(set) var nodes: [NodeID: Node] = [:]
+  /// Disk writes wait here.
+  private(set) var gates: [NodeID: Gate] = [:]
   private(set) var links: [NodeID: FaultyTransport] = [:]
 
   /// - Parameter configure: changes the usual settings of each node.
@@ -61,11 +74,13 @@ actor ServerNodes {
   @discardableResult
   func start(
     _ id: NodeID, members: ClosedRange<NodeID>? = 1...3, disk: DiskFaults = DiskFaults(), security: (any ConnectionSecurity)? = nil,
-    recorder: FlightRecorder? = nil, isLegacy: Bool = false, adjust: @Sendable (inout ServerConfig) -> Void = { _ in }
+    recorder: FlightRecorder? = nil, isLegacy: Bool = false, hasSnapshotDirectory: Bool = true,
+    adjust: @Sendable (inout ServerConfig) -> Void = { _ in }
   ) throws -> Node {
     var options = TCPTransport.Options()
     options.security = security
     options.connectionsMax = 20
+    options.frameByteCountMax = Self.frameByteCountMax
     var config = ServerConfig(id: id, members: members.map { Dictionary(uniqueKeysWithValues: $0.map { ($0, address(of: $0)) }) } ?? [:])
     config.tick = .milliseconds(10)
     configure(&config)
@@ -75,13 +90,25 @@ actor ServerNodes {
     logger.logLevel = ProcessInfo.processInfo.environment["FASTRAFT_LOG"].flatMap { Logger.Level(rawValue: $0) } ?? .critical
     let transport = FaultyTransport(try TCPTransport(node: id, address: address(of: id), options: options, logger: logger))
     links[id] = transport
+    let log = GatedLog(
+      base: try WriteAheadLog(directory: directory.appending(path: "\(id)").path, node: id), hasSnapshotDirectory: hasSnapshotDirectory)
+    gates[id] = log.gate
     let node = try Node(
       config: config, transport: isLegacy ? LegacyTransport(base: transport) : transport,
-      storage: FaultyStorage(WriteAheadLog(directory: directory.appending(path: "\(id)").path, node: id), faults: disk),
+      storage: FaultyStorage(log, faults: disk),
       stateMachine: History(), logger: logger, recorder: recorder)
     nodes[id] = node
     runs[id] = Task { try await node.run() }
     return node
+  }
+
+  /// Starts three nodes, and waits until all serve reads.
+  func startCluster(disks: [NodeID: DiskFaults] = [:]) async throws -> (leader: NodeID, follower: NodeID) {
+    for id: NodeID in 1...3 { try start(id, disk: disks[id] ?? DiskFaults()) }
+    while true {
+      for node in nodes.values { while (try? await node.read { _ in }) == nil { try await Task.sleep(for: .milliseconds(10)) } }
+      if let leader = await nodes[1]?.status.softState.leader { return (leader, NodeID(leader.value % 3 + 1)) }
+    }
   }
 
   /// Stops a node gracefully.

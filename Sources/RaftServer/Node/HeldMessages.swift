@@ -1,9 +1,8 @@
 #if RealNodes
   import Raft
 
-  /// Forwarded proposals that arrived during a leader change. Raft would drop them without telling the proposer, whereas delaying a message
-  /// is always safe.
-  struct HeldProposals {
+  /// Messages that have arrived too early. Delaying a message is always safe.
+  struct HeldMessages {
     private static let byteCountMax: Int = 64 << 20
 
     private var held: [(message: Message, deadline: Int)] = []

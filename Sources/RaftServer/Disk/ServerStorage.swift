@@ -3,6 +3,8 @@
   import RaftStorage
 
   /// The storage of a ``ReplicatedNode``: a durable log that also takes snapshots.
+  ///
+  /// The node reads it once, at the start, and then keeps a copy of the log in memory. It calls the storage from one background thread.
   public protocol ServerStorage: DurableStorage {
     /// The size of the log, which triggers snapshots.
     var byteCount: Int { get }
@@ -22,11 +24,24 @@
     /// Saves a snapshot and compacts the log, retaining `leadingEntries` entries before the snapshot.
     mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError)
 
+    /// Returns the slow part of ``keep(_:leadingEntries:)``, which the node runs on another thread while writes continue. It then calls
+    /// ``keep(_:leadingEntries:)`` with the same arguments.
+    func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void
+
+    /// A directory in which the node may store large snapshots as files. The storage then gets only a short reference as a snapshot's data.
+    var snapshotDirectory: String? { get }
+
     /// Releases the storage.
     func close()
   }
 
   extension ServerStorage {
+    /// Prepares nothing, so writes wait while ``keep(_:leadingEntries:)`` runs.
+    public func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void { {} }
+
+    /// No directory. Snapshots are then held in memory, and each must fit in one message.
+    public var snapshotDirectory: String? { nil }
+
     /// Nothing was truncated.
     public var truncatedByteCount: Int { 0 }
 

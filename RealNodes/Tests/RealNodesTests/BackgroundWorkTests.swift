@@ -1,0 +1,116 @@
+import Foundation
+import Raft
+import RaftServer
+import Testing
+
+@Suite("Slow disks and large states", .serialized, .timeLimit(.minutes(2))) struct BackgroundWorkTests {
+  private func command(_ number: Int, size: Int) -> [UInt8] { Array("\(number) ".utf8) + [UInt8](repeating: 0x61, count: size) }
+
+  private func snapshotFiles(of node: NodeID, _ servers: ServerNodes) throws -> [String] {
+    try FileManager.default.contentsOfDirectory(atPath: servers.directory.appending(path: "\(node)").path).filter { $0.contains(".frsnap") }
+  }
+
+  @Test("A leader sends heartbeats during a sync, and commits nothing before it ends") func slowSync() async throws {
+    let servers = try ServerNodes { ($0.tick, $0.requestTimeoutTicks, $0.raft.electionTicks) = (.milliseconds(50), 1000, 20) }
+    let (leader, follower) = try await servers.startCluster()
+    let (node, gate) = (try #require(await servers.nodes[leader]), try #require(await servers.gates[leader]))
+    let before = await node.status.hardState
+    gate.close()
+    let write = Task { try await node.propose([1]) }
+    try await eventually("the sync") { gate.blocked.value > 0 }
+    // Each read needs a round of heartbeats.
+    for _ in 1...50 { #expect(try await servers.nodes[follower]?.read { $0.commands } == []) }
+    #expect(await node.status.hardState == before)
+    gate.open()
+    #expect(try await write.value == 1)
+    try await servers.end()
+  }
+
+  @Test("A leader whose disk hangs is replaced") func hangingDisk() async throws {
+    let servers = try ServerNodes { ($0.tick, $0.requestTimeoutTicks) = (.milliseconds(20), 1000) }
+    let (leader, follower) = try await servers.startCluster()
+    let (node, gate) = (try #require(await servers.nodes[leader]), try #require(await servers.gates[leader]))
+    gate.close()
+    let write = Task { try await node.propose([1]) }
+    try await eventually("the pause") { await node.problem?.contains("has not finished a write") == true }
+    try await eventually("a write elsewhere") { (try? await servers.nodes[follower]?.propose([2])) != nil }
+    write.cancel()
+    gate.open()
+    try await eventually("recovery") { await node.readLocally { $0.commands.contains("\u{2}") } }
+    try await servers.end()
+  }
+
+  @Test("Writes continue during a snapshot, which holds the state at its own index") func slowSnapshot() async throws {
+    let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.trailingEntries, $0.requestTimeoutTicks) = (2000, 0, 1000) }
+    var node = try await servers.start(1, members: 1...1)
+    let gate = await node.readLocally { $0.gate }
+    gate.close()
+    for number in 1...60 { _ = try await node.propose(command(number, size: 100)) }
+    #expect(gate.blocked.value == 1)
+    gate.open()
+    try await eventually("the snapshot") { try snapshotFiles(of: 1, servers).contains { $0.hasSuffix(".frsnap") } }
+    try await servers.stop(1)
+    node = try await servers.start(1, members: 1...1)
+    #expect(try await node.read { $0.commands.map { Array($0.utf8) } } == (1...60).map { command($0, size: 100) })
+    try await servers.end()
+  }
+
+  @Test("A snapshot that exceeds the frame limit reaches a joiner, despite lost chunks", arguments: [true, false])
+  func chunks(hasSnapshotDirectory: Bool) async throws {
+    let servers = try ServerNodes {
+      ($0.snapshotThresholdBytes, $0.requestTimeoutTicks, $0.raft.sizePerMessageMax) = (200_000, 3000, 200_000)
+    }
+    let first = try await servers.start(1, members: 1...1)
+    let count = 3 * ServerNodes.frameByteCountMax / 100_000
+    for number in 1...count { _ = try await first.propose(command(number, size: 100_000)) }
+    try await eventually("a snapshot") { try !snapshotFiles(of: 1, servers).isEmpty }
+    await servers.links[1]?.change(linkTo: 2, .block(.readIndexResponse, true))
+    try await servers.start(2, members: nil, hasSnapshotDirectory: hasSnapshotDirectory)
+    let change = Task { try? await first.changeMembership([.add(2, at: servers.address(of: 2))]) }
+    if hasSnapshotDirectory { try await eventually("the download") { try !snapshotFiles(of: 2, servers).isEmpty } }
+    await servers.links[1]?.change(linkTo: 2, .block(.readIndexResponse, false))
+    let states = try await servers.states(count: count)
+    #expect(states[0].count == count && states[0] == states[1])
+    await change.value
+    try await eventually("the removal of old files") { try snapshotFiles(of: 1, servers).count == 1 }
+    try await servers.stop(2)
+    let second = try await servers.start(2, members: nil, hasSnapshotDirectory: hasSnapshotDirectory)
+    #expect(await second.readLocally { $0.commands.count } == count)
+    try await servers.end()
+  }
+
+  @Test("An older release gets the contents of a snapshot file in one message") func legacyJoiner() async throws {
+    let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.requestTimeoutTicks) = (2000, 3000) }
+    let first = try await servers.start(1, members: 1...1)
+    try await first.changeMembership([.addLearner(3, at: servers.address(of: 3))])
+    for number in 1...40 { _ = try await first.propose(command(number, size: 100)) }
+    try await eventually("a snapshot") { try !snapshotFiles(of: 1, servers).isEmpty }
+    try await servers.start(3, members: nil, isLegacy: true)
+    let states = try await servers.states(count: 40)
+    #expect(try states[0].count == 40 && states[0] == states[1] && snapshotFiles(of: 3, servers).isEmpty)
+    try await servers.end()
+  }
+
+  @Test("Large listings and backups are streamed whole, and restore a cluster") func streams() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      try await servers.start(1)
+      let pairs = Dictionary(uniqueKeysWithValues: (1...3).map { ("k\($0)", String(repeating: "\($0)\"", count: 200_000)) })
+      for (key, value) in pairs { try await servers.insist(1, "keys/\(key)", put: value) }
+      let (listing, backup) = (servers.directory.appending(path: "keys"), servers.directory.appending(path: "backup"))
+      let host = servers.address(of: 101)
+      // One connection serves both.
+      let fetched = try await Shell.run([
+        "curl", "-sf", "--noproxy", "*", "-o", listing.path, "\(host)/keys", "-o", backup.path, "\(host)/backup",
+      ])
+      #expect(try fetched.status == 0 && JSONDecoder().decode([String: String].self, from: Data(contentsOf: listing)) == pairs)
+      await servers.kill(1)
+      try FileManager.default.removeItem(at: servers.data(of: 1))
+      await servers.use(["--restore", backup.path])
+      try await servers.start(1)
+      #expect(try await servers.exitStatus(of: 1) == 0)
+      await servers.use([])
+      try await servers.start(1)
+      #expect(try await servers.insist(1, "keys/k2") == pairs["k2"])
+    }
+  }
+}

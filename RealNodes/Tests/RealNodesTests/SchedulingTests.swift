@@ -1,0 +1,98 @@
+import Raft
+import Testing
+
+@testable import RaftServer
+
+@Suite("Choosing tracks, snapshots and writes") struct SchedulingTests {
+  /// Sends lone proposals, and returns how many took the fast track.
+  private func propose(_ count: Int, fast: Int, classic: Int, _ chooser: inout TrackChooser) -> Int {
+    (0..<count).count { _ in
+      let isFast = chooser.choose(waitingCount: 1, byteCount: 64, at: 0)
+      chooser.record(.milliseconds(isFast ? fast : classic), isFast: isFast)
+      return isFast
+    }
+  }
+
+  @Test("The faster track is used, the other is probed rarely, and a margin prevents flapping") func tracks() {
+    var chooser = TrackChooser()
+    #expect(propose(6, fast: 30, classic: 40, &chooser) == 3)
+    #expect((305..<320).contains(propose(320, fast: 30, classic: 40, &chooser)))
+    #expect(chooser.choice.reason == "the median latency is 30.0 ms on the fast track and 40.0 ms on the classic track")
+    #expect(propose(320, fast: 39, classic: 40, &chooser) > 300)
+    #expect(propose(320, fast: 50, classic: 40, &chooser) < 20)
+    #expect(propose(320, fast: 39, classic: 40, &chooser) < 20)
+    _ = propose(128, fast: 30, classic: 40, &chooser)
+    #expect(chooser.choice.isFast)
+  }
+
+  @Test("Queues and large values take the classic track") func load() {
+    var chooser = TrackChooser()
+    _ = propose(10, fast: 30, classic: 40, &chooser)
+    let choices = [(64, 64, 0), (1, 64, 19), (1, 100_000, 20), (1, 64, 20)].map { chooser.choose(waitingCount: $0, byteCount: $1, at: $2) }
+    #expect(choices == [false, false, false, true])
+  }
+
+  @Test("A follower measures the tracks, unless the fast one is forced", .timeLimit(.minutes(2)), arguments: [false, true])
+  func measurement(isForced: Bool) async throws {
+    let servers = try ServerNodes { ($0.tick, $0.forcesFastTrack, $0.raft.electionTicks) = (.milliseconds(50), isForced, 20) }
+    let follower = try await servers.startCluster().follower
+    let node = try #require(await servers.nodes[follower])
+    for _ in 1...30 { _ = try await node.propose([1]) }
+    #expect(await node.track.reason.hasPrefix(isForced ? "the fast track is forced" : "the median latency is"))
+    try await servers.end()
+  }
+
+  @Test("Nodes that are due together take their snapshots in turn") func staggering() {
+    var schedules = [SnapshotSchedule](repeating: SnapshotSchedule(thresholdBytes: 1000, latest: Snapshot()), count: 3)
+    var starts: [Int: Int] = [:]
+    for tick in 10..<200 {
+      let busy = starts.filter { $0.value + 30 > tick }.keys
+      for rank in 0..<3 where starts[rank] == nil {
+        if !busy.isEmpty { schedules[rank].peerIsBusy(at: tick) }
+        if schedules[rank].isTurn(logByteCount: 1001, at: tick, rank: rank, hasLaggard: false) { starts[rank] = tick }
+      }
+    }
+    let order = starts.values.sorted()
+    #expect(order.count == 3 && zip(order, order.dropFirst()).allSatisfy { $0 + 30 <= $1 })
+  }
+
+  @Test("Waiting for a peer or a laggard ends when the log gets too large") func limits() {
+    var schedule = SnapshotSchedule(thresholdBytes: 1000, latest: Snapshot())
+    schedule.peerIsBusy(at: 0)
+    let turns = [(1400, false), (1600, false), (2900, true), (3100, true)].map {
+      schedule.isTurn(logByteCount: $0, at: 0, rank: 0, hasLaggard: $1)
+    }
+    #expect(turns == [false, true, false, true])
+  }
+
+  @Test("Merged writes store the same as separate ones, and no response overtakes a sync") func writes() throws {
+    var (random, queue, separate, merged) = (SeededNumbers(state: 1), WriteQueue(), MemoryStorage(), MemoryStorage())
+    var (running, lastSync, durable): (StorageWrite?, LogIndex, LogIndex) = (nil, 0, 0)
+    var required: [LogIndex: LogIndex] = [:]
+    for step: LogIndex in 1...2000 {
+      var write = StorageWrite(hardState: HardState(term: 1, commit: step))
+      if Bool.random(using: &random) {
+        let first = max(separate.lastIndex() + 1, 4) - .random(in: 0...3, using: &random)
+        write.entries = (min(first, separate.lastIndex() + 1)...first + 1).map { Entry(term: Term(step), index: $0) }
+        write.slotWrites = [.remove(step % 5), .insert(Entry(term: Term(step), index: step % 3))]
+        lastSync = step
+      }
+      try separate.write(write)
+      required[step] = lastSync
+      var released = queue.add(write, mustSync: lastSync == step, responses: [Message(kind: .appendResponse, index: step)], at: Int(step))
+      if let write = running, Int.random(in: 0..<3, using: &random) == 0 {
+        try merged.write(write)
+        (running, durable) = (nil, merged.hardState.commit)
+        released += queue.succeeded()
+      }
+      for response in released { try #require(required[response.index, default: .max] <= durable) }
+      for response in released { required[response.index] = nil }
+      running = running ?? queue.start(at: Int(step))?.write
+    }
+    for batch in queue.batches { try merged.write(batch.write) }
+    #expect(required.count == queue.batches.flatMap(\.responses).count && merged.slots == separate.slots)
+    #expect(
+      try merged.entries(from: 1, to: merged.lastIndex() + 1, sizeInBytesMax: .max)
+        == separate.entries(from: 1, to: separate.lastIndex() + 1, sizeInBytesMax: .max))
+  }
+}

@@ -1,0 +1,57 @@
+import Foundation
+import Raft
+import RaftServer
+import RaftStorage
+import Synchronization
+
+/// Blocks threads while it is closed.
+final class Gate: Sendable {
+  private let isClosed = Atomic(false)
+  /// Counts the threads that have had to wait.
+  let blocked = Counter()
+
+  func close() { isClosed.store(true, ordering: .relaxed) }
+  func open() { isClosed.store(false, ordering: .relaxed) }
+
+  func pass() {
+    if isClosed.load(ordering: .relaxed) { blocked.add() }
+    while isClosed.load(ordering: .relaxed) { usleep(1000) }
+  }
+}
+
+/// A log whose syncs take as long as a test wants.
+struct GatedLog: ServerStorage {
+  var base: WriteAheadLog
+  let hasSnapshotDirectory: Bool
+  let gate = Gate()
+
+  mutating func write(_ write: StorageWrite, mustSync: Bool) throws(StorageError) {
+    if mustSync { gate.pass() }
+    try base.write(write, mustSync: mustSync)
+  }
+
+  mutating func saveMetadata(_ bytes: [UInt8], mustSync: Bool) throws(StorageError) {
+    if mustSync { gate.pass() }
+    try base.saveMetadata(bytes, mustSync: mustSync)
+  }
+
+  var snapshotDirectory: String? { hasSnapshotDirectory ? base.snapshotDirectory : nil }
+  var byteCount: Int { base.byteCount }
+  var isBroken: Bool { base.isBroken }
+  var metadata: [UInt8] { base.metadata }
+  mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) {
+    try base.keep(snapshot, leadingEntries: leadingEntries)
+  }
+  func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
+    try base.prepareToKeep(snapshot, leadingEntries: leadingEntries)
+  }
+  func close() { base.close() }
+  func initialState() throws(StorageError) -> InitialState { try base.initialState() }
+  func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
+    try base.entries(from: first, to: end, sizeInBytesMax: sizeInBytesMax)
+  }
+  func term(at index: LogIndex) throws(StorageError) -> Term { try base.term(at: index) }
+  func firstIndex() -> LogIndex { base.firstIndex() }
+  func lastIndex() -> LogIndex { base.lastIndex() }
+  func snapshot() throws(StorageError) -> Snapshot { try base.snapshot() }
+}

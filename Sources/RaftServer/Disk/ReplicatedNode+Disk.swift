@@ -1,0 +1,67 @@
+#if RealNodes
+  import Raft
+
+  extension ReplicatedNode {
+    /// Why the node is paused, or nil. A paused node behaves as if it were down, so the others continue without it.
+    var diskProblem: String? {
+      if let error: StorageError = writes.rejection { return "the disk rejects writes: \(error)" }
+      return writes.isHanging(since: now - 10 * config.raft.electionTicks) ? "the disk has not finished a write for a long time" : nil
+    }
+
+    func startWriteIfDue() {
+      guard let (write, mustSync) = writes.start(at: now) else { return }
+      startJob { server in
+        do { try await server.perform(write, mustSync: mustSync) } catch { server.fail(error) }
+        server.work()
+      }
+    }
+
+    private func perform(_ write: StorageWrite, mustSync: Bool) async throws {
+      do { try await disk.run { try $0.write(write, mustSync: mustSync) } } catch let error as StorageError {
+        guard case .failed = error, !disk.summary.isBroken else { throw error }
+        if writes.rejection == nil { logger.error("the disk rejects writes; the node is paused until it accepts them: \(error)") }
+        return writes.failed(with: error, at: now)
+      }
+      if writes.rejection != nil { logger.notice("the disk accepts writes again") }
+      if let commit: LogIndex = write.hardState?.commit { storedCommit = commit }
+      if let snapshot: Snapshot = write.snapshot, phase != .ended { try await install(snapshot) }
+      deliver(writes.succeeded())
+      releaseDelayedMessages()
+    }
+
+    /// Hands out the messages that were waiting for the disk or the state machine.
+    func deliver(_ responses: [Message]) {
+      if responses.isEmpty || phase == .ended || failure != nil { return }
+      send(responses.filter { $0.to != config.raft.id })
+      for response in responses where response.to == config.raft.id { try? node.step(response) }
+    }
+
+    /// Delays a message that this node must not act on before one of its writes is durable. Returns false for any other message.
+    ///
+    /// A leader could commit with its followers' acknowledgements alone. But they take its commit index as proof of what is on its disk (see
+    /// ``Watermark``), so after a crash they would conclude that it has lost data.
+    func delayUntilWritten(_ message: Message) -> Bool {
+      let isEarly: Bool = message.kind == .appendResponse && !message.reject && writes.isBusy && message.index > disk.summary.lastIndex
+      guard isEarly || unsavedPeers.contains(message.from) else { return false }
+      delayedMessages.hold(message, until: now + 10 * config.raft.electionTicks)
+      return true
+    }
+
+    func releaseDelayedMessages() {
+      if delayedMessages.isEmpty || phase == .ended { return }
+      for message in delayedMessages.release() where failure == nil { receive(message) }
+    }
+
+    /// Writes what is still queued, so that the next start knows the latest commit index, and closes the storage.
+    func closeDisk() async {
+      let remaining: [WriteQueue.Batch] = failure == nil ? writes.batches : []
+      let metadata: [UInt8]? = failure == nil && hasUnsavedIdentity ? identity.encoded : nil
+      let hasNewPeers: Bool = !unsavedPeers.isEmpty
+      try? await disk.run { storage in
+        defer { storage.close() }
+        for batch in remaining { try storage.write(batch.write, mustSync: batch.mustSync) }
+        if let metadata { try storage.saveMetadata(metadata, mustSync: hasNewPeers) }
+      }
+    }
+  }
+#endif

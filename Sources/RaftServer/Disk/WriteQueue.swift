@@ -1,0 +1,76 @@
+#if RealNodes
+  import Raft
+
+  /// The writes that wait for the disk, and the messages that wait for them. Consecutive writes are merged into one record and one sync.
+  struct WriteQueue {
+    struct Batch {
+      var write: StorageWrite
+      var mustSync: Bool
+      var responses: [Message] = []
+      let queuedAt: Int
+    }
+
+    /// Oldest first.
+    private(set) var batches: [Batch] = []
+    /// Why the disk has rejected the first batch, until a retry succeeds.
+    private(set) var rejection: StorageError?
+    /// When the first batch was handed to the disk, or nil if it is not being written.
+    private var startedAt: Int?
+    private var backoff: Backoff = Backoff(1...4)
+
+    /// Whether a sync is pending.
+    var isBusy: Bool { batches.contains { $0.mustSync } }
+
+    /// Returns `responses` if everything that they depend on is durable already.
+    mutating func add(_ write: StorageWrite, mustSync: Bool, responses: [Message], at tick: Int) -> [Message] {
+      let last: Int = batches.count - 1
+      if last >= (startedAt == nil ? 0 : 1) && write.snapshot == nil && batches[last].write.snapshot == nil {
+        batches[last].write.merge(write)
+        if mustSync { batches[last].mustSync = true }
+      } else if !write.isEmpty {
+        batches.append(Batch(write: write, mustSync: mustSync, queuedAt: tick))
+      }
+      guard let position: Int = batches.lastIndex(where: { $0.mustSync }) else { return responses }
+      batches[position].responses += responses
+      return []
+    }
+
+    /// The batch to write now. A commit index alone waits for the next write or tick, which saves waking the disk's thread.
+    mutating func start(at tick: Int) -> (write: StorageWrite, mustSync: Bool)? {
+      guard startedAt == nil, let first: Batch = batches.first, isBusy || first.queuedAt < tick, backoff.allowsAttempt(at: tick) else {
+        return nil
+      }
+      startedAt = tick
+      return (first.write, first.mustSync)
+    }
+
+    /// Returns the messages that were waiting for the batch.
+    mutating func succeeded() -> [Message] {
+      (startedAt, rejection) = (nil, nil)
+      backoff = Backoff(1...4)
+      return batches.removeFirst().responses
+    }
+
+    mutating func failed(with error: StorageError, at tick: Int) {
+      // Retrying a snapshot may rewrite the whole state.
+      if rejection == nil && batches[0].write.snapshot != nil { backoff = Backoff(1...200) }
+      (startedAt, rejection) = (nil, error)
+      backoff.failed(at: tick)
+    }
+
+    /// Whether a write has been running since before `tick`. Restoring a snapshot may take any time.
+    func isHanging(since tick: Int) -> Bool { startedAt.map { $0 < tick } == true && batches[0].write.snapshot == nil }
+  }
+
+  extension StorageWrite {
+    /// Adds the effect of a later write. Neither may have a snapshot.
+    fileprivate mutating func merge(_ later: StorageWrite) {
+      hardState = later.hardState ?? hardState
+      if let first: LogIndex = later.entries.first?.index {
+        while let last: LogIndex = entries.last?.index, last >= first { entries.removeLast() }
+        entries += later.entries
+      }
+      slotWrites += later.slotWrites
+    }
+  }
+#endif

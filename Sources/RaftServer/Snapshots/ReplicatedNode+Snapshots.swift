@@ -1,0 +1,120 @@
+#if RealNodes
+  import Raft
+  import RaftStorage
+
+  extension ReplicatedNode {
+    /// Captures the state if a snapshot is due, and saves it in the background.
+    func startSnapshotIfDue() {
+      let size: Int = disk.summary.byteCount
+      guard phase == .running, schedule.isDue(logByteCount: size, at: now), state.appliedIndex > node.storage.snapshot().index else {
+        return
+      }
+      let rank: Int = state.members.all.count { $0 < config.raft.id }
+      guard schedule.isTurn(logByteCount: size, at: now, rank: rank, hasLaggard: hasLaggard) else { return }
+      (schedule.isRequested, schedule.isRunning) = (false, true)
+      announceSnapshot()
+      let source: ByteSource = state.captureSnapshot()
+      let draft: Snapshot = Snapshot(confState: state.members, index: state.appliedIndex)
+      logger.info("taking a snapshot", metadata: ["raft.index": "\(draft.index)"])
+      startJob { server in
+        do { try await server.save(draft, from: source) } catch {
+          server.schedule.isRequested = true
+          server.snapshotFailed(error)
+        }
+        Worker.release(source)
+        server.schedule.isRunning = false
+      }
+    }
+
+    /// Asks the other members to postpone their snapshots.
+    func announceSnapshot() {
+      let peers: [NodeID] = state.members.all.filter { peerLevels[$0, default: 0] >= 1 }
+      send(peers.map { SnapshotSignal.busy.message(from: config.raft.id, to: $0) })
+    }
+
+    private var hasLaggard: Bool {
+      guard node.basicStatus.softState.role == .leader else { return false }
+      var isFound: Bool = false
+      node.withProgress { peer, progress in if gate.isCatchingUp(peer, match: progress.match, at: now) { isFound = true } }
+      return isFound
+    }
+
+    private func save(_ draft: Snapshot, from source: ByteSource) async throws {
+      // An older peer cannot fetch a file, so one is avoided for longer.
+      let limit: Int = legacyPeers.isEmpty ? min(config.snapshotThresholdBytes / 16, SnapshotStore.inlineByteCountMax) : 64 << 20
+      var snapshot: Snapshot = draft
+      snapshot.data = try await snapshotWorker.run { [snapshots] in try snapshots.save(source, at: draft.index, inlineByteCountMax: limit) }
+      // A snapshot from the leader may overtake this one.
+      while phase != .ended && failure == nil && snapshot.index > node.storage.snapshot().index {
+        // Rule R12: the index must be committed on the classic track, and only then is its term final.
+        guard storedCommit >= snapshot.index, schedule.backoff.allowsAttempt(at: now) else {
+          try await Task.sleep(for: config.tick / 4)
+          continue
+        }
+        snapshot.term = try node.storage.term(at: snapshot.index)
+        do { try await compact(keeping: snapshot) } catch { snapshotFailed(error) }
+      }
+    }
+
+    private func compact(keeping snapshot: Snapshot) async throws {
+      let count: Int = try trailingEntryCount(before: snapshot.index)
+      let prepare: @Sendable () throws -> Void = try await disk.run { try $0.prepareToKeep(snapshot, leadingEntries: count) }
+      try await snapshotWorker.run(prepare)
+      try await disk.run { try $0.keep(snapshot, leadingEntries: count) }
+      schedule.backoff.succeeded()
+      guard snapshot.index > node.storage.snapshot().index else { return }
+      Worker.release(node.storage)
+      try node.storage.keep(snapshot, trailingEntries: count)
+      didStore(snapshot)
+      // Their file is gone, so the followers need a new offer.
+      abortUploads { _ in true }
+      let byteCount: Int = snapshot.file?.byteCount ?? snapshot.data.count
+      logger.info("saved a snapshot", metadata: ["raft.index": "\(snapshot.index)", "raft.bytes": "\(byteCount)"])
+    }
+
+    private func snapshotFailed(_ error: any Error) {
+      if phase == .ended { return }
+      if disk.summary.isBroken { return fail(error) }
+      schedule.backoff.failed(at: now)
+      if case StorageError.snapshotOutOfDate = error { return }
+      logger.error("could not save a snapshot, will retry: \(error)")
+    }
+
+    /// How many entries up to `index` fit within both limits of ``ServerConfig/trailingEntries``.
+    private func trailingEntryCount(before index: LogIndex) throws(StorageError) -> Int {
+      let first: LogIndex = max(node.storage.firstIndex(), index + 1 - min(LogIndex(config.trailingEntries), index))
+      if first > index { return 0 }
+      var budget: Int = config.snapshotThresholdBytes / 4
+      var count: Int = 0
+      for entry in try node.storage.entries(from: first, to: index + 1, sizeInBytesMax: .max).reversed() {
+        budget -= entry.data.count
+        if budget < 0 { break }
+        count += 1
+      }
+      return count
+    }
+
+    private func didStore(_ snapshot: Snapshot) {
+      schedule.stored(snapshot)
+      startJob { [snapshots, index = snapshot.index] server in try? await server.snapshotWorker.run { snapshots.removeFiles(before: index) }
+      }
+    }
+
+    /// Restores the state from the leader's snapshot, which is durable. Raft hands out no entries to apply in the meantime.
+    func install(_ snapshot: Snapshot) async throws {
+      didStore(snapshot)
+      guard snapshot.index > state.appliedIndex else { return }
+      let restored: ReplicatedState<Machine>
+      do { restored = try await transferWorker.run { [snapshots] in try ReplicatedState(restoring: snapshot, from: snapshots) } } catch {
+        if phase == .ended { return }
+        throw error
+      }
+      let former: ClusterInfo = state.cluster
+      Worker.release(state)
+      state = restored
+      try config.requireSupport(for: state.cluster.stateMachineVersion)
+      updateTransport(since: former)
+      logger.info("installed the leader's snapshot", metadata: ["raft.index": "\(snapshot.index)"])
+    }
+  }
+#endif

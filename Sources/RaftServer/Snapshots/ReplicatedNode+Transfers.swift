@@ -1,0 +1,155 @@
+#if RealNodes
+  import Raft
+  import RaftStorage
+
+  /// The snapshot files that a node is sending or receiving.
+  ///
+  /// The leader's `MsgSnap` carries only a reference. The follower holds that message back, fetches the file in chunks, and passes the message
+  /// to Raft once the file is durable.
+  struct SnapshotTransfers {
+    struct Incoming {
+      /// Tells a download from an earlier one of the same file.
+      let number: Int
+      let file: SnapshotFile
+      /// The latest `MsgSnap` for the file.
+      var offer: Message
+      let events: AsyncStream<SnapshotDownload.Event>.Continuation
+    }
+
+    /// For each follower that was offered a file, the tick of its last request.
+    var outgoing: [NodeID: Int] = [:]
+    var incoming: Incoming?
+    var downloadCount: Int = 0
+  }
+
+  /// The leader's side.
+  extension ReplicatedNode {
+    func sendSnapshot(_ message: Message) {
+      let peer: NodeID = message.to
+      transfers.outgoing[peer] = nil
+      guard let snapshot: Snapshot = message.snapshot, snapshot.file != nil else { return transport.send([message]) }
+      if peerLevels[peer, default: 0] >= 1 {
+        transfers.outgoing[peer] = now
+        return transport.send([message])
+      }
+      // An older release needs the whole state in the message.
+      startJob { [snapshots] server in
+        do {
+          let data: [UInt8] = try await server.transferWorker.run {
+            let reader: ByteReader = try snapshots.reader(of: snapshot)
+            return try reader.read(reader.remainingCount)
+          }
+          var whole: Message = message
+          whole.snapshot?.data = data
+          server.transport.send([whole])
+        } catch {
+          server.logger.warning("could not read the snapshot for node \(peer): \(error)")
+          server.handle(.snapshotSent(peer, succeeded: false))
+        }
+      }
+    }
+
+    private func serve(_ file: SnapshotFile, at offset: Int, to peer: NodeID) {
+      guard transfers.outgoing[peer] != nil, file == node.storage.snapshot().file, let directory: String = snapshots.directory else {
+        return
+      }
+      transfers.outgoing[peer] = now
+      startJob { server in
+        do {
+          let bytes: [UInt8] = try await server.transferWorker.run {
+            try file.read(at: offset, count: SnapshotSignal.chunkByteCount, in: directory)
+          }
+          server.send([SnapshotSignal.chunk(file, offset: offset, bytes: bytes).message(from: server.config.raft.id, to: peer)])
+        } catch {
+          guard file == server.node.storage.snapshot().file, !server.schedule.isRunning, !server.schedule.isRequested else { return }
+          server.logger.error("could not read the snapshot for node \(peer), will take a new one: \(error)")
+          server.schedule.isRequested = true
+        }
+      }
+    }
+
+    /// Gives up on followers by the tick of their last request. Raft offers them a snapshot again if they still need one.
+    func abortUploads(where isOver: (Int) -> Bool) {
+      for peer in transfers.outgoing.filter({ isOver($0.value) }).keys.sorted() {
+        transfers.outgoing[peer] = nil
+        if node.status.progress[peer]?.state == .snapshot { node.reportSnapshot(peer, succeeded: false) }
+      }
+    }
+
+    func tickTransfers() {
+      abortUploads { [limit = now - 4 * config.raft.electionTicks] in $0 < limit }
+      transfers.incoming?.events.yield(.tick)
+    }
+  }
+
+  /// The follower's side.
+  extension ReplicatedNode {
+    /// Handles a signal, or a snapshot whose file must be fetched first. Returns false for any other message.
+    func interceptSnapshotMessage(_ message: Message) -> Bool {
+      switch SnapshotSignal(message) {
+      case .busy?: schedule.peerIsBusy(at: now)
+      case .fetch(let file, let offset)?: serve(file, at: offset, to: message.from)
+      case .chunk(let file, let offset, let bytes)?:
+        if transfers.incoming?.file == file { transfers.incoming?.events.yield(.chunk(offset: offset, bytes: bytes)) }
+      case nil:
+        guard message.kind == .snapshot, let snapshot: Snapshot = message.snapshot, let file: SnapshotFile = snapshot.file else {
+          return false
+        }
+        // Raft answers an outdated snapshot without installing it.
+        let known: HardState = node.basicStatus.hardState
+        if (message.term > 0 && message.term < known.term) || snapshot.index <= known.commit { return false }
+        if file.index == snapshot.index { fetch(file, offeredIn: message) }
+      }
+      return true
+    }
+
+    private func fetch(_ file: SnapshotFile, offeredIn message: Message) {
+      if transfers.incoming?.file == file {
+        transfers.incoming?.offer = message
+        return
+      }
+      transfers.incoming?.events.finish()
+      transfers.downloadCount += 1
+      let (events, continuation) = AsyncStream<SnapshotDownload.Event>.makeStream()
+      transfers.incoming = SnapshotTransfers.Incoming(number: transfers.downloadCount, file: file, offer: message, events: continuation)
+      continuation.yield(.tick)
+      logger.info("fetching a snapshot", metadata: ["raft.index": "\(file.index)", "raft.bytes": "\(file.byteCount)"])
+      startJob { [number = transfers.downloadCount] server in
+        var data: [UInt8]?
+        do { data = try await server.download(file, events) } catch { server.logger.error("could not fetch a snapshot: \(error)") }
+        guard let incoming: SnapshotTransfers.Incoming = server.transfers.incoming, incoming.number == number else { return }
+        incoming.events.finish()
+        server.transfers.incoming = nil
+        guard let data, server.phase != .ended else { return }
+        var offer: Message = incoming.offer
+        offer.snapshot?.data = data
+        server.step(offer)
+        server.scheduleWork()
+      }
+    }
+
+    /// Returns the snapshot's data, which is the whole state if the storage has no place for files, or nil if the download was cancelled.
+    private func download(_ file: SnapshotFile, _ events: AsyncStream<SnapshotDownload.Event>) async throws -> [UInt8]? {
+      var download: SnapshotDownload = SnapshotDownload(byteCount: file.byteCount, retryTicks: config.raft.electionTicks)
+      let writer: SnapshotFileWriter? = try await transferWorker.run { [directory = snapshots.directory] in
+        try directory.map { try SnapshotFileWriter(index: file.index, directory: $0) }
+      }
+      var inline: [UInt8] = []
+      for await event in events {
+        download.handle(event)
+        while let bytes: [UInt8] = download.take() {
+          if let writer { try await transferWorker.run { try writer.append(bytes) } } else { inline += bytes }
+        }
+        if download.isComplete { break }
+        if download.hasTimedOut { throw PeerRejection("the leader has stopped sending it") }
+        guard let incoming: SnapshotTransfers.Incoming = transfers.incoming, incoming.file == file else { return nil }
+        send(download.requests().map { SnapshotSignal.fetch(file, offset: $0).message(from: config.raft.id, to: incoming.offer.from) })
+      }
+      guard download.isComplete else { return nil }
+      guard writer?.contents == file || (writer == nil && file.matches(inline)) else { throw PeerRejection("its checksum is wrong") }
+      guard let writer else { return inline }
+      try await transferWorker.run { try writer.finish() }
+      return file.reference
+    }
+  }
+#endif

@@ -1,0 +1,59 @@
+#if RealNodes
+  import Raft
+
+  /// Decides when a node takes a snapshot.
+  ///
+  /// The log since the last snapshot is in memory, so its size relative to the state bounds the node's memory. Within that bound, nodes take
+  /// turns, and a leader keeps the entries that a follower is catching up on.
+  struct SnapshotSchedule {
+    /// Nodes that are due together start this far apart, in which time they hear of each other.
+    private static let ticksPerRank: Int = 3
+    /// How long a peer counts as busy after it has said so. It repeats that on every tick.
+    private static let busyTicks: Int = 4
+
+    /// Set when a new member needs a snapshot, which Raft requests only once, and after a failure.
+    var isRequested: Bool = false
+    var isRunning: Bool = false
+    var backoff: Backoff = Backoff(20...600)
+    private let thresholdBytes: Int
+    private var dueByteCount: Int = 0
+    /// The tick from which this node counts towards its turn, or nil if no snapshot is due.
+    private var waitingSince: Int?
+    private var peerBusyUntil: Int = 0
+
+    init(thresholdBytes: Int, latest: Snapshot) {
+      self.thresholdBytes = thresholdBytes
+      stored(latest)
+    }
+
+    mutating func stored(_ snapshot: Snapshot) {
+      // The log must grow in proportion to the state, so that a large state is not rewritten constantly. A small one is part of the log.
+      let proportional: Int = snapshot.file.map { $0.byteCount / 3 * 2 } ?? 2 * snapshot.data.count + thresholdBytes / 2
+      dueByteCount = max(thresholdBytes, proportional)
+      waitingSince = nil
+    }
+
+    mutating func peerIsBusy(at tick: Int) { peerBusyUntil = tick + Self.busyTicks }
+
+    /// Whether a snapshot is wanted. Only then is ``isTurn(logByteCount:at:rank:hasLaggard:)`` worth asking.
+    func isDue(logByteCount: Int, at tick: Int) -> Bool {
+      !isRunning && backoff.allowsAttempt(at: tick) && (isRequested || logByteCount > dueByteCount)
+    }
+
+    /// Whether to start a snapshot that is due.
+    ///
+    /// - Parameters:
+    ///   - logByteCount: the size of the log.
+    ///   - tick: the current time.
+    ///   - rank: this node's position among the members.
+    ///   - hasLaggard: whether this node leads, and a follower is catching up.
+    mutating func isTurn(logByteCount: Int, at tick: Int, rank: Int, hasLaggard: Bool) -> Bool {
+      if isRequested { return true }
+      if hasLaggard && logByteCount / 3 < dueByteCount { return false }
+      if logByteCount - dueByteCount > dueByteCount / 2 { return true }
+      let start: Int = max(waitingSince ?? tick, peerBusyUntil)
+      waitingSince = start
+      return tick >= start + rank * Self.ticksPerRank
+    }
+  }
+#endif

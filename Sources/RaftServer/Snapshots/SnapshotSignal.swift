@@ -1,0 +1,42 @@
+#if RealNodes
+  import Raft
+  import RaftStorage
+
+  /// What servers tell each other about snapshots. Only peers whose ``Credentials/level`` is 1 or higher understand it.
+  ///
+  /// A signal travels in the context of a read response, which every transport can carry and which otherwise has no context. The receiving
+  /// server takes it out before Raft sees it.
+  enum SnapshotSignal {
+    /// The sender is taking a snapshot.
+    case busy
+    case fetch(SnapshotFile, offset: Int)
+    case chunk(SnapshotFile, offset: Int, bytes: [UInt8])
+
+    static let chunkByteCount: Int = 256 << 10
+
+    init?(_ message: Message) {
+      guard message.kind == .readIndexResponse, let tag: UInt8 = message.context.first else { return nil }
+      let offset: Int = Int(clamping: message.index)
+      switch (tag, SnapshotFile(reference: Array(message.context.dropFirst()))) {
+      case (1, _): self = .busy
+      case (2, let file?) where offset < file.byteCount: self = .fetch(file, offset: offset)
+      case (3, let file?): self = .chunk(file, offset: offset, bytes: message.entries.first?.data ?? [])
+      default: return nil
+      }
+    }
+
+    func message(from sender: NodeID, to receiver: NodeID) -> Message {
+      var message: Message = Message(kind: .readIndexResponse, to: receiver, from: sender)
+      switch self {
+      case .busy: message.context = [1]
+      case .fetch(let file, let offset):
+        message.context = [2] + file.reference
+        message.index = LogIndex(offset)
+      case .chunk(let file, let offset, let bytes):
+        message.context = [3] + file.reference
+        (message.index, message.entries) = (LogIndex(offset), [Entry(data: bytes)])
+      }
+      return message
+    }
+  }
+#endif

@@ -1,0 +1,59 @@
+#if RealNodes
+  import Raft
+  import RaftStorage
+  import Synchronization
+
+  /// Converts between serialized states and the data of snapshots. A large state goes into a file, and the data is a reference to that.
+  ///
+  /// Its methods block.
+  final class SnapshotStore: Sendable {
+    /// Larger states are stored in files.
+    static let inlineByteCountMax: Int = 1 << 20
+
+    /// Nil if the storage has no place for files.
+    let directory: String?
+    private let isCancelled: Atomic<Bool> = Atomic(false)
+
+    init(directory: String?) { self.directory = directory }
+
+    /// Makes all saving and loading throw, now and later.
+    func cancel() { isCancelled.store(true, ordering: .relaxed) }
+
+    /// Returns the data for the snapshot at `index`. A file that it refers to is durable.
+    func save(_ source: ByteSource, at index: LogIndex, inlineByteCountMax: Int) throws -> [UInt8] {
+      var inline: [UInt8] = []
+      var writer: SnapshotFileWriter?
+      try source.forEachChunk { chunk in
+        try checkCancellation()
+        if writer == nil, let directory, inline.count + chunk.count > inlineByteCountMax {
+          writer = try SnapshotFileWriter(index: index, directory: directory)
+          try writer?.append(inline)
+          inline = []
+        }
+        if let writer { try writer.append(chunk) } else { inline += chunk }
+      }
+      try writer?.finish()
+      return writer?.contents.reference ?? inline
+    }
+
+    /// Reads the serialized state of a snapshot. A file is verified first.
+    func reader(of snapshot: Snapshot) throws -> ByteReader {
+      guard let file: SnapshotFile = snapshot.file else { return ByteReader(snapshot.data) }
+      guard let directory else { throw StartupError("the snapshot refers to a file, but the storage has no snapshot directory") }
+      try file.verify(in: directory)
+      return ByteReader(count: file.byteCount) { range in
+        try self.checkCancellation()
+        return try file.read(at: range.lowerBound, count: range.count, in: directory)
+      }
+    }
+
+    func removeFiles(before index: LogIndex) { if let directory { SnapshotFile.removeAll(before: index, in: directory) } }
+
+    private func checkCancellation() throws { if isCancelled.load(ordering: .relaxed) { throw CancellationError() } }
+  }
+
+  extension Snapshot {
+    /// The file that holds the state, or nil if `data` does.
+    var file: SnapshotFile? { SnapshotFile(reference: data) }
+  }
+#endif

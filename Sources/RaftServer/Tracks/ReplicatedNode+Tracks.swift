@@ -1,0 +1,41 @@
+#if RealNodes
+  import Raft
+
+  /// A proposal whose latency is being measured.
+  struct LatencySample {
+    let request: UInt64
+    let isFast: Bool
+    let start: ContinuousClock.Instant
+  }
+
+  extension ReplicatedNode {
+    /// The track on which this node sends its proposals.
+    public var track: TrackChoice {
+      if !config.raft.enableFastPath { return TrackChoice(isFast: false, reason: "the fast track is off") }
+      if node.basicStatus.softState.role == .leader { return TrackChoice(isFast: false, reason: "a leader appends its own proposals") }
+      return config.forcesFastTrack ? TrackChoice(isFast: true, reason: "the fast track is forced") : chooser.choice
+    }
+
+    /// Proposes a batch on the better track. The choice is an input of the Raft node, so a recording replays it.
+    func proposeOnBestTrack(_ payloads: [[UInt8]], waitingCount: Int) throws(RaftError) -> [ProposalReceipt] {
+      guard config.raft.enableFastPath, !config.forcesFastTrack, node.basicStatus.softState.role != .leader else {
+        return try node.propose(batch: payloads)
+      }
+      let isFast: Bool = chooser.choose(waitingCount: waitingCount, byteCount: payloads.reduce(0) { $0 + $1.count }, at: now)
+      if node.fastProposalsSuspended == isFast { node.fastProposalsSuspended = !isFast }
+      let receipts: [ProposalReceipt] = try node.propose(batch: payloads)
+      if chooser.wantsSample, let request: RequestID = RequestID(prefixOf: payloads[0]) {
+        let wentFast: Bool = if case .fast = receipts[0] { true } else { false }
+        // Old ones are dropped, since their proposals may have been lost.
+        latencySamples = latencySamples.suffix(15) + [LatencySample(request: request.number, isFast: wentFast, start: .now)]
+      }
+      return receipts
+    }
+
+    func measureLatency(ofApplied request: UInt64) {
+      guard let position: Int = latencySamples.firstIndex(where: { $0.request == request }) else { return }
+      let sample: LatencySample = latencySamples.remove(at: position)
+      chooser.record(.now - sample.start, isFast: sample.isFast)
+    }
+  }
+#endif

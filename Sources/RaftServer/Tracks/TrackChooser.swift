@@ -1,0 +1,79 @@
+#if RealNodes
+  /// Chooses the track for a follower's proposals from their measured latency. It reads no clock itself.
+  struct TrackChooser {
+    private enum Basis { case warmingUp, measured, queue, largeValue }
+
+    /// A track's latency is the median of this many recent samples.
+    private static let sampleCountMax: Int = 5
+    private static let sampleCountMin: Int = 3
+    /// One in this many samples is taken on the slower track.
+    private static let probeInterval: Int = 32
+    /// With more proposals than this, throughput matters, and the classic track needs fewer messages and syncs.
+    private static let waitingCountMax: Int = 8
+    /// How long the classic track is kept after proposals have queued.
+    private static let queueTicks: Int = 20
+    /// The fast track sends a value several times.
+    private static let valueByteCountMax: Int = 64 << 10
+
+    private var fast: [Duration] = []
+    private var classic: [Duration] = []
+    private var prefersFast: Bool = false
+    private var samplesSinceProbe: Int = 0
+    private var queueEndsAt: Int = 0
+    private var basis: Basis = .warmingUp
+
+    /// Whether the latency of the proposal that was just chosen for is comparable with the other samples.
+    var wantsSample: Bool { basis == .warmingUp || basis == .measured }
+
+    /// Returns whether the next batch should use the fast track.
+    ///
+    /// - Parameters:
+    ///   - waitingCount: the number of local proposals without an answer, including the batch.
+    ///   - byteCount: the size of the batch.
+    ///   - tick: the current time.
+    mutating func choose(waitingCount: Int, byteCount: Int, at tick: Int) -> Bool {
+      if waitingCount > Self.waitingCountMax { queueEndsAt = tick + Self.queueTicks }
+      if tick < queueEndsAt {
+        basis = .queue
+      } else if byteCount > Self.valueByteCountMax {
+        basis = .largeValue
+      } else {
+        basis = min(fast.count, classic.count) < Self.sampleCountMin ? .warmingUp : .measured
+      }
+      guard basis == .measured, samplesSinceProbe >= Self.probeInterval - 1 else { return isFast }
+      samplesSinceProbe = -1
+      return !isFast
+    }
+
+    mutating func record(_ latency: Duration, isFast: Bool) {
+      let samples: [Duration] = (isFast ? fast : classic).suffix(Self.sampleCountMax - 1) + [latency]
+      if isFast { fast = samples } else { classic = samples }
+      samplesSinceProbe += 1
+      guard let fastLatency: Duration = Self.median(fast), let classicLatency: Duration = Self.median(classic) else { return }
+      // The fast track costs more, so it must be a tenth faster to be chosen. It is then kept until it is slower.
+      prefersFast = prefersFast ? fastLatency <= classicLatency : fastLatency * 10 < classicLatency * 9
+    }
+
+    private var isFast: Bool { basis == .measured ? prefersFast : basis == .warmingUp && fast.count < Self.sampleCountMin }
+
+    var choice: TrackChoice {
+      let reason: String =
+        switch basis {
+        case .warmingUp: "measuring both tracks"
+        case .measured: "the median latency is \(Self.text(fast)) on the fast track and \(Self.text(classic)) on the classic track"
+        case .queue: "proposals are queueing"
+        case .largeValue: "the last proposal was larger than \(Self.valueByteCountMax >> 10) KiB"
+        }
+      return TrackChoice(isFast: isFast, reason: reason)
+    }
+
+    private static func median(_ samples: [Duration]) -> Duration? {
+      samples.count < sampleCountMin ? nil : samples.sorted()[samples.count / 2]
+    }
+
+    private static func text(_ samples: [Duration]) -> String {
+      let tenths: Int = Int((median(samples) ?? .zero) / .microseconds(100) + 0.5)
+      return "\(tenths / 10).\(tenths % 10) ms"
+    }
+  }
+#endif
