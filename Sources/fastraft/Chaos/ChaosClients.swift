@@ -12,6 +12,19 @@ struct ChaosClients {
     var retryCount: Int = 0
   }
 
+  /// Something that happened to a node, on the clients' logical clock.
+  struct Mark {
+    enum Kind {
+      case crash
+      case restart
+      case elected(term: UInt64)
+    }
+
+    let clock: Int
+    let node: Int
+    let kind: Kind
+  }
+
   private static let requestsPerKey: Int = 40
   /// The checker tries every order of concurrent requests.
   private static let concurrencyPerKeyMax: Int = 8
@@ -24,6 +37,7 @@ struct ChaosClients {
 
   /// The operations on each percent-encoded key. Reads are included only if they were answered.
   private(set) var history: [String: [ClientOperation]] = [:]
+  private(set) var marks: [Mark] = []
   private let nodes: [HostAddress]
   private let randomness: Randomness
   private let concurrencyMax: Int
@@ -35,6 +49,8 @@ struct ChaosClients {
   init(count: Int, nodes: [HostAddress], seed: UInt64) { (concurrencyMax, self.nodes, randomness) = (count, nodes, Randomness(seed: seed)) }
 
   var isIdle: Bool { pending.isEmpty }
+
+  mutating func mark(_ kind: Mark.Kind, at node: Int) { marks.append(Mark(clock: clock, node: node, kind: kind)) }
 
   private static func key(_ number: Int) -> String {
     let affix: String = keyAffixes[number % keyAffixes.count]

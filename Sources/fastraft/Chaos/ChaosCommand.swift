@@ -1,6 +1,7 @@
 import ArgumentParser
 import Platform
 import RaftRecording
+import RaftSession
 import RaftSimulation
 import TerminalUI
 
@@ -51,16 +52,15 @@ struct ChaosCommand: ParsableCommand {
     let program: String = try NodeExecutable.path(for: "chaos")
     if SystemFile.isDirectory(data) != nil { throw Failure.unusable("\(data): exists already; expected a new directory for --data") }
     try checkLinearizability(of: try runCluster(program))
-    let recordings: [Recording]
-    do throws(UnusableRecordings) { recordings = try Recording.load([data]) } catch { throw Failure.failed(error.description) }
-    try RecordingCheck(recordings: recordings).run(json: false)
+    do { try checkRecordings(Recording.load([data])) } catch let error as UnusableRecordings { throw Failure.failed(error.description) }
+    try Output.line("all checks passed")
   }
 
   /// Runs the nodes under faults, checks their final state, and returns the clients with their histories.
   private func runCluster(_ program: String) throws -> ChaosClients {
-    // A short log, so that nodes that were down need snapshots.
+    // A short log, so that nodes that were down need snapshots. Left to measure, nodes on one machine would avoid the fast track.
     let options: [String] = ["--nodes", "\(nodes)", "--port", "\(port)", "--data=\(data)", "--allow-faults", "--log-bytes", "16384"]
-    let cluster: ServedCluster = try ServedCluster(program: program, options: options + (classic ? ["--classic"] : []))
+    let cluster: ServedCluster = try ServedCluster(program: program, options: options + [classic ? "--classic" : "--fast"])
     defer { cluster.end() }
     _ = try cluster.addresses()
     guard let orders: OrderSender = try cluster.orders() else {
@@ -120,6 +120,19 @@ struct ChaosCommand: ParsableCommand {
     }
     let rest: String = undecidedCount == 0 ? "" : "; \(undecidedCount) had too many concurrent requests to check"
     try Output.line("linearizable, and no acknowledged write is lost: \(counted(clients.history.count - undecidedCount, "key"))\(rest)")
+  }
+
+  /// Every restart leaves a gap in a node's recordings, so the gaps are only counted. `fastraft open --check` lists them.
+  private func checkRecordings(_ recordings: [Recording]) throws {
+    let report: MergeReport = try MergeReport(checking: recordings)
+    if let problem: String = report.problems.first { throw Failure.failed("\(problem); see fastraft open \(data) --check") }
+    if let violation = try RecordedSession(recordings).run.cluster.violations.first {
+      throw Failure.failed("event \(violation.event) breaks \(violation.checker): \(violation.explanation); see fastraft open \(data)")
+    }
+    let gapCount: Int = report.nodes.reduce(0) { $0 + $1.gaps.count }
+    try Output.line(
+      "the recordings agree with the protocol: \(counted(report.matchedCount, "message")) arrived as sent, "
+        + "with \(counted(gapCount, "gap")) for restarts and rotated files")
   }
 
   private func print(_ count: Int, _ words: String) throws { try Output.line("\(count)".padded(toColumns: 9, .right) + " " + words) }

@@ -7,6 +7,7 @@ import RaftSimulation
 struct ChaosRun {
   private struct Status: Decodable {
     var leader: UInt64
+    var term: UInt64
     var voters: [UInt64]
   }
 
@@ -26,6 +27,8 @@ struct ChaosRun {
   var clients: ChaosClients
   var counter: ChaosCounter
   var faultCounts: [ChaosFault: Int] = [:]
+  /// The latest term in which a leader was seen.
+  var leaderTerm: UInt64 = 0
 
   /// Goes through the kinds of faults in turn. Two in three hit the leader.
   mutating func run(for duration: Duration) throws {
@@ -35,9 +38,10 @@ struct ChaosRun {
       let fault: ChaosFault = ChaosFault.allCases[round % ChaosFault.allCases.count]
       let draw: Int = Int(Randomness(seed: seed).draw(.target, subject: 1, ordinal: UInt64(round), below: UInt64(3 * nodes.count)))
       try work()
-      let node: NodeID = (draw % 3 == 0 ? nil : status(at: draw / 3).flatMap { NodeID($0.leader).ifAny }) ?? nodes[draw / 3]
+      let leader: NodeID? = findLeader(asking: draw / 3)
+      let node: NodeID = (draw % 3 == 0 ? nil : leader) ?? nodes[draw / 3]
       let plan: (start: [ClusterOrder], end: [ClusterOrder]) = fault.orders(at: node, of: nodes)
-      for order in plan.start { try orders.send(order) }
+      for order in plan.start { try send(order) }
       switch fault {
       case .lostDirectory: try startWithoutDirectory(node)
       case .damagedLog: try startWithDamagedLog(node, round: round)
@@ -46,7 +50,7 @@ struct ChaosRun {
       }
       for order in plan.end {
         // A node whose disk has failed may be down already.
-        if case .node(_, .crash) = order { try? orders.send(order) } else { try orders.send(order) }
+        if case .node(_, .crash) = order { try? send(order) } else { try send(order) }
       }
       if fault == .unreachableMember { try removeUnreachableMember() }
       faultCounts[fault, default: 0] += 1
@@ -57,6 +61,19 @@ struct ChaosRun {
       if .now > deadline { throw Failure.failed("a write got no answer for a minute without faults") }
       try poll(startsWrites: false)
     }
+  }
+
+  private mutating func send(_ order: ClusterOrder) throws {
+    try orders.send(order)
+    if case .node(let node, .crash) = order { clients.mark(.crash, at: Int(node)) }
+    if case .node(let node, .restart) = order { clients.mark(.restart, at: Int(node)) }
+  }
+
+  private mutating func findLeader(asking position: Int) -> NodeID? {
+    guard let status: Status = status(at: position), let leader: NodeID = NodeID(status.leader).ifAny else { return nil }
+    if status.term > leaderTerm { clients.mark(.elected(term: status.term), at: Int(leader)) }
+    leaderTerm = max(leaderTerm, status.term)
+    return leader
   }
 
   private mutating func work() throws {
