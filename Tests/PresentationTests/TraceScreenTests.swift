@@ -64,6 +64,11 @@ struct TraceScreenTests {
     #expect(picture(try screen(text)).contains("run 2/2 TestB") && picture(try screen(text, keys: "Bk\n")).contains("run 1/2 TestA"))
   }
 
+  @Test("A file with only clients has a picture too") func onlyClients() throws {
+    let text = #"{"event":"call","id":1,"client":"c","op":"get","key":"k"}"# + "\n" + #"{"event":"return","id":1,"value":"ghost"}"#
+    for keys in ["jv", "iq\tv"] { #expect(picture(try screen(text, keys: keys)).contains("[!! get k→ghost]")) }
+  }
+
   @Test("Rows scroll where nodes do not fit") func manyNodes() throws {
     let text = (1...64).map { #"@raft {"node":"server-\#($0)","event":"state","role":"follower"}"# }.joined(separator: "\n")
     #expect(picture(try screen(text), 80, 24).contains("server-64 follower"))

@@ -9,15 +9,15 @@ struct ReaderTests {
   private static let event = #"{"node": 1, "event": "state", "term": 7}"#
   private static let example = SourceTree.root.appending(path: "../shared/etcd-raft/traces/example.ndjson").standardized.path
 
-  @Test(
-    "An event is found in ordinary output, however the bytes are chunked",
-    arguments: [
+  private static let outputs: [[UInt8]] = [
       Array("\u{1B}[32m12:00 x_test.go:4: @raft \(event)\u{1B}[0m\r\n".utf8), Array("\u{FEFF}\(event)\n".utf8),
       Array(#"@raft {"Node": "1", "EVENT": "State", "Term": "7", "extra": [NaN, {"x": "@raft {"}]}"#.utf8),
       Array(#"{"Action":"output","Output":"@raft {\"node\":1,\"event\":\"state\",\"term\":7}\n"}"#.utf8),
-      Array(#"@raft {"node": 1, "event": "crash"}@raft \#(event)"#.utf8), [0xFF, 0, 0xC3] + Array("\n@raft \(event)\n".utf8),
-      [0xFF, 0xFE] + "😀\r\n@raft \(event)\r\n".utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] },
-    ])
+      Array(#"@raft {"node": 1, "event": "crash"}@raft \#(event)"#.utf8), [0xFF, 0, 0xC3] + "\n@raft \(event)\n".utf8,
+      "\u{FEFF}😀\r\n@raft \(event)\r\n".utf16.flatMap { (unit: UInt16) -> [UInt8] in [UInt8(unit & 0xFF), UInt8(unit >> 8)] },
+  ]
+
+  @Test("An event is found in ordinary output, however the bytes are chunked", arguments: outputs)
   func found(bytes: [UInt8]) throws {
     for size in [1, 7, bytes.count] {
       var reader = TraceReader(files: ["f"])

@@ -61,6 +61,9 @@ public struct TraceScreen: ScreenModel {
     let failed: Int? = runs.firstIndex { $0.firstViolation != nil }
     runNumber = failed ?? runs.count - 1
     show(run.firstViolation?.step ?? run.stepCount)
+    if run.nodeCount == 0 || run.firstViolation?.rule == .linearizable {
+      return say("Press \(keyMap.name(of: .clientHistory)) to see the clients' operations.")
+    }
     guard failed != nil else { return }
     say("This is the first step that breaks a rule. Press \(keyMap.name(of: .why)) for the rule and its lesson.")
   }

@@ -13,7 +13,7 @@ struct ChaosCommand: ParsableCommand {
     discussion: """
       Processes are killed and paused, links are cut, disks stall and fail, directories are lost, logs are damaged, and unreachable members \
       are added. In the end all nodes must hold the same data, the clients' history must be linearizable, and the recordings must agree \
-      with the protocol. fastraft open shows the recordings afterwards.
+      with the protocol. fastraft open shows the recordings afterwards, and the clients' history in clients.log.
 
       Exit status: 0 all checks pass; 1 a check failed; 2 the nodes cannot run; 64 a bad argument.
       """)
@@ -110,10 +110,14 @@ struct ChaosCommand: ParsableCommand {
   }
 
   private func checkLinearizability(of clients: ChaosClients) throws {
+    let (file, path): (ClientHistoryFile, String) = (ClientHistoryFile(clients.history, marks: clients.marks), "\(data)/clients.log")
+    try TextFile.writeNew(path, file.text)
     var undecidedCount: Int = 0
     for (key, history) in clients.history.sorted(by: { $0.key < $1.key }) {
       switch Linearizability.verdict(of: history, stepsMax: 10 * Linearizability.stepsMax) {
-      case .violated: throw Failure.failed("the reads and writes of ‘\(key)’ are not linearizable; see fastraft open \(data)")
+      case .violated:
+        for line in file.picture { try Output.line(line) }
+        throw Failure.failed("the reads and writes of ‘\(key)’ are not linearizable; see fastraft open \(data), and \(path)")
       case .undecided: undecidedCount += 1
       default: break
       }

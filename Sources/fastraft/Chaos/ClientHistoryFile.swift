@@ -10,7 +10,7 @@ struct ClientHistoryFile {
   private var lines: [(clock: Int, text: String)] = []
 
   /// Requests have no client of their own, so each takes the first client that is idle. One that got no answer stays open.
-  init(_ history: [String: [ClientOperation]]) {
+  init(_ history: [String: [ClientOperation]], marks: [ChaosClients.Mark]) {
     let operations: [ClientOperation] = history.keys.sorted().flatMap { history[$0] ?? [] }.sorted { $0.invoked < $1.invoked }
     var idleFrom: [Int] = []
     for (number, operation) in operations.enumerated() {
@@ -26,13 +26,14 @@ struct ClientHistoryFile {
       add("call", identity + call, at: operation.invoked)
       if let answered = operation.answered { add("return", identity + result, at: answered) }
     }
-  }
-
-  /// Adds a crash or a restart.
-  mutating func mark(_ event: String, node: Int, at clock: Int) { add(event, [("node", "\"S\(node)\"")], at: clock) }
-
-  mutating func markElection(node: Int, term: UInt64, at clock: Int) {
-    add("state", [("node", "\"S\(node)\""), ("role", "\"leader\""), ("term", "\(term)")], at: clock)
+    for mark in marks {
+      let node: (String, String) = ("node", "\"S\(mark.node)\"")
+      switch mark.kind {
+      case .crash: add("crash", [node], at: mark.clock)
+      case .restart: add("restart", [node], at: mark.clock)
+      case .elected(let term): add("state", [node, ("role", "\"leader\""), ("term", "\(term)")], at: mark.clock)
+      }
+    }
   }
 
   private mutating func add(_ event: String, _ members: [(String, String)], at clock: Int) {
