@@ -12,13 +12,13 @@ struct OpenTraceTests {
     return directories.map { "\($0)/\(name)" }.first { FileManager.default.isExecutableFile(atPath: $0) }
   }
 
-  @Test(
-    "The exit status is 0, 1, or 2 for unusable input",
-    arguments: [
-      (leader, 0, "no violation found"), (leader + rival.dropLast(9), 0, "stdin:2: the last line is cut off"),
-      (leader + "@raft {oops}\n" + leader, 0, "stdin:2: invalid JSON"), ("ok\n" + leader + rival, 1, "stdin:3: one-leader"),
-      ("PASS\n", 2, "has no trace events"), ("@raft {oops}\n", 2, "stdin:1: invalid JSON"),
-    ] as [(String, Int32, String)])
+  private static let statuses: [(String, Int32, String)] = [
+    (leader, 0, "no violation found"), (leader + String(rival.dropLast(9)), 0, "stdin:2: the last line is cut off"),
+    (leader + "@raft {oops}\n" + leader, 0, "stdin:2: invalid JSON"), ("ok\n" + leader + rival, 1, "stdin:3: one-leader"),
+    ("PASS\n", 2, "has no trace events"), ("@raft {oops}\n", 2, "stdin:1: invalid JSON"),
+  ]
+
+  @Test("The exit status is 0, 1, or 2 for unusable input", arguments: statuses)
   func status(input: String, status: Int32, words: String) throws {
     let result = try Fastraft.run(["open", "-", "--check"], input: input)
     #expect(result.status == status && (result.output + result.errors).contains(words), "\(result)")

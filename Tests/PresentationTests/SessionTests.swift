@@ -231,7 +231,7 @@ import Testing
     stage.command("export svg")
     #expect(stage.shows("the file's name is missing, as in: export svg run.svg"))
     stage.command("export")
-    #expect(stage.shows("Usage: export jsonl|shiviz|mermaid|html|asciicast|svg|text [logs|votes|messages|race] FILE"))
+    #expect(stage.shows("Usage: export jsonl|shiviz|mermaid|html|trace|asciicast|svg|text [logs|votes|messages|race] FILE"))
   }
 
   @Test(":export writes one part of the screen, as the command line does; a file may have the name of a part")

@@ -31,7 +31,8 @@ struct TraceScreenTests {
   @Test("It opens at the first wrong step, with the program's own names") func opening() throws {
     let text = picture(try screen(Self.twoLeaders))
     for words in ["event 4/5", "VIOLATED: one-leader", "ann→bob Ping", "bob became leader in term 2"] { #expect(text.contains(words)) }
-    #expect(!text.contains("Msg") && picture(try screen(Self.twoLeaders, keys: "w")).contains("fastraft lesson leader-election"))
+    #expect(!text.contains("Msg"))
+    #expect(try picture(screen(Self.twoLeaders, keys: "w")).contains("fastraft lesson leader-election"))
   }
 
   @Test(arguments: [
@@ -40,12 +41,12 @@ struct TraceScreenTests {
   func travel(keys: String, step: Int) throws { #expect(try screen(Self.twoLeaders, keys: keys).step == step) }
 
   @Test("The inspector shows unknown fields") func inspector() throws {
-    #expect(picture(try screen(Self.twoLeaders, keys: "2gi"), 80, 40).contains("mood  cheerful"))
+    #expect(try picture(screen(Self.twoLeaders, keys: "2gi"), 80, 40).contains("mood  cheerful"))
   }
 
-  @Test("Keys that would act on the cluster explain why they cannot", arguments: "pPoKxXt.SfM|cCdDsr+")
+  @Test("Keys that would act on the cluster explain why they cannot", arguments: Array("pPoKxXt.SfM|cCdDsr+"))
   func refusal(key: Character) throws {
-    #expect(picture(try screen(Self.twoLeaders, keys: String(key))).contains("nothing can act on them"))
+    #expect(try picture(screen(Self.twoLeaders, keys: String(key))).contains("nothing can act on them"))
   }
 
   @Test("It follows new events until the user moves, and stops at a violation") func following() throws {
@@ -60,19 +61,21 @@ struct TraceScreenTests {
   }
 
   @Test("The list of runs opens another run") func runs() throws {
-    let text = "=== RUN TestA\n" + Self.twoLeaders.prefix { $0 != "\n" } + "\n=== RUN TestB\n" + Self.twoLeaders
-    #expect(picture(try screen(text)).contains("run 2/2 TestB") && picture(try screen(text, keys: "Bk\n")).contains("run 1/2 TestA"))
+    let first = Self.twoLeaders.split(separator: "\n")[0]
+    let text = "=== RUN TestA\n\(first)\n=== RUN TestB\n\(Self.twoLeaders)"
+    #expect(try picture(screen(text)).contains("run 2/2 TestB"))
+    #expect(try picture(screen(text, keys: "Bk\n")).contains("run 1/2 TestA"))
   }
 
   @Test("A file with only clients has a picture too") func onlyClients() throws {
     let text = #"{"event":"call","id":1,"client":"c","op":"get","key":"k"}"# + "\n" + #"{"event":"return","id":1,"value":"ghost"}"#
-    for keys in ["jv", "iq\tv"] { #expect(picture(try screen(text, keys: keys)).contains("[!! get k→ghost]")) }
+    for keys in ["jv", "iq\tv"] { #expect(try picture(screen(text, keys: keys)).contains("[!! get k→ghost]")) }
   }
 
   @Test("Rows scroll where nodes do not fit") func manyNodes() throws {
     let text = (1...64).map { #"@raft {"node":"server-\#($0)","event":"state","role":"follower"}"# }.joined(separator: "\n")
-    #expect(picture(try screen(text), 80, 24).contains("server-64 follower"))
-    #expect(picture(try screen(text, keys: "63k"), 80, 24).contains("server-1  follower"))
+    #expect(try picture(screen(text), 80, 24).contains("server-64 follower"))
+    #expect(try picture(screen(text, keys: "63k"), 80, 24).contains("server-1  follower"))
   }
 
   @Test("Any key works at any size", arguments: [(1, 1), (80, 24), (120, 36), (210, 60)])
@@ -82,8 +85,9 @@ struct TraceScreenTests {
     let start = try screen(TraceExport.text(of: runner.run))
     for binding in KeyBinding.table {
       var screen = start
-      for key in [.tab] + binding.keys.prefix(1) { screen.handle(key) }
-      #expect(screen.frame(size: Size(width: width, height: height), glyphs: .ascii).picture().allSatisfy { $0.isASCII })
+      for key in [KeyEvent.tab] + binding.keys.prefix(1) { screen.handle(key) }
+      let text = screen.frame(size: Size(width: width, height: height), glyphs: .ascii).picture()
+      #expect(text.allSatisfy { $0.isASCII }, "\(binding.action)")
     }
   }
 
@@ -97,9 +101,10 @@ struct TraceScreenTests {
       @raft {"event":"call","id":1,"client":"\(bad)","op":"get","key":"\(bad)"}
       @raft {"event":"return","id":1,"value":"\(bad)"}
       """
-    let (start, theme) = (try screen(text), try ThemeLibrary { _ in nil }.theme(named: "dark"))
+    let start = try screen(text)
+    let theme = try ThemeLibrary(environment: { _ in nil }).theme(named: "dark")
     func isHarmless(_ text: String) -> Bool { !text.unicodeScalars.contains { ($0.value < 0x20 && $0 != "\n") || $0 == "\u{202E}" } }
-    for keys in ["", "w", "v", "Y", "B", "2gi"] { #expect(isHarmless(picture(try screen(text, keys: keys)))) }
+    for keys in ["", "w", "v", "Y", "B", "2gi"] { #expect(try isHarmless(picture(screen(text, keys: keys)))) }
     for format in ExportFormat.allCases {
       let exported = format.export(start.run, title: "<b>", to: start.step).text
       #expect(isHarmless(exported), "\(format)")

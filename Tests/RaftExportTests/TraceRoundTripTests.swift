@@ -1,4 +1,5 @@
 import ClusterView
+import Raft
 import RaftExplanation
 import RaftExport
 import RaftSession
@@ -10,7 +11,7 @@ import Testing
 @Suite("A run that is exported as a trace and opened again")
 struct TraceRoundTripTests {
   /// The other properties concern disks and internals, which a trace does not show.
-  private static let visible: Set = [
+  private static let visible: Set<String> = [
     "one-leader", "one-vote", "log-matching", "leader-append-only", "leader-completeness", "one-value", "linearizable",
   ]
 
@@ -21,7 +22,10 @@ struct TraceRoundTripTests {
       #expect(own.name == read.name && own.isRunning == read.isRunning, "\(label)")
       guard own.isRunning else { continue }
       func describe(_ node: NodeView) -> [String] {
-        node.cells.map { "\($0.state == .conflict ? .leaderApproved : $0.state) \($0.value) \($0.term ?? 0)" }
+        node.cells.map { (cell: LogCell) -> String in
+          let state: LogCell.State = cell.state == .conflict ? .leaderApproved : cell.state
+          return "\(state) \(cell.value) \(cell.term?.value ?? 0)"
+        }
       }
       #expect(own.term == read.term && describe(own) == describe(read), "\(label), \(own.name)")
     }
@@ -35,6 +39,24 @@ struct TraceRoundTripTests {
     let broken = Set(runner.run.cluster.violations.map(\.checker))
     let trace = try reopen(runner.run, name)
     #expect((trace.firstViolation != nil) == !broken.isDisjoint(with: Self.visible), "\(broken) \(trace.findings)")
+  }
+
+  @Test("The indexes that a step reports as changed cover every cell that changes", arguments: ["contention", "break-logs-not-compared"])
+  func changes(name: String) throws {
+    var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
+    _ = runner.runToEnd()
+    let trace = try reopen(runner.run, name)
+    func cells(_ step: Int, _ index: UInt64) -> [String] {
+      trace.logView(at: step, indexes: index...index).nodes.map { node -> String in
+        let cell = node.cells[0]
+        return "\(cell.state) \(cell.value) \(cell.isKnown)"
+      }
+    }
+    for step in 1...trace.stepCount {
+      for index in 1..<trace.lastIndex(at: step) + 1 where cells(step, index) != cells(step - 1, index) {
+        #expect(trace.changedIndexes(at: step)?.contains(index) == true, "step \(step), index \(index)")
+      }
+    }
   }
 
   @Test("Random schedules, with slow disks, snapshots and membership changes, are not accused", arguments: [false, true])

@@ -9,9 +9,10 @@ struct ClientTests {
   private func isLinearizable(_ rest: [KeyOperation], value: [UInt8] = []) -> Bool {
     if rest.allSatisfy({ $0.end == nil }) { return true }
     return rest.contains { first in
-      guard !rest.contains(where: { $0.end ?? .max < first.start }), first.kind != .get || Array(first.value) == value else { return false }
+      let own: [UInt8] = Array(first.value)
+      guard !rest.contains(where: { ($0.end ?? Int.max) < first.start }), first.kind != .get || own == value else { return false }
       return isLinearizable(
-        rest.filter { $0.number != first.number }, value: first.kind == .append ? value + first.value : Array(first.value))
+        rest.filter { $0.number != first.number }, value: first.kind == .append ? value + own : own)
     }
   }
 
@@ -23,8 +24,11 @@ struct ClientTests {
       var times = Array(0..<12).shuffled(using: &random)[...]
       let operations = (0..<6).map { number -> KeyOperation in
         let pair = [times.removeFirst(), times.removeFirst()].sorted()
-        let kind: KeyOperation.Kind = [.get, .get, .put, seed % 2 == 0 ? .append : .put][random.below(4)]
-        let value = (0..<(kind == .get && seed % 2 == 0 ? random.below(3) : 1)).map { _ in UInt8(97 + random.below(2)) }
+        let hasAppends = seed.isMultiple(of: 2)
+        let kinds: [KeyOperation.Kind] = [.get, .get, .put, hasAppends ? .append : .put]
+        let kind = kinds[random.below(4)]
+        let length: Int = kind == .get && hasAppends ? random.below(3) : 1
+        let value: [UInt8] = (0..<length).map { _ in UInt8(97 + random.below(2)) }
         return KeyOperation(
           number: number, kind: kind, value: value[...], start: pair[0], end: kind != .get && random.below(5) == 0 ? nil : pair[1])
       }.sorted { $0.start < $1.start }
@@ -38,20 +42,21 @@ struct ClientTests {
       #expect(!isLinearizable(culprits), "seed \(seed)")
       for get in culprits where get.kind == .get { #expect(isLinearizable(culprits.filter { $0.number != get.number }), "seed \(seed)") }
     }
-    #expect(violations > Seeds.count(usual: 600) / 10 && violations < Seeds.count(usual: 600) * 9 / 10)
+    let percent: Int = violations * 100 / Int(Seeds.count(usual: 600))
+    #expect((10...90).contains(percent))
   }
 
   private func history(_ operations: [(op: String, value: String)]) -> String {
-    operations.enumerated().map { id, step in
-      #"0 call id:\#(id) client:1 op:"\#(step.op)" key:"k" value:"\#(step.op == "get" ? "" : step.value)""# + "\n"
-        + #"0 return id:\#(id) value:"\#(step.op == "get" ? step.value : "")""#
+    operations.enumerated().map { id, step -> String in
+      let (argument, result) = step.op == "get" ? ("", step.value) : (step.value, "")
+      return "0 call id:\(id) client:1 op:\"\(step.op)\" key:\"k\" value:\"\(argument)\"\n0 return id:\(id) value:\"\(result)\""
     }.joined(separator: "\n")
   }
 
   @Test("A stale read is highlighted with the write that it saw and the one that it missed")
   func stale() throws {
     let text = history([("get", ""), ("Put", "a"), ("get", "a"), ("put", "b"), ("get", "a"), ("put", "c")])
-    let view = try #require(try reader("0 crash\n" + text).runs().first).clientHistory
+    let view = try #require(try read("0 crash\n" + text).runs().first).clientHistory
     #expect(
       view.operations.filter(\.isCulprit).map(\.text) == ["Put k=a", "put k=b", "get k→a"] && view.marks.map(\.text) == ["0 crashes"])
   }

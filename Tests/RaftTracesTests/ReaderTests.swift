@@ -10,11 +10,11 @@ struct ReaderTests {
   private static let example = SourceTree.root.appending(path: "../shared/etcd-raft/traces/example.ndjson").standardized.path
 
   private static let outputs: [[UInt8]] = [
-      Array("\u{1B}[32m12:00 x_test.go:4: @raft \(event)\u{1B}[0m\r\n".utf8), Array("\u{FEFF}\(event)\n".utf8),
-      Array(#"@raft {"Node": "1", "EVENT": "State", "Term": "7", "extra": [NaN, {"x": "@raft {"}]}"#.utf8),
-      Array(#"{"Action":"output","Output":"@raft {\"node\":1,\"event\":\"state\",\"term\":7}\n"}"#.utf8),
-      Array(#"@raft {"node": 1, "event": "crash"}@raft \#(event)"#.utf8), [0xFF, 0, 0xC3] + "\n@raft \(event)\n".utf8,
-      "\u{FEFF}😀\r\n@raft \(event)\r\n".utf16.flatMap { (unit: UInt16) -> [UInt8] in [UInt8(unit & 0xFF), UInt8(unit >> 8)] },
+    Array("\u{1B}[32m12:00 x_test.go:4: @raft \(event)\u{1B}[0m\r\n".utf8), Array("\u{FEFF}\(event)\n".utf8),
+    Array(#"@raft {"Node": "1", "EVENT": "State", "Term": "7", "extra": [NaN, {"x": "@raft {"}]}"#.utf8),
+    Array(#"{"Action":"output","Output":"@raft {\"node\":1,\"event\":\"state\",\"term\":7}\n"}"#.utf8),
+    Array(#"@raft {"node": 1, "event": "crash"}@raft \#(event)"#.utf8), [0xFF, 0, 0xC3] + "\n@raft \(event)\n".utf8,
+    "\u{FEFF}😀\r\n@raft \(event)\r\n".utf16.flatMap { (unit: UInt16) -> [UInt8] in [UInt8(unit & 0xFF), UInt8(unit >> 8)] },
   ]
 
   @Test("An event is found in ordinary output, however the bytes are chunked", arguments: outputs)
@@ -36,28 +36,29 @@ struct ReaderTests {
       "0 state term:1", #"@raft {"node": 0, "event": "state", "term": }"#, "0 log from:0 entries:[]", "0 stat", #"0 state role:"boss""#,
       "0 state term:1e30", long, deep, "see @raft in the manual", #"@raft {"node": 0, "ev"#,
     ]
-    let reader = try reader(lines.joined(separator: "\n"))
-    #expect(reader.problems.map { $0.prefix(5) } == (2...8).map { "f0:\($0):"[...] })
+    let reader = try read(lines.joined(separator: "\n"))
+    let places: [String] = reader.problems.map { String($0.prefix(5)) }
+    try #require(places == ["f0:2:", "f0:3:", "f0:4:", "f0:5:", "f0:6:", "f0:7:", "f0:8:"])
     #expect(reader.problems[2].hasSuffix(#"did you mean "state"?"#) && reader.problems[5].hasSuffix("limit of 1 MiB"))
     #expect(reader.cutOffLines == ["f0:10"] && reader.eventCount == 1)
   }
 
   @Test("Too many nodes are refused") func nodes() throws {
-    #expect(try reader((0..<TraceLimits.nodes).map { "\($0) crash" }.joined(separator: "\n")).runs().first?.nodeCount == TraceLimits.nodes)
-    #expect(throws: TraceError.self) { try reader((0...TraceLimits.nodes).map { "\($0) crash" }.joined(separator: "\n")).runs() }
+    #expect(try read((0..<TraceLimits.nodes).map { "\($0) crash" }.joined(separator: "\n")).runs().first?.nodeCount == TraceLimits.nodes)
+    #expect(throws: TraceError.self) { try read((0...TraceLimits.nodes).map { "\($0) crash" }.joined(separator: "\n")).runs() }
   }
 
   @Test("Files are merged so that a receive follows its send, whatever their times")
   func merged() throws {
-    let run = try #require(try reader("0 receive id:1 time:1\n0 crash time:9", "1 send id:1 to:0 time:5\n1 crash time:6").runs().first)
+    let run = try #require(try read("0 receive id:1 time:1\n0 crash time:9", "1 send id:1 to:0 time:5\n1 crash time:6").runs().first)
     #expect((1...4).map { "\(run.location(of: $0).file):\(run.location(of: $0).line)" } == ["f1:1", "f0:1", "f1:2", "f0:2"])
     let whole = "0 state term:1\n1 state term:1"
-    #expect(try reader(whole, whole).runs().count == 2)
+    #expect(try read(whole, whole).runs().count == 2)
   }
 
   @Test("What a run does not report is unknown")
   func unknown() throws {
-    let run = try #require(try reader("0 log from:2 entries:[{term:1}]\n0 send id:1 to:1\n1 state term:1\n0 restart").runs().first)
+    let run = try #require(try read("0 log from:2 entries:[{term:1}]\n0 send id:1 to:1\n1 state term:1\n0 restart").runs().first)
     let view = run.view(at: 3, indexes: 1...3)
     #expect(view.nodes.map(\.role) == [.unreported, .unreported] && view.nodes.map(\.termText) == ["?", "1"])
     #expect(view.nodes.map { $0.cells.map(\.isKnown) } == [[false, true, true], [false, false, false]])

@@ -87,7 +87,10 @@ private struct TraceGenerator {
   let input: TraceBenchmark.Input
   var files: [[UInt8]]
   private(set) var lineCount: Int = 0
-  private var (term, index, lastTerm, id): (Int, Int, Int, Int) = (0, 0, 0, 0)
+  private var term: Int = 0
+  private var index: Int = 0
+  private var lastTerm: Int = 0
+  private var id: Int = 0
 
   init(input: TraceBenchmark.Input) { (self.input, files) = (input, Array(repeating: [], count: input == .filePerNode ? 5 : 1)) }
 

@@ -86,6 +86,8 @@ import Testing
     let result = try await Shell.run([fastraft.path, "chaos", "--time", "60", "--port", "\(PortBlock.take())", "--data", directory.path])
     #expect(result.status == 0 && result.output.contains("linearizable") && result.output.contains("arrived as sent"), "\(result.output)")
     #expect(result.output.hasSuffix("all checks passed\n") && !result.output.contains("unknown"), "\(result.output)")
+    let clients = try await Shell.run([fastraft.path, "open", "--check", directory.appending(path: "clients.log").path])
+    #expect(clients.status == 0 && clients.output.contains("no violation found"), "\(clients.output)")
     #expect(!result.output.contains(" 0 × "), "every kind of fault is drawn: \(result.output)")
   }
 }

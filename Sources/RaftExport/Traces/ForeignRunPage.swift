@@ -7,7 +7,7 @@ import TextFormats
 /// Writes another program's run as the same web page as a simulated run.
 enum ForeignRunPage {
   private static let stepCountMax: Int = 5000
-  private static let indexCount: LogIndex = 24
+  private static let indexCount: LogIndex = 1000
   private static let rowCount: Int = 12
 
   /// The page opens at `step`. Of a longer run it has the events that lead up to that step, and a few more.
@@ -18,9 +18,14 @@ enum ForeignRunPage {
     let milestones: [Int: SequenceNote] = Dictionary(run.milestones.map { ($0.event, $0) }) { _, later in later }
     let times: [UInt64]? = times(of: run, steps: first + 1..<last + 1)
     var encoder: ViewEncoder = ViewEncoder(names: .etcd)
+    let top: LogIndex = max((first...last).map(run.lastIndex).max() ?? 0, 1)
+    let base: LogIndex = top - min(top, indexCount)
+    var logs: LogEncoder = LogEncoder(base: base)
     let events: [String] = (first...last).map { (current: Int) -> String in
-      let end: LogIndex = max(run.lastIndex(at: current), 1)
-      var view: ClusterView = run.view(at: current, indexes: end - min(end, indexCount) + 1...end)
+      if let changed = current == first ? 1...top : run.changedIndexes(at: current), changed.overlaps(base + 1...top) {
+        logs.add(run.logView(at: current, indexes: changed.clamped(to: base + 1...top)), event: current - first)
+      }
+      var view: ClusterView = run.view(at: current, indexes: 1...1)
       view.sequence = view.sequence.suffix(rowCount)
       let line: TraceEventLine? = current > 0 ? run.line(of: current) : nil
       let text: [String] = line.map { [($0.node.map { names[Int($0) - 1] + " " } ?? "") + $0.text] } ?? []
@@ -33,10 +38,11 @@ enum ForeignRunPage {
     }
     // The diagram numbers events from the start of the run, and the page from its own first event.
     let diagram: TimeDiagram = diagram(of: run, first: 1, last: last, times: first == 0 ? times : nil)
-    let data: String = JSONText.object([
+    let members: [(String, String)] = [
       ("events", JSONText.array(events)), ("parts", JSONText.array(encoder.parts)), ("axis", diagram.axis.json), ("diagram", diagram.json),
       ("start", "\(step - first)"),
-    ])
+    ]
+    let data: String = JSONText.object(members + logs.members)
     let range: String = last - first < run.stepCount ? " (events \(first) to \(last) of \(run.stepCount))" : ""
     return ExportedText(WebPage.run.text(title: title + range, data: data))
   }

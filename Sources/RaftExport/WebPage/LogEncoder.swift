@@ -14,15 +14,19 @@ struct LogEncoder {
     let cells: [Int]
   }
 
-  /// The versions of index 1, 2 and so on, oldest first.
+  /// The number of indexes that are left out at the start.
+  private let base: LogIndex
+  /// The versions of each index after the base, oldest first.
   private var versions: [[Version]] = []
   private var cells: [LogCell] = []
   private var positions: [LogCell: Int] = [:]
 
+  init(base: LogIndex = 0) { self.base = base }
+
   /// Records those of the view's indexes that have changed.
   mutating func add(_ view: ClusterView, event: Int) {
     for (offset, column) in view.columns.enumerated() {
-      let slot: Int = Int(column.index) - 1
+      let slot: Int = Int(column.index - base) - 1
       while versions.count <= slot { versions.append([]) }
       let version: Version = Version(event: event, column: column, cells: view.nodes.map { position(of: $0.cells[offset]) })
       if versions[slot].last?.column != column || versions[slot].last?.cells != version.cells { versions[slot].append(version) }
@@ -33,7 +37,10 @@ struct LogEncoder {
   var members: [(String, String)] {
     // Values are shortened together, so that each has one label throughout the run.
     let labels: ValueLabels = ValueLabels(cells.map(\.value), length: Self.valueLength)
-    return [("logs", versions.jsonArray { $0.jsonArray(Self.json(of:)) }), ("cells", cells.jsonArray { Self.json(of: $0, labels) })]
+    return [
+      ("logs", versions.jsonArray { $0.jsonArray(Self.json(of:)) }), ("cells", cells.jsonArray { Self.json(of: $0, labels) }),
+      ("logsBase", "\(base)"),
+    ]
   }
 
   private mutating func position(of cell: LogCell) -> Int {
@@ -61,7 +68,9 @@ struct LogEncoder {
       case .committed: "committed"
       case .conflict: "conflict"
       }
-    let flags: [(name: String, isSet: Bool)] = [("rival", cell.isRival), ("volatile", !cell.isDurable), ("violation", cell.isViolation)]
+    let flags: [(name: String, isSet: Bool)] = [
+      ("rival", cell.isRival), ("volatile", !cell.isDurable), ("violation", cell.isViolation), ("unknown", !cell.isKnown),
+    ]
     let members: [(String, String)] = [
       ("state", state.json), ("value", labels[cell.value].json), ("term", cell.term.jsonOrNull { "\($0)" }),
     ]

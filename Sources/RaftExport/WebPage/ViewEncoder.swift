@@ -105,14 +105,16 @@ struct ViewEncoder {
       JSONText.object([("nodes", side.nodes.jsonArray { "\($0)" }), ("quorum", "\(side.hasQuorum)")])
     }
     return JSONText.object([
-      ("term", "\(view.term)"), ("track", track.json), ("classic", "\(view.fastTrack == .unsupported)"), ("sides", sides),
+      ("term", view.nodes.contains(where: \.isTermKnown) ? "\(view.term)" : "\"?\""), ("track", (view.isComplete ? track : "trace").json),
+      ("classic", "\(view.fastTrack == .unsupported)"), ("sides", sides),
       ("faults", faults.jsonArray(\.json)), ("membership", view.membership.jsonOrNull(\.json)),
     ])
   }
 
   private static func json(of node: NodeView) -> String {
     JSONText.object([
-      ("id", "\(node.id)"), ("name", node.name.json), ("role", node.role.rawValue.json), ("term", "\(node.term)"),
+      ("id", "\(node.id)"), ("name", node.name.json), ("role", node.role.rawValue.json),
+      ("term", node.isTermKnown ? "\(node.term)" : "\"?\""),
       ("timer", node.timer.jsonOrNull { "\(Int($0 * 100))" }), ("writes", node.pendingWrites.prefix(writeCount).jsonArray(\.json)),
       ("hiddenWrites", "\(node.pendingWrites.dropFirst(writeCount).count)"),
     ])

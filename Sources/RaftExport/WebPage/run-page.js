@@ -13,10 +13,10 @@ function viewAt(event) {
 
 // One index of all logs, with a cell for each node.
 function columnAt(index, view) {
-  const versions = data.logs[index - 1] ?? [];
+  const versions = data.logs[index - 1 - data.logsBase] ?? [];
   const [, track = null, delays = null, cells = []] = versions[lastPassing(versions, ([event]) => event <= view.event)] ?? [];
   const isNew = (node) => data.events[view.event].written?.some(([id, other]) => id === node.id && other === index);
-  return { index, track, delays, cells: view.nodes.map((node, position) => ({ state: "empty", ...data.cells[cells[position]], new: isNew(node) })) };
+  return { index, track, delays, cells: view.nodes.map((node, position) => ({ state: "empty", unknown: index <= data.logsBase, ...data.cells[cells[position]], new: isNew(node) })) };
 }
 
 const roleInks = { leader: "leader", "stale leader": "conflict", candidate: "election", "pre-candidate": "election", crashed: "quiet", unknown: "quiet" };
@@ -29,7 +29,7 @@ const block = (classes, text) => html("span", { class: `block ${classes}` }, htm
 function drawStatus(view) {
   const leaders = leadersOf(view);
   show(
-    element("#status"), span("", `term ${view.term} `), span("bold", leaders.length ? `leader ${leaders.join(", ")} ` : "no leader "),
+    element("#status"), span("", `term ${view.term} `), span("bold", leaders.length ? `leader ${leaders.join(", ")} ` : view.track === "trace" ? "no known leader " : "no leader "),
     span("", `${view.track} `), view.faults.map((fault) => block("conflict filled bold", fault)), view.membership && span("leader", view.membership));
   const note = `Hundreds of messages are waiting, so not every event is drawn. The pictures show event ${view.event}.`;
   const [ink, lead, detail] = view.event === current ? view.headline : ["text", `${data.events[current].lines[0] ?? ""}.`, block("election filled", note)];
@@ -116,7 +116,7 @@ function drawCluster(view) {
 
 function drawCell(cell, node, isClassic) {
   if (["empty", "compacted"].includes(cell.state)) {
-    return cell.violation ? block("conflict filled bold", "missing !!") : cell.state === "compacted" && span("quiet", "--");
+    return cell.violation ? block("conflict filled bold", "missing !!") : cell.state === "compacted" ? span("quiet", "--") : cell.unknown && span("quiet", "?");
   }
   const termInk = isClassic && cell.term !== null && `term-${((cell.term + 3) % 4) + 1}`;
   const looks = {
@@ -124,7 +124,7 @@ function drawCell(cell, node, isClassic) {
     committed: `${termInk || "committed"} filled bold`, conflict: "conflict filled",
   };
   const look = cell.violation ? "conflict filled bold" : isRunning(node) ? looks[cell.state] : "quiet";
-  const brackets = cell.term === null ? (cell.volatile ? "{)" : "()") : cell.volatile ? "{}" : cell.state === "committed" ? "" : "[]";
+  const brackets = cell.term === null && !cell.unknown ? (cell.volatile ? "{)" : "()") : cell.volatile ? "{}" : cell.state === "committed" ? "" : "[]";
   const parts = [cell.value, cell.term !== null && `t${cell.term}`, { committed: "✓", conflict: "≠" }[cell.state], cell.violation && "!!"];
   return block(`${look} ${cell.new ? "new" : ""}`, [brackets[0], ...parts, brackets[1]].filter(Boolean).join(" "));
 }
@@ -182,10 +182,11 @@ function drawGroup(row, view, xOf, y) {
     if (row.reply) marks.push(arrowhead(row.ink, hub, y, side > 0 ? Math.PI : 0, received.some((other) => Math.sign(other - hub) === side)));
     if (status === "lost") marks.push(cross(x, y));
     else if (status === "blocked") marks.push(label("conflict bold middle halo", x, y, "ø"));
+    else if (status === "arrival unknown") marks.push(label(`${row.ink} bold middle halo`, x, y, "?"));
     else if (status === "held") marks.push(label(`${row.ink} middle`, x, y, "■"));
     else marks.push(row.reply ? dot(row.ink, x, y, isReceived) : arrowhead(row.ink, x, y, side > 0 ? 0 : Math.PI, isReceived));
   }
-  const pending = ["lost", "blocked", "held", "in flight"].flatMap((status) => {
+  const pending = ["lost", "blocked", "held", "in flight", "arrival unknown"].flatMap((status) => {
     const peers = row.ends.filter(([, other]) => other === status).map(([peer]) => peer);
     return !peers.length ? [] : peers.length === row.ends.length ? status : `${namesOf(view, peers)} ${status}`;
   });

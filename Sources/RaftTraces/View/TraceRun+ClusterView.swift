@@ -74,6 +74,25 @@ extension TraceRun {
     return LogIndex(top ?? last)
   }
 
+  /// The indexes whose cells a step may change, or nil if it changes none.
+  public func changedIndexes(at step: Int) -> ClosedRange<LogIndex>? {
+    let (last, previous): (LogIndex, LogIndex) = (lastIndex(at: step), lastIndex(at: step - 1))
+    var starts: [Int] = findings.filter { $0.step == step || $0.step == step - 1 }.compactMap(\.index)
+    if last > previous { starts.append(Int(previous) + 1) }
+    for (new, old) in zip(states(at: step), states(at: step - 1)) {
+      if new.life != old.life || new.log.snapshotIndex != old.log.snapshotIndex || new.log.hasKnownEnd != old.log.hasKnownEnd {
+        starts.append(1)
+      }
+      if new.commit != old.commit { starts.append(min(new.commit ?? 0, old.commit ?? 0) + 1) }
+      // The leader's log decides which entries conflict.
+      if (new.role == .leader) != (old.role == .leader) { starts.append((new.commit ?? 0) + 1) }
+    }
+    if let (node, line) = nodeLine(of: step), let changed = replay[node].lines[line].changedIndex { starts.append(changed) }
+    if case .slot(let index, _) = replay.events[step - 1].body { starts.append(index) }
+    guard let first = starts.min().map({ LogIndex(max($0, 1)) }), first <= max(last, previous) else { return nil }
+    return first...max(last, previous)
+  }
+
   func states(at step: Int) -> [NodeState] { replay.nodes.map { $0[$0.line(at: step - 1)] } }
 
   private func latestLeader(_ states: [NodeState]) -> NodeState? {

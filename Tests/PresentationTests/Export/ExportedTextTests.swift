@@ -62,7 +62,7 @@ import Testing
       case .jsonl:
         let objects = try lines(text).map { try JSONSerialization.jsonObject(with: $0) }
         #expect(objects.count == awkward.eventCount + 1 && strings(in: objects).contains { contains($0, value) })
-      case .shiviz: #expect(lines(text).count == lines(reference).count)
+      case .shiviz, .trace: #expect(lines(text).count == lines(reference).count)
       case .mermaid:
         #expect(lines(text).count == lines(reference).count)
         let bare = text.replacingOccurrences(of: "#[0-9]+;|->>", with: "", options: .regularExpression)
