@@ -15,7 +15,7 @@ import UserFiles
     // Other overlays and modes.
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
       events, split, presenter, lesson, lessonPresented,
-      comparison, explore, opening, pasted
+      comparison, explore, opening, pasted, clients
     // Sequence diagrams.
     case diagram, diagramInTime
     // Learners and joint configurations.
@@ -32,7 +32,7 @@ import UserFiles
         [(120, 36)]
       case .votes, .tally, .events, .help, .links, .palette, .inspector, .branches, .why, .whyNot, .legend, .gallery, .leaving, .read,
         .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .explore, .opening,
-        .pasted:
+        .pasted, .clients:
         [(80, 24)]
       }
     }
@@ -49,6 +49,9 @@ import UserFiles
     let stage = try Stage()
     switch moment {
     case .first: break
+    case .clients:
+      try stage.application.load(scenario: try #require(BuiltInScenario.named("break-reads-unconfirmed")).text, from: "stale read")
+      stage.type("Gv")
     case .votes:
       stage.type("p")
       stage.press(.enter)

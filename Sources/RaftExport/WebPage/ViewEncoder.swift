@@ -83,7 +83,7 @@ struct ViewEncoder {
       return JSONText.object([
         ("delay", "\(group.delay)"), ("ink", content.ink.rawValue.json), ("hub", "\(group.hub)"), ("reply", "\(group.isReply)"),
         ("ends", ends), ("route", group.route(in: view).json), ("text", content.summary.json), ("detail", content.detail.json),
-        ("kind", names.name(of: content.kind).json),
+        ("kind", (content.isForeign ? "" : names.name(of: content.kind)).json),
       ])
     }
   }
@@ -105,14 +105,16 @@ struct ViewEncoder {
       JSONText.object([("nodes", side.nodes.jsonArray { "\($0)" }), ("quorum", "\(side.hasQuorum)")])
     }
     return JSONText.object([
-      ("term", "\(view.term)"), ("track", track.json), ("classic", "\(view.fastTrack == .unsupported)"), ("sides", sides),
+      ("term", view.nodes.contains(where: \.isTermKnown) ? "\(view.term)" : "\"?\""), ("track", (view.isComplete ? track : "trace").json),
+      ("classic", "\(view.fastTrack == .unsupported)"), ("sides", sides),
       ("faults", faults.jsonArray(\.json)), ("membership", view.membership.jsonOrNull(\.json)),
     ])
   }
 
   private static func json(of node: NodeView) -> String {
     JSONText.object([
-      ("id", "\(node.id)"), ("name", node.name.json), ("role", node.role.rawValue.json), ("term", "\(node.term)"),
+      ("id", "\(node.id)"), ("name", node.name.json), ("role", node.role.rawValue.json),
+      ("term", node.isTermKnown ? "\(node.term)" : "\"?\""),
       ("timer", node.timer.jsonOrNull { "\(Int($0 * 100))" }), ("writes", node.pendingWrites.prefix(writeCount).jsonArray(\.json)),
       ("hiddenWrites", "\(node.pendingWrites.dropFirst(writeCount).count)"),
     ])
@@ -146,6 +148,7 @@ extension MessageView.Status {
     case .blocked: "blocked"
     case .received: "received"
     case .lost: "lost"
+    case .unknown: "arrival unknown"
     }
   }
 }

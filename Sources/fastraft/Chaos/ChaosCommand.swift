@@ -1,6 +1,7 @@
 import ArgumentParser
 import Platform
 import RaftRecording
+import RaftSession
 import RaftSimulation
 import TerminalUI
 
@@ -12,7 +13,7 @@ struct ChaosCommand: ParsableCommand {
     discussion: """
       Processes are killed and paused, links are cut, disks stall and fail, directories are lost, logs are damaged, and unreachable members \
       are added. In the end all nodes must hold the same data, the clients' history must be linearizable, and the recordings must agree \
-      with the protocol. fastraft open shows the recordings afterwards.
+      with the protocol. fastraft open shows the recordings afterwards, and the clients' history in clients.log.
 
       Exit status: 0 all checks pass; 1 a check failed; 2 the nodes cannot run; 64 a bad argument.
       """)
@@ -51,16 +52,15 @@ struct ChaosCommand: ParsableCommand {
     let program: String = try NodeExecutable.path(for: "chaos")
     if SystemFile.isDirectory(data) != nil { throw Failure.unusable("\(data): exists already; expected a new directory for --data") }
     try checkLinearizability(of: try runCluster(program))
-    let recordings: [Recording]
-    do throws(UnusableRecordings) { recordings = try Recording.load([data]) } catch { throw Failure.failed(error.description) }
-    try RecordingCheck(recordings: recordings).run(json: false)
+    do { try checkRecordings(Recording.load([data])) } catch let error as UnusableRecordings { throw Failure.failed(error.description) }
+    try Output.line("all checks passed")
   }
 
   /// Runs the nodes under faults, checks their final state, and returns the clients with their histories.
   private func runCluster(_ program: String) throws -> ChaosClients {
-    // A short log, so that nodes that were down need snapshots.
+    // A short log, so that nodes that were down need snapshots. Left to measure, nodes on one machine would avoid the fast track.
     let options: [String] = ["--nodes", "\(nodes)", "--port", "\(port)", "--data=\(data)", "--allow-faults", "--log-bytes", "16384"]
-    let cluster: ServedCluster = try ServedCluster(program: program, options: options + (classic ? ["--classic"] : []))
+    let cluster: ServedCluster = try ServedCluster(program: program, options: options + [classic ? "--classic" : "--fast"])
     defer { cluster.end() }
     _ = try cluster.addresses()
     guard let orders: OrderSender = try cluster.orders() else {
@@ -110,16 +110,33 @@ struct ChaosCommand: ParsableCommand {
   }
 
   private func checkLinearizability(of clients: ChaosClients) throws {
+    let (file, path): (ClientHistoryFile, String) = (ClientHistoryFile(clients.history, marks: clients.marks), "\(data)/clients.log")
+    try TextFile.writeNew(path, file.text)
     var undecidedCount: Int = 0
     for (key, history) in clients.history.sorted(by: { $0.key < $1.key }) {
       switch Linearizability.verdict(of: history, stepsMax: 10 * Linearizability.stepsMax) {
-      case .violated: throw Failure.failed("the reads and writes of ‘\(key)’ are not linearizable; see fastraft open \(data)")
+      case .violated:
+        for line in file.picture { try Output.line(line) }
+        throw Failure.failed("the reads and writes of ‘\(key)’ are not linearizable; see fastraft open \(data), and \(path)")
       case .undecided: undecidedCount += 1
       default: break
       }
     }
     let rest: String = undecidedCount == 0 ? "" : "; \(undecidedCount) had too many concurrent requests to check"
     try Output.line("linearizable, and no acknowledged write is lost: \(counted(clients.history.count - undecidedCount, "key"))\(rest)")
+  }
+
+  /// Every restart leaves a gap in a node's recordings, so the gaps are only counted. `fastraft open --check` lists them.
+  private func checkRecordings(_ recordings: [Recording]) throws {
+    let report: MergeReport = try MergeReport(checking: recordings)
+    if let problem: String = report.problems.first { throw Failure.failed("\(problem); see fastraft open \(data) --check") }
+    if let violation = try RecordedSession(recordings).run.cluster.violations.first {
+      throw Failure.failed("event \(violation.event) breaks \(violation.checker): \(violation.explanation); see fastraft open \(data)")
+    }
+    let gapCount: Int = report.nodes.reduce(0) { $0 + $1.gaps.count }
+    try Output.line(
+      "the recordings agree with the protocol: \(counted(report.matchedCount, "message")) arrived as sent, "
+        + "with \(counted(gapCount, "gap")) for restarts and rotated files")
   }
 
   private func print(_ count: Int, _ words: String) throws { try Output.line("\(count)".padded(toColumns: 9, .right) + " " + words) }

@@ -1,0 +1,73 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftExport
+import RaftSession
+import RaftSimulation
+import RaftTraces
+import TestSupport
+import Testing
+
+@Suite("A run that is exported as a trace and opened again")
+struct TraceRoundTripTests {
+  /// The other properties concern disks and internals, which a trace does not show.
+  private static let visible: Set<String> = [
+    "one-leader", "one-vote", "log-matching", "leader-append-only", "leader-completeness", "one-value", "linearizable",
+  ]
+
+  private func reopen(_ run: Run, _ label: String) throws -> TraceRun {
+    let trace = try #require(try TraceReader.runs(in: TraceExport.text(of: run)).first)
+    let indexes = 1...max(run.indexLast, 1)
+    for (own, read) in zip(run.clusterView(indexes: indexes).nodes, trace.view(at: trace.stepCount, indexes: indexes).nodes) {
+      #expect(own.name == read.name && own.isRunning == read.isRunning, "\(label)")
+      guard own.isRunning else { continue }
+      func describe(_ node: NodeView) -> [String] {
+        node.cells.map { (cell: LogCell) -> String in
+          let state: LogCell.State = cell.state == .conflict ? .leaderApproved : cell.state
+          return "\(state) \(cell.value) \(cell.term?.value ?? 0)"
+        }
+      }
+      #expect(own.term == read.term && describe(own) == describe(read), "\(label), \(own.name)")
+    }
+    return trace
+  }
+
+  @Test("Built-in scenarios show the same logs and reach the same verdict", arguments: BuiltInScenario.all.map(\.name))
+  func scenario(name: String) throws {
+    var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
+    _ = runner.runToEnd()
+    let broken = Set(runner.run.cluster.violations.map(\.checker))
+    let trace = try reopen(runner.run, name)
+    #expect((trace.firstViolation != nil) == !broken.isDisjoint(with: Self.visible), "\(broken) \(trace.findings)")
+  }
+
+  @Test("The indexes that a step reports as changed cover every cell that changes", arguments: ["contention", "break-logs-not-compared"])
+  func changes(name: String) throws {
+    var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
+    _ = runner.runToEnd()
+    let trace = try reopen(runner.run, name)
+    func cells(_ step: Int, _ index: UInt64) -> [String] {
+      trace.logView(at: step, indexes: index...index).nodes.map { node -> String in
+        let cell = node.cells[0]
+        return "\(cell.state) \(cell.value) \(cell.isKnown)"
+      }
+    }
+    for step in 1...trace.stepCount {
+      for index in 1..<trace.lastIndex(at: step) + 1 where cells(step, index) != cells(step - 1, index) {
+        #expect(trace.changedIndexes(at: step)?.contains(index) == true, "step \(step), index \(index)")
+      }
+    }
+  }
+
+  @Test("Random schedules, with slow disks, snapshots and membership changes, are not accused", arguments: [false, true])
+  func random(isFast: Bool) throws {
+    for seed in Seeds.range(usual: 12) {
+      var schedule = RandomSchedule(seed: seed, fastPath: isFast)
+      var run = Run(settings: schedule.cluster.settings)
+      schedule.run(eventCount: 400)
+      for input in schedule.inputs { run.act(input) }
+      let trace = try reopen(run, "seed \(seed)")
+      #expect(trace.findings.map { TraceReport.details(of: $0, in: trace)[0] } == [], "seed \(seed)")
+    }
+  }
+}
