@@ -14,9 +14,8 @@ let package = Package(
     // Shares its sources with `fastraft-bench core`, so that both run the same benchmark.
     .executableTarget(
       name: "own-storage", dependencies: ["CAllocationCounter", .product(name: "Raft", package: "fastraft")], swiftSettings: strict),
-    .executableTarget(
-      name: "real-nodes", dependencies: ["Raft", "RaftCoding", "RaftRecording"].map { .product(name: $0, package: "fastraft") },
-      swiftSettings: strict),
+    // Forwards to `servers/compare`.
+    .executableTarget(name: "real-nodes", swiftSettings: strict),
   ],
   swiftLanguageModes: [.v6]
 )

@@ -1,4 +1,4 @@
--- A wrk script in which each connection repeatedly stores a 64-byte value. SYSTEM selects the API, and threads are assigned to PORTS
+-- A wrk script in which each connection repeatedly stores a value of SIZE bytes. SYSTEM selects the API, and threads are assigned to PORTS
 -- round-robin.
 local ports, count = {}, 0
 for port in os.getenv("PORTS"):gmatch("%d+") do table.insert(ports, port) end
@@ -8,11 +8,13 @@ function setup(thread)
   count = count + 1
 end
 
+local size = tonumber(os.getenv("SIZE"))
 if os.getenv("SYSTEM") == "etcd" then
   -- The same key and value, in Base64.
-  wrk.method, wrk.path, wrk.body = "POST", "/v3/kv/put", '{"key":"a2V5","value":"' .. string.rep("dnZ2", 21) .. 'dg=="}'
+  local value = string.rep("dnZ2", math.floor(size / 3)) .. ({"", "dg==", "dnY="})[size % 3 + 1]
+  wrk.method, wrk.path, wrk.body = "POST", "/v3/kv/put", '{"key":"a2V5","value":"' .. value .. '"}'
 else
-  wrk.method, wrk.path, wrk.body = "PUT", "/keys/key", string.rep("v", 64)
+  wrk.method, wrk.path, wrk.body = "PUT", "/keys/key", string.rep("v", size)
 end
 
 function done(summary, latency)

@@ -1,0 +1,158 @@
+"""What the server benchmarks share: local clusters, an HTTP load generator, and Markdown tables."""
+import contextlib
+import json
+import pathlib
+import selectors
+import shutil
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+import urllib.request
+
+HERE = pathlib.Path(__file__).resolve().parent
+NODE = HERE / "../../RealNodes/.build/release/fastraft-node"
+PORT = 8000
+
+
+def call(port, path, body=None, headers=None, method=None, timeout=10):
+    request = urllib.request.Request(f"http://127.0.0.1:{port}{path}", None if body is None else body.encode(), headers or {}, method=method)
+    return urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=timeout)
+
+
+def client_port(node):
+    return PORT + 100 + node
+
+
+def require_program(program):
+    if not shutil.which(program):
+        sys.exit(f"{program}: no such program; see Documentation/Performance.md")
+
+
+class Cluster:
+    """Local fastraft-node processes. They and their data are removed when the `with` block ends."""
+
+    def __init__(self, program, count, parent, options=()):
+        self.program, self.nodes, self.options = program, list(range(1, count + 1)), list(options)
+        self.directory = pathlib.Path(tempfile.mkdtemp(prefix="servers-", dir=parent))
+        self.processes = {}
+
+    def __enter__(self):
+        with contextlib.ExitStack() as stack:
+            stack.push(self)
+            for node in self.nodes:
+                self.start(node)
+            self.leader()
+            stack.pop_all()
+        return self
+
+    def __exit__(self, *_):
+        for process in self.processes.values():
+            process.kill()
+            process.wait()
+        shutil.rmtree(self.directory)
+
+    def command(self, node):
+        members = ",".join(f"{other}=127.0.0.1:{PORT + other}" for other in self.nodes)
+        role = ["--members", members] if node in self.nodes else ["--join", f"127.0.0.1:{PORT + node}"]
+        return [self.program, "--id", str(node), "--data", self.directory / str(node), *role, *self.options]
+
+    def start(self, node):
+        # The benchmark must never write to a server that it has not started.
+        for port in (PORT + node, client_port(node)):
+            try:
+                socket.create_server(("127.0.0.1", port)).close()
+            except OSError:
+                sys.exit(f"port {port} is in use; expected free ports from {PORT} to {PORT + 310}")
+        with open(self.directory / f"{node}.txt", "ab") as log:
+            self.processes[node] = subprocess.Popen(self.command(node), stdout=log, stderr=log)
+
+    def log(self, node):
+        return (self.directory / f"{node}.txt").read_text(errors="replace")
+
+    def status(self, node):
+        return json.load(call(client_port(node), "/status"))
+
+    def leads(self, node):
+        return self.status(node)["role"] == "leader"
+
+    def leader(self):
+        for _ in range(200):
+            with contextlib.suppress(OSError, IndexError):
+                return [node for node in self.nodes if self.leads(node)][0]
+            time.sleep(0.1)
+        sys.exit(f"no leader was elected:\n{self.log(1)[-2000:]}")
+
+    def order(self, line):
+        """Sends the fault command `line(node)` to each node. They need --allow-faults."""
+        for node in self.nodes:
+            token = (self.directory / str(node) / "token").read_text().strip()
+            call(PORT + 300 + node, "/orders", line(node), {"Authorization": f"Bearer {token}"})
+
+
+class Etcd(Cluster):
+    def command(self, node):
+        peers, clients = (f"http://127.0.0.1:{port}" for port in (PORT + node, client_port(node)))
+        members = ",".join(f"n{other}=http://127.0.0.1:{PORT + other}" for other in self.nodes)
+        return [self.program, "--name", f"n{node}", "--data-dir", self.directory / str(node), "--initial-cluster", members,
+                "--listen-peer-urls", peers, "--initial-advertise-peer-urls", peers,
+                "--listen-client-urls", clients, "--advertise-client-urls", clients]
+
+    def leads(self, node):
+        status = json.load(call(client_port(node), "/v3/maintenance/status", "{}"))
+        return status.get("leader") == status["header"]["member_id"]
+
+
+class Connections:
+    """Keep-alive connections, spread over some nodes, each with at most one request in flight."""
+
+    def __init__(self, nodes, count):
+        # Unlike epoll, select has a timeout finer than a millisecond.
+        self.selector = selectors.SelectSelector()
+        self.sockets = [socket.create_connection(("127.0.0.1", client_port(nodes[n % len(nodes)]))) for n in range(count)]
+        self.idle, self.pending = list(range(count)), {}
+        for number, connection in enumerate(self.sockets):
+            connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            self.selector.register(connection, selectors.EVENT_READ, number)
+
+    def close(self):
+        for connection in self.sockets:
+            connection.close()
+
+    def send(self, number, method, path, body, since=None):
+        """The latency counts from `since`, if the request was due earlier."""
+        self.idle.remove(number)
+        self.pending[number] = (since or time.monotonic(), bytearray())
+        self.sockets[number].sendall(f"{method} {path} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: {len(body)}\r\n\r\n".encode() + body)
+
+    def receive(self, timeout):
+        """Returns the connection, the status and the latency in milliseconds of each response that is complete."""
+        responses = []
+        for key, _ in self.selector.select(timeout):
+            data = key.fileobj.recv(1 << 16)
+            if not data:
+                sys.exit("a node has closed a connection")
+            start, buffer = self.pending[key.data]
+            buffer += data
+            head, gap, body = bytes(buffer).partition(b"\r\n\r\n")
+            length = head.lower().partition(b"content-length:")[2].split()[:1]
+            if gap and len(body) >= int(length[0] if length else 0):
+                del self.pending[key.data]
+                self.idle.append(key.data)
+                responses.append((key.data, int(head.split()[1]), 1000 * (time.monotonic() - start)))
+        return responses
+
+
+def percentile(values, percent):
+    return sorted(values)[min(int(len(values) * percent / 100), len(values) - 1)] if values else float("nan")
+
+
+def row(*cells):
+    print("| " + " | ".join(map(str, cells)) + " |", flush=True)
+
+
+def heading(*cells):
+    print()
+    row(*cells)
+    row(*["---"] * len(cells))
