@@ -1,4 +1,5 @@
-# What the scripts here share. They work from the top of the package.
+# shellcheck shell=bash disable=SC2034
+# Shared by the scripts in this directory, which all run from the package root.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -7,14 +8,19 @@ fail() {
   exit 2
 }
 
+# need COMMAND PACKAGE
 need() {
-  command -v "$1" >/dev/null || fail "$1 is not installed; expected it from the Debian package $2"
+  command -v "$1" >/dev/null || fail "$1 is not installed; it is in the Debian package $2"
 }
 
-# The version stands in one place.
-version=$(sed -n 's/^let programVersion = "\(.*\)"$/\1/p' Sources/fastraft/Version.swift)
+need_program() {
+  [ -x "$1" ] || fail "$1 is missing; build it with Packaging/build-release"
+}
 
-# The commit, with a + behind it where files differ from it. A source tarball has it in a file; elsewhere it may not be known.
+version=$(sed -n 's/^let programVersion\(: String\)\{0,1\} = "\(.*\)"$/\2/p' Sources/fastraft/Version.swift)
+out=${OUT:-.build/packages}
+
+# Prints the commit, followed by + if files were modified, or nothing if it is unknown. A source tarball stores it in a file.
 commit() {
   if [ -e .git ] && command -v git >/dev/null; then
     git describe --always --dirty=+ --exclude='*'
@@ -23,6 +29,36 @@ commit() {
   fi
 }
 
-# Where it is all written to.
-out=${OUT:-.build/packages}
-mkdir -p "$out"
+# put FILE: writes standard input to FILE, and creates its directory.
+put() {
+  mkdir -p "$(dirname "$1")"
+  cat >"$1"
+}
+
+# node_manual PROGRAM: generates fastraft-node's manual page from its help.
+node_manual() {
+  printf '%s\n' ".TH FASTRAFT-NODE 1 \"\" \"fastraft $version\"" '.SH NAME' 'fastraft-node \- run a replicated key-value store' \
+    '.SH DESCRIPTION' '.nf'
+  COLUMNS=70 "$1" --help | sed -e 's/\\/\\e/g' -e 's/-/\\-/g' -e 's/^/\\\&/'
+  printf '%s\n' '.fi' '.SH SEE ALSO' '.BR fastraft (1)'
+}
+
+# copy_files FASTRAFT FASTRAFT_NODE PREFIX ZSH_DIRECTORY: installs both programs and their supporting files under PREFIX.
+copy_files() {
+  local share=$3/share name theme
+  umask 022
+  mkdir -p "$3/bin" "$share/doc/fastraft/examples"
+  install -m 755 "$1" "$3/bin/fastraft"
+  install -m 755 "$2" "$3/bin/fastraft-node"
+  "$3/bin/fastraft" manual | put "$share/man/man1/fastraft.1"
+  node_manual "$3/bin/fastraft-node" | put "$share/man/man1/fastraft-node.1"
+  for name in fastraft fastraft-node; do
+    "$3/bin/$name" --generate-completion-script bash | sed '1{/^#!/d;}' | put "$share/bash-completion/completions/$name"
+    "$3/bin/$name" --generate-completion-script zsh | put "$share/zsh/$4/_$name"
+    "$3/bin/$name" --generate-completion-script fish | put "$share/fish/vendor_completions.d/$name.fish"
+  done
+  for theme in themes/*.toml; do put "$share/doc/fastraft/$theme" <"$theme"; done
+  install -m 644 Packaging/examples/fastraft-node.service Packaging/examples/node.env "$share/doc/fastraft/examples"
+  install -m 755 Packaging/examples/make-certificates "$share/doc/fastraft/examples"
+  put "$share/doc/fastraft/copyright" <Packaging/copyright
+}

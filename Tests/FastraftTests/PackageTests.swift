@@ -1,30 +1,60 @@
 import Foundation
 import Testing
 
-/// The scripts that make what is handed out. The program inside is a small one that starts the program under test: only a release's own size and
-/// libraries are not looked at here.
-@Suite("A person can install it")
-struct PackageTests {
-  private static let top = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    .deletingLastPathComponent()
-  private static let hasDebianTools = ["dpkg-deb", "gzip"].allSatisfy { FileManager.default.isExecutableFile(atPath: "/usr/bin/\($0)") }
+/// The scripts in Packaging. Small wrappers replace the release programs, so their size and libraries are not checked here.
+@Suite("Installation") struct PackageTests {
+  private static let packaging = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../Packaging").standardized.path
+  private static func has(_ tool: String) -> Bool { FileManager.default.isExecutableFile(atPath: "/usr/bin/\(tool)") }
+
+  private let files: TemporaryFiles
+
+  init() throws {
+    files = try TemporaryFiles()
+    try files.write("#!/bin/sh\nexec '\(Fastraft.path)' \"$@\"\n", to: "fastraft")
+    try files.write("#!/bin/sh\necho \"node $*\"\n", to: "fastraft-node")
+    for name in ["fastraft", "fastraft-node"] {
+      try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: files.file(name).path)
+    }
+  }
 
   private func run(_ program: String, _ arguments: [String], _ environment: [String: String] = [:]) throws -> Command.Result {
-    let variables = ["PATH": "/usr/bin:/bin", "SWIFT_BACKTRACE": "enable=no"].merging(environment) { _, own in own }
-    return try Command(program: program, arguments: arguments, environment: variables).run()
+    let own = files.directory.path
+    let variables = ["PATH": "/usr/bin:/bin", "SWIFT_BACKTRACE": "enable=no", "HOME": own, "OUT": own].merging(environment) { $1 }
+    let path = program.hasPrefix("/") ? program : "\(Self.packaging)/\(program)"
+    return try Command(program: path, arguments: arguments, environment: variables, directory: files.directory).run()
+  }
+
+  private func contents(of root: String) throws -> Set<String> {
+    Set(try FileManager.default.subpathsOfDirectory(atPath: root).filter { FileManager.default.contents(atPath: "\(root)/\($0)") != nil })
+  }
+
+  private func expectedContents(zsh: String, manual: String) -> Set<String> {
+    let programs: [String] = ["fastraft", "fastraft-node"].flatMap { (name: String) -> [String] in
+      [
+        "bin/\(name)", "share/bash-completion/completions/\(name)", "share/fish/vendor_completions.d/\(name).fish",
+        "share/zsh/\(zsh)/_\(name)", "share/man/man1/\(name).\(manual)",
+      ]
+    }
+    let themes: [String] = ["colorblind", "dark", "high-contrast", "light", "mono"].map { "themes/\($0).toml" }
+    let others: [String] = ["copyright", "examples/fastraft-node.service", "examples/make-certificates", "examples/node.env"]
+    return Set(programs + (themes + others).map { "share/doc/fastraft/\($0)" })
   }
 
   @Test(
-    "a Debian package holds the program, its manual, completions, themes and licences, and names what it needs",
-    .enabled(if: hasDebianTools, "dpkg-deb is not installed; the test of the Debian package needs it"))
+    "install puts both programs, their manual pages and their completions under the prefix",
+    arguments: [([], ".local"), (["--prefix", "a b/"], "a b"), (["--prefix=~/x"], "x")] as [([String], String)])
+  func install(options: [String], prefix: String) throws {
+    let result = try run("install", options + ["--from", "."])
+    #expect(result.status == 0 && result.errors == "" && result.output.contains("not in your PATH"))
+    let root = files.file(prefix).path
+    #expect(try contents(of: root) == expectedContents(zsh: "site-functions", manual: "1"))
+    #expect(try String(contentsOfFile: "\(root)/share/man/man1/fastraft.1", encoding: .utf8) == Fastraft.run(["manual"]).output)
+    #expect(try run("\(root)/bin/fastraft-node", ["--id", "1"]).output == "node --id 1\n")
+  }
+
+  @Test("The Debian package contains both programs and names its dependencies", .enabled(if: has("dpkg-deb"), "dpkg-deb is not installed"))
   func debianPackage() throws {
-    let files = try TemporaryFiles()
-    let program = files.file("program").path
-    try files.write("#!/bin/sh\nexec '\(Fastraft.path)' \"$@\"\n", to: "program")
-    try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: program)
-    let made = try run(
-      Self.top.appendingPathComponent("Packaging/make-deb").path, [program],
-      ["OUT": files.directory.path, "DEPENDS": "libc6, libncursesw6"])
+    let made = try run("make-deb", [files.file("fastraft").path], ["DEPENDS": "libc6, libncursesw6"])
     #expect(made.errors == "")
     let package = try #require(made.output.split(separator: "\n").last.map(String.init))
 
@@ -32,35 +62,42 @@ struct PackageTests {
     let version = try #require(try Fastraft.run(["--version"]).output.split(separator: " ").dropFirst().first)
     for field in ["Package: fastraft", "Version: \(version)", "Depends: libc6, libncursesw6"] { #expect(fields.contains(field[...])) }
 
-    let root = files.file("root").path
-    #expect(try run("/usr/bin/dpkg-deb", ["-x", package, root]).status == 0)
-    let names = try FileManager.default.subpathsOfDirectory(atPath: root).filter { isFile("\(root)/\($0)") }.sorted()
-    #expect(names == Self.names)
-    let installed = try run(root + "/usr/bin/fastraft", ["--version"])
-    #expect(installed.output == (try Fastraft.run(["--version"])).output)
-    let manual = try run("/usr/bin/gzip", ["-dc", root + "/usr/share/man/man1/fastraft.1.gz"]).output
-    #expect(manual == (try Fastraft.run(["manual"])).output)
+    #expect(try run("/usr/bin/dpkg-deb", ["-x", package, "root"]).status == 0)
+    let root = files.file("root/usr").path
+    let debian = ["share/doc/fastraft/changelog.gz", "share/doc/fastraft/NEWS.gz"]
+    #expect(try contents(of: root) == expectedContents(zsh: "vendor-completions", manual: "1.gz").union(debian))
+    #expect(try run(root + "/bin/fastraft", ["--version"]).output == Fastraft.run(["--version"]).output)
+    #expect(try run("/usr/bin/gzip", ["-dc", root + "/share/man/man1/fastraft.1.gz"]).output == Fastraft.run(["manual"]).output)
   }
 
-  private func isFile(_ path: String) -> Bool {
-    var isDirectory: ObjCBool = false
-    return FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) && !isDirectory.boolValue
+  @Test("Certificates pass strict X.509 verification", .enabled(if: has("dpkg-deb") && has("openssl"), "Debian's openssl is not installed"))
+  func certificates() throws {
+    #expect(try run("examples/make-certificates", ["keys", "1=10.0.0.1,one.example", "client"]).status == 0)
+    // A second call uses the same authority.
+    #expect(try run("examples/make-certificates", ["keys", "12=::1"]).status == 0)
+    let verify = ["verify", "-x509_strict", "-CAfile", "keys/authority.pem", "-purpose"]
+    for check in [
+      ["sslserver", "-verify_ip", "10.0.0.1", "-verify_hostname", "one.example", "keys/1.pem"],
+      ["sslclient", "keys/1.pem", "keys/12.pem", "keys/client.pem"],
+    ] {
+      let result = try run("/usr/bin/openssl", verify + check)
+      #expect(result.status == 0, "\(result.errors)")
+    }
+    #expect(try run("/usr/bin/openssl", verify + ["sslserver", "keys/client.pem"]).status != 0)
+    #expect(try run("examples/make-certificates", ["keys", "1=10.0.0.1"]).errors.contains("1.key already exists"))
   }
 
-  private static let names =
-    ["usr/bin/fastraft", "usr/share/bash-completion/completions/fastraft", "usr/share/doc/fastraft/changelog.gz"]
-    + ["usr/share/doc/fastraft/copyright"]
-    + ["colorblind", "dark", "high-contrast", "light", "mono"].map { "usr/share/doc/fastraft/themes/\($0).toml" }
-    + [
-      "usr/share/fish/vendor_completions.d/fastraft.fish", "usr/share/man/man1/fastraft.1.gz",
-      "usr/share/zsh/vendor-completions/_fastraft",
-    ]
-
-  @Test("what cannot be made is refused in one line")
-  func refusals() throws {
-    let files = try TemporaryFiles()
-    let made = try run(Self.top.appendingPathComponent("Packaging/make-deb").path, ["/nowhere"], ["OUT": files.directory.path])
-    #expect(made.status == 2)
-    #expect(made.errors == "make-deb: there is no program /nowhere; expected one that Packaging/build-release has made\n")
+  @Test(
+    "A mistake gets a one-line error before anything is built",
+    arguments: [
+      (["make-deb", "/nowhere"], "/nowhere is missing; build it with Packaging/build-release"),
+      (["install", "--prefix"], "--prefix needs a directory"),
+      (["install", "--prefix", "/dev/null/x"], "cannot write to /dev/null/x/bin; choose another --prefix"),
+      (["install", "--from", "/nowhere"], "/nowhere/fastraft is missing; build it with Packaging/build-release"),
+      (["install", "--fast"], "unknown option --fast; expected --prefix DIR, --no-tls or --from DIR"),
+    ])
+  func mistakes(command: [String], message: String) throws {
+    let result = try run(command[0], Array(command.dropFirst()))
+    #expect(result.status == 2 && result.errors == "\(command[0]): \(message)\n")
   }
 }

@@ -1,0 +1,56 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  linux:
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.3-bookworm
+      # Reaps the node processes that the tests orphan.
+      options: --init
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - run: .ci/run
+
+  packages:
+    runs-on: ubuntu-24.04
+    container: swift:6.3-bookworm
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: apt-get update && apt-get install -y curl dpkg-dev libncurses-dev lintian
+      - name: Build the node without TLS
+        run: swift build --package-path RealNodes --disable-default-traits --product fastraft-node
+      - run: Packaging/install --prefix "$RUNNER_TEMP/prefix"
+      - run: Packaging/make-deb && lintian --fail-on error,warning .build/packages/fastraft_*.deb
+      - name: Run a cluster from the Debian package
+        run: |
+          apt-get install -y ./.build/packages/fastraft_*.deb
+          cd "$RUNNER_TEMP"
+          fastraft serve --nodes 3 --no-screen &
+          curl --fail --retry 20 --retry-delay 1 --retry-all-errors -X PUT --data hello 127.0.0.1:7101/keys/greeting
+          test "$(curl --fail 127.0.0.1:7103/keys/greeting)" = hello
+          kill $!
+
+  macos:
+    runs-on: macos-26
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+      - run: brew install tmux
+      - run: FASTRAFT_OPTIMIZED=1 swift test
+      - run: swift test --package-path RealNodes
+      - run: Packaging/install --prefix "$RUNNER_TEMP/prefix"
