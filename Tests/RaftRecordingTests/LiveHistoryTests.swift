@@ -5,10 +5,12 @@ import RaftSimulation
 import Testing
 
 @Suite("The history of a live cluster") struct LiveHistoryTests {
-  /// The settings and steps of a recorded random schedule, and the cluster that replaying all of them produces.
+  /// The steps of a recorded random schedule, and the cluster that replaying all of them produces.
   private func recording(seed: UInt64) throws -> (steps: [RecordedStep], end: Cluster) {
     let run = try RecordedSession(RecordedRun(seed: seed).files.map { try Recording(path: $0) }).run
-    return (run.branches[0].inputs.compactMap { if case .recorded(let step) = $0 { step } else { nil } }, run.cluster)
+    var steps: [RecordedStep] = []
+    for case .recorded(let step) in run.branches[0].inputs { steps.append(step) }
+    return (steps, run.cluster)
   }
 
   private func expectSameNodes(_ run: Run, _ end: Cluster) {
@@ -48,10 +50,13 @@ import Testing
     var settings = ClusterSettings(nodeCount: 2)
     settings.isRecorded = true
     var (run, history) = (Run(settings: settings), LiveHistory(byteCountMax: 1 << 20))
-    let node = RecordedNode(try RawNode(config: Config(id: 1), storage: MemoryStorage()))
+    let storage = MemoryStorage(snapshot: Snapshot(confState: ConfState(voters: [1, 2])), hardState: HardState())
+    let node = RecordedNode(try RawNode(config: Config(id: 1), storage: storage))
     let proposals = [800_000, 2_000_000, 10].map { RecordedStep.Event.takes([.propose([[UInt8](repeating: 1, count: $0)])]) }
     var discardCount = 0
-    for event in [.begins(node, .first), try #require(ClusterOrder("cut 1>2")).event] + proposals {
+    let cut = try #require(ClusterOrder("cut 1>2"))
+    let opening: [RecordedStep.Event] = [.begins(node, .first), cut.event]
+    for event in opening + proposals {
       history.follow(RecordedStep(node: 1, time: 1, event: event), in: &run)
       if history.isFull { discardCount += 1 }
       history.discardOldEvents(of: &run)

@@ -15,7 +15,7 @@ struct RecordEncoder {
   private var asked: (forFile: Bool, forNewcomers: Bool)?
   /// Whether a new file should start at the next opportunity.
   private var isFileDue: Bool = false
-  /// Whether the node is between a synchronous `ready()` and its `advance()`.
+  /// Whether the last `Ready` may not have been written yet: until `advance()`, or with asynchronous writes until the next input.
   private var isReadyOutstanding: Bool = false
 
   private var writer: RecordWriter
@@ -71,9 +71,9 @@ struct RecordEncoder {
     inputCount += 1
     if isRecording { record(input, &replica) }
     switch input {
-    case .ready: isReadyOutstanding = !replica.config.asyncStorageWrites
+    case .ready: isReadyOutstanding = true
     case .advance: isReadyOutstanding = false
-    default: break
+    default: if replica.config.asyncStorageWrites { isReadyOutstanding = false }
     }
     if file?.isDue(atInput: inputCount) == true { isFileDue = true }
     // While a Ready is outstanding, storage may lack its write, and a replay from that state would never see it.

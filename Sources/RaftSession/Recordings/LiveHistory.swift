@@ -66,7 +66,10 @@ package struct LiveHistory: Sendable {
     var end: Run = run
     if !end.isAtLiveHead { end.checkout(0) }
     let cluster: Cluster = end.cluster
-    var next: Run = Run(settings: cluster.settings)
+    // Nodes that were removed and have stopped are left out.
+    let members: [NodeID] = cluster.nodes.filter(\.isAlive).flatMap { [$0.id] + $0.confState.voters + $0.confState.learners }
+    let nodes: [NodeID] = Set(members).filter { (1...ClusterSettings.nodeIDMax).contains($0) }.sorted()
+    var next: Run = Run(settings: cluster.settings.showing(nodes))
     for node in cluster.nodes {
       for event in node.openingEvents { next.follow(RecordedStep(node: node.id, time: cluster.time, event: event)) }
     }
