@@ -53,7 +53,6 @@ import Testing
     let stage = Stage(ClusterScreen(run: run))
     for (width, height) in [(80, 24), (120, 36)] {
       let picture = stage.picture(width, height)
-      print(picture)
       #expect(picture.contains("S10") && picture.contains("S250") && !picture.contains("S1 "), "\(picture)")
     }
     #expect(ShiVizExport.text(of: run).contains("\"S250\":"))

@@ -7,7 +7,9 @@ import Testing
 @Suite("The history of a live cluster") struct LiveHistoryTests {
   /// The steps of a recorded random schedule, and the cluster that replaying all of them produces.
   private func recording(seed: UInt64) throws -> (steps: [RecordedStep], end: Cluster) {
-    let run = try RecordedSession(RecordedRun(seed: seed).files.map { try Recording(path: $0) }).run
+    let recorded = try RecordedRun(seed: seed)
+    defer { withExtendedLifetime(recorded) {} }
+    let run = try RecordedSession(recorded.files.map { try Recording(path: $0) }).run
     var steps: [RecordedStep] = []
     for case .recorded(let step) in run.branches[0].inputs { steps.append(step) }
     return (steps, run.cluster)
