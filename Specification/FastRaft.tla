@@ -72,6 +72,7 @@ Highest(S) == CHOOSE a \in S : \A b \in S : b <= a
 Last(n) == Len(log[n])
 LastTerm(n) == IF log[n] = <<>> THEN 0 ELSE log[n][Last(n)].term
 Noop(t) == t                            \* The empty entry that the leader of term t appends when elected.
+Empty == 0                              \* A proposal's content ID with an empty payload. Only a mutant appends it.
 NoSlots == [k \in Index |-> None]
 NoVotes == [n \in Server |-> NoSlots]
 Unsent == [log |-> <<>>, commit |-> 0, fast |-> 0]
@@ -94,7 +95,7 @@ ClassicQuorum(S, V) ==
 FastQuorum(S, V) == IF Without("M2") THEN ClassicQuorum(S, V) ELSE 4 * Cardinality(S \cap V) >= 3 * Cardinality(V)
 
 \* Values are compared by content ID. An ID always denotes the same payload, even after its proposer restarts.
-Same(k, x, y) == x = y \/ (Without("M24") /\ {x, y} \subseteq Proposal(k))
+Same(k, x, y) == x = y \/ (Without("M24") /\ {x, y} \subseteq Proposal(k)) \/ (y = Empty /\ Proposal(k) = {x})
 
 \* R2. A server may fill slots and vote only if its last entry is from the current term, so that it shares the leader's log.
 VoterGate(n) == LastTerm(n) = term[n] \/ Without("M3") \/ Without("M3b")
@@ -237,6 +238,7 @@ Insert(n, k, value) ==
 \* R4. The leader decides the next index, once per term. It should wait for a classic quorum of votes and choose the most popular value,
 \* since only that one can be fast-committed. But it may choose any value at any time, such as a proposal that only it received. Classic
 \* proposals are modeled that way, and so is E1, where the leader appends a proposal as soon as it arrives.
+\* E2. A vote may carry only the value's content ID. It counts all the same, but the leader can only append a value whose payload it has.
 \* R14. It appends a membership change only after its no-op is committed, and only if its log has no unapplied change.
 Decide(l, value) ==
   /\ Leads(l)
@@ -246,6 +248,12 @@ Decide(l, value) ==
   /\ slots' = [slots EXCEPT ![l][Last(l) + 1] = None]
   /\ UNCHANGED <<term, vote, compacted, role>>
   /\ FollowUp
+
+\* Not part of the protocol. In this mutant of E2, the leader appends a value that it knows only from a vote by content ID.
+DecideWithoutPayload(l) ==
+  /\ Without("decidesWithoutPayload") /\ Leads(l) /\ Last(l) < IndexMax
+  /\ slots[l][Last(l) + 1] = None /\ \E n \in Server : votes[l][n][Last(l) + 1] # None
+  /\ Decide(l, Empty)
 
 \* Not part of the protocol. In mutant M15, the leader replaces a value that it has already decided.
 DecideAgain(l, k, value) ==
@@ -388,6 +396,7 @@ Next ==
   \E n \in Server :
     \/ \E k \in Index : \E value \in Proposal(k) \ Server : Insert(n, k, value)
     \/ \E value \in Proposal(Last(n) + 1) : Decide(n, value)
+    \/ DecideWithoutPayload(n)
     \/ \E k \in Index : \E value \in Proposal(k) : DecideAgain(n, k, value)
     \/ Campaign(n)
     \/ \E c \in Server : Answer(n, c)

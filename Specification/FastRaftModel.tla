@@ -19,6 +19,7 @@ VARIABLES
 
 IsServer(value) == value \in Server
 
+Uncontended(k) == IF k = 2 THEN {x2} ELSE {}
 OneIndex(k) == IF k = 2 THEN {x2, y2} ELSE {}
 TwoIndexes(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x3, y3} [] OTHER -> {}
 Moving(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x2} [] OTHER -> {}
@@ -31,7 +32,7 @@ TwoChanges(k) == CASE k = 2 -> {x2} [] k = 3 -> {x3, a} [] k = 4 -> {d} [] k = 6
 
 \* Servers are symmetric, and so are the values that compete for an index.
 Symmetry == Permutations(Server) \cup Permutations({x2, y2}) \cup Permutations({x3, y3})
-\* With `Moving`, only x2 is retried, so the values are not symmetric.
+\* `Moving` retries only x2, and `Uncontended` proposes only x2, so the values are not symmetric.
 ServerSymmetry == Permutations(Server)
 
 \* All matching appends produce the same log, so it is enough to try the one that starts at the commit index.

@@ -36,6 +36,7 @@ HasFastPath == Traces[trace][1].fast
 
 Range(f) == {f[i] : i \in DOMAIN f}
 IsChange(value) == "change" \in DOMAIN value
+MergesMessages == "merges" \in DOMAIN Traces[trace][1]
 Each(field) == [s \in Server |-> node[s][field]]
 Nothing(k) == {}
 
@@ -64,6 +65,7 @@ Blank(disk) == disk @@ [
   conf |-> <<{}, {}>>,             \* The voters, and the outgoing voters if the configuration is joint.
   configured |-> 0,                \* The index up to which membership changes have taken effect.
   got |-> NoMessage,               \* The last message received.
+  announced |-> {},                \* <<server, term>> for each message received that accepted votes by content ID (E2).
   held |-> {},                     \* Messages waiting for the next write.
   writes |-> <<>>,                 \* Pending writes, each with the messages that depend on it.
   disk |-> disk]
@@ -77,6 +79,10 @@ Pairs(entries) == {<<x.index, x.value>> : x \in Range(entries)}
 Filled(slots) == {<<k, slots[k]>> : k \in {i \in 1..IndexMax : slots[i] # None}}
 AsSlots(pairs) == IF pairs = {} THEN NoSlots ELSE [k \in {p[1] : p \in pairs} |-> (CHOOSE p \in pairs : p[1] = k)[2]] @@ NoSlots
 SlotsAbove(last) == IF HasFastPath THEN TLCEval(F!SlotsAbove(n, last)) ELSE NoSlots
+\* E2. A vote by content ID names a value without carrying its payload.
+IsByID(value) == "byID" \in DOMAIN value
+ID(value) == <<value.node, value.incarnation, value.sequence>>
+Names(voted, value) == value # None /\ IF IsByID(voted) THEN ID(voted) = ID(value) ELSE voted = value
 Leads == me.role.is = "leader"
 Got(type) == me.got.type = type /\ me.got.term = me.term
 
@@ -160,7 +166,7 @@ Ready ==
       last == me.applied + Len(entries)
       write == [disk |-> Durable(me), messages |-> me.held]
   IN /\ Demand(entries = <<>> \/ (Follows(entries, me.applied) /\ last <= F!Min(me.fast, Last)), "what is applied is committed, and in order")
-     /\ Demand(AsLog(entries) = SubSeq(me.log, me.applied + 1, last), "what is applied stands in the log")
+     /\ Demand(AsLog(entries) = SubSeq(me.log, me.applied + 1, last), "what is applied is in the log")
      /\ Demand(\A x \in Range(entries) : x.index \in DOMAIN chosen => chosen[x.index].value = x.value, "OneValue is violated")
      /\ chosen' = chosen \o [i \in 1..last - Len(chosen) |-> [index |-> Len(chosen) + i, value |-> me.log[Len(chosen) + i].value, term |-> me.term]]
      /\ Becomes(IF e.prop.written THEN [me EXCEPT !.applied = last, !.writes = Append(@, write), !.held = {}] ELSE [me EXCEPT !.applied = last])
@@ -174,11 +180,23 @@ Persist ==
   /\ network' = network \cup Head(me.writes).messages
   /\ UNCHANGED <<led, chosen>>
 
+\* A merged message claims nothing that its parts did not. An append starts where one part starts, and ends where another one ends, with
+\* that part's frontiers. Of several acknowledgements only the highest is kept, so those need no rule.
+IsMerged ==
+  LET parts == {p \in network : p.type = m.type /\ p.from = m.from /\ p.to = m.to /\ p.term = m.term /\ ~p.reject} IN
+  /\ MergesMessages /\ ~m.reject /\ m.type \in {"MsgApp", "MsgFastProp", "MsgFastVote"}
+  /\ \A x \in Range(m.entries) : \E p \in parts : x \in Range(p.entries)
+  /\ m.type = "MsgApp" =>
+       /\ Follows(m.entries, m.index)
+       /\ \E p \in parts : p.index = m.index /\ p.logTerm = m.logTerm
+       /\ \E p \in parts : p.index + Len(p.entries) = m.index + Len(m.entries) /\ p.commit = m.commit /\ p.frontier = m.frontier
+
 \* Only responses from the current term count.
 Receive ==
   LET counts == m.term = me.term /\ ~m.reject
-      s == [me EXCEPT !.got = m]
-  IN /\ Demand(m.to = n /\ m \in network, "R11, R18: a message arrives only after it was sent, and after the write that it waits for")
+      s == [me EXCEPT !.got = m, !.announced = IF "acceptsVotesByID" \in DOMAIN m THEN @ \cup {<<m.from, m.term>>} ELSE @]
+  IN /\ Demand(m.to = n /\ (m \in network \/ IsMerged),
+               "R11, R18: a message arrives only after it was sent, and after the write that it waits for")
      /\ Only(CASE counts /\ Leads /\ m.type = "MsgAppResp" -> [s EXCEPT !.role.match[m.from] = F!Max(@, m.index)]
                [] counts /\ Leads /\ m.type = "MsgFastVote" -> [s EXCEPT !.votes = @ \cup {<<m.from>> \o p : p \in Pairs(m.entries)}]
                [] counts /\ Leads /\ m.type = "MsgHeartbeatResp" -> [s EXCEPT !.role.confirmed[m.from] = F!Max(@, m.round)]
@@ -194,8 +212,8 @@ BecomeFollower ==
   /\ Only([me EXCEPT !.term = e.state.term, !.vote = IF e.state.term = me.term THEN @ ELSE Nobody, !.role = F!Follower])
 
 BecomeCandidate ==
-  /\ Demand(~Leads /\ n \in Voters, "only a voter campaigns that does not lead")
-  /\ Demand(~HasPendingChange(me.fast), "R14: nobody campaigns who has not applied a committed change")
+  /\ Demand(~Leads /\ n \in Voters, "only a voter that is not the leader campaigns")
+  /\ Demand(~HasPendingChange(me.fast), "R14: a server campaigns only after applying all committed changes")
   /\ Only([me EXCEPT !.term = @ + 1, !.vote = n, !.role = [is |-> "candidate", parts |-> {}]])
 
 AskForVote ==
@@ -260,9 +278,18 @@ Replicate ==
      /\ Demand(F!LeaderCompleteness, "LeaderCompleteness is violated")
      /\ Appends([me EXCEPT !.role.noop = Last + 1])
 
+\* E2. The leader has the payload of what it decides from its own slot or from a whole vote. Otherwise it appends a new empty entry.
+Decide ==
+  LET value == e.prop.entries[1].value IN
+  /\ Demand(\/ me.slots[Last + 1] = value
+            \/ ~IsByID(value) /\ \E s \in Server : <<s, Last + 1, value>> \in me.votes
+            \/ value.node = n /\ value.data = "" /\ ~\E v \in me.votes : ID(v[3]) = ID(value),
+            "E2: a leader decides only a value whose payload it has")
+  /\ Replicate
+
 SendToFollower ==
   LET end == m.index + Len(m.entries) IN
-  /\ Demand(m.commit <= me.commit /\ m.frontier \in m.commit..me.fast, "a leader tells only of what is committed")
+  /\ Demand(m.commit <= me.commit /\ m.frontier \in m.commit..me.fast, "a leader announces only committed indexes")
   /\ Demand(Has(m.index, m.logTerm) /\ end <= Last /\ Follows(m.entries, m.index) /\ AsLog(m.entries) = SubSeq(me.log, m.index + 1, end),
             "a leader sends a part of its log")
   /\ Demand(m.type = "MsgHeartbeat" /\ m.frontier > 0 => m.frontier <= me.role.match[m.to], "R15: a heartbeat commits only what is known to match")
@@ -279,7 +306,7 @@ Commit ==
 \* The leader's own log counts as its vote once it is durable.
 FastCommit ==
   LET k == me.fast + 1
-      holders == {s \in Server : <<s, k, me.log[k].value>> \in me.votes \/ (s = n /\ me.role.match[n] >= k)}
+      holders == {v[1] : v \in {w \in me.votes : w[2] = k /\ Names(w[3], me.log[k].value)}} \cup {s \in {n} : me.role.match[n] >= k}
   IN /\ Demand(HasFastPath /\ IsNoopCommitted, "R3: the fast track opens when the no-op is committed")
      /\ Demand(me.conf[2] = {} /\ ~HasPendingChange(Last), "R14: the fast track is closed while the voters change")
      /\ Demand(e.prop.barrier \in me.barrier..me.commit, "R14: the fast track is closed until the barrier is committed")
@@ -311,8 +338,8 @@ HasGot == Has(me.got.index, me.got.logTerm) /\ \A x \in Range(me.got.entries) : 
 
 \* R7. Entries truncated beyond the new ones are demoted to slots.
 Accept ==
-  /\ Demand(Got("MsgApp") /\ Has(me.got.index, me.got.logTerm), "R7: entries are taken only behind one that matches")
-  /\ Demand(me.got.index >= me.commit /\ ~HasGot, "R7: a log is cut at a conflict only, and above the commit index")
+  /\ Demand(Got("MsgApp") /\ Has(me.got.index, me.got.logTerm), "R7: entries are appended only after a matching entry")
+  /\ Demand(me.got.index >= me.commit /\ ~HasGot, "R7: a log is truncated only at a conflict above the commit index")
   /\ Only([me EXCEPT !.log = SubSeq(@, 1, me.got.index) \o AsLog(me.got.entries), !.slots = SlotsAbove(GotEnd)])
 
 Install ==
@@ -322,7 +349,7 @@ Install ==
        !.log = SubSeq(led[me.term], 1, k), !.slots = SlotsAbove(k), !.commit = k, !.fast = F!Max(@, k), !.applied = F!Max(@, k),
        !.configured = k, !.conf = ConfAt(led[me.term], k)])
 
-Demote == Demand(Pairs(e.prop.entries) \subseteq Filled(me.slots), "R7: what is demoted stands in a slot") /\ Only(me)
+Demote == Demand(Pairs(e.prop.entries) \subseteq Filled(me.slots), "R7: a demoted entry is stored in a slot") /\ Only(me)
 
 \* R15. Both frontiers are clamped to the matching part of the log. For a heartbeat, the leader has already clamped them.
 Learn ==
@@ -356,10 +383,13 @@ Insert ==
 
 Vote ==
   /\ Demand(m.reject \/ F!VoterGate(n), "R2: only a server whose last entry has its term votes")
-  /\ Demand(m.reject \/ \A x \in Range(m.entries) : x.index > Last /\ me.slots[x.index] = x.value, "R2: a server votes for what it holds")
+  /\ Demand(m.reject \/ \A x \in Range(m.entries) : x.index > Last /\ Names(x.value, me.slots[x.index]), "R2: a server votes for what it holds")
+  /\ Demand(m.to = n \/ (m.reject /\ m.index > Last) \/ <<m.to, m.term>> \in me.announced \/ \A x \in Range(m.entries) : ~IsByID(x.value),
+            "E2: payloads are omitted only for a server that has announced that it accepts this")
   /\ Demand(m.reject => m.frontier <= F!KnownCommitted(n), "E3: a rejection reports only committed indexes")
   /\ Demand(m.reject /\ m.index <= m.frontier =>
-              IF m.entries = <<>> THEN m.index <= e.state.compacted ELSE Pairs(m.entries) = {<<m.index, me.log[m.index].value>>},
+              IF m.entries = <<>> THEN m.index <= e.state.compacted
+              ELSE \A x \in Range(m.entries) : x.index = m.index /\ Names(x.value, me.log[m.index].value),
             "E3: a rejection carries the committed entry, unless it was compacted")
   /\ SendAfterWrite(me)
 
@@ -386,7 +416,8 @@ Step ==
     [] e.name = "SendRequestVoteResponse" -> Sends({"MsgVoteResp"}, AnswerCandidate)
     [] e.name = "FastPropose" -> Sends({"MsgFastProp"}, FastPropose)
     [] e.name = "SendFastVote" -> Sends({"MsgFastVote"}, Vote)
-    [] e.name \in {"Replicate", "Decide"} -> AtLeader(Replicate)
+    [] e.name = "Replicate" -> AtLeader(Replicate)
+    [] e.name = "Decide" -> AtLeader(Decide)
     [] e.name = "Recover" -> AtLeader(Recover)
     [] e.name = "Commit" -> AtLeader(Commit)
     [] e.name = "FastCommit" -> AtLeader(FastCommit)
@@ -407,7 +438,7 @@ Step ==
 
 \* A content ID always denotes the same payload.
 OnePayload ==
-  LET named == {value \in UNION {{x.value : x \in Range(message.entries)} : message \in network} : value.node # Nobody}
+  LET named == {value \in UNION {{x.value : x \in Range(message.entries)} : message \in network} : value.node # Nobody /\ ~IsByID(value)}
   IN Cardinality({<<value.node, value.incarnation, value.sequence>> : value \in named}) = Cardinality(named)
 
 \* L1. No proposal is applied at two indexes. Membership changes and classic entries have no content ID, so they may repeat.

@@ -20,13 +20,13 @@ extension CodingError: CustomStringConvertible {
   /// A description of the error, including the offending values.
   public var description: String {
     switch self {
-    case .truncated: "the bytes end within a value"
+    case .truncated: "the input ends in the middle of a value"
     case .unknownVersion(let version):
-      "format version \(version) is not known; this library reads version \(CodingFormat.version)"
+      "format version \(version) is unknown; this library reads version \(CodingFormat.version)"
     case .otherKind(let found, let expected): "a value of kind \(found) where \(expected) was expected"
-    case .wrongEncoding(let field, let kind): "field \(field) of \(kind) has an encoding that it cannot have"
+    case .wrongEncoding(let field, let kind): "field \(field) of \(kind) has the wrong wire type"
     case .malformed(let what): what
-    case .unknownCase(let number, let kind): "\(number) is no \(kind)"
+    case .unknownCase(let number, let kind): "\(number) is not a valid \(kind)"
     case .limitExceeded(let what, let limit): "more than \(limit) \(what)"
     }
   }

@@ -16,6 +16,7 @@ extension Entry: WireValue {
     static let contentNode: UInt64 = 102
     static let contentIncarnation: UInt64 = 103
     static let contentSequence: UInt64 = 104
+    static let payloadDigest: UInt64 = 105
   }
 
   /// The size in bytes of the encoded fields.
@@ -29,6 +30,7 @@ extension Entry: WireValue {
     size.field(Field.contentNode, content.node.value)
     size.field(Field.contentIncarnation, content.incarnation)
     size.field(Field.contentSequence, content.sequence)
+    size.field(Field.payloadDigest, UInt64(payloadDigest))
     return size.count
   }
 
@@ -42,6 +44,7 @@ extension Entry: WireValue {
     writer.field(Field.contentNode, content.node.value)
     writer.field(Field.contentIncarnation, content.incarnation)
     writer.field(Field.contentSequence, content.sequence)
+    writer.field(Field.payloadDigest, UInt64(payloadDigest))
   }
 
   /// Decodes an entry from the reader's remaining fields.
@@ -59,6 +62,10 @@ extension Entry: WireValue {
       case Field.contentNode: content.node = try NodeID(field.number(of: "an entry"))
       case Field.contentIncarnation: content.incarnation = try field.number(of: "an entry")
       case Field.contentSequence: content.sequence = try field.number(of: "an entry")
+      case Field.payloadDigest:
+        let number: UInt64 = try field.number(of: "an entry")
+        guard let digest = UInt32(exactly: number) else { throw .malformed("payload digest \(number) exceeds 32 bits") }
+        payloadDigest = digest
       default: break
       }
     }
@@ -75,7 +82,7 @@ extension EntryKind {
 extension InsertedBy {
   fileprivate init(wire number: UInt64) throws(CodingError) {
     guard let by = UInt8(exactly: number).flatMap(InsertedBy.init(rawValue:)) else {
-      throw .unknownCase(number, of: "mark of who inserted")
+      throw .unknownCase(number, of: "insertedBy value")
     }
     self = by
   }

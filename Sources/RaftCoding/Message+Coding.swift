@@ -29,6 +29,7 @@ extension Message: WireValue {
     static let slotSequence: UInt64 = 105
     static let hintPart: UInt64 = 106
     static let hintPartCount: UInt64 = 107
+    static let acceptsVotesByID: UInt64 = 108
   }
 
   /// The size in bytes of the encoded fields.
@@ -46,6 +47,7 @@ extension Message: WireValue {
     size.field(Field.rejectHint, rejectHint)
     size.field(Field.fastPath, fastPath)
     size.field(Field.fastCommit, fastCommit)
+    size.field(Field.acceptsVotesByID, acceptsVotesByID)
     return size.count + (hasAttachments ? attachedByteCount : 0)
   }
 
@@ -85,6 +87,7 @@ extension Message: WireValue {
     writer.field(Field.fastPath, fastPath)
     writer.field(Field.fastCommit, fastCommit)
     if hasAttachments { writeFastAttachments(to: &writer) }
+    writer.field(Field.acceptsVotesByID, acceptsVotesByID)
   }
 
   private func writeFastAttachments(to writer: inout WireWriter) {
@@ -98,7 +101,7 @@ extension Message: WireValue {
   /// Decodes a message from the reader's remaining fields.
   public init(reading reader: inout WireReader) throws(CodingError) {
     let depthMax = reader.limits.responseDepthMax
-    if reader.depth > depthMax { throw .limitExceeded("messages in each other", limit: depthMax) }
+    if reader.depth > depthMax { throw .limitExceeded("nested messages", limit: depthMax) }
     self.init(kind: .hup)
     var attached = WireAttachments()
     while let field = try reader.next() {
@@ -115,6 +118,7 @@ extension Message: WireValue {
       case Field.rejectHint: rejectHint = try field.number(of: "a message")
       case Field.fastPath: fastPath = try field.boolean(of: "a message")
       case Field.fastCommit: fastCommit = try field.number(of: "a message")
+      case Field.acceptsVotesByID: acceptsVotesByID = try field.boolean(of: "a message")
       default: try attached.take(field, reader)
       }
     }

@@ -38,7 +38,7 @@ extension SlotWrite: WireValue {
       default: break
       }
     }
-    guard let write else { throw .malformed("a slot write says neither what is inserted nor what is removed") }
+    guard let write else { throw .malformed("a slot write has neither an entry nor an index") }
     self = write
   }
 }

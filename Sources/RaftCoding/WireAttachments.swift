@@ -50,7 +50,7 @@ struct WireAttachments {
   }
 
   private static func part(_ number: UInt64) throws(CodingError) -> UInt32 {
-    guard let part = UInt32(exactly: number) else { throw .malformed("part \(number) of hints is beyond 32 bits") }
+    guard let part = UInt32(exactly: number) else { throw .malformed("part \(number) of the hints exceeds 32 bits") }
     return part
   }
 }

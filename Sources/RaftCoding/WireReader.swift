@@ -49,7 +49,7 @@ public struct WireReader {
     if position == end { return nil }
     let tag = try number()
     let field = tag >> 3
-    if field == 0 || field > 0x1fff_ffff { throw .malformed("field number \(field) cannot be") }
+    if field == 0 || field > 0x1fff_ffff { throw .malformed("field number \(field) is invalid") }
     switch tag & 7 {
     case 0: return Field(number: field, value: .number(try number()))
     case 1:
@@ -59,7 +59,7 @@ public struct WireReader {
     case 5:
       _ = try take(4)
       return Field(number: field, value: .other)
-    default: throw .malformed("wire type \(tag & 7) is not in use")
+    default: throw .malformed("wire type \(tag & 7) is not supported")
     }
   }
 

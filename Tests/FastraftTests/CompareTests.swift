@@ -19,7 +19,7 @@ import Testing
     #expect(result.status == 0)
     let rows = try #require(try JSONSerialization.jsonObject(with: Data(result.output.utf8)) as? [[String: Any]])
     #expect(rows.compactMap { $0["proposers"] as? String } == ["follower", "leader", "contended", "S2", "S3", "S4", "S5"])
-    for mode in ["classic", "fast", "eager"] {
+    for mode in ["classic", "fast", "eager", "tuned"] {
       #expect(rows.allSatisfy { ($0[mode] as? [String: Any])?["committedCount"] as? Int ?? 0 > 0 })
     }
   }
@@ -27,11 +27,11 @@ import Testing
   @Test("With a bare majority everything is committed") func degraded() throws {
     let result = try Fastraft.run(["compare", "--degraded", "--seeds", "1"])
     #expect(result.status == 0)
-    #expect(result.output.split(separator: "\n").count { $0.contains("64/64 64/64 64/64") } == 3)
+    #expect(result.output.split(separator: "\n").count { $0.contains("64/64 64/64 64/64 64/64") } == 3)
   }
 
   @Test(
-    "What it cannot use it names, with what it expected",
+    "A bad argument is reported with what was expected",
     arguments: [
       (["--network", "moon"], "--network moon: expected one of datacenter regions far"),
       (["--loss", "1,x"], "--loss 1,x: expected percents from 0 to 50, such as 0,1,5,10"),

@@ -13,7 +13,8 @@ struct ExploreCommandTests {
     }
   }
 
-  @Test("the same on one, two and three cores, but for the time", arguments: [[], ["--break", "M12"], ["--states", "300"]])
+  @Test(
+    "The output is the same on one, two and three cores, apart from timings", arguments: [[], ["--break", "M12"], ["--states", "300"]])
   func jobs(extra: [String]) throws {
     let alone = try Fastraft.run(["explore", "--jobs", "1"] + Self.small + extra)
     #expect(alone.errors == "")
@@ -25,7 +26,7 @@ struct ExploreCommandTests {
     }
   }
 
-  @Test("status 0 exhausted, 1 broken, 3 not exhausted; at the end what was covered")
+  @Test("Exits with 0 if exhausted, 1 on a violation and 3 if incomplete, and reports coverage")
   func status() throws {
     let safe = try Fastraft.run(["explore"] + Self.small)
     #expect(safe.status == 0 && safe.output.hasSuffix("\nexhausted: no violation\n"))
@@ -41,7 +42,7 @@ struct ExploreCommandTests {
     #expect(bounded.output.contains(" states at the step limit were not expanded\nexhausted: no violation\n"))
   }
 
-  @Test("newest first: the same states; within a bound on the steps it cannot say that it met all")
+  @Test("Depth-first search visits the same states, but cannot be exhaustive under a step limit")
   func depthFirst() throws {
     let nearest = try Fastraft.run(["explore"] + Self.small)
     let newest = try Fastraft.run(["explore", "--depth-first"] + Self.small)
@@ -54,7 +55,7 @@ struct ExploreCommandTests {
     #expect(together.status == 64)
   }
 
-  @Test("--fine goes by single messages; what it finds is written as a scenario that replays it")
+  @Test("--fine delivers single messages, and saves a counterexample that replays")
   func fine() throws {
     let files = try TemporaryFiles()
     let found = files.file("found.fastraft").path
@@ -71,7 +72,7 @@ struct ExploreCommandTests {
     #expect(from.status == 64)
   }
 
-  @Test("rows of the tables in the documentation")
+  @Test("Prints Markdown table rows")
   func markdown() throws {
     let table = try Fastraft.run(["explore", "--markdown", "table"] + Self.small).output.split(separator: "\n")
     try #require(table.count == 3)

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("fastraft explore --from goes on from the end of a scenario")
+@Suite("fastraft explore --from continues from the end of a scenario")
 struct ExploreFromTests {
   private static let twoFastCommits = """
     # All but S1 hold x at 2, and two of them at 3: both are committed fast.
@@ -28,7 +28,7 @@ struct ExploreFromTests {
 
   private static let bounds = ["--log", "4", "--terms", "3", "--crashes", "0", "--compactions", "1", "--quiet"]
 
-  @Test("what it finds is written as a scenario that replays it from the start, the way to it included")
+  @Test("A counterexample is saved as a scenario that includes the prefix")
   func found() throws {
     let files = try TemporaryFiles()
     try files.write(Self.twoFastCommits + "compact 1\n", to: "start.fastraft")
@@ -50,7 +50,7 @@ struct ExploreFromTests {
     #expect(try Fastraft.run(["run", "--quiet", files.file("kept.fastraft").path]).status != 0)
   }
 
-  @Test("a search within bounds that the scenario fills is exhausted; a built-in scenario is named")
+  @Test("A search whose bounds the scenario already fills is exhausted; built-in scenarios work by name")
   func exhausted() throws {
     let files = try TemporaryFiles()
     try files.write("cluster nodes=2 fast\ncampaign 1\nsettle\npropose 2 x\nsettle\n", to: "start")
@@ -68,7 +68,7 @@ struct ExploreFromTests {
     "what a search cannot start from is refused with its line",
     arguments: [
       ("# A title\ncluster nodes=3 classic\ncampaign 1\n", ":2: the cluster is classic; expected one with the fast track"),
-      ("cluster nodes=3 fast prevote\ncampaign 1\nsettle\n", ":1: the cluster asks before elections; expected one without pre-vote"),
+      ("cluster nodes=3 fast prevote\ncampaign 1\nsettle\n", ":1: the cluster uses pre-vote; expected one without it"),
       ("cluster nodes=3 fast\ncampaign 2\nsettle\n", ":2: S2 campaigns in term 1; expected S1"),
       ("cluster nodes=3 fast\ncampaign 1\nsettle\ntransfer 2\n", ":4: a search has no such step; expected proposals,"),
       ("cluster nodes=3 fast\ncampaign 1\nsettle\ncrash 2\n", ":4: S2 is down at the end; expected every node to run"),
@@ -87,7 +87,7 @@ struct ExploreFromTests {
     #expect(result.status == 2)
   }
 
-  @Test("--states ends a search after so many states, and its status says that some are left")
+  @Test("--states stops a search early, with the status for an incomplete search")
   func states() throws {
     let result = try Fastraft.run(["explore", "--states", "100", "--quiet"])
     let line = result.output.split(separator: "\n").first { $0.contains(" distinct states, ") }
@@ -97,7 +97,7 @@ struct ExploreFromTests {
     #expect(result.status == 3)
   }
 
-  @Test("a scenario that breaks a property where no search looks is the counterexample: its line is named, with the status of a violation")
+  @Test("A scenario that violates a property by itself is reported with its line")
   func brokenAlready() throws {
     let result = try Fastraft.run(["explore", "--quiet", "--from", "break-m23"])
     #expect(result.errors == "")
@@ -108,7 +108,7 @@ struct ExploreFromTests {
     #expect(result.status == 1)
   }
 
-  @Test("a rule that shows itself by what searches have none of is refused, with the scenario that shows it")
+  @Test("A mutant that the search cannot expose is rejected, naming the scenario that shows it")
   func beyondSearch() throws {
     let result = try Fastraft.run(["explore", "--break", "M23"])
     #expect(result.errors.contains("--break M23: it needs reads, which this search does not include"), "\(result.errors)")
@@ -116,7 +116,7 @@ struct ExploreFromTests {
     #expect(result.status == 64)
   }
 
-  @Test("--from does not go with other nodes, nor with searches that have their own starts")
+  @Test("--from conflicts with another node count and with searches that choose their own start")
   func arguments() throws {
     let nodes = try Fastraft.run(["explore", "--from", "break-m16", "--nodes", "3"])
     #expect(nodes.errors == "fastraft: --nodes 3: expected 4, as break-m16 has, or no --nodes with --from\n")

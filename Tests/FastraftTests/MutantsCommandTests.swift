@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 @Suite("fastraft mutants") struct MutantsCommandTests {
-  @Test("a row for each mutant, with what noticed it, and how much of what is unsafe was noticed")
+  @Test("Prints which checks caught each mutant, and the totals")
   func table() throws {
     let result = try Fastraft.run(["mutants", "--only", "M1,refusalCountsAsGrant", "--seeds", "1", "--events", "50", "--states", "2000"])
     let lines = result.output.split(separator: "\n").map(String.init)
@@ -14,13 +14,13 @@ import Testing
     #expect(markdown.output.hasPrefix("| mutant | rule | expected | scenarios | soak | search |\n| --- "))
   }
 
-  @Test("status 1 where something unsafe goes unnoticed")
+  @Test("Exits with 1 if an unsafe mutant survives")
   func unnoticed() throws {
     let result = try Fastraft.run(["mutants", "--only", "readsAtClassicCommit", "--seeds", "1", "--events", "1", "--states", "10"])
     #expect(result.status == 1 && result.output.contains("; by nothing: readsAtClassicCommit"), "\(result.output) \(result.errors)")
   }
 
-  @Test("a list of them all, and one line for a bad argument")
+  @Test("Lists all mutants, and reports a bad argument in one line")
   func arguments() throws {
     let list = try Fastraft.run(["mutants", "--list", "--only", "slotOverwritten"]).output
     #expect(list.hasPrefix("M9            slotOverwritten\n              R2: "), "\(list)")

@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@Suite("fastraft onward goes on from an event of a scenario")
+@Suite("fastraft onward searches from an event of a scenario")
 struct OnwardCommandTests {
-  @Test("What it finds is printed step by step, and written as a scenario that replays it")
+  @Test("A counterexample is printed step by step, and saved as a scenario that replays")
   func finds() throws {
     let files = try TemporaryFiles()
     let found = files.file("found.fastraft").path
@@ -20,7 +20,7 @@ struct OnwardCommandTests {
     #expect(replayed.status == 0)
   }
 
-  @Test("With the rule on, nothing is found; what is left over has a status of its own")
+  @Test("Without the mutant nothing is found; an incomplete search has its own exit status")
   func findsNothing() throws {
     let files = try TemporaryFiles()
     try files.write("cluster nodes=3 fast\ncampaign 1\nsettle\npropose 2 x\n", to: "start")
@@ -34,7 +34,7 @@ struct OnwardCommandTests {
   }
 
   @Test(
-    "What cannot be searched is refused with what was expected",
+    "Invalid input is rejected with what was expected",
     arguments: [
       (["break-m20"], "onward: break-m20 breaks leader-completeness at event 74; expected --at from 0 to 73"),
       (["break-m20", "--at", "900"], "onward: there is no event 900; expected --at from 0 to 74"),
@@ -48,7 +48,7 @@ struct OnwardCommandTests {
     #expect(result.errors.contains(problem), "\(result.errors)")
   }
 
-  @Test("A file that is not there has status 2")
+  @Test("A missing file exits with 2")
   func missing() throws {
     let result = try Fastraft.run(["onward", "nowhere.fastraft"])
     #expect(result.status == 2 && result.errors.contains("nowhere.fastraft: no such file"))

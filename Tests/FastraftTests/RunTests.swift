@@ -75,7 +75,7 @@ struct RunTraceTests {
     #expect(fast.status == 2)
     #expect(
       fast.errors
-        == "fastraft: /dev/stdin: etcd/raft's form of traces knows the classic track only; expected the word classic on the cluster line\n")
+        == "fastraft: /dev/stdin: etcd/raft's trace format covers only the classic track; expected the word classic on the cluster line\n")
     let several = try Fastraft.run(["run", "--trace", path, "split-vote", "partition"])
     #expect(several.status == 64)
     #expect(several.errors.contains("expected one scenario"))

@@ -52,7 +52,7 @@ struct TracesCommandTests {
     ("SendRequestVoteResponse", #"\}\],"part":1"#, #"}],"part":2"#, "numbered"),
     ("Accept", "", nil, "what is acknowledged"),
     ("Learn", #""frontier":1"#, #""frontier":2"#, "another fast frontier"),
-    ("Ready", #""sequence":1"#, #""sequence":7"#, "stands in the log"),
+    ("Ready", #""sequence":1"#, #""sequence":7"#, "is in the log"),
     ("Read", #""index":\d+"#, #""index":1"#, "R16"),
     ("ReceiveAppendEntriesResponse", #""round":1"#, nil, "confirmed the leader"),
     ("Install", #""lastTerm":2"#, #""lastTerm":1"#, "another log"),
@@ -71,7 +71,7 @@ struct TracesCommandTests {
     return result.output
   }
 
-  @Test("accepts one story on both tracks, with slow disks, learners, pre-votes and a bootstrap") func accepted() throws {
+  @Test("accepts a scenario on both tracks, with slow disks, learners, pre-vote and bootstrap") func accepted() throws {
     let files = try TemporaryFiles()
     let clusters = ["", "slow-disks learners=1", "bootstrap", "classic bootstrap prevote checkquorum", "classic slow-disks volatile"]
     for cluster in clusters {
@@ -86,7 +86,7 @@ struct TracesCommandTests {
     #expect(result.status == 0 && result.output.contains("TLC accepts 3 traces"), "\(result.output)\(result.errors)")
   }
 
-  @Test("refuses each damage for its own reason") func damaged() throws {
+  @Test("rejects each kind of corruption with the matching reason") func damaged() throws {
     let files = try TemporaryFiles()
     let whole = try trace("nodes=3").split(separator: "\n").map(String.init)
     for (number, damage) in Self.damages.enumerated() {
@@ -103,7 +103,7 @@ struct TracesCommandTests {
     }
   }
 
-  @Test("refuses exactly the scenarios in which a rule is switched off, where the rule is missed") func scenarios() throws {
+  @Test("rejects exactly the scenarios with a disabled rule, at the offending event") func scenarios() throws {
     let list = try Fastraft.run(["run", "--list"]).output.split(separator: "\n").filter { $0.hasPrefix("  ") }
     let names = list.map { String($0.split(separator: " ")[0]) }
     let lines = try traces(names).output.split(separator: "\n").dropLast()
@@ -113,7 +113,7 @@ struct TracesCommandTests {
     }
   }
 
-  @Test("names a line that lacks a field, and still judges the other traces") func unreadable() throws {
+  @Test("reports a line with a missing field, and still checks the other traces") func unreadable() throws {
     let files = try TemporaryFiles()
     try files.write(try trace("nodes=1", "campaign 1").replacing("grants", with: "others"), to: "lacking")
     let lines = try traces(["fast-commit", files.file("lacking").path]).output.split(separator: "\n")

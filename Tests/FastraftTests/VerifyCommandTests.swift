@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 @Suite("fastraft verify") struct VerifyCommandTests {
-  @Test("tells apart what was shown, what failed, and what this machine cannot show") func table() throws {
+  @Test("distinguishes passed, failed and skipped checks") func table() throws {
     let files = try TemporaryFiles()
     try files.write("add-nodes 1\n----\nsomething else\n", to: "wrong.txt")
     let result = try Fastraft.run(["verify", "--seeds", "1", "--etcd", files.directory.path], environment: ["FASTRAFT_TLC": "/nowhere"])
@@ -13,7 +13,7 @@ import Testing
     #expect(lines.last?.hasPrefix("6 shown, 3 not shown, 1 failed") == true, "\(result.output)")
   }
 
-  @Test("does not take a directory without test files for a proof") func empty() throws {
+  @Test("does not pass on a directory without test files") func empty() throws {
     let files = try TemporaryFiles()
     let result = try Fastraft.run(["verify", "--etcd", files.directory.path])
     #expect(result.status == 2 && result.errors.contains("no test files found"))

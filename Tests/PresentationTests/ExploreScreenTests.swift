@@ -77,6 +77,6 @@ import Testing
     #expect(stage.shows("states=0: expected a number from 1 to 2000000"))
     stage.type(":explore cr")
     #expect(stage.shows("explore crashes="))
-    #expect(stage.shows("the most crashes with a restart"))
+    #expect(stage.shows("maximum crashes with a restart"))
   }
 }

@@ -20,12 +20,12 @@ import Testing
   private let append = Message(
     kind: .append, to: 2, from: 1, term: 5, logTerm: 4, index: 9, entries: [Entry(term: 5, index: 10, data: [0x61])], commit: 8)
 
-  @Test("A message of the newest release is read, and written to the byte") func newestRelease() throws {
+  @Test("A message from the latest release round-trips byte for byte") func newestRelease() throws {
     #expect(try Message(decodingProtobuf: Self.newest) == append)
     #expect(append.protobufEncoded() == Self.newest)
   }
 
-  @Test("A message of an earlier release is read; its entries keep that they name their kind, and its empty snapshot") func earlierRelease()
+  @Test("A message from an earlier release decodes, preserving explicit entry kinds and its empty snapshot") func earlierRelease()
     throws
   {
     var expected = append
@@ -34,7 +34,7 @@ import Testing
     #expect(try Message(decodingProtobuf: Self.earlier) == expected)
   }
 
-  @Test("A snapshot lies in its message with its membership, which may be packed") func snapshot() throws {
+  @Test("A snapshot decodes with its membership, packed or not") func snapshot() throws {
     let state = ConfState(voters: [1, 2, 300], learners: [4], votersOutgoing: [1], learnersNext: [5], autoLeave: true)
     var message = Message(kind: .snapshot, to: 2, from: 1, term: 3)
     message.snapshot = Snapshot(data: [7, 8], confState: state, index: 200, term: 3)
@@ -49,7 +49,7 @@ import Testing
     }
   }
 
-  @Test("The kinds of messages have etcd/raft's numbers, and the fast track's stand far behind") func kinds() throws {
+  @Test("Message kinds use etcd/raft's numbers, and the fast track's start at 101") func kinds() throws {
     for (number, kind) in MessageKind.allCases.dropLast(2).enumerated() {
       #expect(try Message(decodingProtobuf: [0x08, UInt8(number)]).kind == kind)
     }
@@ -60,7 +60,7 @@ import Testing
     }
   }
 
-  @Test("A hard state, and storage's answers in a message") func states() throws {
+  @Test("Hard states and storage responses") func states() throws {
     #expect(HardState(term: 1, vote: 2, commit: 300).protobufEncoded() == [0x08, 1, 0x10, 2, 0x18, 0xac, 0x02])
     var write = Message(kind: .storageAppend, to: .localAppendThread, from: 1, term: 2, commit: 3)
     write.vote = 4
@@ -72,7 +72,7 @@ import Testing
     #expect(try Message(decodingProtobuf: bytes) == write)
   }
 
-  @Test("Fields that nobody knows are passed over, whatever their encoding") func unknownFields() throws {
+  @Test("Unknown fields of any wire type are skipped") func unknownFields() throws {
     // Field 20 in each of protobuf's encodings.
     let unknown: [UInt8] = [0xa0, 1, 0x80, 1, 0xa1, 1, 1, 2, 3, 4, 5, 6, 7, 8, 0xa2, 1, 2, 9, 9, 0xa5, 1, 1, 2, 3, 4]
     #expect(try Message(decodingProtobuf: unknown + Self.newest + unknown) == append)

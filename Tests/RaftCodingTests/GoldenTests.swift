@@ -78,7 +78,7 @@ import Testing
     return bytes
   }
 
-  @Test("Each value is written as it was, and read from what was written") func golden() throws {
+  @Test("Each value encodes to its golden bytes and decodes from them") func golden() throws {
     var recorded: [String: [UInt8]] = [:]
     for line in (try? String(contentsOf: Self.file, encoding: .utf8))?.split(separator: "\n") ?? [] {
       let parts = line.split(separator: ":", maxSplits: 1)

@@ -3,7 +3,7 @@ import Raft
 import RaftCoding
 import Testing
 
-@Suite("Bytes that are no value are refused") struct RefusalTests {
+@Suite("Malformed input is rejected") struct RefusalTests {
   private let message: Message = {
     var message = Message(kind: .append, to: 2, from: 1, term: 5, logTerm: 4, index: 9, entries: [Entry(term: 5, index: 10, data: [1, 2])])
     message.context = [3]
@@ -11,19 +11,19 @@ import Testing
     return message
   }()
 
-  @Test("Another version is refused by its number") func version() {
+  @Test("An unknown version is rejected, naming its number") func version() {
     var bytes = message.encoded()
     bytes[0] = 7
     let error = #expect(throws: CodingError.unknownVersion(7)) { try Message(decoding: bytes) }
-    #expect(error?.description == "format version 7 is not known; this library reads version 1")
+    #expect(error?.description == "format version 7 is unknown; this library reads version 1")
   }
 
-  @Test("A value of another kind is refused by name") func kind() {
+  @Test("A value of another type is rejected, naming the expected type") func kind() {
     let error = #expect(throws: CodingError.self) { try Entry(decoding: message.encoded()) }
     #expect(error?.description == "a value of kind 1 where an entry was expected")
   }
 
-  @Test("No prefix of an encoding is read as all of it") func prefixes() throws {
+  @Test("A truncated encoding never decodes to the original value") func prefixes() throws {
     let bytes = message.encoded()
     for count in 0..<bytes.count {
       if let part = try? Message(decoding: Array(bytes[..<count])) { #expect(part != message, "\(count) bytes") }
@@ -32,22 +32,22 @@ import Testing
   }
 
   @Test(
-    "Wrong encodings, lengths and numbers are named",
+    "Invalid wire types, lengths and numbers are reported",
     arguments: [
       ([0x0a, 1, 1], .wrongEncoding(field: 1, of: "a message")), ([0x38, 1], .wrongEncoding(field: 7, of: "a message")),
       ([0x3a, 5, 1], .truncated), ([0x10, 0x80], .truncated), ([0x19, 1], .truncated),
       ([0x62, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1, 0], .truncated),
       ([0x10, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 2], .malformed("a number is longer than 64 bits")),
-      ([0x00, 1], .malformed("field number 0 cannot be")), ([0x0b], .malformed("wire type 3 is not in use")),
+      ([0x00, 1], .malformed("field number 0 is invalid")), ([0x0b], .malformed("wire type 3 is not supported")),
       ([0x3a, 2, 0x08, 3], .unknownCase(3, of: "kind of entry")),
-      ([0xc2, 6, 0], .malformed("a slot write says neither what is inserted nor what is removed")),
-      ([0xd0, 6, 0xff, 0xff, 0xff, 0xff, 0xff, 1], .malformed("part 68719476735 of hints is beyond 32 bits")),
+      ([0xc2, 6, 0], .malformed("a slot write has neither an entry nor an index")),
+      ([0xd0, 6, 0xff, 0xff, 0xff, 0xff, 0xff, 1], .malformed("part 68719476735 of the hints exceeds 32 bits")),
     ] as [([UInt8], CodingError)])
   func malformed(bytes: [UInt8], error: CodingError) {
     #expect(throws: error) { try Message(decodingProtobuf: bytes) }
   }
 
-  @Test("There is a limit for everything") func limits() throws {
+  @Test("Every size is limited") func limits() throws {
     var limits = CodingLimits()
     limits.payloadBytesMax = 2
     limits.entriesMax = 2
@@ -88,7 +88,7 @@ import Testing
   /// Set `FASTRAFT_CODING`, for example to 10000000, to change the number of fuzz cases.
   private static let fuzzCount = ProcessInfo.processInfo.environment["FASTRAFT_CODING"].flatMap(Int.init) ?? 100_000
 
-  @Test("Damaged encodings are refused, or are another value that comes back as it is") func fuzz() {
+  @Test("A corrupted encoding is rejected, or decodes to a value that round-trips") func fuzz() {
     var acceptedCount = 0
     for original in 0..<UInt64(Self.fuzzCount / 8) {
       var maker = ValueGenerator(seed: original)

@@ -3,7 +3,7 @@ import Raft
 import RaftCoding
 import Testing
 
-@Suite("Values come back as they were") struct RoundTripTests {
+@Suite("Round trips") struct RoundTripTests {
   private func roundTrips<Value: WireValue & Equatable>(_ value: Value) throws -> Bool {
     let bytes = value.encoded()
     let plain = value.protobufEncoded()
@@ -43,7 +43,7 @@ import Testing
     }
   }
 
-  @Test("A part that was put on a message and taken off again leaves no trace") func attachments() throws {
+  @Test("Setting and then clearing an attachment restores the original message") func attachments() throws {
     var message = Message(kind: .append, to: 2, from: 1)
     let plain = message
     message.context = []
@@ -59,14 +59,14 @@ import Testing
     #expect(message == plain)
   }
 
-  @Test("No snapshot, and an empty one, are not the same") func emptySnapshot() throws {
+  @Test("A missing snapshot differs from an empty one") func emptySnapshot() throws {
     var message = Message(kind: .snapshot)
     message.snapshot = Snapshot()
     #expect(try Message(decoding: message.encoded()).snapshot == Snapshot())
     #expect(try Message(decoding: Message(kind: .snapshot).encoded()).snapshot == nil)
   }
 
-  @Test("What a cluster sends and writes goes through, and the cluster does the same", arguments: [false, true])
+  @Test("A cluster works when its messages and writes are encoded and decoded", arguments: [false, true])
   func cluster(fast: Bool) throws {
     var nodes: [RawNode<MemoryStorage>] = []
     for id in NodeID(1)...3 {

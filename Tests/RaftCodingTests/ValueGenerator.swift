@@ -36,6 +36,7 @@ struct ValueGenerator {
       insertedBy: InsertedBy.allCases[below(InsertedBy.allCases.count)],
       content: ContentID(node: NodeID(number()), incarnation: number(), sequence: number()), data: bytes())
     entry.namesNormalKind = entry.kind == .normal && below(4) == 0
+    if below(4) == 0 { entry.payloadDigest = UInt32(truncatingIfNeeded: number()) }
     return entry
   }
 
@@ -69,6 +70,7 @@ struct ValueGenerator {
       index: number(),
       entries: list(upTo: 4) { $0.entry() }, commit: number(), fastCommit: number(), reject: below(2) == 0, rejectHint: number(),
       fastPath: below(2) == 0)
+    message.acceptsVotesByID = below(3) == 0
     if below(3) == 0 { message.snapshot = snapshot() }
     if below(3) == 0 { message.context = bytes(upTo: 12) }
     if below(3) == 0 { message.vote = NodeID(number()) }

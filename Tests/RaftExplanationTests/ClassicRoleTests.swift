@@ -171,11 +171,11 @@ import Testing
     try story.perform("propose 1 x\ndeliver 1>2 MsgApp")
     #expect(
       story.run.cluster.unrest == [
-        "S1 knows 1 of 2 to be committed", "S2 knows 1 of 2 to be committed", "S3 holds the log up to 1, the leader up to 2",
+        "S1 has committed 1 of 2", "S2 has committed 1 of 2", "S3 holds the log up to 1, the leader up to 2",
         "S4 holds the log up to 1, the leader up to 2",
       ])
     try story.perform("crash 1\ncampaign 2")
-    #expect(story.run.cluster.unrest == ["nobody leads in term 2; S2 stood for election"])
+    #expect(story.run.cluster.unrest == ["term 2 has no leader; S2 campaigned"])
     let slow = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle\npropose 1 x\npropose 1 y")
     #expect(slow.run.cluster.unrest == ["S1 has 2 writes waiting for its disk"])
   }

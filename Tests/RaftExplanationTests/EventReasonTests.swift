@@ -51,8 +51,8 @@ import Testing
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; propose 2 a; deliver all MsgFastProp; deliver all MsgFastVote; compact 1",
-      said: ["S1 cannot drop its log yet: a snapshot would be at 2, and may be used only once commit, now 1, has reached it"],
-      unsaid: ["nothing to drop"]),
+      said: ["S1 cannot compact its log yet: a snapshot at 2 can only be used once the commit index, now 1, reaches it"],
+      unsaid: ["nothing to compact"]),
     // A proposer that yields sends its retry to the leader alone.
     Case(
       cluster: "nodes=3 fast yields", lines: "campaign 1; settle; propose 2 w; settle; contend 1 y 2 x; step 10; settle",

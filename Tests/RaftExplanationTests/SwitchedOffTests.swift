@@ -80,7 +80,7 @@ import Testing
     let story = try Story("nodes=4 fast break=M1", "campaign 2\ndeliver all MsgVote\ndeliver 1>2 MsgVoteResp")
     let line = try story.line { $0.hasPrefix("counts S1's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.contains("R1 is switched off here: half of the voters is a classic quorum."))
+    #expect(why.paragraph.contains("R1 is switched off here: half of the voters count as a classic quorum."))
     #expect(why.paragraph.contains("any two quorums of 3 share a voter"))
     #expect(why.paragraph.hasSuffix("So S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }

@@ -152,9 +152,9 @@ extension ToldAsItWasTests {
         + "read 1 k",
       line: "the read is stale", said: ["That depends on accurate clocks"], unsaid: ["forgot the lease"]),
     // What is so already is not altered.
-    Case(lines: "heal", line: "nothing happens", said: ["all links let everything pass already"]),
+    Case(lines: "heal", line: "nothing happens", said: ["no link is cut or blocked"]),
     Case(cluster: slow, lines: "stall 2 off", line: "nothing happens", said: ["the disk of S2 is not stalled"]),
-    Case(lines: "latency 1>2 0", line: "nothing happens", said: ["no message is slower there"]),
+    Case(lines: "latency 1>2 0", line: "nothing happens", said: ["that link has no extra latency"]),
     Case(lines: "clock 2 100", line: "nothing happens", said: ["the clock of S2 is right already"]),
     Case(lines: "latency 1>2 40; latency 1>2 0", line: "latency is back to normal on S1>S2"),
     // A question before an election asks for no vote.

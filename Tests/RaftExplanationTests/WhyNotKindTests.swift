@@ -153,7 +153,7 @@ import Testing
     var story = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle\nstall 2 on\nstall 3 on\npropose 1 a\nsettle")
     #expect(story.run.cluster.noQuorumReason == "no quorum is up, connected and able to write: the disks of S2 and S3 are stalled")
     story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 2>1\npropose 1 x")
-    #expect(story.run.cluster.unrest.contains("nothing passes from S2 to S1"), "\(story.run.cluster.unrest)")
+    #expect(story.run.cluster.unrest.contains("the link from S2 to S1 is cut"), "\(story.run.cluster.unrest)")
   }
 
   // MARK: - What time or a command does

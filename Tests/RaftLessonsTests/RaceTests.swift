@@ -77,7 +77,7 @@ import Testing
     let row = try #require(race.rows.first)
     #expect(row.fast.track == .classic)
     #expect(row.fast.fallBacks.map(\.kind) == [.missingVotes])
-    #expect(row.fast.fallBacks[0].text == "3 of 4 votes had come, and S4 and S5 could not be heard")
+    #expect(row.fast.fallBacks[0].text == "3 of 4 votes had come, and S4 and S5 could not be reached")
   }
 
   @Test("Under loss both lanes lose alike, everything commits, and every fall-back has a reason", arguments: [UInt64(1), 2, 3, 4, 5])

@@ -3,7 +3,7 @@ import RaftLessons
 import RaftSimulation
 import Testing
 
-@Suite("The tracks compared") struct TrackComparisonTests {
+@Suite("Track comparison") struct TrackComparisonTests {
   private func compare(_ plan: NetworkPlan, _ workload: TrackWorkload, loss: Int = 0, rounds: Int = 6) -> TrackComparison {
     TrackComparison(plan: plan, workload: workload, lossPermille: loss, seeds: 1...2, rounds: rounds)
   }
@@ -52,6 +52,7 @@ import Testing
     #expect(medians(.classic) == [130, 140, 230, 270])
     #expect(medians(.fast) == [160, 197, 220, 232])
     #expect(medians(.eager) == [130, 140, 220, 232])
+    #expect(medians(.tuned) == [130, 140, 220, 232])
     #expect(rows.last?[.classic].millisecondsAtProposer?.mean == 192.5)
   }
 
@@ -62,7 +63,7 @@ import Testing
     #expect(row[.fast].fastCount == 0)
   }
 
-  @Test("Contenders yield, and lose next to nothing by the fast track", arguments: NetworkPlan.all, [0, 10])
+  @Test("Contending proposers yield, and are hardly slower than on the classic track", arguments: NetworkPlan.all, [0, 10])
   func contended(plan: NetworkPlan, loss: Int) throws {
     let row = compare(plan, .contended, loss: loss, rounds: 12)
     #expect(row[.fast].committedCount == row[.fast].proposalCount)
@@ -73,7 +74,7 @@ import Testing
     #expect(row[.fast].messagesPerEntry <= 1.1 * row[.classic].messagesPerEntry)
   }
 
-  @Test("With losses all is committed all the same, on either track") func losses() {
+  @Test("Every proposal commits despite message loss, on either track") func losses() {
     for plan in NetworkPlan.all {
       let row = compare(plan, .node(5), loss: 100)
       #expect(row[.fast].committedCount == row[.fast].proposalCount)

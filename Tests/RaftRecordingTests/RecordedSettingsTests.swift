@@ -4,24 +4,32 @@ import RaftSimulation
 import Testing
 
 @Suite("Protocol settings in recordings") struct RecordedSettingsTests {
-  @Test("A recording carries the fast track's options, and replays with them", arguments: [false, true], [false, true])
-  func fastTrackOptions(appendsEagerly: Bool, avoidsStalls: Bool) throws {
+  static let optionSets: [(FastTrackOptions, Bool)] = [
+    (FastTrackOptions(), false), (FastTrackOptions(appendsEagerly: true), false), (FastTrackOptions(avoidsStalls: true), false),
+    (FastTrackOptions(votesByContentID: true), true), (.all, false), (.all, true),
+  ]
+
+  @Test("A recording carries the fast track's options, and replays with them", arguments: optionSets)
+  func fastTrackOptions(options: FastTrackOptions, isHashed: Bool) throws {
     var comparedCount = 0
     for seed in UInt64(1)...5 {
-      var schedule = RandomSchedule(seed: seed, options: FastTrackOptions(appendsEagerly: appendsEagerly, avoidsStalls: avoidsStalls))
+      var schedule = RandomSchedule(seed: seed, options: options)
       schedule.run(eventCount: 300)
-      let run = try RecordedRun(settings: schedule.cluster.settings, inputs: schedule.inputs)
+      let run = try RecordedRun(settings: schedule.cluster.settings, inputs: schedule.inputs) {
+        ($0.inputsPerMark, $0.payloads) = (1, isHashed ? .hashed : .kept)
+      }
       var last: [NodeID: Replayed] = [:]
       for file in try run.files {
         let recording = try Recording(path: file)
         let config = recording.heading.config
-        #expect(config.appendsEagerly == appendsEagerly && config.avoidsStalls == avoidsStalls)
+        #expect(config.appendsEagerly == options.appendsEagerly && config.avoidsStalls == options.avoidsStalls)
+        #expect(config.votesByContentID == options.votesByContentID && config.mergesMessages == options.mergesMessages)
         let replayed = try Replayed([recording])
         #expect(replayed.difference == nil, "seed \(seed), \(file)")
         comparedCount += replayed.comparedCount
         last[config.id] = replayed
       }
-      for node in run.cluster.nodes where node.isAlive {
+      for node in run.cluster.nodes where node.isAlive && !isHashed {
         if let raft = node.raft?.raw { #expect(last[node.id]?.replay.isSame(as: raft) == true, "seed \(seed), node \(node.id)") }
       }
     }

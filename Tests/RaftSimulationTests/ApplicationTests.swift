@@ -9,7 +9,7 @@ private func put(_ number: UInt64, _ key: String, _ value: String, client: NodeI
 }
 
 @Suite("The key-value application") struct ApplicationTests {
-  @Test("A command survives its way through the log") func codec() {
+  @Test("A command round-trips through the log") func codec() {
     for command in [
       put(1, "k", "v"), put(300, "", "\0 and ü", client: 9),
       ApplicationCommand(request: RequestID(client: 1, number: .max), operation: .record("x")),
@@ -18,7 +18,7 @@ private func put(_ number: UInt64, _ key: String, _ value: String, client: NodeI
     }
   }
 
-  @Test("Bytes that are no command are taken for what they are") func foreignBytes() {
+  @Test("Bytes that are not a command are kept as opaque data") func foreignBytes() {
     for bytes in [[], [0], [1], [2, 3], [1, 1, 1, 5, 65], [1, 1, 1, 1, 65, 66], [2, 0xff, 0xff], Array("some data".utf8)] as [[UInt8]] {
       #expect(ApplicationCommand(decoding: bytes) == nil)
     }
@@ -38,7 +38,7 @@ private func put(_ number: UInt64, _ key: String, _ value: String, client: NodeI
     #expect(application.appliedIndex == 5)
   }
 
-  @Test("A snapshot carries values, the table of requests and the fingerprint") func snapshot() throws {
+  @Test("A snapshot carries the values, the request table and the fingerprint") func snapshot() throws {
     var original = Application()
     for number in [1, 2, 5, 9] as [UInt64] { _ = original.apply(entry(number, put(number, "k\(number)", "v"))) }
     var restored = try #require(Application(decoding: original.encoded))

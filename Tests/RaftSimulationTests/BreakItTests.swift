@@ -11,14 +11,14 @@ import Testing
     return name == first || (name.hasPrefix(first + "-") && !Mutant.all.contains { $0.scenarioName == name })
   }
 
-  @Test("Each unsafe mutant with a number has one, named after it; some have another for another form of what goes wrong")
+  @Test("Each numbered unsafe mutant has at least one scenario named after it")
   func completeness() {
     let breaking = Mutant.all.filter { $0.verdict == .unsafe }
     for mutant in breaking where mutant.number != nil { #expect(Self.names.contains(mutant.scenarioName), "\(mutant.name)") }
     for name in Self.names { #expect(breaking.contains { Self.isNamed(name, after: $0) }, "\(name)") }
   }
 
-  @Test("With its rule switched off, what the scenario says goes wrong", arguments: names)
+  @Test("With its rule disabled, the scenario shows the expected violation", arguments: names)
   func breaks(name: String) throws {
     let scenario = try #require(BuiltInScenario.named(name)).scenario()
     #expect(scenario.settings.mutants.count == 1 && scenario.settings.mutants.allSatisfy { Self.isNamed(name, after: $0) })
@@ -33,7 +33,7 @@ import Testing
     }
   }
 
-  @Test("With all rules the same schedule is harmless, and the cluster goes on", arguments: names)
+  @Test("With all rules enabled, the same schedule is safe and the cluster makes progress", arguments: names)
   func isHarmless(name: String) throws {
     let scenario = try #require(BuiltInScenario.named(name)).scenario()
     var settings = scenario.settings

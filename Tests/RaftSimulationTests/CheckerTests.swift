@@ -35,14 +35,14 @@ import Testing
     #expect(broken(by: [first, .started(1, applied: 0), first]) == ["one-leader"], "the same node, in another life")
   }
 
-  @Test("Two votes in one term, also across a restart; a term that goes back") func oneVote() {
+  @Test("Two votes in one term, even across a restart; a decreasing term") func oneVote() {
     let first = Observation.hardState(3, HardState(term: 2, vote: 1))
     #expect(broken(by: [first, .hardState(3, HardState(term: 2, vote: 1, commit: 5)), .hardState(3, HardState(term: 3, vote: 2))]) == [])
     #expect(broken(by: [first, .started(3, applied: 0), .hardState(3, HardState(term: 2, vote: 2))]) == ["one-vote"])
     #expect(broken(by: [first, .hardState(3, HardState(term: 1))]) == ["one-vote"])
   }
 
-  @Test("Two entries of one index and term; the same entry behind different ones") func logMatching() {
+  @Test("Different entries with the same index and term; the same entry after different predecessors") func logMatching() {
     let first = Observation.appended(1, previousTerm: 1, [entry(5, 2, "a", 1)])
     #expect(broken(by: [first, .appended(2, previousTerm: 1, [entry(5, 2, "a", 1)])]) == [])
     #expect(broken(by: [first, .appended(2, previousTerm: 1, [entry(5, 3, "b", 2)])]) == [])
@@ -81,14 +81,14 @@ import Testing
     #expect(broken(by: [.committed(1, entry(2, 1, "a"), term: 1), .committed(1, entry(3, 1, "a"), term: 1)]) == [])
   }
 
-  @Test("One content identifier for two payloads") func contentIdentity() {
+  @Test("One content ID for two payloads") func contentIdentity() {
     #expect(broken(by: [.slotFilled(1, entry(2, 1, "a", 1)), .slotFilled(2, entry(2, 1, "b", 1))]) == ["content-identity"])
     #expect(
       broken(by: [.slotFilled(1, entry(2, 1, "a", 1)), .appended(2, previousTerm: 1, [entry(7, 2, "b", 1)])]) == ["content-identity"])
     #expect(broken(by: [.slotFilled(1, entry(2, 1, "a", 1)), .appended(2, previousTerm: 1, [entry(2, 2, "a", 1)])]) == [])
   }
 
-  @Test("Frontiers that go back while a node runs, but not across a restart") func frontiers() {
+  @Test("Frontiers that decrease while a node runs, but not across a restart") func frontiers() {
     let ahead = Observation.frontiers(1, commit: 5, fast: 7)
     #expect(broken(by: [ahead, .frontiers(1, commit: 6, fast: 7)]) == [])
     #expect(broken(by: [ahead, .frontiers(1, commit: 4, fast: 7)]) == ["frontiers"])
@@ -96,7 +96,7 @@ import Testing
     #expect(broken(by: [ahead, .started(1, applied: 0), .frontiers(1, commit: 5, fast: 0)]) == [])
   }
 
-  @Test("Something applied beyond both frontiers") func appliedBounds() {
+  @Test("An entry applied beyond both frontiers") func appliedBounds() {
     let applied = entry(1, 1, "a", 1)
     #expect(broken(by: [.applied(1, applied, history: 1, frontier: 1)]) == [])
     #expect(broken(by: [.applied(1, applied, history: 1, frontier: 0)]) == ["applied-bounds"])
@@ -111,7 +111,7 @@ import Testing
     #expect(broken(by: [first, .restored(2, application: Application(), index: 1)]) == ["applied-agree"])
   }
 
-  @Test("Votes, grants and acknowledgements that are not on disk; acknowledgements of what the leader has otherwise") func durablePromises()
+  @Test("Votes and acknowledgements that are not on disk, or that differ from the leader's log") func durablePromises()
     throws
   {
     var disk = MemoryStorage()
@@ -159,7 +159,7 @@ import Testing
     #expect(broken(by: [.campaigned(2, term: 3, slots: [entry(3, 2, "b", 2)]), request(3)]) == ["durable-promises"], "a slot's value")
   }
 
-  @Test("Leadership, snapshots, names and reports that are not on disk") func durableOthers() throws {
+  @Test("Leadership, snapshots, content IDs and reports that are not on disk") func durableOthers() throws {
     var disk = MemoryStorage(snapshot: Snapshot(index: 1, term: 1), hardState: HardState(term: 3, vote: 2, incarnation: 1))
     try disk.write(StorageWrite(slotWrites: [.insert(entry(2, 1, "a", 1))]))
     func broken(_ change: (inout Message) -> Void, _ kind: MessageKind, term: Term = 3) -> [String] {
@@ -193,7 +193,7 @@ import Testing
         }, .voteResponse) == ["durable-promises"])
   }
 
-  @Test("A leader that changes what it has in its log, or leaves a gap; another term is another leadership") func leaderAppendOnly() {
+  @Test("A leader that rewrites its log or leaves a gap within one term") func leaderAppendOnly() {
     let elected = Observation.elected(1, term: 2, firstIndex: 2, log: [entry(2, 1, "a", 1), entry(3, 2, "n")])
     func led(_ entries: Entry..., term: Term = 2) -> Observation { .led(1, term: term, entries) }
     #expect(broken(by: [elected, led(entry(4, 2, "b", 2)), led(entry(5, 2, "c", 3))]) == [])
@@ -214,13 +214,13 @@ import Testing
     #expect(broken(by: [first, .tookEffect(3, RequestID(client: 2, number: 1), index: 5)]) == ["exactly-once"])
   }
 
-  @Test("A node that stops itself is told once") func noHalt() {
+  @Test("A halted node is reported once") func noHalt() {
     let halted = Observation.halted(1, reason: "two payloads under one name")
     #expect(broken(by: [halted, halted]) == ["no-halt"])
     #expect(broken(by: [halted, .started(1, applied: 0), halted]) == ["no-halt", "no-halt"])
   }
 
-  @Test("Every property is named, claims something, and is in the grammar") func catalogue() throws {
+  @Test("Every property has a name and a description, and can be used in scenarios") func catalogue() throws {
     for invariant in Invariants.catalogue {
       #expect(try Command.parse("expect violation \(invariant.name)") == .expect(.violation(invariant.name)))
       #expect(invariant.claim.hasSuffix("."))

@@ -4,8 +4,8 @@ import Testing
 
 /// Shows why it makes no difference whether a follower clamps an append's commit index and fast frontier to the last new index or to the
 /// end of its own log.
-@Suite("Where an append that is taken ends") struct ClampTests {
-  @Test("It ends where the receiver's log ends, or behind it stands what the leader of the term has appended", arguments: 1...UInt64(8))
+@Suite("The end of an accepted append") struct ClampTests {
+  @Test("Any entries after it came from the same term's leader", arguments: 1...UInt64(8))
   func endsWithLog(seed: UInt64) {
     var schedule = RandomSchedule(seed: seed, nodeCount: 3 + Int(seed % 3), fastPath: seed % 4 != 0)
     schedule.run(eventCount: 400)

@@ -28,7 +28,7 @@ import Testing
       """)
   }
 
-  @Test("Left alone, a cluster elects a leader by its clocks") func elections() throws {
+  @Test("An idle cluster elects a leader by timeout") func elections() throws {
     var run = Run(settings: ClusterSettings(seed: 12))
     try run.perform(line: "play 400")
     #expect(run.cluster.leader != nil)
@@ -65,7 +65,7 @@ import Testing
     #expect(restarted.cluster.violations.isEmpty)
   }
 
-  @Test("A node that was cut off for long is brought up by a snapshot") func snapshot() throws {
+  @Test("A node that was partitioned for long catches up from a snapshot") func snapshot() throws {
     let run = try play(
       """
       cluster nodes=3 seed=3 fast
@@ -87,7 +87,7 @@ import Testing
     #expect(run.view().rows[2].logFirst == 4)
   }
 
-  @Test("A lost snapshot is sent again, since the sender hears of the loss") func lostSnapshot() throws {
+  @Test("A lost snapshot is resent once the loss is reported") func lostSnapshot() throws {
     var run = try play(
       """
       cluster nodes=3 seed=3 fast
@@ -110,7 +110,7 @@ import Testing
     #expect(run.check(.value(.id(3), key: "k", value: "a")) == .holds("it stores a"))
   }
 
-  @Test("What is applied and only fast-committed is snapshotted at once, and published when the classic track has caught up (R15)")
+  @Test("A snapshot of fast-committed state is taken at once, and published after the classic commit (R15)")
   func snapshotOfFastCommit() throws {
     let run = try play(
       """
@@ -135,7 +135,7 @@ import Testing
     }
   }
 
-  @Test("A log is not cut beyond the classic frontier (R12)") func compactionBound() throws {
+  @Test("A log is not compacted beyond the classic frontier (R12)") func compactionBound() throws {
     var run = try play(
       """
       cluster nodes=5 seed=3 fast
@@ -146,7 +146,7 @@ import Testing
       deliver all MsgFastVote
       """)
     let record = run.act(.compact(1, 2))
-    #expect(record.facts == [.impossible(reason: "S1 may drop its log up to 1 only: it has applied 2, and commit is 1")])
+    #expect(record.facts == [.impossible(reason: "S1 can only compact its log up to 1: it has applied 2, and commit is 1")])
     #expect(run.view().rows[0].logFirst == 1)
   }
 
@@ -180,7 +180,7 @@ import Testing
     #expect(run.view().rows.map(\.id) == [1, 2, 3, 4, 5])
   }
 
-  @Test("A node that comes back after membership changes starts from the one it has applied", arguments: ["", "volatile"])
+  @Test("A restarted node uses the last membership that it applied", arguments: ["", "volatile"])
   func membershipAcrossRestart(kind: String) throws {
     let run = try play(
       """
@@ -199,12 +199,12 @@ import Testing
     #expect(run.cluster.node(2)?.raft?.replica.tracker.config.confState.voters == [1, 2, 3, 4])
   }
 
-  @Test("The leadership is handed over") func transfer() throws {
+  @Test("Leadership transfer") func transfer() throws {
     _ = try play(
       "cluster nodes=3 seed=3\ncampaign 1\nsettle\ntransfer 3\nsettle\nexpect leader 3\npropose 1 x\nsettle\nexpect committed any x at all")
   }
 
-  @Test("Reads see what was written before them, also at a follower, also when a message is lost") func reads() throws {
+  @Test("Reads see earlier writes, even at a follower and with message loss") func reads() throws {
     _ = try play(
       """
       cluster nodes=3 seed=3 fast
@@ -222,7 +222,7 @@ import Testing
       """)
   }
 
-  @Test("With fast proposals stopped, followers hand them to the leader") func fastSwitch() throws {
+  @Test("With fast proposals suspended, followers forward them to the leader") func fastSwitch() throws {
     _ = try play(
       """
       cluster nodes=5 seed=3 fast
@@ -240,14 +240,14 @@ import Testing
       """)
   }
 
-  @Test("Without a quorum settling ends when nothing is on its way") func withoutQuorum() throws {
+  @Test("Without a quorum, settling ends when no message is in flight") func withoutQuorum() throws {
     var run = try play("cluster nodes=5 seed=3\ncampaign 1\nsettle\ncrash 3\ncrash 4\ncrash 5\npropose 1 x")
     let result = try run.perform(line: "settle")
     #expect(result.note?.hasSuffix("no quorum is up and connected") == true)
     #expect(run.check(.committed(CommitExpectation(isNegated: true, index: nil, tag: "x"))) == .holds("x is not committed"))
   }
 
-  @Test("An input that cannot be carried out changes nothing and says why") func impossible() {
+  @Test("An impossible input changes nothing and reports why") func impossible() {
     var run = Run(settings: ClusterSettings(nodeCount: 3))
     for input in [
       Input.deliver(99), .drop(99), .hold(99), .restart(1), .crash(7, .now), .propose(node: 8, value: "x"), .transfer(to: 2), .heal,

@@ -4,7 +4,7 @@ import RaftSimulation
 import Testing
 
 @Suite("The digest of a state") struct DigestTests {
-  @Test("A slot write that waits for a slow disk is told from another one") func waitingSlotWrites() throws {
+  @Test("Different pending slot writes give different digests") func waitingSlotWrites() throws {
     var settings = ClusterSettings(nodeCount: 5)
     settings.hasSlowDisks = true
     settings.jitterMicroseconds = 0

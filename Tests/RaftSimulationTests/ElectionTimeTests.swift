@@ -8,7 +8,7 @@ import Testing
 ///
 /// Too low a bound causes false alarms. With soak seed 105105, four nodes with three different logs needed eleven rounds and 120 ticks to
 /// elect a leader, purely by bad luck.
-@Suite("How long an election takes") struct ElectionTimeTests {
+@Suite("Election duration") struct ElectionTimeTests {
   /// The number of elections to measure for each case. Override it with, for example, `FASTRAFT_ELECTIONS=20000`.
   private static let trialCount = ProcessInfo.processInfo.environment["FASTRAFT_ELECTIONS"].flatMap(Int.init) ?? 60
 
@@ -45,7 +45,7 @@ import Testing
     try (1...UInt64(Self.trialCount)).map { ticksUntilLeader(try leaderless(seed: $0, fast: fast, differs: differs)) }.sorted()
   }
 
-  @Test("With the worst logs every second round fails, on either track alike; a bound of twelve timeouts is too tight, one of 64 is not")
+  @Test("With worst-case logs half of the rounds fail on either track, so 12 timeouts are too few and 64 suffice")
   func worstLogs() throws {
     let bound = Settling.timeoutsWithoutProgressMax * ClusterSettings().electionTicks
     for fast in [false, true] {

@@ -2,15 +2,15 @@ import Raft
 import RaftSimulation
 import Testing
 
-@Suite("What an entry's bytes mean to a person") struct EntryValueTests {
+@Suite("Displaying payloads") struct EntryValueTests {
   private func tag(_ bytes: [UInt8]) -> String { EntryValue(Entry(data: bytes)).tag }
 
-  @Test("Text is text, whatever its language, and on one line") func text() {
+  @Test("Text in any language is shown on one line") func text() {
     #expect(tag(Array("greeting=hello".utf8)) == "greeting=hello")
     #expect(tag(Array("ключ\tüber\nλ".utf8)) == "ключ über λ")
   }
 
-  @Test("Behind the label of a ReplicatedNode, the command counts") func label() {
+  @Test("The request ID of a ReplicatedNode is skipped") func label() {
     let label: [UInt8] = [0xe0, 0x50, 0x5b, 0x6a, 0xbc, 0x7f, 0xd3, 0x7e, 7, 1, 0, 0, 0, 0, 0, 0]
     #expect(tag(label + Array("a=b".utf8)) == "a=b")
     #expect(tag(label + [0xff]).hasPrefix("0xe0505b6a"))
@@ -18,6 +18,6 @@ import Testing
   }
 
   @Test(
-    "Bytes that could command a terminal stay numbers", arguments: [[0x1b, 0x5b, 0x4a], [0xc2, 0x9b], [0xe2, 0x80, 0xae]] as [[UInt8]])
+    "Control characters are shown in hexadecimal", arguments: [[0x1b, 0x5b, 0x4a], [0xc2, 0x9b], [0xe2, 0x80, 0xae]] as [[UInt8]])
   func controls(bytes: [UInt8]) { #expect(tag(bytes).hasPrefix("0x")) }
 }

@@ -3,7 +3,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-@Suite("An application that is held up") struct HeldApplicationTests {
+@Suite("A paused application") struct HeldApplicationTests {
   private func play(_ lines: [String], _ settings: String = "nodes=3 fast slow-disks") throws -> Run {
     var runner = ScenarioRunner(
       scenario: try Scenario.parse((["cluster \(settings)"] + lines).joined(separator: "\n"), file: "scenario"), file: "scenario")
@@ -17,7 +17,7 @@ import Testing
 
   private static let held = ["campaign 1", "settle", "apply 2 off", "put 1 k a", "put 3 k b", "settle"]
 
-  @Test("it applies nothing, while its node commits and the others go on; then all of it, in order")
+  @Test("applies nothing while its node commits, then catches up in order")
   func waitsAndCatchesUp() throws {
     let run = try play(
       Self.held + [
@@ -31,7 +31,7 @@ import Testing
     #expect(other.cluster.violations.isEmpty)
   }
 
-  @Test("a restart does not change that, and loses nothing that is on disk")
+  @Test("stays paused across a restart, and loses nothing that is on disk")
   func restart() throws {
     let run = try play(
       Self.held + [
@@ -40,7 +40,7 @@ import Testing
     #expect(run.cluster.violations.isEmpty)
   }
 
-  @Test("a snapshot takes the place of what waits")
+  @Test("installs a snapshot in place of the pending entries")
   func snapshot() throws {
     let run = try play(
       Self.held + [
@@ -62,7 +62,7 @@ import Testing
     ])
   }
 
-  @Test("it is impossible without slow disks, and twice, and says why")
+  @Test("cannot be paused twice or without slow disks")
   func refusals() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3))
     func reason(_ line: String) -> String {

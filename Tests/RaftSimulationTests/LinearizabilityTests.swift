@@ -18,7 +18,7 @@ import Testing
     return ClientOperation(key: words.count > 3 ? words[3] : "k", action: action, invoked: Int(times[0])!, answered: Int(times[1]))
   }
 
-  @Test("One after the other") func sequential() {
+  @Test("Sequential operations") func sequential() {
     #expect(verdict() == .linearizable)
     #expect(verdict("read none 1-2", "write a 3-4", "read a 5-6", "write b 7-8", "read b 9-10") == .linearizable)
     #expect(verdict("write a 3-4", "read none 5-6") == .violated)
@@ -26,7 +26,7 @@ import Testing
     #expect(verdict("write a 1-2", "read b 3-4") == .violated)
   }
 
-  @Test("Side by side, either order will do, but all have to agree on it") func concurrent() {
+  @Test("Concurrent operations may take either order, but all reads must agree on it") func concurrent() {
     #expect(verdict("write a 1-9", "write b 1-9", "read a 10-11") == .linearizable)
     #expect(verdict("write a 1-9", "write b 1-9", "read b 10-11") == .linearizable)
     #expect(verdict("write a 1-9", "write b 1-9", "read a 10-11", "read b 12-13") == .violated)
@@ -36,12 +36,12 @@ import Testing
     #expect(verdict("write a 1-20", "write b 1-20", "read a 2-3", "read b 4-5", "read a 6-7") == .violated)
   }
 
-  @Test("What ends in the event in which another begins runs beside it") func sameEvent() {
+  @Test("An operation that ends in the event in which another begins is concurrent with it") func sameEvent() {
     #expect(verdict("write a 1-5", "read none 5-6") == .linearizable)
     #expect(verdict("write a 1-4", "read none 5-6") == .violated)
   }
 
-  @Test("A write of which nobody knows what became of it may take effect later, or never, but only once") func unknown() {
+  @Test("A write with an unknown outcome takes effect at most once, at any later time") func unknown() {
     #expect(verdict("write a 1-2", "write b 3-?", "read a 4-5") == .linearizable)
     #expect(verdict("write a 1-2", "write b 3-?", "read a 4-5", "read b 6-7") == .linearizable)
     #expect(verdict("write a 1-2", "write b 3-?", "read b 4-5", "read a 6-7") == .violated)
@@ -50,12 +50,12 @@ import Testing
     #expect(verdict("write a 1-2", "read none 4-?") == .linearizable)
   }
 
-  @Test("Keys are judged by themselves") func keys() {
+  @Test("Keys are checked independently") func keys() {
     #expect(verdict("write a 1-2 k", "read none 3-4 l", "read a 3-4 k") == .linearizable)
     #expect(verdict("write a 1-2 k", "read none 3-4 l", "read none 3-4 k") == .violated)
   }
 
-  @Test("A search that takes too long is given up, and says so") func budget() {
+  @Test("A search that takes too long is abandoned and reported") func budget() {
     // Eight concurrent writes, and reads that no order can explain.
     let writes = (1...8).map { "write v\($0) 1-99" }
     let reads = ["read v1 2-3", "read v2 4-5", "read v1 6-7"]
@@ -88,7 +88,7 @@ import Testing
     return operations.map(\.operation)
   }
 
-  @Test("Drawn histories of a store that works are accepted; with one read that saw the past they are not", arguments: 1...20)
+  @Test("Random histories of a correct store are accepted, and rejected with one stale read", arguments: 1...20)
   func drawn(seed: UInt64) {
     let history = drawnHistory(seed: seed, count: 120)
     #expect(Linearizability.verdict(of: history) == .linearizable)
@@ -98,7 +98,7 @@ import Testing
     #expect(Linearizability.verdict(of: [first] + history + [seen, stale]) == .violated)
   }
 
-  @Test("A cluster's reads and writes are judged as they are answered") func cluster() throws {
+  @Test("A cluster's reads and writes are checked as they complete") func cluster() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 3))
     for line in [
       "campaign 1", "settle", "put 2 k a", "settle", "read 3 k", "settle", "crash 2", "put 3 k b", "settle", "read 1 k", "settle",
@@ -177,7 +177,7 @@ import Testing
     return run
   }
 
-  @Test("A read by lease is judged until a successor is elected: after that even equal clocks do not make it right, in etcd/raft as here")
+  @Test("Lease reads are checked only until a successor is elected, since they can then be stale, as in etcd/raft")
   func leaseOutlived() throws {
     var staleCount = 0
     for offset in 0..<10 {

@@ -4,7 +4,7 @@ import RaftSimulation
 import Testing
 
 @Suite("The catalogue of mutants") struct MutantTests {
-  @Test("Each guard that can be switched off has an entry of its own, but for two that only show together")
+  @Test("Each guard has its own mutant, except for two that only fail together")
   func complete() {
     let single = Mutant.all.filter { $0.rules.count == 1 }.flatMap(\.rules)
     #expect(Set(single).count == single.count)
@@ -14,7 +14,7 @@ import Testing
     #expect(Mutant.all.count >= 60)
   }
 
-  @Test("A mutant is found by its number and by what it does, in any case of letters")
+  @Test("A mutant is found by number or name, ignoring case")
   func names() throws {
     #expect(Mutant.named("m4") == Mutant.named("cutEntriesDropped"))
     #expect(try #require(Mutant.named("CUTENTRIESDROPPED")).name == "M4")
@@ -62,7 +62,7 @@ import Testing
     }
   }
 
-  @Test("Each kind of refusal has a mutant that lifts it")
+  @Test("Each rejection reason has a mutant that disables it")
   func refusals() {
     let lifted =
       [

@@ -13,7 +13,7 @@ import Testing
     return run
   }
 
-  @Test("Messages are numbered in the order of sending, and each knows its message delay") func numbers() throws {
+  @Test("Messages are numbered in send order and track their message delay") func numbers() throws {
     var run = try run("propose 2 x")
     let first = run.cluster.network.messages
     #expect(first.allSatisfy { $0.delay == 1 && $0.request == RequestID(client: 2, number: 1) })
@@ -34,7 +34,7 @@ import Testing
     #expect(run.cluster.time == next.dueAt)
   }
 
-  @Test("Dropped, doubled, held, released and reordered messages do what the word says") func verbs() throws {
+  @Test("Messages can be dropped, duplicated, held, released and reordered") func verbs() throws {
     var run = try run("propose 2 x")
     let count = run.cluster.network.messages.count
     try run.perform(line: "drop 2>3 MsgFastProp")
@@ -69,7 +69,7 @@ import Testing
     #expect(!run.cluster.network.isCut(Link(from: 1, to: 2)))
   }
 
-  @Test("What a crashed node has sent stays on its way; what is sent to it is lost in time") func crashedNode() throws {
+  @Test("Messages from a crashed node stay in flight; those sent to it eventually expire") func crashedNode() throws {
     var run = try run("propose 2 x", "crash 2")
     #expect(run.cluster.network.messages.contains { $0.message.from == 2 })
     #expect(run.cluster.network.nextDeliverable?.message.from == 2)
@@ -77,7 +77,7 @@ import Testing
     #expect(!run.cluster.network.messages.contains { $0.message.to == 2 && $0.dueAt + 100_000 < run.cluster.time })
   }
 
-  @Test("A partition cuts between groups, those who are not named being one; healing mends all") func partition() throws {
+  @Test("A partition separates groups, with unnamed nodes forming one; healing restores all links") func partition() throws {
     var run = try run("partition 1 2", nodes: 5)
     let cut = run.cluster.network.cutLinks
     #expect(cut.count == 12)
@@ -88,7 +88,7 @@ import Testing
     #expect(run.cluster.network.cutLinks.count == 8)
   }
 
-  @Test("One more message on a link shifts no draw of another link") func independentDraws() throws {
+  @Test("An extra message on one link does not affect the random draws of another") func independentDraws() throws {
     var one = try run("propose 2 x", nodes: 5)
     var other = try run("propose 3 y", "propose 2 x", nodes: 5)
     one.act(.tick(nil))

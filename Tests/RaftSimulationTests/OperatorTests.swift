@@ -38,7 +38,7 @@ import Testing
     }
   }
 
-  @Test("A member of a higher term that does not know it is one ignores the leader for ever, until others hold elections") func overtaken()
+  @Test("A new member with a higher term ignores the leader until another election is held") func overtaken()
     throws
   {
     var alone = try ahead()
@@ -54,7 +54,7 @@ import Testing
     #expect(helped.cluster.node(5)?.confState.voters == [1, 3, 4, 5])
   }
 
-  @Test("With check-quorum or pre-votes nobody has to help", arguments: [true, false]) func needless(checkQuorum: Bool) throws {
+  @Test("With check-quorum or pre-vote the operator is not needed", arguments: [true, false]) func needless(checkQuorum: Bool) throws {
     var run = try ahead {
       if checkQuorum { $0.checkQuorum = true } else { $0.preVote = true }
     }
@@ -62,21 +62,21 @@ import Testing
     #expect(end.isSettled && end.orders.isEmpty, "\(end.orders)")
   }
 
-  @Test("Nobody helps before luck is ruled out, nor where no membership has changed") func patience() throws {
+  @Test("The operator intervenes only after a long stall that follows a membership change") func patience() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: 3))
     for line in ["campaign 1", "settle", "propose 2 a", "crash all", "restart all"] { try run.perform(line: line) }
     let end = bringToRest(&run, withHelp: true)
     #expect(end.isSettled && end.orders.isEmpty)
   }
 
-  @Test("Removed machines are turned off, and explicit joint configurations left") func retires() throws {
+  @Test("The operator stops removed nodes and leaves explicit joint configurations") func retires() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: 3))
     for line in ["campaign 1", "settle", "joint add 5 remove 4 explicit"] { try run.perform(line: line) }
     let end = bringToRest(&run, withHelp: true)
     #expect(end.isSettled && end.orders == [.leaveJoint, .crash(4, .now)], "\(end.orders)")
   }
 
-  @Test("A leader that was handing over when it should have left a joint configuration is told to leave it") func missedEnd() throws {
+  @Test("A leader that missed leaving a joint configuration during a transfer is told to leave it") func missedEnd() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: 3, fastPath: false))
     // S3 is down, so the transfer is still in progress when S1 applies the change, and times out later.
     for line in [
@@ -94,7 +94,7 @@ import Testing
 
   /// Regression seeds from soak runs. In the first, S1 has an outdated configuration and campaigns in vain until its term exceeds that of
   /// the leader, which needs S1 for its quorum. In the second, a joint configuration is never left.
-  @Test("Clusters that soaks found waiting come to rest", arguments: [(74837, 4), (12470, 5), (52555, 7)])
+  @Test("Clusters that once stalled in a soak now settle", arguments: [(74837, 4), (12470, 5), (52555, 7)])
   func foundBySoaks(seed: UInt64, nodeCount: Int) {
     var schedule = RandomSchedule(seed: seed, nodeCount: nodeCount, fastPath: false)
     schedule.run(eventCount: 1000)

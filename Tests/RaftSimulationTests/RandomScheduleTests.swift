@@ -66,7 +66,7 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
     #expect(runner.run.stateDigest() == schedule.cluster.digest)
   }
 
-  @Test("Seeds draw every size and time of the nodes: the usual ones and others, the least possible among them")
+  @Test("Seeds vary every size limit and timeout, including their minimums")
   func drawnSettings() {
     let settings = (1...200).map { RandomSchedule(seed: $0).cluster.settings }
     func values(_ value: (ClusterSettings) -> Int) -> Set<Int> { Set(settings.map(value)) }
@@ -89,7 +89,7 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
     }
   }
 
-  @Test("An index that a leader leaves undecided for longer than it should is noticed, though all comes to rest in the end (rule L3)")
+  @Test("An index that stays undecided for too long is reported, even if the cluster settles later (rule L3)")
   func patience() throws {
     var settings = ClusterSettings(nodeCount: 5, seed: 1)
     settings.limits.fastDecisionTicks = 6

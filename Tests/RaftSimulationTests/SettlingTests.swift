@@ -3,9 +3,9 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-@Suite("Coming to rest") struct SettlingTests {
+@Suite("Settling") struct SettlingTests {
   @Test(
-    "A newcomer behind a cut log gets a snapshot that names it, on bootstrapped clusters too", arguments: [false, true], [false, true])
+    "A node that joins after a compaction gets a snapshot that includes it, also with bootstrap", arguments: [false, true], [false, true])
   func newcomer(bootstrap: Bool, fastPath: Bool) throws {
     var settings = ClusterSettings(nodeCount: 3, seed: 2, fastPath: fastPath)
     settings.bootstrap = bootstrap
@@ -20,7 +20,7 @@ import Testing
     #expect(newcomer.application.appliedIndex == run.cluster.node(1)?.application.appliedIndex)
   }
 
-  @Test("A leader that has removed itself and goes on leading is at rest")
+  @Test("A leader that has removed itself but keeps leading counts as settled")
   func removedLeader() throws {
     var settings = ClusterSettings(nodeCount: 3, seed: 1)
     settings.leadsWhenRemoved = true
@@ -39,7 +39,7 @@ import Testing
     return run
   }
 
-  @Test("A leader that is removed, or becomes a learner, steps down, and the others come to rest", arguments: ["remove 1", "learner 1"])
+  @Test("A removed or demoted leader steps down, and the others settle", arguments: ["remove 1", "learner 1"])
   func leaderRemoved(change: String) throws {
     for fastPath in [true, false] {
       let run = try run(
@@ -49,7 +49,7 @@ import Testing
     }
   }
 
-  @Test("As in etcd/raft it leads on, if the cluster line says so") func leadsWhenRemoved() throws {
+  @Test("With leads-when-removed it keeps leading, as in etcd/raft") func leadsWhenRemoved() throws {
     let scenario = try Scenario.parse("cluster nodes=3 seed=2 fast leads-when-removed\ncampaign 1\nsettle\nremove 1\n", file: "f")
     #expect(scenario.settings.leadsWhenRemoved && scenario.text.contains(" leads-when-removed\n"))
     var run = try run(scenario.settings, "campaign 1\nsettle\nremove 1")
@@ -57,7 +57,7 @@ import Testing
     #expect(run.cluster.leader == 1 && run.cluster.node(1)?.confState.voters == [2, 3])
   }
 
-  @Test("At rest a follower may hold what nobody wants any more: its proposer has forgotten it, and the vote was lost")
+  @Test("A settled follower may hold an abandoned slot whose vote was lost")
   func orphan() throws {
     var run = try run(
       ClusterSettings(nodeCount: 3, seed: 2),
@@ -84,7 +84,7 @@ import Testing
     #expect(run.cluster.node(2)?.raft?.fastStatus.slots.isEmpty == true)
   }
 
-  @Test("What a learner voted for before its promotion is not counted, and nothing waits for it (rules R14.6, L1, L3)")
+  @Test("A learner's votes from before its promotion are not counted or waited for (rules R14.6, L1, L3)")
   func promoted() throws {
     var settings = ClusterSettings(nodeCount: 3, seed: 2)
     settings.learnerCount = 1
@@ -108,7 +108,7 @@ import Testing
     }
   }
 
-  @Test("Proposals that reach nobody but the leader are decided together, and take no more events than on the classic track")
+  @Test("Proposals that reach only the leader are decided together, in no more events than on the classic track")
   func reachesOnlyTheLeader() throws {
     func eventsAndTicks(fastPath: Bool) throws -> (events: Int, ticks: Int) {
       var run = try run(ClusterSettings(nodeCount: 5, seed: 1, fastPath: fastPath), "campaign 1\nsettle\ncut 2-3 2-4 2-5")

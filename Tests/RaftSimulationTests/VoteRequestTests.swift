@@ -4,7 +4,7 @@ import RaftSimulation
 import Testing
 
 /// Tests rule R18 with a candidate that crashes after starting a campaign but before persisting it.
-@Suite("Requests for votes and slow disks") struct VoteRequestTests {
+@Suite("Vote requests and slow disks") struct VoteRequestTests {
   /// Returns a run in which S1 and S3 have committed x at index 2, while S2 has it only in memory.
   private func committed(_ mode: String) throws -> Run {
     let text = """
@@ -32,7 +32,7 @@ import Testing
     for line in lines { try run.perform(line: line) }
   }
 
-  @Test("a request leaves once the log that it speaks of is on disk", arguments: ["classic", "fast"])
+  @Test("a request is sent once the log that it advertises is on disk", arguments: ["classic", "fast"])
   func waits(mode: String) throws {
     var run = try committed(mode)
     try perform("campaign 2", "expect messages 0 MsgVote from 2", "persist 2", "expect messages 0 MsgVote from 2", on: &run)
@@ -41,7 +41,7 @@ import Testing
     #expect(run.cluster.violations.isEmpty)
   }
 
-  @Test("a candidate that crashes before has asked nobody, and is refused in the same term", arguments: ["classic", "fast"])
+  @Test("a candidate that crashes before the write has sent no request, and is rejected in the same term", arguments: ["classic", "fast"])
   func forgets(mode: String) throws {
     var run = try committed(mode)
     try perform("campaign 2", "crash 2", "restart 2", "campaign 2", on: &run)
@@ -51,7 +51,7 @@ import Testing
     try goOn(&run)
   }
 
-  @Test("a candidate that crashes afterwards knows its term: a grant for its first life elects nobody", arguments: ["classic", "fast"])
+  @Test("a candidate that crashes after the write remembers its term, so an earlier grant elects no one", arguments: ["classic", "fast"])
   func remembers(mode: String) throws {
     var run = try committed(mode)
     try perform("campaign 2", "persist 2", "persist 2", "deliver 2>3 MsgVote", "persist 3", "crash 2", "restart 2", on: &run)

@@ -7,7 +7,7 @@ import Testing
 /// Combines random and exhaustive testing. A random schedule reaches deep states but tries only one continuation, while a search tries them
 /// all but stays shallow. These tests run a short exhaustive search from the end of each random schedule, with its faults, members and
 /// settings. `FASTRAFT_SEEDS` sets the number of seeds, and `FASTRAFT_FIRST_SEED` the first one.
-@Suite("Every schedule around states of random schedules")
+@Suite("Exhaustive searches from states of random schedules")
 struct AroundTests {
   private func number(_ name: String, usual: UInt64) -> UInt64 {
     ProcessInfo.processInfo.environment[name].flatMap(UInt64.init) ?? usual
@@ -38,7 +38,7 @@ struct AroundTests {
     return "seed \(seed): \(found.violation)\n" + run.journalText(title: "Seed \(seed)")
   }
 
-  @Test("Nothing breaks")
+  @Test("No violation is found")
   func nothingBreaks() throws {
     let first = number("FASTRAFT_FIRST_SEED", usual: 1)
     var states = 0
@@ -51,7 +51,7 @@ struct AroundTests {
     #expect(states > 500)
   }
 
-  @Test("Where votes leave before they are durable (M10), something does, though the schedule itself had broken nothing yet")
+  @Test("With M10 a violation is found from a state that had none")
   func somethingBreaksWithoutRule() throws {
     let mutant = try #require(Mutant.named("M10"))
     let isFound = (1...12 as ClosedRange<UInt64>).contains { seed in

@@ -12,7 +12,7 @@ struct ExploreTests {
     return explorer.report
   }
 
-  @Test("Three nodes, two terms, a crash and a compaction: exhausted and safe, and not by doing nothing")
+  @Test("Three nodes, two terms, a crash and a compaction: exhausted and safe, with coverage")
   func smallBoundsAreSafe() {
     let report = explore(ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1))
     #expect(report.isExhausted)
@@ -23,7 +23,7 @@ struct ExploreTests {
     }
   }
 
-  @Test("Who leads already, told to campaign, does nothing, and the search goes on")
+  @Test("Telling the leader to campaign has no effect, and the search continues")
   func leaderCampaigns() {
     let bounds = ExplorationBounds(userIndexMax: 1, indexMax: 2, termMax: 2, crashesMax: 0, compactionsMax: 0)
     var explorer = Explorer(bounds: bounds, prefix: [ScheduleStep(.campaign(1))])
@@ -32,7 +32,7 @@ struct ExploreTests {
     #expect(explorer.startLog(of: 1) == ["N1"])
   }
 
-  @Test("Requests that arrive again get the same answer, so that nothing is new")
+  @Test("Repeated requests get the same response and add no states")
   func repeatedRequests() {
     var bounds = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, crashesMax: 0, compactionsMax: 0)
     let once = explore(bounds)
@@ -42,7 +42,7 @@ struct ExploreTests {
     #expect(again.states == once.states && again.transitions > once.transitions)
   }
 
-  @Test("An application lags while a node joins: exhausted and safe, and not by doing nothing")
+  @Test("An application lags while a node joins: exhausted and safe, with coverage")
   func slowApplication() {
     var bounds = ExplorationBounds(
       userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, crashesMax: 1, compactionsMax: 0, change: .promote)
@@ -53,14 +53,14 @@ struct ExploreTests {
     for kind in [StepKind.apply, .change, .restart, .win] { #expect(slow.stepsByKind[kind.rawValue] > 0, "\(kind)") }
   }
 
-  @Test("The same search meets the same states")
+  @Test("The same search visits the same states")
   func isDeterministic() {
     let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, crashesMax: 0, compactionsMax: 0)
     #expect(explore(bounds) == explore(bounds))
   }
 
   @Test(
-    "A rule that is switched off is found missing, by a schedule that is harmless with the rule",
+    "A disabled rule yields a counterexample that is safe with the rule enabled",
     arguments: [("M2", 8), ("M6", 7), ("M9", 9)])
   func mutantIsFound(name: String, stepsMax: Int) throws {
     let found = try #require(explore(small, [name]).counterexample)
@@ -71,7 +71,7 @@ struct ExploreTests {
     #expect(harmless.report.counterexample == nil)
   }
 
-  @Test("A node joins: what a barrier is for is found missing (M18), by a schedule that is harmless with it")
+  @Test("A missing barrier (M18) yields a counterexample when a node joins")
   func joining() throws {
     let bounds = ExplorationBounds(
       nodeCount: 4, userIndexMax: 3, indexMax: 4, termMax: 2, valuesPerIndex: 2, crashesMax: 0, compactionsMax: 0, change: .promote)
@@ -91,7 +91,7 @@ struct ExploreTests {
     #expect(scenario.text.contains("\nadd 4\n"))
   }
 
-  @Test("A vote of an older term counts (M7): found six steps before its end, with four nodes")
+  @Test("Counting a vote from an older term (M7) is caught six steps from a prefix, with four nodes")
   func oldVote() throws {
     let bounds = ExplorationBounds(nodeCount: 4, userIndexMax: 3, indexMax: 4, termMax: 4, crashesMax: 0, compactionsMax: 0)
     let mutant = try #require(Mutant.named("M7"))
@@ -109,7 +109,7 @@ struct ExploreTests {
     #expect(Explorer(bounds: bounds, prefix: found.schedule).report.counterexample == nil)
   }
 
-  @Test("A search that is cut short says so")
+  @Test("An incomplete search is reported as such")
   func cutShort() {
     let report = explore(small, statesMax: 100)
     #expect(!report.isExhausted)

@@ -4,7 +4,7 @@ import RaftSimulation
 import RaftVerification
 import Testing
 
-@Suite("Eager append and stall avoidance in the simulation") struct FastTrackOptionTests {
+@Suite("The optional settings in the simulation") struct FastTrackOptionTests {
   struct Stall: CustomTestStringConvertible {
     let testDescription: String
     var settings = ""
@@ -35,13 +35,16 @@ import Testing
 
   @Test("A proposal that stalls under the published rules commits within five message delays", arguments: stalls)
   func stall(_ stall: Stall) throws {
-    let (published, fixed) = (try latency(stall, ""), try latency(stall, "eager avoid-stalls"))
-    #expect(published ?? .max > 100)
-    #expect(fixed ?? .max <= 70)
+    #expect(try latency(stall, "") ?? .max > 100)
+    #expect(try latency(stall, "eager avoid-stalls") ?? .max <= 70)
+    #expect(try latency(stall, "eager avoid-stalls votes-by-id merge-messages") ?? .max <= 70)
   }
 
   @Test("The settings survive the cluster line") func clusterLine() throws {
-    for (words, options) in [("", FastTrackOptions()), (" eager", FastTrackOptions(appendsEagerly: true)), (" eager avoid-stalls", .all)] {
+    for (words, options) in [
+      ("", FastTrackOptions()), (" eager", FastTrackOptions(appendsEagerly: true)),
+      (" eager avoid-stalls votes-by-id merge-messages", .all),
+    ] {
       let line = "cluster nodes=3 seed=1 fast" + words
       let settings = try ScenarioSettings.parse(line)
       #expect(settings.options == options && ScenarioSettings.text(of: settings) == line)
@@ -50,7 +53,9 @@ import Testing
 
   @Test(
     "Random schedules stay safe and live",
-    arguments: [FastTrackOptions(appendsEagerly: true), FastTrackOptions(avoidsStalls: true), .all])
+    arguments: [
+      FastTrackOptions(appendsEagerly: true), FastTrackOptions(avoidsStalls: true), FastTrackOptions(votesByContentID: true), .all,
+    ])
   func soak(options: FastTrackOptions) {
     var fastCommits = 0
     for seed in UInt64(1)...12 {
@@ -89,6 +94,13 @@ import Testing
   @Test("A search catches an eager leader that counts votes for other values") func eagerMutant() throws {
     let mutant = try #require(Mutant.named("eagerLeaderCountsAnyVote"))
     #expect(MutantTrial.search(mutant, statesMax: 20_000)?.hasPrefix("leader-completeness") == true)
+  }
+
+  @Test("A search and random schedules catch a leader that appends a value without its payload") func payloadMutant() throws {
+    let mutant = try #require(Mutant.named("decidesWithoutPayload"))
+    #expect(MutantTrial.search(mutant, statesMax: 20_000) != nil)
+    let seed = try #require((UInt64(1)...20).first { SoakSeed(seed: $0, eventCount: 300, mutants: [mutant]).failure != nil })
+    #expect(SoakSeed(seed: seed, eventCount: 300, options: FastTrackOptions(votesByContentID: true)).failure == nil)
   }
 
   @Test("Differential trials catch the mutants of rule E3", arguments: ["rejectionOverstatesCommit", "compactedRejectionMovesProposal"])

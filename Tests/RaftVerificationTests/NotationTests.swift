@@ -1,9 +1,9 @@
 import RaftVerification
 import Testing
 
-@Suite("The notation of schedules")
+@Suite("Schedule notation")
 struct NotationTests {
-  @Test("What is written can be read again")
+  @Test("A printed schedule parses back")
   func roundTrip() {
     let steps: [MacroStep] = [
       .propose(2, index: 3, value: 1), .proposeAndCrash(1, index: 2, value: 0), .append(1, index: 2, value: 2), .decide(4), .campaign(3),

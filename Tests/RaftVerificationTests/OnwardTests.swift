@@ -3,7 +3,7 @@ import RaftSimulation
 import RaftVerification
 import Testing
 
-@Suite("Searching on from any state of a cluster")
+@Suite("Searching from any state of a cluster")
 struct OnwardTests {
   /// Runs a built-in scenario up to `count` events before its violation. The mutant is enabled only if `isBroken` is set.
   private func run(_ name: String, eventsBefore count: Int, isBroken: Bool = true) throws -> Run {
@@ -29,7 +29,7 @@ struct OnwardTests {
   }
 
   @Test(
-    "Some events before a scenario breaks a property, a shortest way to break one is found, and it does so when it is replayed",
+    "Starting shortly before a violation finds a shortest counterexample, which replays",
     arguments: ["break-m1", "break-m2", "break-m6", "break-m8", "break-m9", "break-m12", "break-m15"])
   func findsWhatIsNear(name: String) throws {
     var run = try run(name, eventsBefore: 3)
@@ -44,7 +44,7 @@ struct OnwardTests {
     #expect(run.cluster.violations.first?.checker == found.violation.checker)
   }
 
-  @Test("With the rule on, the same search finds nothing and comes to its end", arguments: ["break-m2", "break-m9", "break-m12"])
+  @Test("With the rule enabled, the same search is exhausted without a violation", arguments: ["break-m2", "break-m9", "break-m12"])
   func findsNothingWithTheRule(name: String) throws {
     var search = OnwardSearch(from: try run(name, eventsBefore: 3, isBroken: false), bounds: bounds(steps: 3))
     while search.search(transitions: 1_000) {}
@@ -53,7 +53,7 @@ struct OnwardTests {
     #expect(search.report.depth == 3 && search.report.states > 50)
   }
 
-  @Test("From slow disks, writes and crashes at any time: with the rule on nothing breaks", arguments: ["break-m26", "break-m26-fast"])
+  @Test("With slow disks and crashes at any time, no violation is found", arguments: ["break-m26", "break-m26-fast"])
   func findsNothingAtSlowDisks(name: String) throws {
     let builtIn = try #require(BuiltInScenario.named(name))
     let scenario = try Scenario.parse(builtIn.text, file: name)
@@ -71,7 +71,7 @@ struct OnwardTests {
     for kind in [OnwardChoice.Kind.persist, .crash, .campaign] { #expect(search.report.stepsByKind[kind.rawValue] > 0, "\(kind)") }
   }
 
-  @Test("In slices it does the same as in one piece")
+  @Test("Running in slices gives the same result")
   func slicesDoNotMatter() throws {
     let run = try run("break-m6", eventsBefore: 3)
     var whole = OnwardSearch(from: run, bounds: bounds(steps: 3))
@@ -105,7 +105,7 @@ struct OnwardTests {
     #expect(search.report.coverage == "deliver 3")
   }
 
-  @Test("What is cut, held or down stays so", arguments: ["cut 1 2", "hold S1>S2 MsgHeartbeat", "crash 2"])
+  @Test("Cut links, held messages and crashed nodes stay that way", arguments: ["cut 1 2", "hold S1>S2 MsgHeartbeat", "crash 2"])
   func handsAreRespected(line: String) throws {
     var run = try beating()
     _ = try run.perform(line: line)
@@ -128,7 +128,7 @@ struct OnwardTests {
     #expect(search.report.counterexample == nil && search.report.isExhausted)
   }
 
-  @Test("Clients read: without R16 one sees the past, a heartbeat later", arguments: [true, false])
+  @Test("Without R16, a stale read is found one heartbeat later", arguments: [true, false])
   func reads(isBroken: Bool) throws {
     var bounds = bounds(steps: 3)
     bounds.termsMax = 0
@@ -139,7 +139,7 @@ struct OnwardTests {
     #expect(search.report.coverage.contains("read"))
   }
 
-  @Test("Members come, go and take each other's places, through joint configurations too")
+  @Test("Members are added, removed and swapped, also through joint configurations")
   func members() throws {
     var settings = ClusterSettings(nodeCount: 3)
     settings.learnerCount = 1
@@ -157,7 +157,7 @@ struct OnwardTests {
     #expect(search.report.states == 2 && search.report.coverage == "change 1")
   }
 
-  @Test("Slow disks are part of it: writes reach them at any time")
+  @Test("Slow disks complete their writes at any time")
   func slowDisks() throws {
     var settings = ClusterSettings(nodeCount: 3)
     settings.hasSlowDisks = true
@@ -169,7 +169,7 @@ struct OnwardTests {
     #expect(search.report.counterexample == nil && search.report.isExhausted)
   }
 
-  @Test("Writes that wait for a slow disk in another order are another state: a crash loses the later one")
+  @Test("The order of pending writes distinguishes states, since a crash loses the later one")
   func orderOfWaitingWrites() throws {
     var settings = ClusterSettings(nodeCount: 3)
     settings.hasSlowDisks = true
@@ -186,7 +186,7 @@ struct OnwardTests {
     #expect(search.report.states == 1 + 3 + 7)
   }
 
-  @Test("Bounds that no search ends within are refused by name")
+  @Test("Bounds that are out of range are rejected by name")
   func objections() {
     var bounds = OnwardBounds()
     bounds.stepsMax = 0

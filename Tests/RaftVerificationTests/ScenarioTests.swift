@@ -39,7 +39,7 @@ struct ScenarioTests {
 
 @Suite("Soaking")
 struct SoakTests {
-  @Test("A seed does the same each time, and passes")
+  @Test("A seed is deterministic and passes")
   func seedIsDeterministic() {
     let first = SoakSeed(seed: 3, eventCount: 200)
     let second = SoakSeed(seed: 3, eventCount: 200)
@@ -65,7 +65,7 @@ struct SoakTests {
     #expect(!runner.run.cluster.violations.isEmpty)
   }
 
-  @Test("Shards part the seeds")
+  @Test("Shards partition the seeds")
   func shardsPartSeeds() throws {
     let shards = try (1...3).map { try #require(Shard("\($0)/3")) }
     #expect(shards.map { $0.seedCount(of: 10) } == [4, 3, 3])

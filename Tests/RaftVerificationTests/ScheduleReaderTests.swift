@@ -17,7 +17,7 @@ struct ScheduleReaderTests {
     "break-older-terms-committed-by-count", "break-reads-unconfirmed", "break-vote-forgotten",
   ]
 
-  @Test("Each is read up to what it breaks, by macro steps or by its line", arguments: names)
+  @Test("Each is read up to its violation, as macro steps or by line", arguments: names)
   func read(name: String) throws {
     let scenario = try #require(BuiltInScenario.named(name)).scenario()
     let mutants = scenario.settings.mutants
@@ -39,13 +39,13 @@ struct ScheduleReaderTests {
     }
   }
 
-  @Test("What a search cannot show is refused, though the scenario breaks nothing")
+  @Test("A mutant that a search cannot expose is rejected, even if the scenario has no violation")
   func refused() throws {
     let scenario = try Scenario.parse("# Nothing happens\ncluster nodes=3 break=M23\ncampaign 1\nsettle\n", file: "quiet")
     let refusal = #expect(throws: ScheduleReadingError.self) {
       try ScheduleReader.schedule(of: scenario, mutants: scenario.settings.mutants, bounds: .init(), file: "quiet", settingsLine: 2)
     }
     #expect(
-      refusal?.description == "quiet:2: M23 shows itself by reads; expected a rule whose absence a search can show")
+      refusal?.description == "quiet:2: M23 needs reads; expected a mutant that a search can expose")
   }
 }

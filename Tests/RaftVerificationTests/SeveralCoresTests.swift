@@ -24,7 +24,7 @@ struct SeveralCoresTests {
     #expect(explore(bounds, mutants, coreCount: 2, statesMax: 2_000, slice: 100) == alone)
   }
 
-  @Test("a bound on the steps is kept on every number of cores, and such a search says what it did not look into")
+  @Test("A step limit holds on any number of cores, and the unexpanded states are reported")
   func stepBound() {
     var bounds = ExplorationBounds(userIndexMax: 2, indexMax: 4, termMax: 3, crashesMax: 0, compactionsMax: 0)
     bounds.stepsMax = 5
@@ -37,7 +37,7 @@ struct SeveralCoresTests {
     #expect(!newestFirst.report.isExhausted && newestFirst.report.depth == 5 && newestFirst.report.counterexample == nil)
   }
 
-  @Test("Newest first meets the same states as nearest first, and gets far before it has met many")
+  @Test("Depth-first search visits the same states as breadth-first, and goes deep early")
   func newestFirst() {
     let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, crashesMax: 0, compactionsMax: 0)
     let nearest = explore(bounds, [], coreCount: 1)

@@ -45,7 +45,7 @@ import Testing
     return try shards[0].report()
   }
 
-  @Test("They meet the states of one search in memory, however often they are killed", arguments: [(1, Int.max), (3, .max), (2, 17)])
+  @Test("They visit the same states as an in-memory search, however often they are killed", arguments: [(1, Int.max), (3, .max), (2, 17)])
   func sameStates(count: Int, writesPerLife: Int) throws {
     var explorer = Explorer(bounds: bounds)
     let shared = try search(count: count, writesPerLife: writesPerLife, explorer.shard)
@@ -66,7 +66,7 @@ import Testing
     #expect(!shared.progress.isExhausted)
   }
 
-  @Test("They take the simulation's own steps too, up to a number of them") func onward() throws {
+  @Test("They also run onward searches, up to a step limit") func onward() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3))
     for line in ["campaign 1", "settle"] { try run.perform(line: line) }
     var bounds = OnwardBounds()
@@ -77,14 +77,14 @@ import Testing
     #expect(shared.progress == whole.report.progress && shared.progress.statesCut > 0)
   }
 
-  @Test("A shard says whom it waits for, and claims nothing meanwhile") func waiting() throws {
+  @Test("A waiting shard reports which shards it waits for, and gives no verdict") func waiting() throws {
     var shard = Explorer(bounds: bounds).shard(try place(2, of: 3))
     while try shard.advance() == .worked {}
     #expect(try shard.advance() == .waiting(for: [1, 3]))
     #expect(try !shard.report().progress.isExhausted)
   }
 
-  @Test("Files that are damaged, missing, or of another search are refused by name") func refusals() throws {
+  @Test("Corrupt, missing or foreign files are rejected by name") func refusals() throws {
     var first = Explorer(bounds: bounds).shard(try place(1, of: 1))
     for _ in 1...3 { _ = try first.advance() }
     func problem(_ place: ShardPlace, nodeCount: Int = 3) -> String {
@@ -92,7 +92,7 @@ import Testing
       return #expect(throws: ShardError.self) { for _ in 1...2 { _ = try shard.advance() } }?.description ?? ""
     }
     #expect(problem(try place(2, of: 2)).hasPrefix("shard-1: belongs to another search (a test, shards 1)"))
-    #expect(problem(try place(1, of: 1), nodeCount: 4).hasPrefix("states-1.1.0: leads to other states here"))
+    #expect(problem(try place(1, of: 1), nodeCount: 4).hasPrefix("states-1.1.0: produces different states in this build"))
     files.contents.withLock { $0["states-1.1.0"]?[3] ^= 1 }
     #expect(problem(try place(1, of: 1)).hasPrefix("states-1.1.0: is damaged"))
     files.remove("hashes-1.0.0")

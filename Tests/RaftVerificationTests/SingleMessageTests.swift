@@ -36,7 +36,7 @@ struct SingleMessageTests {
   }
 
   @Test(
-    "A rule that is switched off is found missing; the schedule is written as a scenario that breaks the same, and is harmless with the rule",
+    "A disabled rule yields a scenario with the same violation, which is safe with the rule enabled",
     arguments: [("M12", 3, 2), ("M2", 3, 2), ("M1", 4, 1)])
   func mutantIsFound(name: String, nodeCount: Int, values: Int) throws {
     let mutant = try #require(Mutant.named(name))

@@ -5,7 +5,7 @@ import Testing
 
 /// R18: a vote request is only sent once the state that it describes is durable. Otherwise a candidate that crashes before its write
 /// completes can campaign in the same term again.
-@Suite("Writes that wait, and lives that lose them")
+@Suite("Pending writes and crashes")
 struct SlowDiskTests {
   /// The mutant that disables R18.
   private static let withoutRule = ["M26"].compactMap(Mutant.named)
@@ -28,7 +28,7 @@ struct SlowDiskTests {
     return explorer.report
   }
 
-  @Test("A grant for a first life that held a committed value elects the second, which has lost it", arguments: [true, false])
+  @Test("A vote granted before a crash elects a candidate that has since lost a committed value", arguments: [true, false])
   func firstForm(classic: Bool) throws {
     let found = try #require(explore(bounds(classic: classic), Self.withoutRule).counterexample)
     #expect(found.violation.property == .leaderCompleteness)
@@ -42,7 +42,7 @@ struct SlowDiskTests {
   @Test("A leader of three that never made its own vote durable leads the same term again, with another log")
   func secondForm() throws {
     let twice = try #require(explore(bounds(classic: true), Self.withoutRule, [.oneLeader]).counterexample)
-    #expect(twice.violation.description.contains("S2 leads term 2 in two lives, with 3x at 3 in the first and nothing in the second"))
+    #expect(twice.violation.description.contains("S2 leads term 2 twice, with 3x at 3 before a restart and nothing after it"))
     #expect(twice.schedule.count == 8)
     let bounds = bounds(classic: true, values: 2)
     let matching = try #require(explore(bounds, Self.withoutRule, [.logMatching]).counterexample)
@@ -50,7 +50,7 @@ struct SlowDiskTests {
     try replay(matching, bounds, "log-matching")
   }
 
-  @Test("On the fast track whoever leads has made its own vote durable, so that no term is led twice (rule R10)")
+  @Test("On the fast track a leader's own vote is durable, so no term is led twice (rule R10)")
   func noSecondForm() {
     var bounds = bounds(classic: false)
     bounds.userIndexMax = 1
@@ -72,7 +72,7 @@ struct SlowDiskTests {
     #expect(runner.run.cluster.violations.contains { $0.checker == checker })
   }
 
-  @Test("With the rule, the same bounds are exhausted and safe, and not by doing nothing", arguments: [true, false])
+  @Test("With the rule, the same bounds are exhausted and safe, with coverage", arguments: [true, false])
   func safe(classic: Bool) {
     var bounds = bounds(classic: classic)
     bounds.userIndexMax = 2
@@ -84,7 +84,7 @@ struct SlowDiskTests {
     for kind in [StepKind.persist, .restart, .answer, .win, .replicate] { #expect(report.stepsByKind[kind.rawValue] > 0, "\(kind)") }
   }
 
-  @Test("Where every write waits, also at nodes that never crash, no schedule is shorter, and nothing else breaks")
+  @Test("Delaying writes at nodes that never crash finds no shorter or different counterexample")
   func quickDisks() throws {
     var every = bounds(classic: true)
     every.indexMax = 3
@@ -96,13 +96,13 @@ struct SlowDiskTests {
     #expect(safe.counterexample == nil)
   }
 
-  @Test("It is the same on two cores")
+  @Test("The result is the same on two cores")
   func twoCores() {
     let bounds = bounds(classic: true, crashes: 2)
     #expect(explore(bounds, [], [.noHalt], jobs: 2, statesMax: 8_000) == explore(bounds, [], [.noHalt], statesMax: 8_000))
   }
 
-  @Test("By single messages it is found as well, and a step of a disk is one of them")
+  @Test("A single-message search finds it too, with a disk write among its steps")
   func singleMessages() throws {
     var bounds = bounds(classic: true)
     bounds.userIndexMax = 2

@@ -25,10 +25,12 @@ import Testing
   /// M26 affects something that is a single atomic step in the specification. Trace validation catches it instead.
   private static let missing: Set = ["M26"]
 
-  /// The mutants of rules E1 and E3, which have no numbers.
-  private static let extensions: Set = ["eagerLeaderCountsAnyVote", "rejectionOverstatesCommit", "compactedRejectionMovesProposal"]
+  /// The mutants of rules E1 to E3, which have no numbers.
+  private static let extensions: Set = [
+    "eagerLeaderCountsAnyVote", "decidesWithoutPayload", "rejectionOverstatesCommit", "compactedRejectionMovesProposal",
+  ]
 
-  @Test("Each unsafe mutant of the fast track has a search that breaks, but for one")
+  @Test("All but one of the fast track's unsafe mutants have a search that catches them")
   func mutants() throws {
     let unsafe = Mutant.all.filter { ($0.number != nil || Self.extensions.contains($0.name)) && $0.verdict == .unsafe }.map(\.name)
     let broken = try Self.searches().filter { $0.result == "breaks" && !$0.name.hasSuffix("-random") }.map(\.name)

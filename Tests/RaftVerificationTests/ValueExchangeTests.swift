@@ -2,7 +2,7 @@ import RaftSimulation
 import RaftVerification
 import Testing
 
-@Suite("States that differ in the names of competing values only are one")
+@Suite("States that differ only in the names of competing values are merged")
 struct ValueExchangeTests {
   private let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 4, termMax: 3, crashesMax: 0, compactionsMax: 0)
 
@@ -17,7 +17,7 @@ struct ValueExchangeTests {
     return report
   }
 
-  @Test("fewer states are left, and they are as safe")
+  @Test("fewer states remain, with the same verdict")
   func safe() {
     let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, crashesMax: 0, compactionsMax: 0)
     let (traded, whole) = (explore(bounds), explore(bounds, tradesValues: false))
@@ -38,7 +38,7 @@ struct ValueExchangeTests {
     #expect(traded.states <= whole.states)
   }
 
-  @Test("whoever holds x and whoever y: behind both, searches meet the same number of everything")
+  @Test("swapping x and y leads to searches of the same size")
   func namesDoNotMatter() {
     // Two votes out of four decide nothing, so no tie-break has distinguished the values yet.
     let bounds = ExplorationBounds(nodeCount: 4, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0, stepsMax: 4)
@@ -56,7 +56,7 @@ struct ValueExchangeTests {
     }
   }
 
-  @Test("ties end in every way at each index by itself: S3 takes S2's value at one and its own at the other")
+  @Test("ties are broken independently at each index: S3 takes S2's value at one and its own at the other")
   func tiesByIndex() {
     let bounds = ExplorationBounds(userIndexMax: 3, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0)
     let prefix = ScheduleStep.schedule("P(S2,2x)\nP(S3,2y)\nP(S2,3x)\nP(S3,3y)\nS3 campaigns\nS2→S3") ?? []

@@ -27,14 +27,14 @@ import Testing
     return runner.run.cluster.violations.first?.checker
   }
 
-  @Test("Each change of the members is made, with elections around it, and nothing breaks", arguments: PlannedChange.allCases)
+  @Test("Each membership change is safe with concurrent elections", arguments: PlannedChange.allCases)
   func changes(change: PlannedChange) throws {
     let report = try explore(bounds(change: change))
     #expect(report.isExhausted && report.counterexample == nil)
     #expect([StepKind.change, .win].allSatisfy { report.stepsByKind[$0.rawValue] > 0 })
   }
 
-  @Test("A majority of both halves together is found to be too little in a joint configuration") func union() throws {
+  @Test("A majority of the union of both halves is caught as unsafe in a joint configuration") func union() throws {
     var bounds = bounds(nodes: 5, indexes: 3, change: .joint)
     bounds.isClassic = true
     #expect(try broken(by: "commitByUnion", within: bounds, behind: "S1 changes the members\nAE1>1≤2→S2\nS1+3x") != nil)
@@ -61,7 +61,7 @@ import Testing
     #expect(Explorer(bounds: bounds(nodes: 5, values: 3), prefix: steps).startLog(of: 1) == ["N1", winner])
   }
 
-  @Test("One order of messages to different nodes meets every state, in fewer steps", arguments: [false, true])
+  @Test("Fixing the order of messages to different nodes reaches every state in fewer steps", arguments: [false, true])
   func partialOrder(hasSlowDisks: Bool) throws {
     var bounds = bounds(log: 3)
     (bounds.stepsMax, bounds.crashesMax, bounds.hasSlowDisks) = (6, 1, hasSlowDisks)
@@ -71,7 +71,7 @@ import Testing
     #expect(reduced.isExhausted && reduced.states == whole.states && reduced.transitions < whole.transitions)
   }
 
-  @Test("Ticks of followers lead to states of their own, where the bounds allow them", arguments: [0, 2])
+  @Test("Follower ticks lead to distinct states, where the bounds allow them", arguments: [0, 2])
   func ticks(count: Int) throws {
     var settings = ClusterSettings(nodeCount: 3, fastPath: false)
     (settings.preVote, settings.checkQuorum, settings.electionTicks) = (true, true, 2)

@@ -13,9 +13,12 @@ struct CoreBenchmark: ParsableCommand {
   @Option(name: .long, help: "Only cells whose name contains this text, such as \"n=5 window=64 batch=1 bytes=16 at=leader\".")
   var only = ""
 
+  @Flag(name: .long, help: "Enable eager append, stall avoidance, votes by content ID and merged messages.")
+  var tuned: Bool = false
+
   func run() throws {
     print(CoreResult.heading)
-    for cell in CoreCell.all where only.isEmpty || cell.name.contains(only) { print(try cell.measure(scale: scale).line) }
+    for cell in CoreCell.all where only.isEmpty || cell.name.contains(only) { print(try cell.tuned(tuned).measure(scale: scale).line) }
     if only.isEmpty { try measureRest() }
   }
 

@@ -27,7 +27,7 @@ extension RawNode where Store == MemoryStorage {
   /// Clears the fields that only control which messages are sent, for searches that can deliver any part of the leader's log at any time.
   package mutating func eraseFlowControl() {
     // A node whose voter gate is closed sends nothing to its leader.
-    if !replica.isGateOpen { replica.leader = noNode }
+    if !replica.isGateOpen { (replica.leader, replica.leaderAcceptsVotesByID) = (noNode, false) }
     replica.lead { $1.snapshotOutgrown = 0 }
     for position in replica.tracker.progress.indices {
       let progress = replica.tracker.progress[at: position]

@@ -28,7 +28,8 @@ extension Replica {
   private func candidates(
     of tally: PossibleEntries.Tally, decided: Entry?, _ possibleEntries: PossibleEntries
   ) -> [FastTally.Candidate] {
-    var values = tally.values
+    let held: Entry? = decided ?? slots.entry(at: tally.index)
+    var values: [Entry] = tally.values.map { value in value.lacksPayload && held?.content == value.content ? held ?? value : value }
     if let decided, !values.contains(where: { $0.content == decided.content }) { values.append(decided) }
     let candidates = values.map { value in
       let voters =

@@ -72,6 +72,12 @@ extension RawNode {
   /// Moves outgoing messages into `ready`. Those that depend on the write go last.
   private mutating func takeMessages(into ready: inout Ready) {
     replica.noteMessageCount()
+    if replica.config.mergesMessages {
+      let merger: MessageMerger = MessageMerger(
+        sizeMax: replica.config.sizePerMessageMax, ignoresTerms: replica.broken.contains(.mergesAcrossTerms))
+      merger.merge(&replica.messages)
+      merger.merge(&replica.messagesAfterAppend)
+    }
     swap(&ready.messages, &replica.messages)
     if isAsync {
       addStorageMessages(to: &ready)

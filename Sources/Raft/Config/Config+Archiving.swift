@@ -23,7 +23,8 @@ extension Config: StateArchivable {
   /// These flags share one field, so an archive written before a flag existed reads it as false.
   private mutating func passFlags(through archive: inout some StateArchive) {
     let flags: [WritableKeyPath<Config, Bool>] = [
-      \.sendsOutgrownSnapshots, \.answersReadsOfLoneVoterAtOnce, \.appendsEagerly, \.avoidsStalls,
+      \.sendsOutgrownSnapshots, \.answersReadsOfLoneVoterAtOnce, \.appendsEagerly, \.avoidsStalls, \.votesByContentID,
+      \.mergesMessages, \.hasRedactedPayloads,
     ]
     var bits: UInt64 = 0
     for (position, flag) in flags.enumerated() where self[keyPath: flag] { bits |= 1 << UInt64(position) }

@@ -83,6 +83,15 @@ public struct Config: Hashable, Sendable {
   /// below a proposal immediately. Use it together with ``appendsEagerly``. Nodes may differ, but a proposer only learns from nodes that
   /// have it enabled. See <doc:TheFastTrack>.
   public var avoidsStalls = false
+  /// Fast track: whether votes carry a content ID and a digest instead of the payload (rule E2). Nodes may differ, and may run older
+  /// versions: a node votes this way only for a leader that has announced the setting. See <doc:TheFastTrack>.
+  public var votesByContentID: Bool = false
+  /// Whether the appends, acknowledgements, fast proposals and fast votes in one ``Ready`` are merged into one message per peer and kind, as
+  /// far as ``sizePerMessageMax`` allows. A classic commit of entries that are already fast-committed is announced with the next append or
+  /// heartbeat. This works on either track, and any peer understands the result. etcd/raft does not merge.
+  public var mergesMessages: Bool = false
+  /// Whether the node replays a recording whose payloads were redacted, so that their digests cannot be computed.
+  package var hasRedactedPayloads: Bool = false
   /// Fast track: the maximum number of this node's fast proposals in flight. Further proposals use the classic track (rule L6).
   public var fastProposalsMax: Int = 256
   /// The random seed for election timeouts and backoff. Use a different seed for each node and each restart.

@@ -4,7 +4,7 @@ public struct FastTally: Hashable, Sendable {
   public struct Candidate: Hashable, Sendable {
     /// The value's content ID.
     public var content: ContentID
-    /// The entry that carries the value.
+    /// The entry that carries the value. It has only an ``Entry/payloadDigest`` if the leader has not received the payload.
     public var entry: Entry
     /// The nodes that voted for the value, sorted by ID. The leader is included once its own copy is durable.
     public var voters: [NodeID]

@@ -5,7 +5,7 @@ package struct PossibleEntries: Hashable, Sendable {
     package fileprivate(set) var index: LogIndex
     /// The votes in arrival order. Only a voter's first vote counts.
     package fileprivate(set) var votes: [Vote] = []
-    /// One entry for each value that received a vote.
+    /// One entry for each value that received a vote. It lacks its payload if all of those votes did (rule E2).
     package fileprivate(set) var values: [Entry] = []
 
     init(index: LogIndex, votersMax: Int = 0) {
@@ -13,16 +13,18 @@ package struct PossibleEntries: Hashable, Sendable {
       votes.reserveCapacity(votersMax)
     }
 
-    mutating func count(voter: NodeID, entry: Entry, countsRepeats: Bool = false) -> VoteCount {
+    mutating func count(voter: NodeID, entry: Entry, digest: PayloadDigest, countsRepeats: Bool) -> VoteCount {
       var isKnown = false
       for position in values.indices where values[position].content == entry.content {
-        if !entry.content.isNone && values[position].data != entry.data { return .conflicting(values[position]) }
         isKnown = true
+        if entry.lacksPayload && values[position].payloadDigest == entry.payloadDigest { continue }
+        if !entry.content.isNone && !digest.matches(values[position], entry) { return .conflicting(values[position]) }
+        if values[position].lacksPayload && !entry.lacksPayload { values[position] = entry }
       }
       for position in votes.indices where votes[position].voter == voter && !countsRepeats { return .repeated }
       votes.append(Vote(voter: voter, content: entry.content))
       if !isKnown { values.append(entry) }
-      return .counted
+      return .counted(isNewValue: !isKnown)
     }
 
     /// Returns the value that `voter` voted for, if any.
@@ -49,7 +51,7 @@ package struct PossibleEntries: Hashable, Sendable {
 
   /// The result of counting a vote.
   enum VoteCount {
-    case counted
+    case counted(isNewValue: Bool)
     /// The voter has already voted at this index, and only its first vote counts.
     case repeated
     /// The vote has the same content ID as this entry but a different payload.
@@ -88,12 +90,12 @@ package struct PossibleEntries: Hashable, Sendable {
   /// Counts a vote.
   ///
   /// - Parameter votersMax: The approximate number of voters, used to reserve capacity.
-  mutating func count(voter: NodeID, entry: Entry, votersMax: Int, countsRepeats: Bool = false) -> VoteCount {
+  mutating func count(voter: NodeID, entry: Entry, votersMax: Int, digest: PayloadDigest, countsRepeats: Bool) -> VoteCount {
     let position = counted.position(of: entry.index)
     if position == counted.count || counted[position].index != entry.index {
       counted.insert(Tally(index: entry.index, votersMax: votersMax), at: position)
     }
-    return counted[position].count(voter: voter, entry: entry, countsRepeats: countsRepeats)
+    return counted[position].count(voter: voter, entry: entry, digest: digest, countsRepeats: countsRepeats)
   }
 
   /// Discards the tallies up to `index`, which are no longer needed to decide or commit.

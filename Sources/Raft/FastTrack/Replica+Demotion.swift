@@ -19,14 +19,19 @@ extension Replica {
 
   /// Halts the node if two entries have the same content ID but different payloads, since an ID must identify exactly one payload.
   mutating func requireSamePayload(_ known: Entry, _ other: Entry) {
-    guard known.content == other.content, !known.content.isNone, known.data != other.data else { return }
+    guard known.content == other.content, !known.content.isNone, !digest.matches(known, other) else { return }
     if broken.contains(.payloadsNotCompared) { return }
     halt("content \(known.content) names two payloads, at index \(known.index) and \(other.index)")
   }
 
   /// Checks new leader-approved entries against the entries already held at their indexes.
-  mutating func requireSamePayloads(_ entries: some Collection<Entry>) throws(RaftError) {
-    for entry in entries {
+  mutating func requireSamePayloads(_ entries: ArraySlice<Entry>) throws(RaftError) {
+    let last: LogIndex = log.lastIndex
+    for position in entries.indices {
+      // Most entries extend the log and match their slots, which can be checked without copying either.
+      let index: LogIndex = entries[position].index
+      if index > last && !slots.conflicts(at: index, content: entries[position].content, data: entries[position].data) { continue }
+      let entry: Entry = entries[position]
       if let held = entry.index <= log.lastIndex ? log.entry(at: entry.index) : slots.entry(at: entry.index) {
         requireSamePayload(held, entry)
       }

@@ -2,6 +2,7 @@ extension Replica {
   /// Handles a fast vote on the leader, or a rejection on a proposer whose index is occupied.
   mutating func handleFastVote(_ message: Message) {
     guard fastPath else { return }
+    if config.votesByContentID && message.isPayloadRequest { return handlePayloadRequest(message) }
     if message.reject { return handleFastRejection(message) }
     guard role == .leader else {
       record(.messageIgnored(kind: .fastVote, from: message.from, reason: "only the leader of term \(term) counts votes"))
@@ -23,18 +24,23 @@ extension Replica {
       for entry in message.entries { record(.fastVoteIgnored(voter: message.from, index: entry.index, reason: .notVoter)) }
       return advanceFastTrack(&leadership)
     }
+    var withoutPayloads: [Entry] = []
     for position in message.entries.indices {
       let index = message.entries[position].index
+      let lacksPayload: Bool = message.entries[position].lacksPayload
       let isKnown = leadership.fast.possibleEntries.contains(message.entries[position].content, at: index, of: message.from)
       let countsRepeats = broken.contains(.repeatedVoteCounts)
-      if isKnown && !countsRepeats {
+      // A repeated vote may bring a payload that the leader asked for (rule E2).
+      if isKnown && !countsRepeats && (lacksPayload || !config.votesByContentID) {
         record(.fastVoteIgnored(voter: message.from, index: index, reason: index > log.frontier ? .repeated : .outOfRange))
         continue
       }
       count(message.entries[position], from: message.from, countsRepeats: countsRepeats, &leadership)
       if haltReason != nil { return }
+      if lacksPayload && index > log.lastIndex && !slots.isFilled(at: index) { withoutPayloads.append(message.entries[position]) }
     }
     advanceFastTrack(&leadership)
+    if !withoutPayloads.isEmpty { requestPayloads(of: withoutPayloads, from: message.from, &leadership) }
   }
 
   /// Counts a voter's vote at one index (rules R2, R4, R14.6). Votes from other terms have already been filtered out.
@@ -44,9 +50,12 @@ extension Replica {
       return
     }
     let votersMax = tracker.progress.count
-    switch leadership.fast.possibleEntries.count(voter: voter, entry: entry, votersMax: votersMax, countsRepeats: countsRepeats) {
-    case .counted:
-      if let held = entry.index <= log.lastIndex ? log.entry(at: entry.index) : slots.entry(at: entry.index) {
+    switch leadership.fast.possibleEntries.count(
+      voter: voter, entry: entry, votersMax: votersMax, digest: digest, countsRepeats: countsRepeats)
+    {
+    case .counted(let isNewValue):
+      // The tally compares later votes with the first one. The leader's own vote is a copy of what it holds.
+      if isNewValue && voter != id, let held = entry.index <= log.lastIndex ? log.entry(at: entry.index) : slots.entry(at: entry.index) {
         requireSamePayload(held, entry)
       }
       recordCount(entry, voter: voter, &leadership)
@@ -72,7 +81,8 @@ extension Replica {
     if closure(&leadership) == nil {
       while decideByQuorum(&leadership) || decideEagerly(&leadership) {}
       if broken.contains(.decisionReplaced) { while replaceDecided(&leadership) {} }
-      while commitFast(&leadership) {}
+      var reader: LogReader = LogReader()
+      while commitFast(&reader, &leadership) {}
     } else {
       if !broken.contains(.heldUndecidedWhileClosed) { _ = decideAllHeld(cause: .fastTrackClosed, &leadership) }
     }
@@ -93,7 +103,7 @@ extension Replica {
     let voters = tracker.config.voters.incoming.voters
     let quorum = decisionQuorum(voters: voters.count)
     guard leadership.fast.possibleEntries.voteCount(at: index, among: voters) >= quorum else { return false }
-    return decide(at: index, cause: .quorum(quorum), &leadership)
+    return decide(at: index, cause: .quorum(quorum), needsValue: true, &leadership)
   }
 
   /// Decides the next index without waiting for votes, if the leader holds a proposal for it (rule E1) or if it is a gap below one. Links
@@ -133,12 +143,14 @@ extension Replica {
   }
 
   /// Appends the value with the most votes at the next index, breaking ties by lowest content ID. The leader's own slot counts as a vote.
-  /// If there are no votes, it appends an empty entry.
+  /// Only values whose payload the leader has are considered (rule E2). If there are none, it appends an empty entry.
   ///
+  /// - Parameter needsValue: Whether to leave the index undecided instead of appending an empty entry.
   /// - Returns: False if a leadership transfer or the uncommitted size limit prevents the append.
-  private mutating func decide(at index: LogIndex, cause: DecisionCause, _ leadership: inout Leadership) -> Bool {
+  private mutating func decide(at index: LogIndex, cause: DecisionCause, needsValue: Bool = false, _ leadership: inout Leadership) -> Bool {
     guard leadership.transferee == noNode || broken.contains(.decidesDuringTransfer) else { return false }
     let choice = choice(at: index, &leadership)
+    if haltReason != nil || needsValue && choice.entry.content.isNone && choice.votes == 0 { return false }
     guard increaseUncommittedSize(by: choice.entry.payloadSizeInBytes, &leadership) else { return false }
     var entry = choice.entry
     if entry.content.isNone { entry.content = proposer.nextContent() }
@@ -157,10 +169,13 @@ extension Replica {
   private mutating func choice(
     at index: LogIndex, _ leadership: inout Leadership
   ) -> (entry: Entry, supporters: Int, votes: Int, ownSlot: ContentID) {
-    let tally = leadership.fast.possibleEntries.tally(at: index) ?? PossibleEntries.Tally(index: index)
-    let own = tally.vote(of: id) == nil ? slots.entry(at: index) : nil
+    let slot: Entry? = slots.entry(at: index)
+    guard let tally: PossibleEntries.Tally = leadership.fast.possibleEntries.tally(at: index) else {
+      return slot.map { (Entry(content: $0.content, data: $0.data), 1, 1, $0.content) } ?? (Entry(), 0, 0, .none)
+    }
+    let own: Entry? = tally.vote(of: id) == nil ? slot : nil
     let voters = tracker.config.voters.voters
-    var values = tally.values
+    var values: [Entry] = withPayloads(tally.values, slot: slot)
     if let own, !values.contains(where: { $0.content == own.content }) { values.append(own) }
     let best = Plurality(of: values, at: index, liberties: broken) { content in
       tally.voteCount(for: content, among: voters) + (own?.content == content ? 1 : 0)
@@ -176,13 +191,16 @@ extension Replica {
   /// Rule R5: commits the next index if a fast quorum of voters holds the leader's value there. Indexes always commit in order.
   ///
   /// - Returns: Whether the fast frontier advanced.
-  private mutating func commitFast(_ leadership: inout Leadership) -> Bool {
+  private mutating func commitFast(_ reader: inout LogReader, _ leadership: inout Leadership) -> Bool {
     let index =
       (broken.contains(.fastCommitOutOfOrder) ? indexCommittedOutOfOrder(leadership.fast.possibleEntries) : nil) ?? log.frontier + 1
-    guard index <= log.lastIndex, let entry = log.entry(at: index), !entry.content.isNone else { return false }
-    guard entry.term == term || broken.contains(.fastCommitOfOlderTerm) else { return false }
+    guard index <= log.lastIndex else { return false }
     let voters = fastVoters
     let quorum = fastCommitQuorum(voters: tracker.config.voters.incoming.voters.count)
+    // Usually too few nodes have voted, even counting the leader, so there is no need to read the entry.
+    guard leadership.fast.possibleEntries.voteCount(at: index, among: voters) + 1 >= quorum || !broken.isSound else { return false }
+    guard let entry = reader.entry(at: index, in: &log), !entry.content.isNone else { return false }
+    guard entry.term == term || broken.contains(.fastCommitOfOlderTerm) else { return false }
     guard holderCount(of: entry.content, at: index, among: voters, &leadership) >= quorum else { return false }
     if checksItself {
       do throws(BrokenInvariant) { try checkFastCommit(of: entry, leadership.fast.possibleEntries) } catch {

@@ -168,8 +168,9 @@ extension Replica {
     if config.yieldsUnderContention { proposer.contention.commit(through: known) }
     if proposer.firstIndex > known { return }
     let first = log.firstIndex
+    var reader: LogReader = LogReader()
     for position in proposer.inFlight.indices where proposer.inFlight[position].lostAt == nil {
-      if proposer.inFlight[position].entry.index <= known { settle(position, first: first) }
+      if proposer.inFlight[position].entry.index <= known { settle(position, first: first, &reader) }
     }
     proposer.removeSettled()
     retryLostProposals()
@@ -202,11 +203,11 @@ extension Replica {
   }
 
   /// Resolves a proposal whose index is committed in this node's own log or snapshot.
-  private mutating func settle(_ position: Int, first: LogIndex) {
+  private mutating func settle(_ position: Int, first: LogIndex, _ reader: inout LogReader) {
     let index: LogIndex = proposer.inFlight[position].entry.index
     if index < first { return settle(position, winner: nil) }
     // If the entry is temporarily unreadable, ``resumeReading()`` will retry.
-    if let winner: Entry = log.entry(at: index) { settle(position, winner: winner.content) }
+    if let winner: Entry = reader.entry(at: index, in: &log) { settle(position, winner: winner.content) }
   }
 
   /// Completes a proposal whose index has committed, or backs off if it lost the index.

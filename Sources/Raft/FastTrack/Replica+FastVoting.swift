@@ -18,7 +18,7 @@ extension Replica {
     var wantedThrough: LogIndex?
     for position in message.entries.indices {
       let index = message.entries[position].index
-      switch fillSlot(with: message.entries[position], from: message.from) {
+      switch fillSlot(with: message.entries[position], from: message.from, acceptsDigests: message.acceptsVotesByID) {
       case .held: held = (held?.lowerBound ?? index)...index
       case .beyondWindow(let last): wantedThrough = last
       case .refused: break
@@ -40,11 +40,11 @@ extension Replica {
   }
 
   /// Stores a proposed entry in its slot, if the slot is empty and the rules allow it.
-  private mutating func fillSlot(with entry: Entry, from proposer: NodeID) -> SlotOutcome {
+  private mutating func fillSlot(with entry: Entry, from proposer: NodeID, acceptsDigests: Bool) -> SlotOutcome {
     let last = log.lastIndex
     if entry.index <= last && !broken.contains(.coveredSlotFilled) {
       let standing = config.recordsDecisions ? log.entry(at: entry.index)?.content : nil
-      refuse(entry, from: proposer, reason: .covered(last, by: standing ?? .none))
+      refuse(entry, from: proposer, acceptsDigests: acceptsDigests, reason: .covered(last, by: standing ?? .none))
       return .refused
     }
     let lastTerm = log.termOrZero(at: last)
@@ -54,30 +54,31 @@ extension Replica {
     }
     let windowEnd = windowEnd(behind: last)
     if broken.overwritesSlots && entry.index <= windowEnd { slots.makeRoom(for: entry) }
-    if let held = slots.entry(at: entry.index) {
+    if slots.isFilled(at: entry.index), let held = slots.entry(at: entry.index) {
       requireSamePayload(held, entry)
       record(.slotTaken(index: entry.index, held: held.content, proposed: entry.content))
       return .held
     }
     if entry.index > windowEnd {
-      refuse(entry, from: proposer, reason: .beyondWindow(last: windowEnd))
+      refuse(entry, from: proposer, acceptsDigests: acceptsDigests, reason: .beyondWindow(last: windowEnd))
       return .beyondWindow(last: windowEnd)
     }
     var own = entry
     own.term = term
     own.insertedBy = .self
     slots.insert(own)
-    trace(.insert, in: .full, .entries([own]))
+    if traces(.full), let own: Entry = slots.entry(at: entry.index) { trace(.insert, in: .full, .entries([own])) }
     record(.slotFilled(index: entry.index, content: entry.content, proposer: proposer, lastLeaderTerm: lastTerm, term: term))
     return .held
   }
 
   /// Tells the proposer which entry occupies its index and which index is free (rule L5). This moves the proposal only if it
   /// also shows that the entry is committed (rule E3).
-  private mutating func refuse(_ entry: Entry, from proposer: NodeID, reason: SlotRefusal) {
+  private mutating func refuse(_ entry: Entry, from proposer: NodeID, acceptsDigests: Bool, reason: SlotRefusal) {
     record(.slotRefused(index: entry.index, content: entry.content, reason: reason))
     guard proposer != id, proposer != noNode else { return }
-    let standing = log.entry(at: entry.index).map { [$0] } ?? []
+    let omitsPayload: Bool = config.votesByContentID && acceptsDigests
+    let standing: [Entry] = log.entry(at: entry.index).map { [omitsPayload ? digest.omittingPayload(of: $0) : $0] } ?? []
     let free = max(log.lastIndex, slots.lastIndex) + 1
     var rejection: Message = Message(kind: .fastVote, to: proposer, index: entry.index, entries: standing, reject: true, rejectHint: free)
     // Rule E3: a committed index without its entry means that it was compacted, so report no commit if the entry is merely unreadable.
@@ -106,17 +107,16 @@ extension Replica {
       recordVote(new)
       recordVote(repeated)
     }
-    sendVotes(repeated, new)
+    sendVotes(votesByID ? slots.digestEntries(at: repeated, new, digest) : slots.entries(at: repeated, new))
   }
 
-  private mutating func recordVote(_ positions: Range<Int>) {
+  mutating func recordVote(_ positions: Range<Int>) {
     guard let last = positions.last else { return }
     record(.fastVoteSent(leader: leader, term: term, first: slots.index(at: positions.lowerBound), last: slots.index(at: last)))
   }
 
-  /// Sends votes for the slots at these positions, split across messages to respect the size limit.
-  private mutating func sendVotes(_ repeated: Range<Int>, _ new: Range<Int>) {
-    var held = slots.entries(at: repeated, new)
+  /// Sends votes for entries that this node holds, split across messages to respect the size limit.
+  mutating func sendVotes(_ held: consuming [Entry]) {
     while let last = held.last {
       let part = held.prefix(sizeInBytesMax: config.sizePerMessageMax)
       let index = part.count == held.count ? last.index : part[part.count - 1].index

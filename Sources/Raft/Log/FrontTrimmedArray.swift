@@ -10,10 +10,11 @@ struct FrontTrimmedArray<Element> {
   /// The elements as an array. Complexity: constant if no removed elements are still buffered, otherwise linear.
   var elements: [Element] { start == 0 ? storage : Array(storage[start...]) }
 
-  mutating func append(_ element: Element) { storage.append(element) }
+  mutating func append(_ element: consuming Element) { storage.append(element) }
 
   /// Complexity: linear in the number of elements after `position`.
-  mutating func insert(_ element: Element, at position: Int) {
+  @inline(__always)
+  mutating func insert(_ element: consuming Element, at position: Int) {
     if position == count { storage.append(element) } else { storage.insert(element, at: start + position) }
   }
 

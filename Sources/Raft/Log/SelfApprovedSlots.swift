@@ -45,6 +45,9 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   /// The entry at `index`, if the slot is filled. Complexity: logarithmic.
   package func entry(at index: LogIndex) -> Entry? { held.position(at: index).map { held[$0] } }
 
+  @inline(__always)
+  func isFilled(at index: LogIndex) -> Bool { held.position(at: index) != nil }
+
   /// Returns the log index of the entry at `position`.
   func index(at position: Int) -> LogIndex { held[position].index }
 
@@ -63,12 +66,29 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     return entries
   }
 
+  /// Like ``entries(at:_:)``, but with digests in place of the payloads (rule E2).
+  func digestEntries(at first: Range<Int>, _ second: Range<Int>, _ digest: PayloadDigest) -> [Entry] {
+    var entries: [Entry] = []
+    entries.reserveCapacity(first.count + second.count)
+    for position in first { entries.append(digest.omittingPayload(of: held[position])) }
+    for position in second { entries.append(digest.omittingPayload(of: held[position])) }
+    return entries
+  }
+
+  /// Whether the slot at `index` holds `content` with a payload other than `data`.
+  @inline(__always)
+  func conflicts(at index: LogIndex, content: ContentID, data: [UInt8]) -> Bool {
+    guard let position: Int = held.position(at: index) else { return false }
+    return held[position].content == content && held[position].data != data
+  }
+
   /// Fills an empty slot.
-  mutating func insert(_ entry: Entry) {
-    let position = held.position(of: entry.index)
-    precondition(position == held.count || held[position].index != entry.index, "a slot is never overwritten (R2)")
+  mutating func insert(_ entry: consuming Entry) {
+    let index: LogIndex = entry.index
+    let position = held.position(of: index)
+    precondition(position == held.count || held[position].index != index, "a slot is never overwritten (R2)")
+    note(.insert(copy entry))
     held.insert(entry, at: position)
-    note(.insert(entry))
   }
 
   /// Clears every slot at or below `index`, because leader-approved entries or a snapshot now cover them.
@@ -103,7 +123,8 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     insert(kept)
   }
 
-  private mutating func note(_ write: SlotWrite) {
+  @inline(__always)
+  private mutating func note(_ write: consuming SlotWrite) {
     if writes.capacity == 0 { writes.reserveCapacity(writeCountLast) }
     writes.append(write)
   }

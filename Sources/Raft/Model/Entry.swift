@@ -8,13 +8,16 @@ public struct Entry: Hashable, Sendable {
   public var kind: EntryKind
   /// How the entry got into this node's log. This can differ between nodes that hold the same entry.
   public var insertedBy: InsertedBy
+  /// Whether the protobuf encoding includes the kind even though it is ``EntryKind/normal``. As in etcd/raft, this is true only for the
+  /// empty entry that replaces a rejected configuration change. It adds two bytes to the entry's size.
+  @usableFromInline package var namesNormalKind = false
+  /// Nonzero if the payload was left out and replaced by this digest (rule E2). Such entries occur only in ``MessageKind/fastVote``
+  /// messages and in tallies, never in a log or a slot. See ``Config/votesByContentID``.
+  public var payloadDigest: UInt32 = 0
   /// The payload's ID if the fast track is enabled, otherwise ``ContentID/none``.
   public var content: ContentID
   /// The payload: opaque application data or an encoded configuration change.
   public var data: [UInt8]
-  /// Whether the protobuf encoding includes the kind even though it is ``EntryKind/normal``. As in etcd/raft, this is true only for the
-  /// empty entry that replaces a rejected configuration change. It adds two bytes to the entry's size.
-  @usableFromInline package var namesNormalKind = false
 
   /// Creates an entry. For a proposal, the leader fills in the term, index and content ID.
   public init(
@@ -101,6 +104,7 @@ extension Entry: StateEncodable {
     } else {
       encoder.encode(content)
       encoder.encode(data)
+      if lacksPayload { encoder.encode(UInt64(payloadDigest)) }
     }
     // This flag affects the entry's size, and therefore the size limits.
     encoder.encode(namesNormalKind)

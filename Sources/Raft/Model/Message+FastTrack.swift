@@ -6,10 +6,15 @@ extension Message {
     return false
   }
 
+  /// Whether this is the leader's request to repeat a vote with its payloads (rule E2). It is a rejection of the vote. The rejection of a
+  /// proposal differs in that it always suggests a free index.
+  package var isPayloadRequest: Bool { kind == .fastVote && reject && rejectHint == 0 }
+
   /// Returns the message as a classic node would have sent it: without the fast frontier, hints or content IDs.
   func withoutFastTrack() -> Message {
     var plain = self
     plain.fastPath = false
+    plain.acceptsVotesByID = false
     plain.fastCommit = 0
     if hintPartCount != 0 || hintPart != 0 {
       plain.hintPart = 0

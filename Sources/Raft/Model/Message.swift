@@ -8,6 +8,9 @@ public struct Message: Hashable, Sendable {
   public var reject: Bool
   /// Whether the sender has the fast track enabled. A node with it enabled ignores protocol messages from nodes without it (rule R17).
   public var fastPath: Bool
+  /// Whether the sender understands entries that carry ``Entry/payloadDigest`` instead of a payload (rule E2). A transport must preserve
+  /// either both of these fields or neither.
+  public var acceptsVotesByID: Bool = false
   /// The recipient.
   public var to: NodeID
   /// The sender, or zero for a message that the application passes to its own node.
@@ -138,6 +141,7 @@ extension Message: StateEncodable {
     encoder.encode(kind)
     encoder.encode(reject)
     encoder.encode(fastPath)
+    if acceptsVotesByID { encoder.encode("votes by ID") }
     encoder.encode(to)
     encoder.encode(from)
     encoder.encode(term)

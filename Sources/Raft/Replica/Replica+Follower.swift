@@ -75,6 +75,7 @@ extension Replica {
   }
 
   mutating func handleHeartbeat(_ message: Message) throws(RaftError) {
+    noteVoteFormat(ofLeader: message)
     try validateFrontiers(message)
     learnFrontiers(message, lastMatching: log.lastIndex)
     var response = Message(kind: .heartbeatResponse, to: message.from)
@@ -115,6 +116,7 @@ extension Replica {
 
   /// Appends the leader's entries if the log matches at the preceding index.
   mutating func handleAppend(_ message: Message) throws(RaftError) {
+    noteVoteFormat(ofLeader: message)
     // Use the classic commit index, because a fast commit doesn't fix terms (rule R15).
     let known = broken.contains(.appendShortcutReadsFast) ? log.frontier : log.committed
     if message.index < known {

@@ -82,8 +82,9 @@ extension Replica {
     else { return }
     resumeReplication(message, position)
     let isOwn = message.from == id
-    if maybeCommit(&leadership) {
-      releasePostponedReads(&leadership)
+    let didCommit: Bool = maybeCommit(&leadership)
+    if didCommit { releasePostponedReads(&leadership) }
+    if didCommit && !defersCommitIndex {
       broadcastAppend(&leadership)
     } else if !isOwn && canBumpFrontiers(position) {
       // The follower may not have the latest commit index or fast frontier. Send them now instead of with the next heartbeat.
@@ -99,8 +100,13 @@ extension Replica {
     }
   }
 
+  /// Whether the commit index can wait for the next append or heartbeat, because the fast frontier lets followers apply as much.
+  @inline(__always)
+  private var defersCommitIndex: Bool { config.mergesMessages && log.committed <= log.fast }
+
   private mutating func canBumpFrontiers(_ position: Int) -> Bool {
-    tracker.progress[at: position].canBumpCommit(log.committed) || (fastPath && tracker.progress[at: position].canBumpFast(log.fast))
+    (!defersCommitIndex && tracker.progress[at: position].canBumpCommit(log.committed))
+      || (fastPath && tracker.progress[at: position].canBumpFast(log.fast))
   }
 
   private mutating func resumeReplication(_ message: Message, _ position: Int) {

@@ -8,6 +8,7 @@ extension Replica {
       proposer.contention.discardForwarded()
     }
     leader = noNode
+    leaderAcceptsVotesByID = false
     state = newState
     electionElapsed = 0
     randomizedElectionTimeout = config.electionTicks + (broken.contains(.timeoutsNotRandom) ? 0 : draw(below: config.electionTicks))

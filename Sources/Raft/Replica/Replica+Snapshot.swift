@@ -95,6 +95,7 @@ extension Replica {
 
   /// Handles a snapshot from the leader.
   mutating func handleSnapshot(_ message: Message) throws(RaftError) {
+    noteVoteFormat(ofLeader: message)
     // Treat a missing snapshot as an empty one, which is ignored.
     let snapshot = message.snapshot ?? Snapshot()
     let isRestored = try restore(snapshot)

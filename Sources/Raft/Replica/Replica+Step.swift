@@ -134,7 +134,9 @@ extension Replica {
 
   private mutating func handleStorageApplyResponse(_ message: Message) {
     guard let last = message.entries.last else { return }
-    log.applied(to: last.index, sizeInBytes: message.entries.sizeInBytes)
+    // With synchronous writes only one batch is outstanding, so there is no need to measure it again.
+    let isAll: Bool = !config.asyncStorageWrites && last.index == log.applying
+    log.applied(to: last.index, sizeInBytes: isAll ? .max : message.entries.sizeInBytes)
     lead { replica, leadership in
       replica.noteApplied(&leadership)
       leadership.reduceUncommittedSize(by: message.entries.payloadSizeInBytes)

@@ -50,6 +50,9 @@ extension Replica {
     for position in message.entries.indices {
       let bits = message.entries[position].term.value | message.entries[position].index
       try require(bits < numberMax, message, "carries a number that no cluster reaches")
+      guard message.entries[position].lacksPayload else { continue }
+      let isVote: Bool = message.kind == .fastVote && message.entries[position].data.isEmpty
+      try require(isVote, message, "carries a payload digest where none is allowed (E2)")
     }
   }
 

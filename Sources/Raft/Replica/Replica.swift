@@ -36,6 +36,8 @@ package struct Replica: Sendable {
   package var proposer: FastProposer
   package internal(set) var isLearner = false
 
+  /// Whether this node and its leader both have ``Config/votesByContentID`` enabled (rule E2).
+  var leaderAcceptsVotesByID: Bool = false
   var lastVotingOccasion: LastVoteTarget?
   var messages: [Message] = []
   var messagesAfterAppend: [Message] = []
@@ -238,6 +240,7 @@ extension Replica {
   mutating func send(_ message: consuming Message) {
     if message.from == noNode { message.from = id }
     message.fastPath = fastPath
+    if config.votesByContentID { message.acceptsVotesByID = fastPath && message.kind.announcesVotesByID }
     if message.kind.carriesSenderTerm && !(message.kind == .fastVote && message.reject) { message.term = term }
     trace(sending: message)
     if waitsForWrites(message.kind) && !(broken.sendsBeforeDurable(message.kind) && message.to != id) {
@@ -273,6 +276,9 @@ extension Replica {
 }
 
 extension MessageKind {
+  /// Whether the recipient may respond with fast votes or rejections, and so needs to know if they may omit payloads (rule E2).
+  fileprivate var announcesVotesByID: Bool { self == .append || self == .heartbeat || self == .snapshot || self == .fastProposal }
+
   /// Whether `send` sets the sender's term. Vote messages carry the campaign's term, and proposals and forwarded reads carry none.
   fileprivate var carriesSenderTerm: Bool {
     switch self {
@@ -297,6 +303,7 @@ extension Replica: StateEncodable {
     if role == .leader { encoder.encode(tracker.progress) }
     encoder.encode(proposer)
     encoder.encode(isLearner)
+    if leaderAcceptsVotesByID { encoder.encode("votes by ID") }
     // A value from an earlier term is equivalent to nil, since it can never match again.
     encoder.encode(lastVotingOccasion?.term == term ? lastVotingOccasion : nil)
     encoder.encode(messages)
@@ -339,6 +346,7 @@ extension Replica: StateArchivable {
     archive.pass(natural: &randomizedElectionTimeout)
     archive.pass(counter: &draws)
     archive.pass(&haltReason, blank: "") { $0.pass(&$1) }
+    if config.votesByContentID { archive.pass(&leaderAcceptsVotesByID) }
   }
 
   /// Archives the queues that the next `Ready` drains.

@@ -13,7 +13,7 @@ extension Lane {
     case .appended(_, _, let content, .proposal):
       if let position = latest(of: node, in: record), contents[position] == nil {
         contents[position] = content
-        add(.leaderProposed, "\(nodeName(node)) leads, and its append is a broadcast already", to: position, record.number)
+        add(.leaderProposed, "\(nodeName(node)) is the leader, whose append is already a broadcast", to: position, record.number)
       }
     case .roleChanged(.leader, _, _): votes = [:]
     case .fastVoteCounted(let index, let voter, let content, _, _, _):
@@ -47,10 +47,10 @@ extension Lane {
       case .off: "fast proposals are switched off"
       case .gateClosed: "the proposer's last leader-approved entry is of an older term"
       case .windowFull: "the proposer's window is full"
-      case .proposalsFull(let countMax): "the proposer has \(counted(countMax, "fast proposal")) under way already, and may have no more"
-      case .confChange: "membership changes never go fast"
+      case .proposalsFull(let countMax): "the proposer has \(counted(countMax, "fast proposal")) in flight, which is the limit"
+      case .confChange: "membership changes always use the classic track"
       case .noLeader: "the proposer knows no leader"
-      case .contention: "others propose at the same time, or may do so"
+      case .contention: "other nodes may be proposing at the same time"
       }
     add(.notOpenToProposer, words, to: position, event)
   }
@@ -98,7 +98,7 @@ extension Lane {
     }
     let came = "\(own) of \(quorum) votes had come"
     if voters.count - unreachable.count - others < quorum {
-      return FallBack(kind: .missingVotes, text: "\(came), and \(nodeNames(unreachable)) could not be heard", event: record.event)
+      return FallBack(kind: .missingVotes, text: "\(came), and \(nodeNames(unreachable)) could not be reached", event: record.event)
     }
     let waiting = missing.filter { voter in
       cluster.network.messages.contains { $0.message.kind == .fastVote && $0.message.from == voter && !losses.contains($0.number) }

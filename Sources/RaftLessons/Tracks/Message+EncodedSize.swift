@@ -9,9 +9,10 @@ extension Message {
     }
     if reject { count += 2 }
     if fastPath { count += 2 }
+    if acceptsVotesByID { count += 3 }
     if !context.isEmpty { count += 1 + Self.length(UInt64(context.count)) + context.count }
     for entry in entries {
-      let size = Int(entry.sizeInBytes) + Self.byteCount(of: entry.content)
+      let size = Int(entry.sizeInBytes) + Self.byteCount(of: entry.content) + (entry.lacksPayload ? 7 : 0)
       count += 1 + Self.length(UInt64(size)) + size
     }
     if let snapshot { count += 16 + snapshot.data.count }

@@ -9,6 +9,8 @@ public enum TrackMode: String, Hashable, Sendable, CaseIterable {
   case fast
   /// Fast Raft with eager append (rule E1).
   case eager
+  /// Fast Raft with all of the optional settings (rules E1 to E3, and merged messages).
+  case tuned
 }
 
 /// The results of each ``TrackMode`` with the same seeds, network, losses and proposals.

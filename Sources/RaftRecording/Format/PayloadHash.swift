@@ -15,9 +15,11 @@ enum PayloadHash {
 }
 
 extension Entry {
-  /// Applies `change` to the payload if it is application data.
+  /// Applies `change` to the payload if it is application data, and redacts its digest.
   mutating func changePayload(_ change: (inout [UInt8]) -> Void) {
     if kind == .normal && !data.isEmpty { change(&data) }
+    // A replay cannot compute the digest of a redacted payload.
+    if lacksPayload { payloadDigest = PayloadDigest.placeholder }
   }
 }
 

@@ -40,6 +40,7 @@ package struct RecordingHeader: Sendable {
     if behaviourVersion > RecordingFormat.behaviourVersion { throw .otherBehaviour(behaviourVersion) }
     var rest = reader.rest(hashesPayloads: hashesPayloads)
     rest.pass(&config)
+    if hashesPayloads && config.votesByContentID { config.hasRedactedPayloads = true }
     if rest.problem == nil {
       do { node = try RawNode(config: config, from: &rest) } catch { rest.refuse("\(error)") }
       // Discard the decisions logged while initializing the blank node. The recorded node never made them.

@@ -30,6 +30,7 @@ struct InFlightMessages: Sendable {
   private static func withoutPayloads(_ message: Message) -> Message {
     var message = message
     for position in message.entries.indices { message.entries[position].data = message.entries[position].data.map { _ in 0 } }
+    for position in message.entries.indices { message.entries[position].payloadDigest = 0 }
     message.snapshot?.data = []
     return message
   }

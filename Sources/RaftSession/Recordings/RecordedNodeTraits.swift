@@ -49,6 +49,8 @@ struct RecordedNodeTraits: Sendable {
     settings.yieldsUnderContention = config.yieldsUnderContention
     settings.appendsEagerly = config.appendsEagerly
     settings.avoidsStalls = config.avoidsStalls
+    settings.votesByContentID = config.votesByContentID
+    settings.mergesMessages = config.mergesMessages
     settings.messageBytesMax = config.sizePerMessageMax
     return settings
   }

@@ -19,6 +19,8 @@ package enum ScenarioSettings {
     .flag("yields", \.yieldsUnderContention, "Proposers back off to the classic track under contention."),
     .flag("eager", \.appendsEagerly, "The leader appends a fast proposal at once, without waiting for votes."),
     .flag("avoid-stalls", \.avoidsStalls, "A proposer that lags or was removed uses the classic track."),
+    .flag("votes-by-id", \.votesByContentID, "Fast votes carry a content ID instead of the value."),
+    .flag("merge-messages", \.mergesMessages, "Messages of one kind that a node sends to a peer together are merged."),
     .flag("recorded", \.isRecorded, "The run comes from recordings of real nodes."),
     .number("election", 2...1000, \.electionTicks, units: ticks, "The election timeout, in ticks."),
     .number("heartbeat", 1...999, \.heartbeatTicks, units: ticks, "The heartbeat interval, in ticks."),

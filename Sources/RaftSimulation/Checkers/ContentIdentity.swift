@@ -4,7 +4,7 @@ import Raft
 struct ContentIdentity: Checker {
   static let name = "content-identity"
   static let rule = "R5, R11"
-  static let claim = "A content identifier names one payload for ever."
+  static let claim = "A content ID always identifies the same payload."
 
   private var payloads = PagedDictionary<ContentID, (kind: EntryKind, data: [UInt8])>()
 

@@ -16,7 +16,7 @@ import Raft
 struct DurablePromises: Checker {
   static let name = "durable-promises"
   static let rule = "R11, R15, R18"
-  static let claim = "A message leaves only after everything that it promises is on its sender's disk."
+  static let claim = "A message is sent only after the state that it depends on is on disk."
 
   /// The known part of a leader's log.
   private struct LeaderLog: Sendable {
@@ -98,7 +98,8 @@ extension DurablePromises {
     let stored = disk.slots.filter { $0.index > disk.lastIndex() }
     guard stored != campaign.slots else { return nil }
     let indexes = Set(stored.map(\.index)).symmetricDifference(campaign.slots.map(\.index)).min()
-    return "asks for votes in term \(message.term), but its disk has other slots than it has" + (indexes.map { ", at \($0)" } ?? "")
+    return "asks for votes in term \(message.term), but the slots on its disk differ from those in memory"
+      + (indexes.map { ", at \($0)" } ?? "")
   }
 
   private func objection(toGrant message: Message, _ disk: MemoryStorage) -> String? {
@@ -136,7 +137,8 @@ extension DurablePromises {
     if held.term == sent.term && held.hasSameValue(as: sent) { return nil }
     let promised = "acknowledges \(message.index) of term \(message.term)"
     if held.term == sent.term && EntryValue(held) == EntryValue(sent) {
-      return "\(promised), but holds \(EntryValue(held).quoted) there under another name: \(held.content) instead of \(sent.content)"
+      return
+        "\(promised), but holds \(EntryValue(held).quoted) there with a different content ID: \(held.content) instead of \(sent.content)"
     }
     return "\(promised), which is \(EntryValue(sent).quoted), but holds \(EntryValue(held).quoted) of term \(held.term) there"
   }
@@ -146,7 +148,7 @@ extension DurablePromises {
     guard let entry = message.entries.first(where: { $0.content.node == message.from && $0.content.incarnation > stored }) else {
       return nil
     }
-    return "names \(EntryValue(entry).quoted) in its start number \(entry.content.incarnation), but \(stored) is on its disk"
+    return "proposes \(EntryValue(entry).quoted) in incarnation \(entry.content.incarnation), but its disk has incarnation \(stored)"
   }
 
   private func objection(toVote message: Message, _ disk: MemoryStorage) -> String? {

@@ -5,7 +5,7 @@ import Raft
 struct ElectionSafety: Checker {
   static let name = "one-leader"
   static let rule = "R1, R18"
-  static let claim = "At most one node leads in a term, and in one life only."
+  static let claim = "Each term has at most one leader, even across restarts."
 
   private var leaders: [Term: NodeID] = [:]
 
@@ -15,7 +15,7 @@ struct ElectionSafety: Checker {
       leaders[term] = node
       return nil
     }
-    if other == node { return "\(nodeName(node)) leads term \(term) again, in another life" }
+    if other == node { return "\(nodeName(node)) leads term \(term) again after a restart" }
     return "\(nodeName(node)) leads term \(term), which \(nodeName(other)) led already"
   }
 }

@@ -4,7 +4,11 @@ extension Entry {
   /// Returns whether two entries have the same content ID and payload, regardless of term. A fast commit fixes the value at an index but
   /// not its term (rule R15).
   package func hasSameValue(as other: Entry) -> Bool {
-    content == other.content && kind == other.kind && data == other.data
+    guard content == other.content, kind == other.kind else { return false }
+    if lacksPayload == other.lacksPayload { return data == other.data && payloadDigest == other.payloadDigest }
+    // One of them is a vote by content ID (rule E2). In a redacted recording, its digest says nothing.
+    let (digest, payload): (UInt32, [UInt8]) = lacksPayload ? (payloadDigest, other.data) : (other.payloadDigest, data)
+    return digest == PayloadDigest.placeholder || digest == PayloadDigest.computed.of(payload)
   }
 
   /// Returns a short label for the value. If a different value in `other` has the same label, as two no-ops do, adds the content ID or

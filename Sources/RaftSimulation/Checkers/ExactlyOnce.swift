@@ -4,7 +4,7 @@ import Raft
 struct ExactlyOnce: Checker {
   static let name = "exactly-once"
   static let rule = "L2"
-  static let claim = "A client's request takes effect at one index only, at all nodes."
+  static let claim = "A client request takes effect at the same single index on every node."
 
   private var indexes = PagedDictionary<RequestID, LogIndex>()
 

@@ -4,7 +4,7 @@ import Raft
 struct FrontiersMonotone: Checker {
   static let name = "frontiers"
   static let rule = "R15"
-  static let claim = "While a node runs, its commit index, its fast frontier and what it has applied never go back."
+  static let claim = "While a node runs, its commit index, fast frontier and applied index never decrease."
 
   private struct Known: Sendable {
     var commit: LogIndex = 0
@@ -30,8 +30,8 @@ struct FrontiersMonotone: Checker {
     let before = known[node] ?? Known()
     known[node, default: Known()].commit = commit
     known[node, default: Known()].fast = fast
-    if commit < before.commit { return "\(nodeName(node)) takes its commit index back from \(before.commit) to \(commit)" }
-    if fast < before.fast { return "\(nodeName(node)) takes its fast frontier back from \(before.fast) to \(fast)" }
+    if commit < before.commit { return "\(nodeName(node)) lowers its commit index from \(before.commit) to \(commit)" }
+    if fast < before.fast { return "\(nodeName(node)) lowers its fast frontier from \(before.fast) to \(fast)" }
     return nil
   }
 

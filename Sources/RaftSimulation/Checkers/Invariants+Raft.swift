@@ -22,7 +22,7 @@ extension Invariants {
     return switch checker {
     case LogMatching.name: "Entries of the same index and term hold the same value and follow the same entry."
     case LeaderCompleteness.name: "A new leader's log holds every value that was committed in an earlier term."
-    case FrontiersMonotone.name: "While a node runs, its commit index and what it has applied never go back."
+    case FrontiersMonotone.name: "While a node runs, its commit index and applied index never decrease."
     case AppliedBounded.name: "A node applies nothing beyond its commit index."
     default: claim
     }

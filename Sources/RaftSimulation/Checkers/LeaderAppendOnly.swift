@@ -4,7 +4,7 @@ import Raft
 struct LeaderAppendOnly: Checker {
   static let name = "leader-append-only"
   static let rule = "R4, R10"
-  static let claim = "A leader changes nothing in its log while it leads; it only appends."
+  static let claim = "A leader only appends to its log."
 
   /// The known suffix of a leader's log.
   private struct LeaderLog: Sendable {
@@ -40,12 +40,12 @@ struct LeaderAppendOnly: Checker {
       let position = Int(entry.index - seen.firstIndex)
       let count = leaderLogs[node]?.log.count ?? 0
       if position > count {
-        return "\(nodeName(node)) leads term \(term) and appends \(entry.index) behind \(seen.firstIndex) + \(count)"
+        return "\(nodeName(node)) leads term \(term) and appends \(entry.index) after \(seen.firstIndex) + \(count)"
       }
       if position == count {
         leaderLogs[node]?.log.append(entry)
       } else if let known = leaderLogs[node]?.log[position], known.term != entry.term || !known.hasSameValue(as: entry) {
-        return "\(nodeName(node)) leads term \(term) and puts \(EntryValue(entry).quoted) at \(entry.index) in the place of "
+        return "\(nodeName(node)) leads term \(term) and puts \(EntryValue(entry).quoted) at \(entry.index) in place of "
           + EntryValue(known).quoted
       }
     }

@@ -36,7 +36,7 @@ struct LogMatching: Checker {
         + "where another log holds \(before.entry.tag(beside: entry))"
     }
     if previousTerm != 0 && before.previousTerm != 0 && previousTerm != before.previousTerm {
-      return "\(place) behind an entry of term \(previousTerm), where another log has it behind one of term \(before.previousTerm)"
+      return "\(place) after an entry of term \(previousTerm), where another log has it after one of term \(before.previousTerm)"
     }
     if before.previousTerm == 0 { known[entry.position]?.previousTerm = previousTerm }
     return nil

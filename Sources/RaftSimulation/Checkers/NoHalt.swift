@@ -4,7 +4,7 @@ import Raft
 struct NoHalt: Checker {
   static let name = "no-halt"
   static let rule = "R5"
-  static let claim = "No node stops itself because it saw what must never be."
+  static let claim = "No node halts because of an invariant violation."
 
   /// The nodes already reported, so that each halt is reported only once.
   private var halted: Set<NodeID> = []
@@ -15,7 +15,7 @@ struct NoHalt: Checker {
       halted.remove(node)
       return nil
     case .halted(let node, let reason):
-      return halted.insert(node).inserted ? "\(nodeName(node)) stops itself: \(reason)" : nil
+      return halted.insert(node).inserted ? "\(nodeName(node)) halts: \(reason)" : nil
     default: return nil
     }
   }

@@ -5,7 +5,7 @@ extension Cluster {
   mutating func stallDisk(_ id: NodeID, _ isStalled: Bool) {
     guard let position = runningPosition(of: id) else { return }
     guard settings.hasSlowDisks, nodes[position].isDiskStalled != isStalled else {
-      let state = settings.hasSlowDisks ? isStalled ? "is stalled already" : "is not stalled" : "writes at once, and cannot stall"
+      let state = settings.hasSlowDisks ? isStalled ? "is already stalled" : "is not stalled" : "is synchronous and cannot stall"
       noteImpossible("the disk of \(nodeName(id)) \(state)")
       return
     }

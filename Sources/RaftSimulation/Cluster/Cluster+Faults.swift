@@ -36,8 +36,8 @@ extension Cluster {
   /// Restarts a node from its disk.
   mutating func restart(_ id: NodeID) {
     guard let position = knownPosition(of: id) else { return }
-    guard !nodes[position].isAlive else { return noteImpossible("\(nodeName(id)) is up already") }
-    if nodes[position].recorded?.hasDisk == false { return noteImpossible("nobody has recorded what is on the disk of \(nodeName(id))") }
+    guard !nodes[position].isAlive else { return noteImpossible("\(nodeName(id)) is already up") }
+    if nodes[position].recorded?.hasDisk == false { return noteImpossible("no recording covers the disk of \(nodeName(id))") }
     start(at: position)
     guard nodes[position].isAlive else { return }
     nodes[position].recorded?.isKnown = true
@@ -59,7 +59,7 @@ extension Cluster {
       if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStateSummary($0.replica) } }
       judge(.started(id, applied: nodes[position].application.appliedIndex))
     } catch {
-      judge(.halted(id, reason: "it does not start from its disk: \(error)"))
+      judge(.halted(id, reason: "it cannot start from its disk: \(error)"))
     }
   }
 }

@@ -5,7 +5,7 @@ extension Cluster {
   mutating func setLoss(_ links: [Link], percent: Int) {
     let changed = network.setLoss(links, percent: percent)
     guard !changed.isEmpty else {
-      return noteImpossible(percent == 0 ? "no message is lost there" : "\(percent) of 100 messages are lost there already")
+      return noteImpossible(percent == 0 ? "that link has no message loss" : "that link already loses \(percent)% of its messages")
     }
     draft.add(.lossSet(changed, percent: percent))
     draft.mark(percent == 0 ? .heal : .fault)
@@ -15,7 +15,7 @@ extension Cluster {
   mutating func setLatency(_ links: [Link], microseconds: UInt64) {
     let changed = links.filter { network.ownLatencyMicroseconds(on: $0) ?? 0 != microseconds }
     guard !changed.isEmpty else {
-      return noteImpossible(microseconds == 0 ? "no message is slower there" : "messages take as long there already")
+      return noteImpossible(microseconds == 0 ? "that link has no extra latency" : "that link already has this latency")
     }
     network.setLatency(changed, microseconds: microseconds)
     draft.add(.latencySet(changed, microseconds: microseconds))
@@ -25,8 +25,8 @@ extension Cluster {
   mutating func setClock(_ id: NodeID, percent: Int) {
     guard let position = knownPosition(of: id) else { return }
     guard nodes[position].clockPercent != percent else {
-      let speed = percent == 100 ? "is right" : "runs at \(percent) %"
-      noteImpossible("the clock of \(nodeName(id)) \(speed) already")
+      let speed = percent == 100 ? "runs at normal speed" : "runs at \(percent)%"
+      noteImpossible("the clock of \(nodeName(id)) already \(speed)")
       return
     }
     nodes[position].clockPercent = percent
@@ -48,10 +48,10 @@ extension Cluster {
   /// Returns why the setting is invalid for this cluster, or nil if it is valid.
   package func objection(to setting: NodeSetting) -> String? {
     if setting.name == .checkQuorum, setting.value == 0, settings.readsByLease {
-      return "reads are answered by lease here, and a leader has a lease only if it checks its quorum"
+      return "this cluster uses lease reads, which require checkquorum"
     }
     if setting.name == .inflightBytes, setting.value != 0, UInt64(setting.value) < settings.messageBytesMax {
-      return "a message may have \(settings.messageBytesMax) bytes here, and \(setting.text) has no room for one"
+      return "\(setting.text) is less than the message size limit of \(settings.messageBytesMax) bytes"
     }
     return nil
   }

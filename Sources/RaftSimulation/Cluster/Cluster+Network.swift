@@ -81,7 +81,9 @@ extension Cluster {
   /// Blocks or unblocks a message kind on links.
   mutating func setBlocked(_ links: [Link], _ kind: MessageKind, _ isBlocked: Bool) {
     let changed = network.setBlocked(links, kind, isBlocked)
-    guard !changed.isEmpty else { return noteImpossible(isBlocked ? "\(kind) does not pass there already" : "\(kind) passes there") }
+    guard !changed.isEmpty else {
+      return noteImpossible(isBlocked ? "\(kind) is already blocked on that link" : "\(kind) is not blocked on that link")
+    }
     draft.add(.kindBlocked(changed, kind, isBlocked))
     draft.mark(isBlocked ? .fault : .heal)
   }
@@ -96,14 +98,14 @@ extension Cluster {
     if !network.cutLinks.isEmpty {
       setCut(network.cutLinks, false)
     } else if !hadBlocked && !wasImpaired {
-      noteImpossible("all links let everything pass already")
+      noteImpossible("no link is cut or blocked")
     }
   }
 
   /// Cuts or heals links.
   mutating func setCut(_ links: [Link], _ isCut: Bool) {
     let changed = network.setCut(links, isCut)
-    guard !changed.isEmpty else { return noteImpossible(isCut ? "the link is cut already" : "no link is cut") }
+    guard !changed.isEmpty else { return noteImpossible(isCut ? "the link is already cut" : "no link is cut") }
     draft.add(isCut ? .linksCut(changed) : .linksMended(changed))
     draft.mark(isCut ? .fault : .heal)
   }

@@ -8,7 +8,7 @@ extension Cluster {
 
   /// Replays one recorded step.
   mutating func follow(_ step: RecordedStep) {
-    guard settings.isRecorded else { return noteImpossible("this cluster is simulated from its beginning, and follows no recording") }
+    guard settings.isRecorded else { return noteImpossible("this cluster is simulated, not replayed from a recording") }
     time = max(time, step.time)
     nextTickAt = max(nextTickAt, time + settings.tickMicroseconds)
     defer { dropExpiredMessages() }
@@ -20,7 +20,7 @@ extension Cluster {
       if let links { applyRecordedLinkChange(links) }
     case .takes(let inputs):
       guard let position = position(of: step.node), nodes[position].isAlive, nodes[position].recorded?.isFollowing == true else {
-        return noteImpossible("\(nodeName(step.node)) follows no recording")
+        return noteImpossible("\(nodeName(step.node)) has no recording")
       }
       let tickCount = inputs.prefix { $0 == .tick }.count
       // Report ticks only if they triggered work or the step contains nothing else.

@@ -31,7 +31,7 @@ extension Cluster {
   mutating func persist(_ id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
     if nodes[position].isDiskStalled { return noteImpossible("the disk of \(nodeName(id)) is stalled") }
-    guard !nodes[position].waitingWrites.isEmpty else { return noteImpossible("no write waits for the disk of \(nodeName(id))") }
+    guard !nodes[position].waitingWrites.isEmpty else { return noteImpossible("\(nodeName(id)) has no pending write") }
     let news = nodes[position].news(inWrite: 0)
     let message = nodes[position].waitingWrites.removeFirst()
     draft.add(.persisted(id, news, waiting: nodes[position].waitingWrites.count))
@@ -47,7 +47,7 @@ extension Cluster {
   mutating func holdApplication(_ id: NodeID, _ isHeld: Bool) {
     guard let position = runningPosition(of: id) else { return }
     guard settings.hasSlowDisks, nodes[position].isApplicationHeld != isHeld else {
-      return noteImpossible("the application of \(nodeName(id)) cannot be \(isHeld ? "held" : "let go")")
+      return noteImpossible("the application of \(nodeName(id)) cannot be \(isHeld ? "held" : "released")")
     }
     nodes[position].isApplicationHeld = isHeld
     draft.add(.applicationHeld(id, isHeld))

@@ -21,7 +21,7 @@ extension Cluster {
     let index = wanted ?? most
     if index > most {
       let limits = "it has applied \(nodes[position].application.appliedIndex), and commit is \(raft.replica.log.committed)"
-      noteImpossible("\(nodeName(id)) may drop its log up to \(most) only: \(limits)")
+      noteImpossible("\(nodeName(id)) can only compact its log up to \(most): \(limits)")
       return
     }
     if index >= raft.storage.snapshot().index && nodes[position].application.appliedIndex <= most {
@@ -37,7 +37,7 @@ extension Cluster {
       draft.add(.compacted(id, reach))
       draft.mark(.snapshot)
     } catch {
-      noteImpossible("\(nodeName(id)) cannot drop its log: \(error)")
+      noteImpossible("\(nodeName(id)) cannot compact its log: \(error)")
     }
     pump(at: position)
   }
@@ -73,7 +73,7 @@ extension Cluster {
   /// Explains why nothing can be compacted: the log is already compacted that far, or the required snapshot cannot be published yet.
   private func reasonNotToCompact(_ index: LogIndex, at position: Int) -> String {
     let (applied, commit) = (nodes[position].application.appliedIndex, nodes[position].disk.hardState.commit)
-    guard index >= nodes[position].disk.firstIndex(), applied > commit else { return "has nothing to drop up to \(index)" }
-    return "cannot drop its log yet: a snapshot would be at \(applied), and may be used only once commit, now \(commit), has reached it"
+    guard index >= nodes[position].disk.firstIndex(), applied > commit else { return "has nothing to compact up to \(index)" }
+    return "cannot compact its log yet: a snapshot at \(applied) can only be used once the commit index, now \(commit), reaches it"
   }
 }

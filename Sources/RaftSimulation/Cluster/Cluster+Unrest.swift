@@ -10,7 +10,9 @@ extension Cluster {
     var reasons: [String] = []
     let config = leader.replica.tracker.config
     if config.voters.isJoint && config.autoLeave { reasons.append("\(nodeName(id)) has not left the joint configuration") }
-    if leader.replica.transferee != noNode { reasons.append("\(nodeName(id)) is handing over to \(nodeName(leader.replica.transferee))") }
+    if leader.replica.transferee != noNode {
+      reasons.append("\(nodeName(id)) is transferring leadership to \(nodeName(leader.replica.transferee))")
+    }
     if let held = leader.replica.slots.entries.first { reasons.append("\(nodeName(id)) has not decided index \(held.index)") }
     for other in reach(of: id) where config.voters.contains(other) || config.learners.contains(other) {
       if let node = node(other), let reason = lag(of: node, behind: leader) { reasons.append("\(nodeName(other)) \(reason)") }
@@ -29,29 +31,29 @@ extension Cluster {
   /// Describes the one-way cuts and the blocked message kinds.
   private var obstructions: [String] {
     let oneWay = network.cutLinks.filter { !network.isCut($0.reversed) }
-      .map { "nothing passes from \(nodeName($0.from)) to \(nodeName($0.to))" }
-    return oneWay + network.blocked.map { "\($0.kind) does not pass from \(nodeName($0.link.from)) to \(nodeName($0.link.to))" }
+      .map { "the link from \(nodeName($0.from)) to \(nodeName($0.to)) is cut" }
+    return oneWay + network.blocked.map { "\($0.kind) is blocked from \(nodeName($0.link.from)) to \(nodeName($0.link.to))" }
   }
 
   private var leaderless: String {
     let standing = nodes.filter { $0.raft.map { $0.replica.role == .candidate || $0.replica.role == .preCandidate } ?? false }
     let term = nodes.compactMap { $0.raft?.replica.term }.max() ?? 0
     return standing.isEmpty
-      ? "nobody leads in term \(term), and nobody has started an election"
-      : "nobody leads in term \(term); \(nodeNames(standing.map(\.id))) stood for election"
+      ? "term \(term) has no leader, and no node has started an election"
+      : "term \(term) has no leader; \(nodeNames(standing.map(\.id))) campaigned"
   }
 
   private func lag(of node: SimulatedNode, behind leader: RunningNode) -> String? {
     guard let replica = node.raft?.replica else { return nil }
     let last = leader.replica.log.lastIndex
     if replica.term != leader.replica.term { return "is in term \(replica.term), the leader in \(leader.replica.term)" }
-    if replica.leader != leader.replica.id { return "does not know who leads" }
+    if replica.leader != leader.replica.id { return "does not know the leader" }
     if replica.log.lastPosition != leader.replica.log.lastPosition {
       return "holds the log up to \(replica.log.lastIndex), the leader up to \(last)"
     }
-    if replica.log.committed != last { return "knows \(replica.log.committed) of \(last) to be committed" }
+    if replica.log.committed != last { return "has committed \(replica.log.committed) of \(last)" }
     if !node.isApplicationHeld && node.application.appliedIndex != last { return "has applied \(node.application.appliedIndex) of \(last)" }
     if !node.isApplicationHeld && !node.reads.isEmpty { return "waits for \(counted(node.reads.count, "read"))" }
-    return replica.proposer.pending.isEmpty ? nil : "does not know what became of \(counted(replica.proposer.pending.count, "proposal"))"
+    return replica.proposer.pending.isEmpty ? nil : "is waiting for the outcome of \(counted(replica.proposer.pending.count, "proposal"))"
   }
 }

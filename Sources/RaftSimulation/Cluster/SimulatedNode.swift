@@ -159,8 +159,7 @@ extension SimulatedNode {
     config.fastRetransmitTicks = limits.fastRetransmitTicks
     config.fastBackOffTicksMax = limits.fastBackOffTicksMax
     config.yieldsUnderContention = settings.yieldsUnderContention
-    config.appendsEagerly = settings.appendsEagerly
-    config.avoidsStalls = settings.avoidsStalls
+    settings.options.apply(to: &config)
     config.recordsDecisions = settings.recordsDecisions
     for own in ownSettings { own.apply(to: &config) }
     config.applied = application.appliedIndex

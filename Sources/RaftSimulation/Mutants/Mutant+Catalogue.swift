@@ -9,40 +9,40 @@ extension Mutant {
 
   private static let quorumsAndGates = [
     Mutant(
-      "M1", "R1", .halfIsClassicQuorum, nodes: 4, "half of the voters is a classic quorum",
+      "M1", "R1", .halfIsClassicQuorum, nodes: 4, "half of the voters count as a classic quorum",
       "two disjoint halves of an even cluster commit different values"),
     Mutant(
       "M2", "R1", .classicQuorumCommitsFast, nodes: 3, "a classic quorum of votes commits fast",
-      "a later classic quorum hears of the fast-committed value from too few, and recovers another one"),
+      "too few voters report the fast-committed value, so the next leader recovers another"),
     Mutant(
       "M3", "R2, R3", .leaderGateAlwaysOpen, .voterGateAlwaysOpen, nodes: 4, "neither the voter nor the leader waits at its gate",
       "votes of nodes that do not share the leader's prefix commit a value that recovery cannot see"),
     Mutant(
-      "M3a", "R3", .leaderGateAlwaysOpen, nodes: 3, verdict: .safeWhereSearched, "the leader goes fast before its no-op is committed",
-      "nothing: the voter's gate is enough, but the no-op is also the membership's barrier"),
+      "M3a", "R3", .leaderGateAlwaysOpen, nodes: 3, verdict: .safeWhereSearched, "the leader commits fast before its no-op is committed",
+      "nothing: the voter's gate is enough, but the no-op is also the membership barrier"),
     Mutant(
       "M3b", "R2", .voterGateAlwaysOpen, nodes: 3, verdict: .safeWhereSearched,
-      "a voter takes proposals before it shares the leader's prefix",
+      "a voter accepts proposals before it shares the leader's prefix",
       "nothing: the leader's gate is enough"),
   ]
 
   private static let votes = [
     Mutant(
-      "M4", "R7", .cutEntriesDropped, nodes: 3, "entries that a conflict cuts are dropped",
-      "a part of a fast quorum forgets what it voted for"),
+      "M4", "R7", .cutEntriesDropped, nodes: 3, "truncated entries are dropped",
+      "a member of a fast quorum forgets its vote"),
     Mutant(
       "M5", "R9", .staleEntriesUnreported, nodes: 4, "a voter does not report its stale leader-approved entries",
-      "the report of a part of a fast quorum is missing, and another value wins the recovery"),
+      "a report from a member of a fast quorum is missing, and another value wins the recovery"),
     Mutant(
       "M6", "R8", .slotsCountAsLog, nodes: 3, "slots count when logs are compared", "a candidate without the committed entry is elected"),
     Mutant(
       "M7", "R2", .votesOfOlderTermsCount, nodes: 4, "votes of older terms count",
       "a value commits fast that its voters do not hold any more"),
     Mutant("M8", "R9", .nothingReported, nodes: 4, "voters report nothing", "a new leader does not know what was committed fast"),
-    Mutant("M8b", "R10", .ownSlotWins, nodes: 4, "the candidate's own slot wins", "a value that a majority reported gives way"),
+    Mutant("M8b", "R10", .ownSlotWins, nodes: 4, "the candidate's own slot wins", "a value that a majority reported is lost"),
     Mutant("M9", "R2", .slotOverwritten, nodes: 3, "a newer proposal overwrites a slot", "a voter no longer holds what it voted for"),
     Mutant(
-      "M10", "R11", .voteBeforeDurable, nodes: 3, "a vote leaves before its slot is durable", "a crash makes the voter forget its vote"),
+      "M10", "R11", .voteBeforeDurable, nodes: 3, "a vote is sent before its slot is durable", "a crash makes the voter forget its vote"),
     Mutant("M11", "R5", .fastCommitOutOfOrder, nodes: 3, "an index commits fast before those below it", "recovery stops below it"),
   ]
 
@@ -57,10 +57,10 @@ extension Mutant {
     Mutant(
       "M13b", "R10", .recoveryFillsWithoutMajority, nodes: 3, verdict: .safeWhereSearched,
       "recovery fills indexes without a majority with empty entries",
-      "nothing: what has no majority is not committed"),
+      "nothing: a value without a majority is not committed"),
     Mutant(
       "M14", "R10", .recoveryByMajorityOfAllVoters, nodes: 4, "recovery asks for a majority of all voters",
-      "the majority of those heard gives way to another value"),
+      "a value that most of the responding voters reported is lost"),
     Mutant("M15", "R4", .decisionReplaced, nodes: 4, "the leader replaces what it has decided", "one index and term hold two values"),
   ]
 
@@ -69,20 +69,20 @@ extension Mutant {
       "M16", "R12", .compactionBeyondCommit, .belowCompactedGranted, nodes: 4, "compaction reaches beyond the classic frontier",
       "a voter cannot report what it has compacted"),
     Mutant(
-      "M17", "R7", .slotsAboveConflictDropped, nodes: 3, "what stands above a conflict is dropped, slots and cut entries alike",
-      "a part of a fast quorum forgets what it voted for"),
+      "M17", "R7", .slotsAboveConflictDropped, nodes: 3, "slots and truncated entries above a conflict are dropped",
+      "a member of a fast quorum forgets its vote"),
   ]
 
   private static let membership = [
     Mutant(
       "M18", "R14.3", .barrierMissing, nodes: 3, "no barrier follows a configuration change",
-      "the fast track continues before the new configuration knows what it rests on"),
+      "fast commits resume before a quorum of the new configuration has the earlier entries"),
     Mutant(
       "M19", "R14.5", .campaignWithUnappliedConfChange, nodes: 3, "nodes campaign with unapplied configuration changes",
       "a leader is elected by an old quorum"),
     Mutant(
       "M20", "R14.4", .commitIndexStoredLate, nodes: 3, "the commit index reaches the disk later than its entries",
-      "after a restart a node campaigns under a configuration that is over"),
+      "after a restart a node campaigns under an obsolete configuration"),
     Mutant(
       "M21", "R13", .confChangesInSlots, nodes: 3, "configuration changes are demoted, reported and recovered",
       "a stale one comes back, and two unapplied ones in a log have disjoint quorums"),
@@ -91,7 +91,7 @@ extension Mutant {
   private static let frontiers = [
     Mutant(
       "M22", "R15", .fastCommitRaisesCommit, nodes: 3, "a fast commit advances the classic frontier",
-      "a node acknowledges what it holds with another term, and rejects appends for ever"),
+      "a node acknowledges what it holds with another term, and rejects appends forever"),
     Mutant(
       "M22b-append", "R15", .appendShortcutReadsFast, nodes: 3, "the shortcut for appends reads the higher frontier",
       "a false acknowledgement"),
@@ -100,14 +100,15 @@ extension Mutant {
       "a false acknowledgement"),
     Mutant("M22b-stored", "R15", .hardStateStoresFast, nodes: 3, "the hard state stores the higher frontier", "a false acknowledgement"),
     Mutant(
-      "M22c", "R15", .fastFrontierUnclamped, nodes: 3, "the fast frontier is not cut by the last matching index", "a stale entry is applied"
+      "M22c", "R15", .fastFrontierUnclamped, nodes: 3, "the fast frontier is not clamped to the last matching index",
+      "a stale entry is applied"
     ),
     Mutant(
       "M22d-wipe", "R15", .snapshotWipesSlots, nodes: 3, "a snapshot wipes the slots above it",
-      "a part of a fast quorum forgets what it voted for"),
+      "a member of a fast quorum forgets its vote"),
     Mutant(
-      "M22d-drop", "R12", .rebasingDropsEntries, nodes: 3, "re-basing on a snapshot drops what stands above it",
-      "a part of a fast quorum forgets what it voted for"),
+      "M22d-drop", "R12", .rebasingDropsEntries, nodes: 3, "restoring a snapshot drops the entries above it",
+      "a member of a fast quorum forgets its vote"),
     Mutant(
       "M23", "R16", .readsBeforeNoop, nodes: 3, "reads are served as soon as any entry of the term is committed",
       "a recovered batch that arrives in parts hides the last fast commit from a read"),
@@ -115,13 +116,13 @@ extension Mutant {
 
   private static let identity = [
     Mutant(
-      "M24", "identity", .incarnationForgotten, nodes: 3, "content identifiers without a durable incarnation",
-      "a restarted proposer names another payload in the same way, and equal votes differ"),
+      "M24", "identity", .incarnationForgotten, nodes: 3, "content IDs have no durable incarnation",
+      "a restarted proposer reuses a content ID for another payload, and equal votes differ"),
     Mutant(
       "M25", "R17", .memberWithFastPathOff, nodes: 3, "one member has the fast path off",
-      "it does not read what grants report, and a fast commit is lost"),
+      "it ignores the voters' reports, and a fast commit is lost"),
     Mutant(
-      "M26", "R18", .voteRequestBeforeDurable, nodes: 3, "a request for votes leaves before what it claims is durable",
-      "a candidate forgets that it asked, campaigns in the same term with a shorter log, and a grant for its first life elects it"),
+      "M26", "R18", .voteRequestBeforeDurable, nodes: 3, "a vote request is sent before the candidate's state is durable",
+      "a candidate forgets that it asked, campaigns in the same term with a shorter log, and wins with a vote granted before the crash"),
   ]
 }

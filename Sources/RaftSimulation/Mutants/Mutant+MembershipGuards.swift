@@ -12,20 +12,20 @@ extension Mutant {
       "nothing where searched: the whole log of a new leader counts as pending"),
     Mutant(
       rule: "thesis 4.1", .severalVotersAtOnce, nodes: 4, verdict: .safeWhereSearched, "a simple change may change several voters",
-      "nothing in a cluster of ours, where joint changes are proposed for that; with one that proposes it, disjoint quorums"),
+      "nothing in the simulation, which uses joint changes; an application that proposes one risks disjoint quorums"),
     Mutant(
       rule: "R14.2", .fastWhileJoint, nodes: 3, "the fast track stays open in a joint configuration",
       "the outgoing half elects a leader that does not hear of the fast commit"),
     Mutant(
       rule: "R14.2", .fastDespiteConfChange, nodes: 3, "the fast track stays open with an unapplied configuration change",
-      "an election under the other configuration hears of a fast commit from too few"),
+      "an election under the other configuration gets too few reports of a fast commit"),
     Mutant(
       rule: "R14.2", .fastDespiteInheritedConfChange, nodes: 4,
       "the fast track opens although an inherited configuration change is not applied",
-      "an election under the other configuration hears of a fast commit from too few"),
+      "an election under the other configuration gets too few reports of a fast commit"),
     Mutant(
       rule: "R14.3", .barrierUnheeded, nodes: 3, "the fast track opens before the barrier has committed",
-      "the fast track continues before the new configuration knows what it rests on"),
+      "fast commits resume before a quorum of the new configuration has the earlier entries"),
   ]
 
   static let readGuards = [
@@ -48,8 +48,8 @@ extension Mutant {
 
   static let identityGuards = [
     Mutant(
-      rule: "identity", .payloadsNotCompared, nodes: 3, verdict: .robustnessOnly, "two payloads under one name are not noticed",
-      "nothing with correct peers: no name is given twice"),
+      rule: "identity", .payloadsNotCompared, nodes: 3, verdict: .robustnessOnly, "two payloads with one content ID go undetected",
+      "nothing with correct peers: they never reuse a content ID"),
     Mutant(
       rule: "R17", .otherFastPathAccepted, nodes: 3,
       "a node starts with another setting of the fast path than its storage was written with",

@@ -1,34 +1,34 @@
 extension Mutant {
   static let replicationGuards = [
     Mutant(
-      rule: "thesis 3.5", .previousEntryUnchecked, nodes: 3, "an append is taken without a look at the entry before it",
+      rule: "thesis 3.5", .previousEntryUnchecked, nodes: 3, "an append is accepted without checking the preceding entry",
       "two logs differ below an equal entry"),
     Mutant(
-      rule: "thesis 3.5", .matchingTailCut, nodes: 3, "an append cuts what follows it, though it matches",
-      "a late append takes back what was acknowledged after it"),
+      rule: "thesis 3.5", .matchingTailCut, nodes: 3, "an append truncates the entries after it although they match",
+      "a delayed append removes acknowledged entries"),
     Mutant(
       rule: "thesis 3.5", .acknowledgesBeyondMatch, nodes: 3, "a follower acknowledges all that it holds",
       "a stale tail counts towards a commit"),
     Mutant(
       rule: "thesis 3.5", .refusedAppendCounts, nodes: 3, "a refused append counts as an acknowledgement",
-      "an entry commits that too few hold"),
+      "an entry commits without a quorum"),
     Mutant(
-      rule: "thesis 3.3", .appendsOfOlderTermsTaken, nodes: 3, "appends of older terms are taken",
+      rule: "thesis 3.3", .appendsOfOlderTermsTaken, nodes: 3, "appends from older terms are accepted",
       "a deposed leader replaces what was acknowledged"),
     Mutant(
       rule: "thesis 3.3", .acknowledgementsOfOlderTermsCount, nodes: 3, "acknowledgements of older terms count",
-      "a leader that leads again takes for held what was replaced in between"),
+      "a re-elected leader counts entries that have since been replaced"),
     Mutant(
-      rule: "thesis 3.8", .acknowledgementBeforeDurable, nodes: 3, "an acknowledgement leaves before its entries are durable",
-      "a crash takes back what counts towards a commit"),
+      rule: "thesis 3.8", .acknowledgementBeforeDurable, nodes: 3, "an acknowledgement is sent before its entries are durable",
+      "a crash loses an entry that counted toward a commit"),
     Mutant(
       rule: "thesis 10.2.1", .leaderCountsUnwritten, nodes: 3, "a leader counts itself before its entries are durable",
-      "a crash takes back what counts towards a commit"),
+      "a crash loses an entry that counted toward a commit"),
     Mutant(
       rule: "thesis 3.6.2, figure 3.7", .olderTermsCommittedByCount, nodes: 3, "entries of older terms commit by counting",
       "a leader that lacks them replaces them"),
     Mutant(
-      rule: "thesis 4.3", .commitByUnion, nodes: 4, "in a joint configuration a majority of both halves together commits",
+      rule: "thesis 4.3", .commitByUnion, nodes: 4, "in a joint configuration a majority of the union of both halves commits",
       "one half may elect a leader without the entry"),
     Mutant(
       rule: "thesis 4.3", .commitByIncomingHalf, nodes: 4, "in a joint configuration the incoming half commits",
@@ -42,51 +42,51 @@ extension Mutant {
     Mutant(
       rule: "thesis 3.5", .commitClampedByOwnLog, nodes: 3, verdict: .safeWhereSearched,
       "a follower clamps an append's commit index by its own log",
-      "nothing: an append that is taken reaches to the end of the log, or of what matches"),
+      "nothing: an accepted append never leaves a stale tail"),
     Mutant(
-      rule: "etcd/raft", .commitBeyondLogTaken, nodes: 3, verdict: .robustnessOnly, "a commit index beyond the log is taken",
+      rule: "etcd/raft", .commitBeyondLogTaken, nodes: 3, verdict: .robustnessOnly, "a commit index beyond the log is accepted",
       "nothing with correct peers: no leader sends one"),
     Mutant(
       rule: "etcd/raft", .staleRefusalsHeeded, nodes: 3, verdict: .livenessOnly, "every refusal sends the leader back to probing",
       "late refusals slow replication down"),
     Mutant(
       rule: "R11, thesis 10.2.1", .olderWritesCountByIndex, nodes: 3, "acknowledgements of writes of an older term count by index",
-      "entries that wait for the disk are taken for written, and what stands there is read instead"),
+      "unwritten entries are treated as durable, and stale ones are read from disk"),
     Mutant(
       rule: "R11, thesis 10.2.1", .replacedEntriesCountAsWritten, nodes: 3,
       "an acknowledged write counts for what has replaced its entries",
-      "entries that wait for the disk are taken for written, and what stands there is read instead"),
+      "unwritten entries are treated as durable, and stale ones are read from disk"),
     Mutant(
       rule: "etcd/raft", .unwrittenEntriesApplied, nodes: 3, "entries are applied before this node has written them",
       "a crash leaves an application that is ahead of its log"),
     Mutant(
       rule: "thesis 5.2", .olderSnapshotRestored, nodes: 3, "a snapshot below the commit index is restored",
-      "what was acknowledged above it is gone"),
+      "acknowledged entries above it are lost"),
     Mutant(
       rule: "thesis 5.2", .matchingLogRebased, nodes: 3, "a snapshot replaces a log that has its last entry",
-      "what was acknowledged above it is gone"),
+      "acknowledged entries above it are lost"),
     Mutant(
       rule: "etcd/raft", .snapshotOfStrangersRestored, nodes: 3, verdict: .livenessOnly,
-      "a node restores a snapshot in which it is no member",
+      "a node restores a snapshot in which it is not a member",
       "it takes no part until a change that names it arrives"),
     Mutant(
       rule: "etcd/raft", .messagesNotValidated, nodes: 3, verdict: .robustnessOnly, "messages are not validated",
       "nothing with correct peers; a broken one makes a node trap"),
     Mutant(
-      rule: "etcd/raft", .strangersHeard, nodes: 3, verdict: .safeWhereSearched, "answers of nodes that are no members are heard",
-      "nothing: each rule that counts them asks for the configuration again"),
+      rule: "etcd/raft", .strangersHeard, nodes: 3, verdict: .safeWhereSearched, "responses from non-members are accepted",
+      "nothing: each rule that counts them checks the configuration again"),
     Mutant(
       rule: "etcd/raft", .uncommittedTailUnlimited, nodes: 3, verdict: .robustnessOnly, "the uncommitted tail has no limit",
       "nothing but memory"),
     Mutant(
       rule: "thesis 3.10", .proposalsDuringTransfer, nodes: 3, verdict: .livenessOnly,
-      "a leader takes proposals while it hands its leadership over",
+      "a leader accepts proposals during a leadership transfer",
       "the successor never catches up under load"),
     Mutant(
       rule: "thesis 3.10", .transferBeforeLogComplete, nodes: 3, verdict: .livenessOnly,
       "the successor is told to campaign before its log is complete", "it loses the election that it was asked to win"),
     Mutant(
-      rule: "etcd/raft", .transferToLearner, nodes: 3, verdict: .livenessOnly, "the leadership is handed to a learner",
+      rule: "etcd/raft", .transferToLearner, nodes: 3, verdict: .livenessOnly, "leadership is transferred to a learner",
       "it cannot campaign, and proposals wait for an election timeout"),
   ]
 }

@@ -19,11 +19,11 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .violation(let violation): "\(violation) (event \(violation.event))"
-    case .stuck(let ticks): "with all faults over, \(ticks) ticks went by and it has not come to rest"
+    case .stuck(let ticks): "the cluster has not settled \(ticks) ticks after the last fault"
     case .overdue(let node, let index, let ticks): "\(nodeName(node)) leads, and has not decided \(index) for \(ticks) ticks (L3)"
     case .wrongOutcome(let node, let index): "\(nodeName(node)) reported an outcome for index \(index) that is not committed (L1)"
     case .stalled(let value): "classic Raft committed \(value), but the fast track had no outcome for it an election timeout later"
-    case .unresolved(let value): "with all faults over, \(value) was proposed and is not committed everywhere"
+    case .unresolved(let value): "\(value) was proposed after the last fault but is not committed everywhere"
     }
   }
 }

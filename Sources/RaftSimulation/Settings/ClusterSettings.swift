@@ -52,6 +52,10 @@ public struct ClusterSettings: Hashable, Sendable {
   public var appendsEagerly = false
   /// Whether nodes work around faults that stall fast proposals (`Config.avoidsStalls`, rule E3).
   public var avoidsStalls = false
+  /// Whether fast votes omit payloads (`Config.votesByContentID`, rule E2).
+  public var votesByContentID: Bool = false
+  /// Whether nodes merge the messages of one `Ready` (`Config.mergesMessages`).
+  public var mergesMessages: Bool = false
   /// Whether the cluster replays recordings. If so, each node's state is unknown until its recording begins.
   public var isRecorded = false
   /// Whether nodes record their decisions, from which explanations are generated. Soak runs turn this off.

@@ -2,31 +2,52 @@ import Raft
 
 /// The extensions of the fast track that a search or random schedule enables. All are off by default, which gives the published protocol.
 public struct FastTrackOptions: Hashable, Sendable {
-  /// Both extensions, as recommended for production.
-  public static let all: FastTrackOptions = FastTrackOptions(appendsEagerly: true, avoidsStalls: true)
+  /// Every extension, as recommended for production.
+  public static let all: FastTrackOptions = FastTrackOptions(
+    appendsEagerly: true, avoidsStalls: true, votesByContentID: true, mergesMessages: true)
 
   /// See `Config.appendsEagerly`.
   public var appendsEagerly: Bool
   /// See `Config.avoidsStalls`.
   public var avoidsStalls: Bool
+  /// See `Config.votesByContentID`.
+  public var votesByContentID: Bool
+  /// See `Config.mergesMessages`.
+  public var mergesMessages: Bool
 
-  public init(appendsEagerly: Bool = false, avoidsStalls: Bool = false) {
+  public init(appendsEagerly: Bool = false, avoidsStalls: Bool = false, votesByContentID: Bool = false, mergesMessages: Bool = false) {
     self.appendsEagerly = appendsEagerly
     self.avoidsStalls = avoidsStalls
+    self.votesByContentID = votesByContentID
+    self.mergesMessages = mergesMessages
   }
 
   /// Returns these options plus the extensions that the mutants belong to, since such a mutant has no effect without its extension.
   package func including(_ broken: BrokenRules) -> FastTrackOptions {
     FastTrackOptions(
       appendsEagerly: appendsEagerly || broken.contains(.eagerLeaderCountsAnyVote),
-      avoidsStalls: avoidsStalls || !broken.isDisjoint(with: [.rejectionOverstatesCommit, .compactedRejectionMovesProposal]))
+      avoidsStalls: avoidsStalls || !broken.isDisjoint(with: [.rejectionOverstatesCommit, .compactedRejectionMovesProposal]),
+      votesByContentID: votesByContentID || broken.contains(.decidesWithoutPayload),
+      mergesMessages: mergesMessages || broken.contains(.mergesAcrossTerms))
+  }
+
+  /// Copies the options into a node's configuration.
+  package func apply(to config: inout Config) {
+    (config.appendsEagerly, config.avoidsStalls) = (appendsEagerly, avoidsStalls)
+    (config.votesByContentID, config.mergesMessages) = (votesByContentID, mergesMessages)
   }
 }
 
 extension ClusterSettings {
   /// The enabled extensions of the fast track.
   public var options: FastTrackOptions {
-    get { FastTrackOptions(appendsEagerly: appendsEagerly, avoidsStalls: avoidsStalls) }
-    set { (appendsEagerly, avoidsStalls) = (newValue.appendsEagerly, newValue.avoidsStalls) }
+    get {
+      FastTrackOptions(
+        appendsEagerly: appendsEagerly, avoidsStalls: avoidsStalls, votesByContentID: votesByContentID, mergesMessages: mergesMessages)
+    }
+    set {
+      (appendsEagerly, avoidsStalls) = (newValue.appendsEagerly, newValue.avoidsStalls)
+      (votesByContentID, mergesMessages) = (newValue.votesByContentID, newValue.mergesMessages)
+    }
   }
 }

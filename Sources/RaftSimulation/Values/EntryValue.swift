@@ -15,10 +15,12 @@ public enum EntryValue: Hashable, Sendable {
 }
 
 extension EntryValue {
-  /// Decodes the entry's payload.
+  /// Decodes the entry's payload. A vote that has no payload (rule E2) is shown as its content ID.
   public init(_ entry: Entry) {
     if entry.kind.isConfChange {
       self = .membership(Self.words(for: (try? entry.confChange()) ?? nil))
+    } else if entry.lacksPayload {
+      self = .bytes(Array("id \(entry.content)".utf8))
     } else if entry.data.isEmpty {
       self = .noop
     } else if let command = ApplicationCommand(decoding: entry.data) {

@@ -8,7 +8,7 @@ extension ClusterModel {
     let new = table[state.nodes[column]]
     if new.isHalted && !old.isHalted {
       let reason = table.states[Int(state.nodes[column])].raft.haltReason ?? ""
-      object(.noHalt, "\(nodeName(NodeID(column + 1))) stops itself: \(reason)")
+      object(.noHalt, "\(nodeName(NodeID(column + 1))) halts: \(reason)")
     }
     if new.frontier != old.frontier || new.log != old.log { checkCommittedValues(column, old, new, &state) }
     if new.role == .leader { noteLeader(column, isNew: old.role != .leader, new, &state) }
@@ -50,7 +50,7 @@ extension ClusterModel {
       let log = table.log(state.logs[later] - 1)
       if index >= log.first && log.entry(at: index).map(self.code) != code {
         object(
-          .leaderCompleteness, "the leader of term \(later) has not \(Content.name(ofCode: code)) at \(index), committed in term \(term)")
+          .leaderCompleteness, "the leader of term \(later) lacks \(Content.name(ofCode: code)) at \(index), committed in term \(term)")
       }
     }
   }
@@ -146,8 +146,8 @@ extension ClusterModel {
       let names = [before, held.entry(at: index)].map { $0.map { Content.name(ofCode: code($0)) } ?? "nothing" }
       return object(
         .oneLeader,
-        "\(nodeName(NodeID(column + 1))) leads term \(summary.term) in two lives, with \(names[0]) at \(index) in the first and "
-          + "\(names[1]) in the second")
+        "\(nodeName(NodeID(column + 1))) leads term \(summary.term) twice, with \(names[0]) at \(index) before a restart and "
+          + "\(names[1]) after it")
     }
   }
 }

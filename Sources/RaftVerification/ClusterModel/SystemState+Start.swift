@@ -38,7 +38,7 @@ extension SystemState {
     var nodes = ids.map { id in
       var config = Config(id: id, electionTicks: 1_000_000)
       config.enableFastPath = !model.bounds.isClassic
-      (config.appendsEagerly, config.avoidsStalls) = (options.appendsEagerly, options.avoidsStalls)
+      options.apply(to: &config)
       config.asyncStorageWrites = model.bounds.hasSlowDisks || model.bounds.hasSlowApplication
       // Send one entry per message, so that a follower can receive any prefix of the log.
       if model.table.grain == .singleMessages { config.sizePerMessageMax = 0 }
@@ -46,7 +46,7 @@ extension SystemState {
       var storage = MemoryStorage(snapshot: Snapshot(confState: members), hardState: HardState())
       storage.compactsBeyondCommit = model.broken.contains(.compactionBeyondCommit)
       do { return try RawNode(config: config, storage: storage, broken: model.broken) } catch {
-        preconditionFailure("an empty disk starts a node: \(error)")
+        preconditionFailure("a node cannot start from an empty disk: \(error)")
       }
     }
     Self.elect(&nodes)

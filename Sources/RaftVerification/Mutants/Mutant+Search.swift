@@ -15,6 +15,7 @@ extension Mutant {
     case [.memberWithFastPathOff]: "members with different settings"
     case [.voteRequestBeforeDurable]: bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
     case [.rejectionOverstatesCommit], [.compactedRejectionMovesProposal]: "proposers that retry"
+    case [.mergesAcrossTerms]: "several messages between two Readys"
     default: nil
     }
   }

@@ -159,9 +159,11 @@ struct NodeRunner {
   ) -> Message {
     let entries = through > behind ? Array(log.entries[(behind + 1 - log.first)...(through - log.first)]) : []
     let isFast = raft.replica.config.enableFastPath
-    return Message(
+    var message: Message = Message(
       kind: .append, to: raft.replica.id, from: from, term: Term(term), logTerm: log.term(at: behind) ?? 0, index: LogIndex(behind),
       entries: entries, commit: LogIndex(commit), fastCommit: isFast ? LogIndex(fast) : 0, fastPath: isFast)
+    message.acceptsVotesByID = raft.replica.config.votesByContentID
+    return message
   }
 
   /// Restarts the node from its disk. The application keeps its applied state.
@@ -171,7 +173,7 @@ struct NodeRunner {
     node.waitingWrites = []
     node.waitingApplies = []
     do { raft = try RawNode(config: config, storage: raft.storage, broken: table.broken) } catch {
-      preconditionFailure("the node does not start from its disk: \(error)")
+      preconditionFailure("the node cannot start from its disk: \(error)")
     }
     settle()
   }

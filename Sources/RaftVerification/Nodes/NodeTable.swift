@@ -138,6 +138,7 @@ extension NodeTable {
     for entry in message.entries {
       fingerprint.combine(entry.index)
       fingerprint.combine(UInt64(Content.code(of: entry, nodeCount: nodeCount, exchange: exchange)))
+      if entry.lacksPayload { fingerprint.combine(1) }
       if NodeFingerprinter.slotTermsMatter(broken) { fingerprint.combine(entry.term.value) }
     }
     return fingerprint

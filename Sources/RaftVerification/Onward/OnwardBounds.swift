@@ -59,15 +59,15 @@ extension OnwardBounds {
     /// The help text for the setting.
     public var help: String {
       switch self {
-      case .steps: "the most steps in a schedule"
-      case .terms: "how many terms higher campaigns may lead"
-      case .proposals: "the most proposals"
-      case .crashes: "the most crashes with a restart"
-      case .restarts: "how often nodes that are down start again"
-      case .heartbeats: "the most rounds of heartbeats"
-      case .reads: "the most linearizable reads"
-      case .changes: "the most changes of the membership"
-      case .ticks: "the most ticks of single clocks"
+      case .steps: "maximum steps in a schedule"
+      case .terms: "maximum new terms"
+      case .proposals: "maximum proposals"
+      case .crashes: "maximum crashes with a restart"
+      case .restarts: "maximum restarts of crashed nodes"
+      case .heartbeats: "maximum heartbeat rounds"
+      case .reads: "maximum linearizable reads"
+      case .changes: "maximum membership changes"
+      case .ticks: "maximum ticks of individual clocks"
       }
     }
   }

@@ -14,7 +14,7 @@ extension ScheduleReader {
     case .compact(let id, _): if id <= NodeID(bounds.nodeCount) { try take(.compact(id)) }
     case .drop, .duplicate, .hold, .release, .reorder, .delay, .cut, .mend, .heal, .tick, .campaign, .read: break
     default:
-      throw failure("a search has no such step; expected proposals, elections, deliveries, ticks, faults of links, crashes and compactions")
+      throw failure("a search has no such step; expected proposals, elections, deliveries, ticks, link faults, crashes and compactions")
     }
     try readElections(before, after)
     try readDecisions(before, after)
@@ -86,12 +86,12 @@ extension ScheduleReader {
       guard now.term > then.term, now.role != .follower else { continue }
       grants[id] = []
       if now.term == 1 {
-        if id != 1 { throw failure("\(nodeName(id)) campaigns in term 1; expected S1, who leads it where searches start") }
+        if id != 1 { throw failure("\(nodeName(id)) campaigns in term 1; expected S1, which leads term 1 in every search") }
         continue
       }
       let next = Term(state.termLast) + 1
       if now.term != next {
-        throw failure("\(nodeName(id)) campaigns in term \(now.term); expected term \(next), the next that nobody has campaigned in")
+        throw failure("\(nodeName(id)) campaigns in term \(now.term); expected term \(next), the first unused term")
       }
       try take(.campaign(id))
     }

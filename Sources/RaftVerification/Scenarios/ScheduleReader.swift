@@ -36,7 +36,7 @@ public struct ScheduleReader {
     var lines: [Int] = []
     for step in scenario.steps where run.cluster.violations.isEmpty {
       do { try run.perform(step.command) } catch {
-        throw ScheduleReadingError(file: file, line: step.line, problem: "\(error.message); expected a scenario that holds")
+        throw ScheduleReadingError(file: file, line: step.line, problem: "\(error.message); expected a scenario that passes")
       }
       lines += Array(repeating: step.line, count: run.cursor - lines.count)
     }
@@ -58,22 +58,24 @@ public struct ScheduleReader {
       try reader.readEvent(line)
       if reader.isBroken { return reader.schedule }
     }
-    if let violation = run.cluster.violations.first { throw reader.failure("\(violation); expected what macro steps break, too") }
+    if let violation = run.cluster.violations.first {
+      throw reader.failure("\(violation); expected a violation that macro steps reproduce")
+    }
     try reader.compare()
     return reader.schedule
   }
 
   private static func objection(to settings: ClusterSettings) -> String? {
-    if settings.options != FastTrackOptions() { return "macro steps cannot resume an eager or avoid-stalls scenario; use fastraft onward" }
+    if settings.options != FastTrackOptions() { return "macro steps cannot resume a scenario with optional settings; use fastraft onward" }
     for mutant in settings.mutants {
       guard let reason = mutant.beyondSearch() else { continue }
-      return "\(mutant.name) shows itself by \(reason); expected a rule whose absence a search can show"
+      return "\(mutant.name) needs \(reason); expected a mutant that a search can expose"
     }
     if !settings.fastPath { return "the cluster is classic; expected one with the fast track, which searches start from" }
-    if settings.preVote { return "the cluster asks before elections; expected one without pre-vote, which searches have no step for" }
+    if settings.preVote { return "the cluster uses pre-vote; expected one without it, since macro steps do not model it" }
     if settings.bootstrap { return "the cluster is bootstrapped; expected an empty log, which searches start from" }
-    if settings.hasSlowDisks { return "the cluster has slow disks; expected disks that write at once, as in searches" }
-    if !settings.isApplicationDurable { return "the application forgets; expected one that keeps what it applied, as in searches" }
+    if settings.hasSlowDisks { return "the cluster has slow disks; expected synchronous writes, as in searches" }
+    if !settings.isApplicationDurable { return "the application is volatile; expected a durable one, as in searches" }
     return nil
   }
 
@@ -102,7 +104,7 @@ public struct ScheduleReader {
   /// Executes a macro step and appends it to the schedule, unless it has no effect.
   mutating func take(_ step: MacroStep) throws(ScheduleReadingError) {
     if let index = step.index, index > bounds.userIndexMax {
-      throw failure("\(step) is behind index \(bounds.userIndexMax); expected --user-indexes of at least \(index)")
+      throw failure("\(step) is beyond index \(bounds.userIndexMax); expected --user-indexes of at least \(index)")
     }
     if case .campaign = step, Int(state.termLast) >= bounds.termMax {
       throw failure("\(step) in term \(state.termLast + 1); expected --terms of at least \(state.termLast + 1)")
@@ -124,7 +126,8 @@ public struct ScheduleReader {
     for column in 0..<bounds.nodeCount {
       let id = NodeID(column + 1)
       guard let replica = run.cluster.node(id)?.raft?.replica else {
-        throw failure("\(nodeName(id)) is down at the end; expected every node to run, since a search has crashes with a restart only")
+        throw failure(
+          "\(nodeName(id)) is down at the end; expected every node to run, since a crashed node restarts immediately in a search")
       }
       let counterpart = model.table.states[Int(state.nodes[column])].raft.replica
       let stands = text(of: replica) { entry in names.value(of: entry).map { "\(entry.index)\(MacroStep.name(ofValue: $0))" } ?? "another" }

@@ -64,7 +64,7 @@ struct ModelShard<Model: SearchModel>: SearchShard {
   }
 
   private func foreign(_ name: String) -> ShardError {
-    ShardError(name, "leads to other states here", expected: "the program that has begun this search")
+    ShardError(name, "produces different states in this build", expected: "the build that started this search")
   }
 }
 

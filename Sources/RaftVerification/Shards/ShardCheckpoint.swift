@@ -34,7 +34,7 @@ extension ShardCheckpoint {
     guard title.elementsEqual(place.title.utf8) else {
       throw ShardError(
         file.name, "belongs to another search (\(String(decoding: title, as: UTF8.self)))",
-        expected: "its options and as many shards or jobs, or another directory")
+        expected: "the same options and number of shards or jobs, or another directory")
     }
     try file.next(into: &breaking)
     while !file.isAtEnd {

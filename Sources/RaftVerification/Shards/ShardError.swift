@@ -3,7 +3,7 @@ public struct ShardError: Error, Hashable, CustomStringConvertible {
   /// The file name, what is wrong, and what was expected.
   public let description: String
 
-  init(_ file: String, _ problem: String, expected: String = "the file as the search has written it") {
+  init(_ file: String, _ problem: String, expected: String = "an unmodified checkpoint file") {
     description = "\(file): \(problem); expected \(expected)"
   }
 }

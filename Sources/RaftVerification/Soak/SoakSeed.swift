@@ -14,7 +14,7 @@ public struct SoakSeed: Sendable {
 
   /// The schedule that was run.
   public let schedule: RandomSchedule
-  /// The comparison with classic Raft, which runs if all ``FastTrackOptions`` are enabled and the schedule passed.
+  /// The comparison with classic Raft, which runs if eager append and stall avoidance are enabled and the schedule passed.
   public let differential: DifferentialTrial?
   private let passedOver: [String]
 
@@ -35,8 +35,9 @@ public struct SoakSeed: Sendable {
     self.schedule = schedule
     self.eventCount = schedule.inputs.count
     coverage = schedule.coverage
-    let compares: Bool = schedule.failure == nil && schedule.cluster.settings.options == .all && count > 1
-    differential = compares ? DifferentialTrial(seed: seed, nodeCount: count, mutants: mutants) : nil
+    let enabled: FastTrackOptions = schedule.cluster.settings.options
+    let compares: Bool = schedule.failure == nil && enabled.appendsEagerly && enabled.avoidsStalls && count > 1
+    differential = compares ? DifferentialTrial(seed: seed, nodeCount: count, options: enabled, mutants: mutants) : nil
     failure = schedule.failure ?? differential?.failure
   }
 

@@ -24,7 +24,7 @@ public struct FullTrace: Hashable, Sendable {
     for input in inputs { cluster.apply(input) }
     let heading = TraceValue([
       "trace": Self.version, "fast": .truth(settings.fastPath), "leases": .truth(settings.readsByLease),
-      "voters": TraceValue(cluster.storedConfState.voters),
+      "voters": TraceValue(cluster.storedConfState.voters), "merges": settings.mergesMessages ? .truth(true) : nil,
     ])
     lines = [heading] + buffer.take().map(\.value)
   }

@@ -57,7 +57,7 @@ public enum StateTrace {
     switch fact {
     case .restarted: "restarts"
     case .duplicated: "duplicated messages"
-    case .decision(_, .snapshotRestored): "answers to snapshots"
+    case .decision(_, .snapshotRestored): "snapshot responses"
     case .jointAsked: "joint changes"
     case .decision(let node, .confChangeApplied(let members)) where node == before.leader && before.node(node)?.confState == members:
       "changes that leave the members as they are"

@@ -14,13 +14,13 @@ public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertibl
   /// A one-line message saying what is wrong and what was expected.
   public var description: String {
     switch self {
-    case .fastTrack: "etcd/raft's form of traces knows the classic track only; expected the word classic on the cluster line"
+    case .fastTrack: "etcd/raft's trace format covers only the classic track; expected the word classic on the cluster line"
     case .learners:
-      "etcd/raft's form of traces starts from bootstrapped voters; expected a cluster line without learners=N, and learner N below it"
-    case .slowDisks: "etcd/raft's form of traces knows synchronous writes only; expected a cluster line without slow-disks"
+      "etcd/raft's trace format starts from bootstrapped voters; expected a cluster line without learners=N, and learner N below it"
+    case .slowDisks: "etcd/raft's trace format covers only synchronous writes; expected a cluster line without slow-disks"
     case .recorded: "a trace begins with empty disks; expected a simulated cluster, not a recorded one"
     case .otherCourse(let event, let command):
-      "event \(event), \(command), does something else when the members are bootstrapped, as a state trace wants it; write bootstrap on the "
+      "event \(event), \(command), behaves differently with bootstrapped members, which a state trace requires; write bootstrap on the "
         + "cluster line to see that run"
     }
   }

@@ -46,6 +46,7 @@ extension TraceValue {
       "frontier": .number(max(message.commit, message.fastCommit)), "reject": .truth(message.reject),
       "entries": TraceValue(message.entries), "part": .number(UInt64(message.hintPart) + 1),
       "parts": .number(UInt64(max(message.hintPartCount, 1))), "round": .number(ReadOnlyRequests.number(in: message.context) ?? 0),
+      "acceptsVotesByID": message.acceptsVotesByID ? .truth(true) : nil,
     ])
   }
 
@@ -60,7 +61,7 @@ extension TraceValue {
     return TraceValue([
       "node": TraceValue(entry.content.node), "incarnation": .number(entry.content.incarnation),
       "sequence": .number(entry.content.sequence), "data": .word(entry.data.isEmpty ? "" : String(payload.fingerprint.high, radix: 36)),
-      "change": (try? entry.confChange()).map { value(of: $0.asV2) },
+      "change": (try? entry.confChange()).map { value(of: $0.asV2) }, "byID": entry.lacksPayload ? .truth(true) : nil,
     ])
   }
 

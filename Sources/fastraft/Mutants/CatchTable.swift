@@ -54,7 +54,7 @@ extension Mutant.Verdict {
     case .unsafe: "unsafe"
     case .safeWhereSearched: "harmless"
     case .livenessOnly: "waits"
-    case .robustnessOnly: "broken peers, memory"
+    case .robustnessOnly: "faulty peers, memory"
     }
   }
 }

@@ -7,7 +7,7 @@ import RaftVerification
 struct Mutants: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "mutants",
-    abstract: "Switch each guard of the core off, one at a time, and see which instruments notice.",
+    abstract: "Disable the core's guards one at a time, and report which checks catch each.",
     discussion: """
       A mutant is the protocol with one guard switched off. For each mutant the table says what it should lead to, and which instrument \
       noticed it first: the built-in scenarios, random schedules, a search of every schedule within bounds, or, with --tests, the unit \
@@ -18,13 +18,13 @@ struct Mutants: ParsableCommand {
       Exit status: 0 every unsafe mutant was noticed; 1 some were not; 2 a program cannot be run; 64 a bad argument.
       """)
 
-  @Option(name: .long, help: ArgumentHelp("Only these mutants, by number or by what they do, separated by commas.", valueName: "names"))
+  @Option(name: .long, help: ArgumentHelp("Only these mutants, by number or name, separated by commas.", valueName: "names"))
   var only: String?
 
-  @Option(name: .long, help: ArgumentHelp("How many seeds of random schedules, on each track.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of random schedules per track.", valueName: "count"))
   var seeds = 300
 
-  @Option(name: .long, help: ArgumentHelp("How many events with faults each seed has.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of events with faults per seed.", valueName: "count"))
   var events = 1000
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of distinct states in each search.", valueName: "count"))
@@ -36,13 +36,13 @@ struct Mutants: ParsableCommand {
       "The test executable from swift build --build-tests. The core's unit tests then run with each mutant.", valueName: "path"))
   var tests: String?
 
-  @Option(name: .long, help: ArgumentHelp("How many processes run at the same time. (default: one for each core)", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of parallel processes. (default: one per core)", valueName: "count"))
   var jobs: Int?
 
   @Flag(name: .long, help: "Print the table in Markdown.")
   var markdown = false
 
-  @Flag(name: .long, help: "Only list the mutants, with what each does and what it leads to.")
+  @Flag(name: .long, help: "List the mutants and their consequences, without running them.")
   var list = false
 
   /// Internal: runs one test in this process.

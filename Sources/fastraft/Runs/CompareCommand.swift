@@ -3,14 +3,15 @@ import Platform
 import RaftLessons
 import RaftSimulation
 
-/// `fastraft compare`: measures classic Raft, Fast Raft and Fast Raft with eager append.
+/// `fastraft compare`: measures classic Raft, Fast Raft, and Fast Raft with its optional settings.
 struct Compare: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "compare",
     abstract: "Compare classic Raft, the fast track and eager append on the same seeds, networks and losses.",
     discussion: """
       Simulates five nodes with S1 as the leader. Each follower proposes alone, then the leader, then all followers at once. The row \
-      "follower" pools the results of the four followers.
+      "follower" pools the results of the four followers. The track "eager" adds eager append to the published protocol, and "tuned" also \
+      adds stall avoidance, votes by content ID and merged messages.
 
       Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has. It is reported in \
       simulated milliseconds and in message delays. Clients retry after an election timeout. Messages and bytes are per proposal and \

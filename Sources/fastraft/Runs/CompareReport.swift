@@ -16,6 +16,7 @@ enum CompareReport {
     var fast: TrackFigures
     var classic: TrackFigures
     var eager: TrackFigures
+    var tuned: TrackFigures
   }
 
   /// Prints the results for each network.
@@ -25,7 +26,7 @@ enum CompareReport {
         rows.map {
           Row(
             network: $0.plan.name, proposers: $0.workload.name, lossPercent: Double($0.lossPermille) / 10, fast: $0[.fast],
-            classic: $0[.classic], eager: $0[.eager])
+            classic: $0[.classic], eager: $0[.eager], tuned: $0[.tuned])
         })
     }
     for plan in NetworkPlan.all where rows.contains(where: { $0.plan == plan }) {
@@ -69,7 +70,9 @@ enum CompareReport {
     if json {
       return try write(
         rows.map {
-          Row(nodes: $0.nodeCount, down: $0.downCount, window: $0.window, fast: $0[.fast], classic: $0[.classic], eager: $0[.eager])
+          Row(
+            nodes: $0.nodeCount, down: $0.downCount, window: $0.window, fast: $0[.fast], classic: $0[.classic], eager: $0[.eager],
+            tuned: $0[.tuned])
         })
     }
     try Output.line("a bare majority alive, 10 ms apart: milliseconds until a follower learns of its commit, median/99th percentile")
@@ -125,7 +128,7 @@ enum CompareReport {
   /// Draws a bar chart of the proposer's median latency.
   private static func writeChart(_ rows: [TrackComparison]) throws {
     let width: Double = 50
-    let marks: [TrackMode: String] = [.classic: "=", .fast: "#", .eager: "*"]
+    let marks: [TrackMode: String] = [.classic: "=", .fast: "#", .eager: "*", .tuned: "+"]
     let longest: Double = rows.flatMap(\.figures.values).compactMap(\.millisecondsAtProposer?.median).max() ?? 0
     try Output.line("until the proposer knows, median:")
     var table: [[String]] = []

@@ -77,7 +77,7 @@ struct Explore: ParsableCommand {
       """)
   var fine = false
 
-  @Option(name: .long, help: ArgumentHelp("Stop after this many different states.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("Stop after this many distinct states.", valueName: "count"))
   var states: Int?
 
   @Option(name: .long, help: ArgumentHelp("Check these properties only, separated by commas.", valueName: "names"))

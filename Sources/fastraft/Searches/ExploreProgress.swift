@@ -60,7 +60,7 @@ struct ExploreProgress {
     try Output.line(
       "\(Tenths.text(processorSeconds)) s of processor time: \(perSecond(report.states)) states/s and "
         + "\(perSecond(report.transitions)) transitions/s a core")
-    try Output.line("\(report.nodeStates) different states of single nodes")
+    try Output.line("\(report.nodeStates) distinct node states")
     let kinds = StepKind.allCases.filter { report.stepsByKind[$0.rawValue] > 0 }
     try Output.line(
       "covered: " + kinds.map { "\($0) \(report.stepsByKind[$0.rawValue])" }.joined(separator: ", ")

@@ -58,7 +58,8 @@ extension ExplorationBounds {
   /// The non-default modes, such as `, classic, slow disks`.
   var modeText: String {
     let modes: [(isOn: Bool, name: String)] = [
-      (isClassic, "classic"), (options.appendsEagerly, "eager"), (options.avoidsStalls, "avoiding stalls"), (hasReads, "reads"),
+      (isClassic, "classic"), (options.appendsEagerly, "eager"), (options.avoidsStalls, "avoiding stalls"),
+      (options.votesByContentID, "votes by ID"), (options.mergesMessages, "merged messages"), (hasReads, "reads"),
       (hasSlowDisks, "slow disks"), (hasSlowApplication, "slow application"), (repeatsRequests, "repeated requests"),
     ]
     return modes.filter(\.isOn).map { ", \($0.name)" }.joined()

@@ -8,10 +8,10 @@ struct OnwardLimits: ParsableArguments {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("Stop after this many different states. (default: 200000, and any number with --checkpoints)", valueName: "count"))
+    help: ArgumentHelp("Stop after this many distinct states. (default: 200000, and any number with --checkpoints)", valueName: "count"))
   var states: Int?
 
-  @Option(name: .long, help: ArgumentHelp("How many more terms there may be.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The maximum number of new terms.", valueName: "count"))
   var terms = OnwardBounds().termsMax
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of new proposals.", valueName: "count"))
@@ -31,7 +31,7 @@ struct OnwardLimits: ParsableArguments {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The maximum number of changes of the membership. A swap of two nodes counts as one.", valueName: "count"))
+    help: ArgumentHelp("The maximum number of membership changes. A swap of two nodes counts as one.", valueName: "count"))
   var changes = OnwardBounds().changesMax
 
   @Option(

@@ -27,7 +27,7 @@ struct Soak: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The first seed.", valueName: "number"))
   var from: UInt64 = 1
 
-  @Option(name: .long, help: ArgumentHelp("How many events with faults each seed has.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of events with faults per seed.", valueName: "count"))
   var events = 1000
 
   @Option(name: .long, help: ArgumentHelp("How many nodes, 1 to 9. (default: 3, 4, 5 and 7 in turn)", valueName: "count"))
@@ -41,7 +41,7 @@ struct Soak: ParsableCommand {
 
   @OptionGroup var fastTrack: FastTrackFlags
 
-  @Option(name: .long, help: ArgumentHelp("How many seeds run at the same time. (default: one for each core)", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of seeds to run in parallel. (default: one per core)", valueName: "count"))
   var jobs: Int?
 
   @Option(name: .long, help: ArgumentHelp("Stop after this many seconds.", valueName: "seconds"))
@@ -58,7 +58,7 @@ struct Soak: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Continue after this property is broken, to see what follows from it. The option may be repeated.", valueName: "property"))
+      "Continue after a violation of this property, to see its consequences. The option may be repeated.", valueName: "property"))
   var passOver: [String] = []
 
   @Option(name: .long, help: ArgumentHelp("Where to write schedules that fail.", valueName: "directory"))

@@ -25,7 +25,7 @@ struct TracesCommand: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The first seed.", valueName: "number"))
   var from: UInt32 = 1
 
-  @Option(name: .long, help: ArgumentHelp("How many events of each schedule.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of events per schedule.", valueName: "count"))
   var events = 500
 
   @Flag(name: .long, help: "Random schedules of classic Raft.")

@@ -69,6 +69,8 @@ struct FuzzEpisode {
       config.readOnlyOption = checkQuorum && stepsDown ? .leaseBased : .safe
       config.appendsEagerly = seed % 2 == 0
       config.avoidsStalls = seed % 3 == 0
+      config.votesByContentID = seed % 5 < 2
+      config.mergesMessages = seed % 7 < 3
       config.recordsDecisions = false
       config.seed = config.id.value &+ seed
     }

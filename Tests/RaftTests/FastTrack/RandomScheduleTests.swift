@@ -52,6 +52,8 @@ struct Chaos {
       $0.yieldsUnderContention = seed % 2 == 0
       $0.appendsEagerly = seed % 5 >= 3
       $0.avoidsStalls = seed % 7 >= 5
+      $0.votesByContentID = (seed + $0.id.value / 3) % 11 >= 6
+      $0.mergesMessages = seed % 13 >= 7
       $0.sizePerMessageMax = sizeMax
     }
     stage.cluster.isForgiving = true

@@ -5,7 +5,7 @@ import Testing
 /// `fastraft explore` identifies a node's state by its encoding, after erasing some fields. Erasing a field that matters would merge
 /// distinct states, so every ignored field must be listed in `NotInNodeFingerprint` with a reason. Leader state, candidate state and peer
 /// progress are each replaced as a whole.
-@Suite("The fingerprint of a node in a search notices each field", .serialized) struct NodeFingerprintTests {
+@Suite("A node's search fingerprint covers every field", .serialized) struct NodeFingerprintTests {
   /// The structs whose fields are mutated individually.
   private static let takenApart: Set = [
     "RawNode<MemoryStorage>", "Replica", "RaftLog", "FastProposer", "ProgressTracker", "SelfApprovedSlots",

@@ -4,7 +4,7 @@ import Testing
 
 /// The macro-step search merges states that differ only in names, flow control, or data that can no longer have an effect. If that were
 /// unsound, a search using the nodes' full encoding would reach a state that the normal search misses.
-@Suite("What a search leaves out of a node's encoding has no effect") struct ReductionTests {
+@Suite("Fields omitted from a node's search encoding have no effect") struct ReductionTests {
   enum Mode: CaseIterable {
     case fast, classic, slowDisks, swap, laterLeader
   }

@@ -6,7 +6,7 @@ import Testing
 
 /// State encodings are written by hand and could miss a field, so these tests use reflection to mutate every stored field.
 // Serialized, because class instances are mutated in place.
-@Suite("The encoding of a state notices each field", .serialized)
+@Suite("The state encoding covers every field", .serialized)
 struct StateEncodingTests {
   /// States from random schedules, covering a range of settings, memberships and faults.
   private static let randomStates: [Cluster] = (1...6 as ClosedRange<UInt64>).flatMap { seed in
@@ -69,10 +69,10 @@ struct StateEncodingTests {
     return values
   }
 
-  @Test("The digest of a run, and with it the check of a share token and the comparison of two states")
+  @Test("The run digest, used by share tokens and state comparisons")
   func digest() throws { try check(omitting: [], NotEncoded.always) }
 
-  @Test("The fingerprint of the search on from any state, but for what does not matter to it")
+  @Test("The fingerprint of an onward search, apart from irrelevant fields")
   func onward() throws {
     try check(omitting: OnwardSearch.omissions, NotEncoded.always.merging(NotEncoded.onward) { first, _ in first })
   }

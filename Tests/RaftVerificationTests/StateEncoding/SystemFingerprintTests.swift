@@ -5,7 +5,7 @@ import Testing
 
 /// `fastraft explore` represents a cluster by the IDs of its node states, messages and logs. This suite mutates each field of that
 /// representation.
-@Suite("The fingerprint of a cluster in a search notices each field") struct SystemFingerprintTests {
+@Suite("A cluster's search fingerprint covers every field") struct SystemFingerprintTests {
   private static let always = [
     "crashes": spent, "compactions": spent,
     "introduced": "values that nobody holds are all alike",

@@ -28,7 +28,7 @@ import Testing
     return (run, schedule.inputs.contains { if case .duplicate = $0 { true } else { false } })
   }
 
-  @Test("Each message is sent, told, then received; a state changes by its event only; a restart finds what was durable")
+  @Test("Messages are traced in causal order, only events change states, and a restart finds the durable state")
   func order() throws {
     let environment = ProcessInfo.processInfo.environment
     let seedCount = environment["FASTRAFT_SEEDS"].flatMap(UInt64.init) ?? 20
@@ -67,7 +67,7 @@ import Testing
     }
   }
 
-  @Test("A node that goes down over a write has told nothing of it")
+  @Test("A node that crashes during a write has not sent what depends on it")
   func crashBeforeWrite() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3, fastPath: false))
     for line in ["campaign 1", "settle", "crash 2 before write", "propose 1 a", "settle", "restart 2", "settle"] {
@@ -82,7 +82,7 @@ import Testing
     #expect(events[restart].log == before.log - 1)
   }
 
-  @Test("The model of the order finds what is wrong")
+  @Test("The order check detects missing events")
   func orderFinds() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3, fastPath: false))
     for line in ["campaign 1", "settle", "propose 1 a", "settle", "crash 2", "restart 2", "settle"] {
@@ -110,10 +110,10 @@ import Testing
   }
 
   @Test(
-    "What happens in a run and etcd/raft's specification does not describe is named",
+    "Features that etcd/raft's specification does not describe are reported",
     arguments: [
       ("propose 1 x;add 4", []), ("crash 2;restart 2", ["restarts"]), ("propose 1 x;duplicate 1>2", ["duplicated messages"]),
-      ("isolate 3;propose 1 x;settle;drop all;compact 1;heal", ["answers to snapshots"]), ("joint add 4 add 5", ["joint changes"]),
+      ("isolate 3;propose 1 x;settle;drop all;compact 1;heal", ["snapshot responses"]), ("joint add 4 add 5", ["joint changes"]),
       ("add 2", ["changes that leave the members as they are"]),
     ])
   func undescribed(commands: String, expected: [String]) throws {
@@ -122,7 +122,7 @@ import Testing
     #expect(StateTrace.undescribed(in: run) == expected)
   }
 
-  @Test("What the specification does not know is refused, or named")
+  @Test("Unsupported settings are rejected or reported")
   func limits() throws {
     #expect(throws: StateTraceProblem.fastTrack) { try StateTrace.text(of: Run(settings: ClusterSettings())) }
     var settings = ClusterSettings(nodeCount: 3, fastPath: false)
@@ -138,7 +138,7 @@ import Testing
     #expect(StateTrace.isTrace(try StateTrace.text(of: Run(settings: settings))))
   }
 
-  @Test("A run that goes another way with bootstrapped members says so; the trace of its commands is one all the same")
+  @Test("A run that diverges with bootstrapped members is reported, but its commands can still be traced")
   func otherCourse() throws {
     let text = "cluster nodes=3 classic message=0\ncampaign 1\nsettle\nadd 4\nsettle\npropose 4 a\nsettle\n"
     let scenario = try Scenario.parse(text, file: "f")

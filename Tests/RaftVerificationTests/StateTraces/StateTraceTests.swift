@@ -26,7 +26,7 @@ import Testing
     }
   }
 
-  @Test("Time stamps are as long as each other and rise, whatever the clock does")
+  @Test("Timestamps have equal length and increase, whatever the clock does")
   func timestamps() throws {
     var writer = StateTraceWriter()
     let event = TraceEvent(name: .ready, node: 1, state: HardState(), role: .follower, lastIndex: 0, voters: JointConfig())
@@ -36,7 +36,7 @@ import Testing
     #expect(Set(lines).count == lines.count)
   }
 
-  @Test("A snapshot appears as an append of all that it covers; a change of an address does not appear")
+  @Test("A snapshot appears as an append of the entries that it covers; an address change does not appear")
   func snapshot() {
     var writer = StateTraceWriter()
     var message = Message(kind: .snapshot, to: 2, from: 1, term: 3)
@@ -91,7 +91,7 @@ import Testing
       ])
   }
 
-  @Test("A change of the membership enters the log without being replicated by name")
+  @Test("A membership change enters the log without a Replicate event")
   func membership() throws {
     var cluster = try TracedCluster(2, members: 1)
     try cluster.at(1) { try $0.campaign() }
@@ -107,7 +107,7 @@ import Testing
     #expect(cluster.names(1)[refused] == "Replicate")
   }
 
-  @Test("Without a trace logger nothing is told, and the node does the same")
+  @Test("Without a trace logger the node behaves the same")
   func silence() throws {
     var loud = try TracedCluster(3)
     var silent = loud

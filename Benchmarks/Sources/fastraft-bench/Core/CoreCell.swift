@@ -6,10 +6,19 @@ struct CoreCell {
   var payloadBytes: Int
   var proposesAtLeader: Bool
   var isFast: Bool
+  /// Whether the nodes enable the optional settings: eager append, stall avoidance, votes by content ID and merged messages.
+  var isTuned: Bool = false
 
   var name: String {
     "n=\(nodes) window=\(window) batch=\(batch) bytes=\(payloadBytes) at=\(proposesAtLeader ? "leader" : "follower") "
       + "track=\(isFast ? "fast" : "classic")"
+  }
+
+  /// The same cell with or without the optional settings.
+  func tuned(_ isTuned: Bool) -> CoreCell {
+    var cell: CoreCell = self
+    cell.isTuned = isTuned
+    return cell
   }
 
   /// Returns the number of entries to commit, chosen so that all cells take about the same time.

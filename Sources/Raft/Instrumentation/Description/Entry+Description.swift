@@ -9,6 +9,7 @@ extension Entry {
   }
 
   private func describePayload(_ formatter: EntryFormatter) -> String {
+    if lacksPayload { return "digest=" + String(payloadDigest, radix: 16) }
     do throws(RaftError) {
       guard let change = try confChange() else { return formatter(data) }
       return change.asV2.changes.text

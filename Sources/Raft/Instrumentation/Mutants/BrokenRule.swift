@@ -292,4 +292,8 @@ package enum BrokenRule: UInt8, CaseIterable, Hashable, Sendable {
   case rejectionOverstatesCommit
   /// E3: a proposal moves to another index when a rejection shows that its index was compacted.
   case compactedRejectionMovesProposal
+  /// E2: the leader appends a value that it knows only from votes by content ID, with an empty payload.
+  case decidesWithoutPayload
+  /// Merging: messages from different terms are merged.
+  case mergesAcrossTerms
 }

@@ -45,7 +45,7 @@ public struct ClientHistory: Sendable {
     let sameKey = operations.filter { $0.key == read.key }
     guard Linearizability.verdict(of: sameKey) == .violated else { return nil }
     brokenKeys.append(read.key)
-    let found = answer.value.map { "‘\($0)’" } ?? "that there is nothing"
+    let found = answer.value.map { "‘\($0)’" } ?? "no value"
     let who = "\(nodeName(answer.request.node)) answers \(found) for ‘\(read.key)’"
     let last = sameKey.filter { $0.action.isWrite && ($0.answered ?? .max) < read.invoked }.max { ($0.answered ?? 0) < ($1.answered ?? 0) }
     guard let last, case .write(let value) = last.action else { return "\(who), and no order of the reads and writes explains it" }

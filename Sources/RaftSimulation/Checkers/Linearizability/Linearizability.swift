@@ -5,7 +5,7 @@
 public enum Linearizability {
   static let name = "linearizable"
   static let rule = "R15, R16"
-  static let claim = "Every read is explained by one order of the reads and writes in which nobody sees the past."
+  static let claim = "Reads and writes fit one order that respects real time, so no read is stale."
 
   /// The step limit after which a search gives up. A linearizable history with hundreds of operations takes hundreds of steps.
   public static let stepsMax = 200_000

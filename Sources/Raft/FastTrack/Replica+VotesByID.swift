@@ -1,0 +1,56 @@
+/// Rule E2: votes that carry a content ID and a digest instead of the payload.
+///
+/// The leader normally has the payload from the proposal. If that was lost, it asks one voter to repeat its vote in full.
+extension Replica {
+  @inline(__always)
+  var digest: PayloadDigest { config.hasRedactedPayloads ? .redacted : .computed }
+
+  /// Whether this node's votes omit payloads. An older leader would take such a vote for an empty value, so it must have announced support.
+  @inline(__always)
+  var votesByID: Bool { leader == id ? config.votesByContentID : leaderAcceptsVotesByID }
+
+  /// Records whether a message from the leader announces support.
+  @inline(__always)
+  mutating func noteVoteFormat(ofLeader message: Message) {
+    if config.votesByContentID { leaderAcceptsVotesByID = message.acceptsVotesByID }
+  }
+
+  /// Asks the sender of a vote for the payloads without which the leader cannot decide.
+  ///
+  /// A proposal can be overtaken by a vote for it, so the leader asks only when its own vote is all that a classic quorum lacks. It asks
+  /// once. If that fails too, the index is decided when it is overdue (rule L3).
+  ///
+  /// - Parameter counted: The votes from `voter` that were just counted and have no payload.
+  mutating func requestPayloads(of counted: [Entry], from voter: NodeID, _ leadership: inout Leadership) {
+    let threshold: Int = max(QuorumSize.classic(voters: tracker.config.voters.incoming.voters.count) - 1, 1)
+    let wanted: [Entry] = counted.filter { entry in
+      guard let tally: PossibleEntries.Tally = leadership.fast.possibleEntries.tally(at: entry.index) else { return false }
+      return entry.index > log.lastIndex && tally.votes.count == threshold && tally.values.allSatisfy(\.lacksPayload)
+    }
+    guard let first: Entry = wanted.first else { return }
+    send(Message(kind: .fastVote, to: voter, index: first.index, entries: wanted, reject: true))
+  }
+
+  /// Repeats the requested votes with their payloads. These are ordinary votes, so rule R2 applies.
+  mutating func handlePayloadRequest(_ message: Message) {
+    guard role == .follower, message.from == leader, isGateOpen, let last: LogIndex = message.entries.last?.index else { return }
+    let positions: Range<Int> = slots.positions(from: message.index, through: last)
+    recordVote(positions)
+    sendVotes(slots.entries(at: positions, 0..<0))
+  }
+
+  /// Returns the values that the leader may append: those whose payload it has, from a vote or from its own slot.
+  mutating func withPayloads(_ values: [Entry], slot: Entry?) -> [Entry] {
+    guard values.contains(where: \.lacksPayload) else { return values }
+    var complete: [Entry] = []
+    for value in values {
+      if value.lacksPayload, let slot, slot.content == value.content {
+        requireSamePayload(slot, value)
+        complete.append(slot)
+      } else if !value.lacksPayload || broken.contains(.decidesWithoutPayload) {
+        complete.append(value)
+      }
+    }
+    return complete
+  }
+}

@@ -1,0 +1,94 @@
+/// Merges the queued messages that have the same recipient and kind (``Config/mergesMessages``).
+///
+/// A merged message claims nothing that its parts did not. It takes the place of the first part, which only reorders messages of different
+/// kinds or to different peers, as the network may do anyway. Messages that wait for a write are in a queue of their own, so none is sent
+/// earlier than it would have been.
+struct MessageMerger {
+  /// The maximum size of the entries in a merged message.
+  let sizeMax: UInt64
+  /// Enables the `mergesAcrossTerms` mutant.
+  let ignoresTerms: Bool
+
+  /// Complexity: linear in the number of messages and entries, times the number of peers.
+  func merge(_ messages: inout [Message]) {
+    guard messages.count > 1 else { return }
+    var keptCount: Int = 0
+    for position in messages.indices where messages[position].to != noNode {
+      if Self.isMergeable(messages[position]) { absorbSuccessors(of: position, in: &messages) }
+      if keptCount != position { messages.swapAt(keptCount, position) }
+      keptCount += 1
+    }
+    if keptCount < messages.count { messages.removeLast(messages.count - keptCount) }
+  }
+
+  @inline(__always)
+  private static func isMergeable(_ message: borrowing Message) -> Bool {
+    let kind: MessageKind = message.kind
+    return (kind == .append || kind == .appendResponse || kind == .fastProposal || kind == .fastVote) && !message.reject
+      && !message.hasAttachments
+  }
+
+  /// Merges later messages into the one at `head`, up to the first that cannot be merged. Absorbed messages lose their recipient.
+  private func absorbSuccessors(of head: Int, in messages: inout [Message]) {
+    let (recipient, kind): (NodeID, MessageKind) = (messages[head].to, messages[head].kind)
+    var size: UInt64?
+    for next in head + 1..<messages.count where messages[next].to == recipient && messages[next].kind == kind {
+      guard Self.isMergeable(messages[next]), messages[next].term == messages[head].term || ignoresTerms else { return }
+      if !messages[next].entries.isEmpty && !messages[head].entries.isEmpty {
+        let total: UInt64 = (size ?? messages[head].entries.sizeInBytes) + messages[next].entries.sizeInBytes
+        guard total <= sizeMax else { return }
+        size = total
+      }
+      // Moving the message out avoids copying it, and leaves one without a recipient.
+      var later: Message = Message(kind: kind)
+      swap(&later, &messages[next])
+      guard Self.absorb(later, into: &messages[head]) else { return swap(&later, &messages[next]) }
+    }
+  }
+
+  /// - Returns: False if `later` does not continue `message`, which is then unchanged.
+  @inline(__always)
+  private static func absorb(_ later: Message, into message: inout Message) -> Bool {
+    switch message.kind {
+    case .append:
+      guard later.index == message.index + LogIndex(message.entries.count) else { return false }
+      concatenate(later.entries, to: &message.entries)
+      (message.commit, message.fastCommit) = (later.commit, later.fastCommit)
+    case .appendResponse: message.index = max(message.index, later.index)
+    case .fastProposal:
+      guard later.entries[0].index > message.entries[message.entries.count - 1].index else { return false }
+      concatenate(later.entries, to: &message.entries)
+    default:
+      for position in later.entries.indices { addVote(later.entries[position], to: &message.entries) }
+      message.index = max(message.index, later.index)
+    }
+    message.term = later.term
+    return true
+  }
+
+  @inline(__always)
+  private static func concatenate(_ later: [Entry], to entries: inout [Entry]) {
+    if entries.isEmpty {
+      entries = later
+    } else if later.count == 1 {
+      entries.append(later[0])
+    } else if !later.isEmpty {
+      entries.append(contentsOf: later)
+    }
+  }
+
+  /// Inserts a vote in index order. A repeated vote is dropped, unless it adds the payload (rule E2).
+  private static func addVote(_ vote: Entry, to votes: inout [Entry]) {
+    if vote.index > votes[votes.count - 1].index { return votes.append(vote) }
+    var (low, high): (Int, Int) = (0, votes.count - 1)
+    while low < high {
+      let middle: Int = (low + high) / 2
+      if votes[middle].index < vote.index { low = middle + 1 } else { high = middle }
+    }
+    if votes[low].index != vote.index {
+      votes.insert(vote, at: low)
+    } else if votes[low].lacksPayload && !vote.lacksPayload {
+      votes[low] = vote
+    }
+  }
+}
