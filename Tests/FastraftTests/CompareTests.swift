@@ -19,7 +19,7 @@ import Testing
     #expect(result.status == 0)
     let rows = try #require(try JSONSerialization.jsonObject(with: Data(result.output.utf8)) as? [[String: Any]])
     #expect(rows.compactMap { $0["proposers"] as? String } == ["follower", "leader", "contended", "S2", "S3", "S4", "S5"])
-    for mode in ["classic", "fast", "eager"] {
+    for mode in ["classic", "fast", "eager", "tuned"] {
       #expect(rows.allSatisfy { ($0[mode] as? [String: Any])?["committedCount"] as? Int ?? 0 > 0 })
     }
   }
@@ -27,7 +27,7 @@ import Testing
   @Test("Everything commits with a bare majority") func degraded() throws {
     let result = try Fastraft.run(["compare", "--degraded", "--seeds", "1"])
     #expect(result.status == 0)
-    #expect(result.output.split(separator: "\n").count { $0.contains("64/64 64/64 64/64") } == 3)
+    #expect(result.output.split(separator: "\n").count { $0.contains("64/64 64/64 64/64 64/64") } == 3)
   }
 
   @Test(

@@ -14,7 +14,7 @@ struct ExploreCommandTests {
   }
 
   @Test(
-    "The output is the same with one, two and three jobs, apart from timings", arguments: [[], ["--break", "M12"], ["--states", "300"]])
+    "The output is the same on one, two and three cores, apart from timings", arguments: [[], ["--break", "M12"], ["--states", "300"]])
   func jobs(extra: [String]) throws {
     let alone = try Fastraft.run(["explore", "--jobs", "1"] + Self.small + extra)
     #expect(alone.errors == "")
@@ -26,7 +26,7 @@ struct ExploreCommandTests {
     }
   }
 
-  @Test("The status is 0 if exhausted, 1 for a violation and 3 if incomplete, and coverage is reported")
+  @Test("Exits with 0 if exhausted, 1 on a violation and 3 if incomplete, and reports coverage")
   func status() throws {
     let safe = try Fastraft.run(["explore"] + Self.small)
     #expect(safe.status == 0 && safe.output.hasSuffix("\nexhausted: no violation\n"))
@@ -42,7 +42,7 @@ struct ExploreCommandTests {
     #expect(bounded.output.contains(" states at the step limit were not expanded\nexhausted: no violation\n"))
   }
 
-  @Test("A depth-first search finds the same states, but is not exhaustive under a step limit")
+  @Test("Depth-first search visits the same states, but cannot be exhaustive under a step limit")
   func depthFirst() throws {
     let nearest = try Fastraft.run(["explore"] + Self.small)
     let newest = try Fastraft.run(["explore", "--depth-first"] + Self.small)
@@ -55,7 +55,7 @@ struct ExploreCommandTests {
     #expect(together.status == 64)
   }
 
-  @Test("--fine delivers single messages, and saves a counterexample as a scenario")
+  @Test("--fine delivers single messages, and saves a counterexample that replays")
   func fine() throws {
     let files = try TemporaryFiles()
     let found = files.file("found.fastraft").path
@@ -72,7 +72,7 @@ struct ExploreCommandTests {
     #expect(from.status == 64)
   }
 
-  @Test("--markdown prints the tables of the documentation")
+  @Test("Prints Markdown table rows")
   func markdown() throws {
     let table = try Fastraft.run(["explore", "--markdown", "table"] + Self.small).output.split(separator: "\n")
     try #require(table.count == 3)

@@ -28,7 +28,7 @@ struct ExploreFromTests {
 
   private static let bounds = ["--log", "4", "--terms", "3", "--crashes", "0", "--compactions", "1", "--quiet"]
 
-  @Test("A counterexample is saved as a scenario that includes the starting scenario")
+  @Test("A counterexample is saved as a scenario that includes the prefix")
   func found() throws {
     let files = try TemporaryFiles()
     try files.write(Self.twoFastCommits + "compact 1\n", to: "start.fastraft")
@@ -50,7 +50,7 @@ struct ExploreFromTests {
     #expect(try Fastraft.run(["run", "--quiet", files.file("kept.fastraft").path]).status != 0)
   }
 
-  @Test("A search whose bounds the scenario has reached is exhausted, and built-in scenarios are accepted")
+  @Test("A search whose bounds the scenario already fills is exhausted; built-in scenarios work by name")
   func exhausted() throws {
     let files = try TemporaryFiles()
     try files.write("cluster nodes=2 fast\ncampaign 1\nsettle\npropose 2 x\nsettle\n", to: "start")
@@ -68,7 +68,7 @@ struct ExploreFromTests {
     "An unsupported scenario is rejected with its line",
     arguments: [
       ("# A title\ncluster nodes=3 classic\ncampaign 1\n", ":2: the cluster is classic; expected one with the fast track"),
-      ("cluster nodes=3 fast prevote\ncampaign 1\nsettle\n", ":1: the cluster asks before elections; expected one without pre-vote"),
+      ("cluster nodes=3 fast prevote\ncampaign 1\nsettle\n", ":1: the cluster uses pre-vote; expected one without it"),
       ("cluster nodes=3 fast\ncampaign 2\nsettle\n", ":2: S2 campaigns in term 1; expected S1"),
       ("cluster nodes=3 fast\ncampaign 1\nsettle\ntransfer 2\n", ":4: a search has no such step; expected proposals,"),
       ("cluster nodes=3 fast\ncampaign 1\nsettle\ncrash 2\n", ":4: S2 is down at the end; expected every node to run"),
@@ -87,7 +87,7 @@ struct ExploreFromTests {
     #expect(result.status == 2)
   }
 
-  @Test("--states stops the search, and the status says that it is incomplete")
+  @Test("--states stops a search early, with the status for an incomplete search")
   func states() throws {
     let result = try Fastraft.run(["explore", "--states", "100", "--quiet"])
     let line = result.output.split(separator: "\n").first { $0.contains(" distinct states, ") }
@@ -97,7 +97,7 @@ struct ExploreFromTests {
     #expect(result.status == 3)
   }
 
-  @Test("A scenario that already violates a property is reported as the counterexample, with its line")
+  @Test("A scenario that violates a property by itself is reported with its line")
   func brokenAlready() throws {
     let result = try Fastraft.run(["explore", "--quiet", "--from", "break-m23"])
     #expect(result.errors == "")
@@ -108,7 +108,7 @@ struct ExploreFromTests {
     #expect(result.status == 1)
   }
 
-  @Test("A mutant that this search cannot detect is rejected, with the name of its scenario")
+  @Test("A mutant that the search cannot expose is rejected, naming the scenario that shows it")
   func beyondSearch() throws {
     let result = try Fastraft.run(["explore", "--break", "M23"])
     #expect(result.errors.contains("--break M23: it needs reads, which this search does not include"), "\(result.errors)")
@@ -116,7 +116,7 @@ struct ExploreFromTests {
     #expect(result.status == 64)
   }
 
-  @Test("--from cannot be combined with another node count or with --each-mutant")
+  @Test("--from conflicts with another node count and with searches that choose their own start")
   func arguments() throws {
     let nodes = try Fastraft.run(["explore", "--from", "break-m16", "--nodes", "3"])
     #expect(nodes.errors == "fastraft: --nodes 3: expected 4, as break-m16 has, or no --nodes with --from\n")
