@@ -7,7 +7,7 @@ import TextFormats
 /// Exports explanations as JSON Lines.
 ///
 /// An event line has `event`, `part`, `node`, `headline`, `paragraph`, `arithmetic`, `causes` (each with `event`, `text` and `message`),
-/// `rule` and `citation`.
+/// `claims`, `rule` and `citation`.
 ///
 /// An answer to "why not" has `hasHappened`, `headline`, `needs` (each with `what`, `nodes`, `needed` and `text`), `obstacles`, `opening`,
 /// `ways` (each with `steps` and `outcome`), `isComplete`, `ticks`, `claims`, `rule` and `citation`. A claim has `kind`, `text` and fields
@@ -32,6 +32,7 @@ public enum WhyExport {
         ("event", "\(why.event)"), ("part", "\(why.part)"), ("node", why.node.map { "\($0)" } ?? "null"),
         ("headline", JSONText.string(why.headline)), ("paragraph", JSONText.string(why.paragraph)),
         ("arithmetic", strings(why.arithmetic)), ("causes", JSONText.array(causes)),
+        ("claims", JSONText.array(why.statements.map(json(of:)))),
       ] + rule(why.rule))
   }
 
@@ -54,7 +55,7 @@ public enum WhyExport {
       ] + rule(answer.rule))
   }
 
-  private static func json(of claim: WhyNot.Statement) -> String {
+  private static func json(of claim: Statement) -> String {
     let fields: [(String, String)] = claim.fields.sorted { $0.key < $1.key }.map { name, value in
       switch value {
       case .number(let number): (name, "\(number)")

@@ -9,6 +9,11 @@ import Testing
     #expect(broken.output.contains("SAFETY BROKEN") && broken.output.contains("R7 is switched off here"))
     let line = try Fastraft.run(["why", "fast-commit", "--at", "1.1"])
     #expect(line.output.hasPrefix("1.1  S1 becomes a candidate in term 1\n"))
+    let json = try Fastraft.run(["why", "fast-commit", "--at", "1.1", "--json"])
+    let object = try #require(try JSONSerialization.jsonObject(with: Data(json.output.utf8)) as? [String: Any])
+    let fields = ["arithmetic", "causes", "citation", "claims", "event", "headline", "node", "paragraph", "part", "rule"]
+    let claim = try #require((object["claims"] as? [[String: Any]])?.first)
+    #expect(object.keys.sorted() == fields && claim["kind"] as? String == "roleChanged" && claim["term"] as? Int == 1)
   }
 
   @Test("What is missing is said as text and as JSON") func missing() throws {

@@ -4,8 +4,7 @@ import RaftSimulation
 
 @testable import RaftExplanation
 
-/// Takes an answer to "why not" at its word: what would do it is done, and then it has happened; where nothing would, all that is on its way does not.
-/// It looks at states alone, and knows nothing of how the answer was found.
+/// Follows an answer to "why not" and checks the resulting state, without using the search that produced the answer.
 struct AnswerWitness {
   /// How many sets, waits and denials were tried.
   private(set) var counts: [String: Int] = [:]
@@ -50,7 +49,7 @@ struct AnswerWitness {
     return Self.hasHappened(answer.subject, in: after.cluster) ? nil : "\(ticks) ticks are not enough"
   }
 
-  /// What else brings an election about where nothing is said to: a transfer, or campaigns, now or after a time.
+  /// If the answer offers no way to get elected, tries a transfer and several campaigns.
   private static func election(of subject: WhyNot.Subject, _ run: Run) -> String? {
     guard case .elect(let node) = subject else { return nil }
     let attempts: [(String, [Input])] = [
@@ -66,7 +65,7 @@ struct AnswerWitness {
     return nil
   }
 
-  /// A value that stood in a log, and in whose place an elected node has another; nil where there is none.
+  /// A value that was in a log and that the elected node has replaced, if there is one.
   private static func loss(by subject: WhyNot.Subject, _ before: Cluster, _ after: Cluster) -> String? {
     guard case .elect(let id) = subject, let log = after.node(id)?.raft?.replica.log else { return nil }
     let leading = leader(of: before)?.raft?.replica.log
@@ -75,7 +74,7 @@ struct AnswerWitness {
         guard let entry = own.entry(at: index), !entry.data.isEmpty, let rival = log.entry(at: index), rival.data != entry.data else {
           continue
         }
-        // What had no future before is not lost by this.
+        // An entry that was already doomed does not count.
         let standing = [leading?.entry(at: index), before.commits[index]?.entry].compactMap { $0 }
         if standing.allSatisfy({ $0.data == entry.data }) { return EntryValue(entry).phrase }
       }
@@ -83,7 +82,7 @@ struct AnswerWitness {
     return nil
   }
 
-  /// What is committed fast, though nothing is said to be able to.
+  /// Checks that no proposal commits on the fast track if the answer says that none would.
   private static func falseShortage(_ answer: WhyNot, _ run: Run) -> String? {
     guard answer.subject == .fastTrack, answer.headline.contains("would not commit on it") else { return nil }
     for node in run.cluster.nodes where node.isAlive {
@@ -96,7 +95,7 @@ struct AnswerWitness {
     return nil
   }
 
-  /// The value that a question about an index is about: what its leader has put there, or without a leader the only value that any node holds there.
+  /// The entry that a question about an index refers to: the leader's or, without a leader, the only one that any node has.
   private static func meant(by subject: WhyNot.Subject, in cluster: Cluster) -> Entry? {
     guard case .commit(let index, nil) = subject else { return nil }
     if let leader = cluster.leader.flatMap(cluster.node) { return leader.raft?.replica.log.entry(at: index) }
@@ -110,7 +109,7 @@ struct AnswerWitness {
     return (log ?? []) + node.disk.slots
   }
 
-  /// What is committed in the place of the value that is meant, if anything is.
+  /// The value that was committed instead of the expected one, if any.
   private static func replacement(of meant: Entry?, _ subject: WhyNot.Subject, in cluster: Cluster) -> String? {
     guard case .commit(let index, _) = subject, let meant, let record = cluster.commits[index] else { return nil }
     return record.entry.data == meant.data ? nil : record.tag
@@ -124,7 +123,7 @@ struct AnswerWitness {
     }
   }
 
-  /// The leader, unless most of its voters have seen a higher term: nobody follows it then.
+  /// The leader, unless most of its voters are in a higher term.
   private static func leader(of cluster: Cluster) -> SimulatedNode? {
     guard let leader = cluster.leader.flatMap(cluster.node), let status = leader.raft?.basicStatus else { return nil }
     let config = leader.raft?.replica.tracker.config.voters

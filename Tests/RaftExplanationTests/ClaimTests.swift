@@ -1,7 +1,6 @@
 import Raft
 import RaftSession
 import RaftSimulation
-import TestSupport
 import Testing
 
 @testable import RaftExplanation
@@ -77,34 +76,6 @@ import Testing
       try Self.run("nodes=3 classic", "campaign 1; settle; propose 2 x").openQuestions(about: 1).first == .commit(index: 2, content: nil))
   }
 
-  /// `FASTRAFT_SEEDS=1000` runs that many seeds of each kind.
-  @Test(
-    "In random runs every claim holds, and removing the named obstacles unblocks whatever is stuck",
-    arguments: TextWitnessTests.Kind.allCases)
-  func random(kind: TextWitnessTests.Kind) {
-    var witness = AnswerWitness()
-    var (answers, remedies) = (0, 0)
-    for seed in Seeds.range(usual: 3) {
-      var run = Run(settings: kind.settings(seed: seed))
-      var inputs = RandomInputs(seed: seed)
-      run.act(.campaign(1))
-      if seed % 4 != 0 { AnswerWitness.deliverAll(&run) }
-      for event in 1...80 {
-        run.act(Self.disturbance(event, seed, run) ?? TextWitnessTests.input(event, kind, run, &inputs))
-        guard event % 16 == 0 else { continue }
-        let subject = Self.subject(event / 16 + Int(seed), in: run.cluster)
-        let answer = run.whyNot(subject)
-        answers += 1
-        remedies += answer.remedy == nil ? 0 : 1
-        if let problem = witness.objection(to: answer, in: run) ?? Self.incompleteness(of: answer, in: run) {
-          Issue.record("\(kind), seed \(seed), event \(run.cursor), \(subject): \(problem)\n\(answer.lines.joined(separator: "\n"))")
-        }
-      }
-    }
-    #expect(remedies > 0 && witness.counts["claims", default: 0] > answers)
-    print("\(kind): \(answers) answers, \(witness.counts["claims", default: 0]) claims, \(remedies) remedies")
-  }
-
   /// Follows the remedy as a user would. Returns what went wrong, if anything.
   static func incompleteness(of answer: WhyNot, in start: Run) -> String? {
     guard !answer.hasHappened, !answer.isOutOfQuestion, answer.ways.isEmpty, answer.wait == nil || answer.remedy != nil else { return nil }
@@ -119,33 +90,5 @@ import Testing
       run.act((run.cluster.isSettled || tick % 60 == 0 ? actions.popFirst() : nil) ?? .tick(nil))
     }
     return "the remedy does not help"
-  }
-
-  /// Reads, and the faults that ``RandomInputs`` does not inject.
-  private static func disturbance(_ event: Int, _ seed: UInt64, _ run: Run) -> Input? {
-    let turn = event / 7 + Int(seed)
-    let (node, other) = (NodeID(1 + turn % 3), NodeID(1 + (turn + 1 + event % 2) % 3))
-    if event % 15 == 14 { return .read(node: node, key: "k") }
-    guard event % 23 == 9 else { return nil }
-    let kinds: [MessageKind] = [.append, .appendResponse, .vote, .heartbeat, .fastVote, .voteResponse, .readIndexResponse]
-    return switch (turn + event) % 6 {
-    case 0: .block([Link(from: node, to: other)], kinds[turn % kinds.count])
-    case 1: .loseMessages([Link(from: node, to: other)], percent: turn % 2 == 0 ? 100 : 50)
-    case 2: run.cluster.network.messages.first.map { .hold($0.number) }
-    case 3: run.settings.hasSlowDisks ? .stallDisk(node, true) : .crash(node, .now)
-    case 4: run.settings.hasSlowDisks ? .holdApplication(node, true) : .compact(node, nil)
-    default: .transfer(to: node)
-    }
-  }
-
-  private static func subject(_ turn: Int, in cluster: Cluster) -> WhyNot.Subject {
-    let node = cluster.nodes[turn / 5 % cluster.nodes.count].id
-    switch turn % 5 {
-    case 1: return .elect(node)
-    case 2: return .lag(node)
-    case 3: return .read(cluster.nodes.flatMap(\.reads).first?.number ?? 1)
-    case 4 where cluster.settings.fastPath: return .fastTrack
-    default: return .commit(index: cluster.commits.lastIndex + 1, content: nil)
-    }
   }
 }

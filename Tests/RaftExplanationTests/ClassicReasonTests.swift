@@ -3,8 +3,8 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// What is said of classic Raft: commits of older terms, joint configurations, conflicts, elections that are lost.
-@Suite("Reasons of classic Raft") struct ClassicReasonTests {
+/// Commits from older terms, joint configurations, conflicts and lost elections.
+@Suite("Explanations of classic Raft") struct ClassicReasonTests {
   private func run(_ cluster: String, _ lines: String) throws -> Run {
     let scenario = try Scenario.parse("# A test\ncluster \(cluster)\n", file: "test")
     var run = Run(settings: scenario.settings)
@@ -33,7 +33,7 @@ import Testing
     deliver 2>1 MsgAppResp
     """
 
-  @Test("Figure 8: an entry of an older term is not committed by counting, but with the next of the leader's own") func olderTerm() throws {
+  @Test("Figure 8: an entry from an older term commits only along with one from the leader's term") func olderTerm() throws {
     let answer = try run("nodes=3 classic message=0", figure8).whyNot(.commit(index: 2, content: nil))
     #expect(!answer.hasHappened && answer.rule == .commitRule)
     #expect(
@@ -42,14 +42,14 @@ import Testing
         + "so S1 will treat it as committed once index 3 commits.")
     #expect(answer.needs.map(\.text) == ["Acknowledgements of index 3: 1 of the 2 needed (S1)"])
     #expect(!answer.lines.contains { $0.hasSuffix("enough") || $0.contains("fast") })
-    // What it says would be enough is.
+    // The suggested way really commits the entry.
     var after = try run("nodes=3 classic message=0", figure8)
     let way = try #require(answer.ways.first)
     after.carryOut(way)
     #expect(after.cluster.commits[2]?.tag == "x" && after.cluster.commits[3] != nil)
   }
 
-  @Test("The same of several entries, and of five nodes, a majority of which has them") func olderTerms() throws {
+  @Test("Figure 8 with five nodes and several older entries on a majority") func olderTerms() throws {
     let run = try run(
       "nodes=5 classic message=0",
       """
@@ -79,7 +79,7 @@ import Testing
     }
   }
 
-  @Test("An entry of the leader's own term is counted by itself, without a word of the fast track") func ownTerm() throws {
+  @Test("An entry from the leader's term is counted directly, with no mention of the fast track") func ownTerm() throws {
     let run = try run("nodes=3 classic", "campaign 1\nsettle\npropose 1 x")
     let answer = run.whyNot(.commit(index: 2, content: nil))
     #expect(answer.headline == "Index 2 is not committed." && answer.rule == .commitRule)
@@ -95,7 +95,7 @@ import Testing
     settle
     """
 
-  @Test("A leader in a joint configuration steps down by halves") func quorumLost() throws {
+  @Test("A leader in a joint configuration steps down if either half lacks a quorum") func quorumLost() throws {
     let run = try run("nodes=3 classic checkquorum", joint + "\ncut 1-5 1-6\nplay 200")
     let line = try #require(texts(run).first { $0.hasPrefix("loses its quorum") })
     #expect(line == "loses its quorum: it has heard from 2 of the 4 new voters (3 needed), 3 of the 3 old voters (2 needed)")
@@ -105,7 +105,7 @@ import Testing
     #expect(why.arithmetic == ["2 < 3 (new voters)", "3 ≥ 2 (old voters)"])
   }
 
-  @Test("A candidate in a joint configuration counts each half, and is elected by both only") func jointElection() throws {
+  @Test("A candidate in a joint configuration needs a quorum in each half") func jointElection() throws {
     let run = try run(
       "nodes=3 classic", joint + "\ncrash 1\ncampaign 4\ndeliver all MsgVote\ndeliver 5>4 MsgVoteResp\ndeliver 6>4 MsgVoteResp")
     let text = try #require(texts(run).last { $0.hasPrefix("counts S6's") })
@@ -113,12 +113,12 @@ import Testing
       text
         == "counts S6's vote: new voters: 3 for, 0 against, 3 needed; old voters: 0 for, 0 against, 2 needed; it needs a majority of both")
     let why = try #require(run.explainWhy(event: run.cursor, part: 1))
-    #expect(why.paragraph.contains("It needs 2 more votes from the old voters."))
+    #expect(why.paragraph.contains("S4 needs 2 more votes from the old voters."))
     #expect(why.arithmetic == ["3 ≥ 3 (new voters)", "0 < 2 (old voters)"])
     #expect(run.cluster.node(4)?.raft?.basicStatus.softState.role == .candidate)
   }
 
-  @Test("What nobody has proposed is said to be missing once, and no member is blamed for it") func nothingProposed() throws {
+  @Test("An index without a proposal is reported once, and no node is blamed") func nothingProposed() throws {
     let answer = try run("nodes=3 classic", joint).whyNot(.commit(index: 9, content: nil))
     #expect(answer.needs.map(\.text) == ["S1 has no entry at index 9 yet"] && answer.obstacles.isEmpty)
   }
@@ -130,9 +130,9 @@ import Testing
     #expect(text.contains("of 3 old voters have it (2 needed)"), "\(text)")
   }
 
-  // MARK: - Elections that are lost, and conflicts
+  // MARK: - Lost elections and conflicts
 
-  @Test("With four nodes two refusals are a defeat, and said so at once") func defeat() throws {
+  @Test("With four nodes, two refusals lose the election") func defeat() throws {
     let run = try run(
       "nodes=4 classic",
       """
@@ -151,11 +151,11 @@ import Testing
     let event = run.cursor
     let part = try #require(run.lines(of: event).firstIndex { $0.text.hasPrefix("counts S3's refusal") })
     let why = try #require(run.explainWhy(event: event, part: part))
-    #expect(why.paragraph.hasSuffix("Too many voters have refused, so the election is lost."), "\(why.paragraph)")
+    #expect(why.paragraph.hasPrefix("Too many voters have refused, so the election is lost."), "\(why.paragraph)")
     #expect(run.cluster.node(4)?.raft?.basicStatus.softState.role == .follower)
   }
 
-  @Test("What a new leader's entries replace is named, with its term") func conflict() throws {
+  @Test("Entries that a new leader overwrites are listed with their term") func conflict() throws {
     let run = try run(
       "nodes=3 classic",
       """
@@ -176,12 +176,12 @@ import Testing
     #expect(run.cluster.violations.isEmpty)
   }
 
-  @Test("Nothing is cut where logs only grow") func noConflict() throws {
+  @Test("No truncation is reported if logs only grow") func noConflict() throws {
     let run = try run("nodes=3 classic", "campaign 1\nsettle\npropose 1 x\npropose 2 y\nsettle")
     #expect(!texts(run).contains { $0.hasPrefix("discards ") })
   }
 
-  @Test("On the fast track an entry that a new leader only stamps anew is not cut") func restamped() throws {
+  @Test("On the fast track, an entry that only gets a new term is not reported as truncated") func restamped() throws {
     let run = try run(
       "nodes=3 fast",
       """
@@ -200,7 +200,7 @@ import Testing
     #expect(run.cluster.commits[2]?.tag == "x")
   }
 
-  @Test("Where only the leader's no-op is missing, the leader's gate is cited, not the membership") func closedByNoop() throws {
+  @Test("An uncommitted no-op cites the leader's gate, not the membership rule") func closedByNoop() throws {
     let run = try run("nodes=3 fast", "campaign 1\ndeliver all MsgVote\ndeliver all MsgVoteResp")
     #expect(run.whyNot(.commit(index: 2, content: nil)).rule == .r3)
   }

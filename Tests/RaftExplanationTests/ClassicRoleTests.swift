@@ -5,11 +5,11 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// What is said of nodes that lead, stand, follow or learn in classic Raft, and in which words.
+/// The wording for leaders, candidates, followers and learners in classic Raft.
 @Suite("Roles in classic Raft") struct ClassicRoleTests {
-  // MARK: - Who leaves a leadership, and why
+  // MARK: - Stepping down
 
-  @Test("A deposed leader is told by what deposed it, with both terms") func deposed() throws {
+  @Test("A deposed leader's line names the cause and both terms") func deposed() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 1>2 1>3\ncampaign 2\nsettle")
     let line = try story.line { $0.hasPrefix("steps down") }
     #expect(line.text == "steps down as leader of term 1: it has seen term 2" && line.node == 1 && line.rule == .terms)
@@ -17,7 +17,7 @@ import Testing
     #expect(why.paragraph.hasPrefix("S1 was the leader of term 1 and received a message from term 2.") && why.arithmetic == ["2 > 1"])
   }
 
-  @Test("A candidate that is refused loses, one that hears of a leader gives up") func lost() throws {
+  @Test("A refused candidate loses, and one that hears from a leader gives up") func lost() throws {
     let behind = "campaign 1\nsettle\nisolate 3\npropose 1 x\nsettle\nheal\ncampaign 3\ndeliver all MsgVote\ndeliver all MsgVoteResp"
     let loser = try Story("nodes=3 classic", behind)
     #expect(try loser.line { $0.contains("counts S2's refusal") }.text.hasSuffix("; it can no longer win"))
@@ -26,7 +26,7 @@ import Testing
     #expect(try other.line { $0.hasPrefix("gives up") }.text == "gives up its campaign for term 1: S1 is the leader of term 1")
   }
 
-  @Test("What a node lacks that has started no election is told behind its campaign, and of one that could not win why") func notYetStood()
+  @Test("For a node that is not campaigning, the answer assumes a campaign and explains why it would fail") func notYetStood()
     throws
   {
     let story = try Story("nodes=4 classic", "campaign 1\ndeliver 1>2 MsgVote")
@@ -48,7 +48,7 @@ import Testing
     #expect(story.run.cluster.node(3)?.raft?.replica.term == 1)
   }
 
-  @Test("Whose lease keeps a node from answering is said: its leader's, or its own") func leases() throws {
+  @Test("An ignored vote request names the lease: the leader's or the node's own") func leases() throws {
     let story = try Story("nodes=3 classic checkquorum", "campaign 1\nsettle\ncampaign 2\ndeliver all MsgVote")
     let own = try story.line { $0.contains("as long as it leads") }
     let leaders = try story.line { $0.contains("whose lease") }
@@ -66,9 +66,9 @@ import Testing
     #expect(story.run.whyNot(.elect(4)).headline == "S4 is not the leader. It is a learner, and only voters can be elected.")
   }
 
-  // MARK: - Ties
+  // MARK: - Split votes
 
-  @Test("A tie that nobody can win is said when the last vote is given, before any refusal has arrived") func tie() throws {
+  @Test("A split vote is reported when the last vote is cast, before any refusal arrives") func tie() throws {
     let story = try Story("nodes=4 classic", "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 2>4 MsgVote")
     let line = try story.line { $0.hasPrefix("no candidate can win") }
     #expect(line.text == "no candidate can win term 1: S1 has 2 votes, S2 has 2 votes; 3 are needed" && line.event == story.run.cursor)
@@ -81,7 +81,7 @@ import Testing
     #expect(answer.opening == [.campaign(1)] && answer.ways.count == 3)
   }
 
-  @Test("Three candidates of three, and six nodes in halves", arguments: [(3, "1 vote"), (6, "3 votes")]) func ties(
+  @Test("Split votes among three candidates, and between two halves of six nodes", arguments: [(3, "1 vote"), (6, "3 votes")]) func ties(
     nodes: Int, votes: String
   )
     throws
@@ -94,14 +94,14 @@ import Testing
     #expect(try story.line { $0.hasPrefix("no candidate can win") }.text.contains("S1 has \(votes), S2 has \(votes)"))
   }
 
-  @Test("As long as one vote is left that decides, nothing is said of a tie") func noTie() throws {
+  @Test("No split vote is reported while a deciding vote is left") func noTie() throws {
     let story = try Story("nodes=5 classic", "campaign 1\ncampaign 2\ndeliver 1>3 MsgVote\ndeliver 2>4 MsgVote")
     #expect(!story.texts.contains { $0.hasPrefix("no candidate can win") })
   }
 
   // MARK: - Members without a leader
 
-  @Test("A committed member is one while nobody leads") func members() throws {
+  @Test("Committed membership changes are shown while there is no leader") func members() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nadd 4\nsettle\nadd 5\nsettle\nremove 2\nsettle\ncrash 1")
     let view = story.run.view()
     #expect(view.leader == nil && view.members.voters == [1, 3, 4, 5])
@@ -110,7 +110,7 @@ import Testing
 
   // MARK: - Words and rules
 
-  @Test("A classic cluster is told without a word of the fast track, and cites rules of Raft only") func classicWords() throws {
+  @Test("A classic cluster is explained without the terms and rules of the fast track") func classicWords() throws {
     var cited: Set<Rule> = []
     for seed in 1...Seeds.count(usual: 3) {
       var settings = RandomInputs.settings(seed: seed, fastPath: false)
@@ -139,7 +139,7 @@ import Testing
   }
 
   @Test(
-    "A rule that is switched off is named where it is broken, and by the reasons that rest on it",
+    "A disabled rule is named in the violation and in its explanation",
     arguments: ["break-m1", "break-m4", "break-m12"])
   func switchedOff(name: String) throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
@@ -152,9 +152,9 @@ import Testing
     #expect(why.rule == line.rule && why.rule?.name == mutant.rule && why.paragraph.contains(mutant.consequence))
   }
 
-  // MARK: - Small texts
+  // MARK: - Messages to the user
 
-  @Test("What is wrong with a line is said in the words of the line") func mistakes() throws {
+  @Test("Command errors use the terms of the command") func mistakes() throws {
     #expect(throws: CommandSyntaxError.self) { _ = try ScenarioSettings.parse("cluster fast classic") }
     do { _ = try Command.parse("deliver 1>2 MsgFoo") } catch {
       #expect(error.description.hasPrefix("unknown message kind \"MsgFoo\"; expected one of MsgProp, MsgApp, MsgAppResp, "))
@@ -165,7 +165,7 @@ import Testing
     do { try run.perform(line: "expect messages 3 MsgVote") } catch { #expect(error.message.hasSuffix("but 1 such message is in flight")) }
   }
 
-  @Test("A cluster that is not at rest says who is not, and why; one at rest says nothing") func unrest() throws {
+  @Test("A cluster that has not settled reports which nodes are busy and why") func unrest() throws {
     var story = try Story("nodes=3 classic learners=1", "campaign 1\nsettle")
     #expect(story.run.cluster.unrest.isEmpty && story.run.cluster.isSettled)
     try story.perform("propose 1 x\ndeliver 1>2 MsgApp")

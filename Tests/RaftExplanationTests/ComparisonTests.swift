@@ -22,7 +22,7 @@ import Testing
     #expect(run.compare(5, 5).headline == "event 5 of main and event 5 of main are identical")
   }
 
-  @Test("Two branches part at the first event after which their states differ, and it says what each did") func branches() throws {
+  @Test("Two branches diverge at the first event after which their states differ") func branches() throws {
     var run = try run("propose 2 a")
     let fork = run.cursor
     try run.perform(line: "deliver 2>3 MsgFastProp")
@@ -39,7 +39,7 @@ import Testing
     #expect(run.compare(branch: 9) == nil)
   }
 
-  @Test("Branches are compared at the same event: the one where a person is, or the last one they both have") func sameMoment() throws {
+  @Test("Branches are compared at the cursor, or at the last event that both have") func sameMoment() throws {
     var run = try run("propose 2 a", "settle")
     let (end, fork) = (run.eventCount, run.eventCount - 9)
     run.seek(to: fork)
@@ -60,11 +60,11 @@ import Testing
     #expect(run.compare(1, 2).momentText == nil)
   }
 
-  @Test("Branches that do different things without effect part only where the states do") func lateParting() throws {
+  @Test("Different commands without an effect are not a divergence") func lateParting() throws {
     var run = try run("propose 2 a", "tick 3")
     let fork = run.cursor - 3
     run.seek(to: fork)
-    // A message that is not in flight: the event does nothing but be counted.
+    // The message is not in flight, so the event has no effect.
     run.act(.drop(9_999))
     try run.perform(line: "tick")
     let parting = try #require(run.compare(branch: 0)?.parting)
@@ -78,7 +78,7 @@ import Testing
     #expect(try #require(run.compare(branch: ticked)).differences.isEmpty)
   }
 
-  @Test("Branches of branches part where their lines do") func nested() throws {
+  @Test("Nested branches diverge where their histories do") func nested() throws {
     var run = try run("propose 2 a", "tick 5")
     run.seek(to: 30)
     run.act(.crash(4, .now))
@@ -92,7 +92,7 @@ import Testing
     #expect(try #require(run.compare(branch: 2)?.parting).event == 31)
   }
 
-  @Test("States are the same in every respect just when their fingerprints are") func digests() {
+  @Test("States have no differences exactly when their fingerprints are equal") func digests() {
     var differing = 0
     for seed in UInt64(1)...6 {
       var run = Run(settings: RandomInputs.settings(seed: seed))
@@ -111,7 +111,7 @@ import Testing
     #expect(differing > 30)
   }
 
-  @Test("The tree draws each branch below the one that it left") func tree() throws {
+  @Test("The tree draws each branch below its parent") func tree() throws {
     var run = try run("tick 9")
     for event in [20, 10, 20] {
       run.checkout(0)

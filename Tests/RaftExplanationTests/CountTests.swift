@@ -5,8 +5,8 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-@Suite("The model of what is counted") struct CountTests {
-  @Test("Elections, acknowledgements and commits equal what arrived, after every event of random runs") func equalsMessages() {
+@Suite("The quorum counts of the view") struct CountTests {
+  @Test("Election, acknowledgement and commit counts match the delivered messages in random runs") func equalsMessages() {
     var seen = CountWitness.Counts()
     for seed in 1...Seeds.count(usual: 40) {
       var run = Run(settings: RandomInputs.settings(seed: seed, fastPath: seed % 2 == 0))
@@ -20,11 +20,11 @@ import Testing
         }
       }
     }
-    // Nothing above passes by there being nothing to compare.
+    // Make sure that the comparisons above were not vacuous.
     #expect(seen.elections > 100 && seen.entries > 100 && seen.commits > 400, "\(seen)")
   }
 
-  @Test("A joint configuration is counted half by half, and a write that waits for a slow disk is no acknowledgement yet")
+  @Test("Each half of a joint configuration is counted separately, and a queued write is not an acknowledgement")
   func halvesAndDisks() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 3, seed: 1, fastPath: false))
     try run.perform(line: "campaign 1")
@@ -50,7 +50,7 @@ import Testing
   }
 }
 
-/// Keeps by itself what arrived at whom.
+/// Independently tracks which messages each node received.
 private struct CountWitness {
   struct Counts { var elections = 0, entries = 0, commits = 0 }
 

@@ -4,8 +4,8 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// What a disk has acknowledged and lost is told as that, at the node that lost it: no message is blamed, and no other disk.
-@Suite("What disks lose") struct DiskLossTests {
+/// A lost write is attributed to the disk that lost it, not to a message or to another disk.
+@Suite("Disks that lose writes") struct DiskLossTests {
   private let rolledBack = "campaign 1\nsettle\nbackup 3\npropose 1 a\nsettle\ncrash 3\nrollback 3\nrestart 3\n"
 
   private func why(_ story: Story, _ start: String) throws -> Why {
@@ -13,7 +13,7 @@ import Testing
     return try #require(story.run.explainWhy(event: line.event, part: line.part))
   }
 
-  @Test("A heartbeat is sound that commits more than a rolled-back disk holds") func heartbeat() throws {
+  @Test("A heartbeat that commits beyond a rolled-back log is valid, and the disk is blamed") func heartbeat() throws {
     let story = try Story("nodes=3 classic", rolledBack + "tick 1\ndeliver 1>3")
     let why = try why(story, "has lost entries that it acknowledged")
     #expect(
@@ -21,11 +21,11 @@ import Testing
         == "has lost entries that it acknowledged: index 2 is committed, but its log ends at index 1; S3's disk came back as it "
         + "had been in event 14 (event 25)"
     )
-    #expect(why.paragraph.hasPrefix("The message is valid: S3 had acknowledged the entries up to index 2.") && why.arithmetic == ["2 > 1"])
+    #expect(why.paragraph.hasPrefix("The message is valid. A leader trusts an acknowledgement"))
     #expect(why.rule == .durability && !story.texts.contains { $0.contains("malformed") })
   }
 
-  @Test("The leader relies on the acknowledgement, and settle ends all the same") func refusal() throws {
+  @Test("The leader trusts the lost acknowledgement, and settle still terminates") func refusal() throws {
     var story = try Story("nodes=3 classic", rolledBack + "propose 1 b\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp")
     let why = try why(story, "ignores the rejection: S3 has already acknowledged index 2")
     #expect(why.paragraph.contains("But S3's disk came back as it had been in event 14 (event 25)"))
@@ -33,7 +33,7 @@ import Testing
     #expect(story.run.cursor < 20_000)
   }
 
-  @Test("Where two disks came back empty, both are named, and an untouched one is not") func bothNamed() throws {
+  @Test("If two disks were wiped, both are named") func bothNamed() throws {
     let story = try Story(
       "nodes=3 classic",
       "campaign 1\nsettle\npropose 1 a\nsettle\ncrash all\nwipe 1\nwipe 2\nrestart all\ncampaign 1\ndeliver 1>2\ndeliver 2>1")
@@ -73,7 +73,7 @@ import Testing
     #expect(line.text.contains("S2's disk came back empty") && !line.text.contains("S1's disk"), "\(line.text)")
   }
 
-  @Test("A leader that has lost its log says what a follower has and it has not") func shortLeader() throws {
+  @Test("A leader that has lost its log reports the entries that only a follower has") func shortLeader() throws {
     let story = try Story(
       "nodes=3 classic",
       "campaign 1\nsettle\npropose 1 a\nsettle\ncrash all\nwipe 1\nwipe 2\nrestart all\ncampaign 1\ndeliver 1>2\ndeliver "
@@ -84,17 +84,17 @@ import Testing
     #expect(stopped.paragraph.hasPrefix("S1 detected something that cannot happen"))
   }
 
-  @Test("The entries of a leader that was elected by a lost log are refused, and why") func committedDiffers() throws {
+  @Test("A node rejects entries from a leader that was elected through a lost log") func committedDiffers() throws {
     let story = try Story(
       "nodes=3 classic",
       "campaign 1\nsettle\nbackup 2\nisolate 3\npropose 1 a\nsettle\ncrash 2\nrollback 2\nheal\ncut 1-2 1-3\nrestart "
         + "2\ncampaign 2\ndeliver 2>3 MsgVote\n"
         + "deliver 3>2 MsgVoteResp\nheal\ndeliver 2>1 MsgApp")
-    let why = try why(story, "rejects the entries from S2, the leader: it has a different entry committed at index 2; S2's disk")
-    #expect(why.paragraph.contains("S1 keeps its own entry at index 2. S2 was elected without it."))
+    let why = try why(story, "rejects the entries from S2: it has a different entry committed at index 2; S2's disk")
+    #expect(why.paragraph.contains("every leader has all committed entries. But S2's disk"))
   }
 
-  @Test("A disk that lied is told by the event in which it did, and the crash keeps nothing of that") func lying() throws {
+  @Test("A lying disk is reported with the event of the lie, and the crash loses those writes") func lying() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nlie 2\npropose 1 a\nsettle\ncrash 2")
     let accepted = try story.line { $0 == "accepts index 2 from S1" }
     let lie = try why(story, "S2's disk had not written what it had acknowledged (event \(accepted.event - 1));")

@@ -4,8 +4,8 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// What is told of an event, and why it happened: about this message and these nodes, not about what is usual.
-@Suite("The reasons of single events") struct EventReasonTests {
+/// Explanations describe this message and these nodes, not the usual case.
+@Suite("Explanations of single events") struct EventReasonTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var cluster = "nodes=3 classic"
     let lines: String
@@ -19,7 +19,7 @@ import Testing
     + "deliver 1>3 MsgHeartbeat; deliver 3>1 MsgHeartbeatResp; deliver 1>3 MsgApp; deliver 3>1 MsgAppResp; cut 3>1; deliver 1>3 MsgSnap"
 
   static let cases = [
-    // Answers that a candidate does not count.
+    // Replies that a candidate does not count.
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle",
       said: ["ignores the reply: it has already won the pre-vote"], unsaid: ["election is over, and"]),
@@ -28,26 +28,26 @@ import Testing
       lines: "campaign 1; settle; propose 2 a; propose 2 b; deliver all MsgFastProp 2; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; "
         + "deliver 5>2 MsgVote; deliver all MsgVoteResp; deliver all MsgVoteResp",
       said: ["has part 1 of 2 of S2's reply; the vote counts once all parts have arrived"], unsaid: ["election is over"]),
-    // A snapshot that has arrived, and whose sender cannot hear of it.
+    // A snapshot that arrives, but whose confirmation cannot.
     Case(
       lines: snapshot,
       said: [
         "gets no confirmation of its snapshot from S3", "The snapshot covers all of them up to index 2",
         "S3 needs entries that S1 has compacted, so S1 sends a snapshot",
       ], unsaid: ["did not reach"]),
-    // A follower takes no more than its log is known to match, whatever its leader has said.
+    // A follower commits only as far as its log is known to match.
     Case(
       cluster: "nodes=3 classic message=0", lines: "campaign 1; settle; add 4; settle",
-      said: ["S1 is the leader, and reported commits up to index 2. S4's log is only known to match the leader's up to index 1"],
+      said: ["S1 is the leader, and reported commits up to index 2. S4's log is only known to match up to index 1"],
       unsaid: ["reported commits up to index 1. S4"]),
-    // A message without entries brings none.
+    // An empty append.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; tick 12; settle", said: ["sent no entries and only checked"]),
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; contend 2 a 3 b; drop all; crash 1; campaign 5; deliver 5>3 MsgVote; deliver 5>2 MsgVote; "
         + "deliver all MsgVoteResp",
-      said: ["any reported value is safe. The one with the most reports wins, and ties go to the lowest identifier"]),
+      said: ["nothing was committed there. The most reports win, and ties go to the lowest identifier"]),
     Case(
       cluster: "nodes=5 fast",
       lines: "campaign 1; settle; propose 2 a; deliver all MsgFastProp; deliver all MsgFastVote; compact 1",
@@ -72,7 +72,7 @@ import Testing
       said: ["replaces its log with the snapshot at index 2 (term 2) and discards ‘a’ at index 2"]),
   ]
 
-  @Test("Each says what is so", arguments: cases) func reasons(example: Case) throws {
+  @Test("The explanation describes the specific event", arguments: cases) func reasons(example: Case) throws {
     let run = try Story(example.cluster, example.lines.replacingOccurrences(of: "; ", with: "\n")).run
     let text = (1...run.cursor).flatMap { run.answer(.event($0, part: nil)).lines }.joined(separator: "\n")
     for words in example.said { #expect(text.contains(words), "\(text)") }

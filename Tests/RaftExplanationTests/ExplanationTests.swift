@@ -1,11 +1,12 @@
 import Raft
-import RaftExplanation
 import RaftSession
 import RaftSimulation
 import Testing
 
+@testable import RaftExplanation
+
 @Suite("Explanations") struct ExplanationTests {
-  /// Runs lines and gives back the text of every line of the event log.
+  /// Runs commands and returns the event log.
   private func log(_ lines: [String], settings: ClusterSettings = ClusterSettings(seed: 7)) throws -> [EventLine] {
     var run = Run(settings: settings)
     for line in lines { try run.perform(line: line) }
@@ -29,7 +30,7 @@ import Testing
     #expect(decision.text == "puts ‘a’ at index 2: 3 of 5 voters have voted, enough to choose. ‘a’ has every vote so far")
   }
 
-  @Test("What a leader appends is named before its slow disk has written it") func unwritten() throws {
+  @Test("An appended entry is named before a slow disk has written it") func unwritten() throws {
     var settings = ClusterSettings(nodeCount: 3, seed: 7)
     settings.hasSlowDisks = true
     let lines = try log(["campaign 1", "settle", "add 4"], settings: settings)
@@ -41,7 +42,7 @@ import Testing
     #expect(find("commits ‘a’ at index 2 on the classic track: 3 of 5 voters have it (3 needed)", in: lines)?.kind == .classicCommit)
   }
 
-  @Test("A recovery tells who reported the value, and whether it had to be taken") func recovery() throws {
+  @Test("A recovery names the voters that reported the value, and whether it had to be kept") func recovery() throws {
     let lines = try log([
       "campaign 1", "settle", "propose 3 a", "deliver all MsgFastProp", "deliver all MsgFastVote", "crash 1", "drop all from 1",
       "campaign 5",
@@ -54,7 +55,7 @@ import Testing
     #expect(find("reports 1 entry above index 1", in: lines)?.rule == .r9)
   }
 
-  @Test("In classic mode values are named too, though nothing carries an identifier") func classicValues() throws {
+  @Test("Values are named in classic mode too, where entries have no identifiers") func classicValues() throws {
     let lines = try log(
       ["campaign 1", "settle", "propose 3 a", "settle"], settings: ClusterSettings(nodeCount: 3, seed: 7, fastPath: false))
     #expect(find("appends ‘a’ at index 2 (term 1)", in: lines) != nil)
@@ -62,7 +63,7 @@ import Testing
     #expect(!lines.contains { $0.text.contains("?") })
   }
 
-  @Test("Every kind of decision has a sentence of its own, without identifiers that mean nothing to a person") func everyDecision() throws {
+  @Test("Every kind of decision has its own sentence, without internal identifiers") func everyDecision() throws {
     let content = ContentID(node: 3, incarnation: 1, sequence: 1)
     let last = EntryPosition(term: 1, index: 4)
     let report = HintReport(voter: 2, content: content, term: 1, insertedBy: .self)
@@ -86,7 +87,7 @@ import Testing
         .fastProposed(index: 5, content: content, attempt: 2), .classicProposed(leader: 2, reason: .off),
         .classicProposed(leader: 2, reason: .gateClosed), .classicProposed(leader: 2, reason: .contention(quiet: 0, caution: 2)),
         .classicProposed(leader: 2, reason: .windowFull),
-        .classicProposed(leader: 2, reason: .confChange), .classicProposed(leader: nil, reason: .noLeader),
+        .classicProposed(leader: 2, reason: .confChange),
         .slotFilled(index: 5, content: content, proposer: 3, lastLeaderTerm: 1, term: 1),
         .slotTaken(index: 5, held: content, proposed: content),
         .slotRefused(index: 5, content: content, reason: .covered(7, by: .none)),
@@ -98,6 +99,7 @@ import Testing
         .decided(index: 5, content: content, votesForContent: 2, votes: 3, ownSlot: .none, voters: 5, cause: .quorum(3)),
         .decided(index: 5, content: content, votesForContent: 2, votes: 2, ownSlot: .none, voters: 5, cause: .overdue(ticks: 2)),
         .decided(index: 5, content: content, votesForContent: 2, votes: 2, ownSlot: .none, voters: 5, cause: .classicFollows),
+        .decided(index: 5, content: content, votesForContent: 2, votes: 2, ownSlot: .none, voters: 5, cause: .eager),
         .decided(index: 5, content: content, votesForContent: 2, votes: 2, ownSlot: .none, voters: 5, cause: .askedAlone),
         .decided(index: 5, content: content, votesForContent: 2, votes: 2, ownSlot: .none, voters: 5, cause: .fastTrackClosed),
         .committedFast(index: 5, content: content, holders: [1, 2, 3, 4], votesForContent: 4, quorum: 4, voters: 5),
@@ -123,7 +125,7 @@ import Testing
     var texts: Set<String> = []
     for decision in decisions {
       let record = EventRecord(number: 1, input: .heal, time: 0, facts: [.decision(1, decision)])
-      let line = try #require(Explainer(run.cluster).lines(of: record).first)
+      let line = try #require(run.lines(of: record).first)
       #expect(line.text != "\(decision)", "\(decision) has no sentence")
       #expect(!line.text.contains("ContentID") && !line.text.contains { "⌊⌈·".contains($0) })
       #expect(!line.text.contains("3.1.1"), "\(line.text) shows an identifier where the value is known")
@@ -132,7 +134,7 @@ import Testing
   }
 
   @Test("Every rule has its number, a title and one sentence") func rules() {
-    let numbered = (1...18).map { "R\($0)" } + (1...7).map { "L\($0)" }
+    let numbered = (1...18).map { "R\($0)" } + (1...7).map { "L\($0)" } + ["E1"]
     #expect(Rule.allCases.filter { !$0.isOfRaft }.map(\.name) == numbered)
     for rule in Rule.allCases {
       #expect(rule.sentence.hasSuffix("."))
@@ -144,7 +146,7 @@ import Testing
     #expect(Rule(name: "R19") == nil)
   }
 
-  @Test("Every rule of Raft says where it stands, and is found by its name however it is written") func rulesOfRaft() {
+  @Test("Every Raft rule has sources, and is found by name regardless of case and punctuation") func rulesOfRaft() {
     for rule in Rule.allCases where rule.isOfRaft {
       let sources = rule.sources ?? ""
       #expect(sources.contains("etcd/raft") && (sources.contains("aper §") || sources.contains("thesis ")), "\(rule.name): \(sources)")
@@ -155,7 +157,7 @@ import Testing
     #expect(Glossary.suggestions(for: "commit").contains("commit rule"))
   }
 
-  @Test("Faults and orders are told in plain words") func faults() throws {
+  @Test("Faults and commands are described in plain words") func faults() throws {
     let lines = try log([
       "campaign 1", "settle", "propose 3 a", "drop 3>2 MsgFastProp", "hold 3>4 MsgFastProp", "release all", "cut 1 2", "mend 1 2",
       "crash 4 before write", "deliver 3>4 MsgFastProp", "restart 4", "fast off", "snapshot 1", "read 2 k", "settle",
@@ -171,7 +173,7 @@ import Testing
     }
   }
 
-  @Test("Where a rule is broken, a commit is told with the value and the numbers of the node that commits")
+  @Test("With a rule disabled, a commit shows the committing node's own value and counts")
   func otherCommits() throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named("break-m1")).scenario(), file: "break-m1")
     runner.runToEnd()

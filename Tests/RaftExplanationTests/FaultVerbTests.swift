@@ -4,11 +4,11 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Words for faults that people meet: disks, filters, leaders that are asked after their time; and for schedules that wait for something.
-@Suite("Verbs for faults and for waiting") struct FaultVerbTests {
+/// Commands that inject faults, address old leaders or wait for a condition.
+@Suite("Commands for faults and for waiting") struct FaultVerbTests {
   // MARK: - Disks
 
-  @Test("A stalled disk writes nothing while the others go on, and catches up afterwards") func stalled() throws {
+  @Test("A stalled disk writes nothing while the others continue, and catches up afterwards") func stalled() throws {
     var story = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle\nstall 3 on\npropose 1 a\nsettle\nplay 30")
     #expect(story.run.cluster.commits[2]?.tag == "a" && story.run.cluster.node(3)?.disk.lastIndex() == 1)
     #expect(throws: CommandFailure.self) { try story.perform("persist 3") }
@@ -16,7 +16,7 @@ import Testing
     #expect(story.run.cluster.node(3)?.disk.lastIndex() == 2 && story.run.cluster.violations.isEmpty)
   }
 
-  @Test("With two of three disks stalled nothing commits, and the cluster rests without a quorum") func stalledQuorum() throws {
+  @Test("With two of three disks stalled, the cluster settles without committing") func stalledQuorum() throws {
     let story = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle\nstall 2 on\nstall 3 on\npropose 1 a\nsettle")
     #expect(story.run.cluster.commits[2] == nil)
   }
@@ -24,7 +24,7 @@ import Testing
   private let lost =
     "campaign 1\nsettle\nlie 2\npropose 1 x\ndeliver 1>2 MsgApp\ndeliver 2>1 MsgAppResp\nexpect committed 2 x\ncrash 2\ncrash 1\n"
 
-  @Test("What a disk has acknowledged and lost is told as its fault, not Raft's") func lying() throws {
+  @Test("A lost acknowledged write is blamed on the disk, not on Raft") func lying() throws {
     let story = try Story("nodes=3 classic", lost + "drop all\nrestart 2\ncampaign 2\ndeliver 2>3 MsgVote\ndeliver 3>2 MsgVoteResp")
     #expect(
       try story.line { $0.contains("had not written what it had acknowledged") }.text.contains("its log ended at 2, and ends at 1 now"))
@@ -41,25 +41,25 @@ import Testing
     #expect(try story.line { $0.contains("one-vote") }.text.hasPrefix("SAFETY BROKEN: one-vote"))
   }
 
-  @Test("A wiped disk has forgotten its vote: nobody is said to vote for a node that is not there") func forgottenVote() throws {
+  @Test("A wiped disk forgets its vote, and no line mentions a nonexistent node") func forgottenVote() throws {
     let story = try Story(
       "nodes=3 classic slow-disks", "campaign 1\nsettle\ncrash 2\nwipe 2\nrestart 2\ntick\ndeliver 1>2 MsgHeartbeat\npersist 2")
     #expect(!story.texts.contains { $0.contains("S0") })
     #expect(try story.line { $0.contains("one-vote") }.text.contains("S2 "))
   }
 
-  @Test("A disk that had nothing to write before the crash is blamed for nothing") func noLie() throws {
+  @Test("A lying disk that wrote nothing is not blamed") func noLie() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nlie 2\ncrash 2\nrestart 2\nsettle")
     #expect(story.run.cluster.diskFaults.isEmpty && !story.texts.contains { $0.contains("acknowledged (") })
   }
 
-  @Test("A copy that equals the disk, and an empty disk in place of an empty one, have lost nothing") func sameDisk() throws {
+  @Test("Replacing a disk with an identical one loses nothing") func sameDisk() throws {
     let story = try Story(
       "nodes=3 classic", "crash 3\nwipe 3\nrestart 3\ncampaign 1\nsettle\nbackup 2\ncrash 2\nrollback 2\nrestart 2\nsettle")
     #expect(story.run.cluster.diskFaults.isEmpty && story.texts.count { $0.hasSuffix("nothing is lost") } == 2)
   }
 
-  @Test("A wiped disk, and an old one", arguments: ["wipe 2", "rollback 2"]) func replaced(verb: String) throws {
+  @Test("Wiping and rolling back a disk", arguments: ["wipe 2", "rollback 2"]) func replaced(verb: String) throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nbackup 2\npropose 1 x\nsettle\ncrash 2\n\(verb)\nrestart 2")
     #expect(story.run.cluster.node(2)?.disk.lastIndex() == (verb == "wipe 2" ? 0 : 1))
     #expect(story.run.cluster.diskFaults.count == 1 && story.texts.contains { $0.contains("disks never lose acknowledged writes") })
@@ -69,10 +69,10 @@ import Testing
 
   // MARK: - Filters and old leaders
 
-  @Test("One kind of message may be kept from a link, in the words of cut") func filtered() throws {
+  @Test("cut can block one kind of message") func filtered() throws {
     var story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 1>3 MsgApp\npropose 1 a\nplay 40")
     #expect(story.run.cluster.commits[2]?.tag == "a" && story.run.cluster.node(3)?.raft?.replica.log.lastIndex == 1)
-    // Heartbeats pass, so nobody stands for election.
+    // Heartbeats pass, so no node campaigns.
     #expect(story.run.cluster.node(3)?.raft?.replica.term == 1)
     #expect(
       "\(Command(for: try #require(story.run.branches[0].inputs.first { if case .block = $0 { true } else { false } })))"
@@ -81,7 +81,7 @@ import Testing
     #expect(story.run.cluster.network.blocked.isEmpty)
   }
 
-  @Test("An old leader can be asked, and says what it makes of it") func oldLeader() throws {
+  @Test("Commands can be sent to a deposed leader") func oldLeader() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nisolate 1\ncampaign 2\nsettle\nadd 4 at 1\ntransfer 3 from 1")
     #expect(story.texts.contains { $0.hasPrefix("appends the addition of S4 at index 2 (term 1)") })
     #expect(try story.line { $0.contains("transferring leadership to S3") }.node == 1 && story.run.cluster.leader == 2)
@@ -89,9 +89,9 @@ import Testing
     #expect(follower.run.cluster.leader == 1)
   }
 
-  // MARK: - Links, clocks and settings of one's own
+  // MARK: - Links, clocks and per-node settings
 
-  @Test("A link that loses messages loses the same ones in each run, and the cluster makes up for it") func loss() throws {
+  @Test("A lossy link loses the same messages in every run, and the cluster recovers") func loss() throws {
     let lines = "campaign 1\nsettle\nloss 1>3 60\npropose 1 a\npropose 1 b\npropose 1 c\nplay 300"
     let story = try Story("nodes=3 classic", lines)
     let lost = story.texts.filter { $0.hasSuffix("is lost: the link is lossy") }
@@ -102,7 +102,7 @@ import Testing
     #expect(!healed.run.cluster.network.isImpaired)
   }
 
-  @Test("A link that loses everything is as good as cut: the cluster comes to rest") func allLost() throws {
+  @Test("A cluster settles even if a link loses every message") func allLost() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nloss 1-3 100\npropose 1 a\nsettle\nexpect committed 2 a")
     #expect(story.run.cluster.node(3)?.raft?.replica.log.lastIndex == 1)
   }
@@ -113,14 +113,14 @@ import Testing
     #expect(times.count == 2 && times[0] < 20_000 && times[1] >= 250_000)
   }
 
-  @Test("A clock that runs too fast starts elections; one that stands still never does") func clock() throws {
+  @Test("A fast clock starts elections, and a stopped one never does") func clock() throws {
     let fast = try Story("nodes=3 classic election=10 heartbeat=5", "campaign 1\nsettle\nclock 3 1000\nplay until role 3 candidate")
     #expect(fast.texts.contains("ticks 10 times, because its clock is fast"))
     let still = try Story("nodes=2 classic", "clock 1 0\nclock 2 50\ntick 100")
     #expect(still.run.cluster.node(1)?.raft?.replica.term == 0 && (still.run.cluster.node(2)?.raft?.replica.term ?? 0) > 0)
   }
 
-  @Test("A node has settings of its own once it has been started with them") func configure() throws {
+  @Test("Per-node settings take effect at the next start") func configure() throws {
     var story = try Story("nodes=3 classic", "configure 3 prevote=on\nconfigure 1 inflight=1\ncampaign 3")
     #expect(
       story.texts.contains("will run with prevote=on after a restart")
@@ -140,7 +140,7 @@ import Testing
 
   // MARK: - Waiting and repeating
 
-  @Test("play until a claim holds, or says what was so instead") func until() throws {
+  @Test("play until runs until the condition holds, or reports the actual state") func until() throws {
     var story = try Story(
       "nodes=3 classic seed=4", "play until not leader none\npropose leader a\nplay until commit 3 2\nexpect progress 3 2")
     #expect(story.run.cluster.commits[2]?.tag == "a")
@@ -149,7 +149,7 @@ import Testing
     }
   }
 
-  @Test("Lines may be repeated, also within each other") func repeated() throws {
+  @Test("repeat blocks can be nested") func repeated() throws {
     let scenario = try Scenario.parse("cluster nodes=3\nrepeat 2\ntick\nrepeat 3\ntick 2\nend\nend\n", file: "f")
     #expect(scenario.steps.map(\.text) == ["tick", "tick 2", "tick 2", "tick 2", "tick", "tick 2", "tick 2", "tick 2"])
     for text in ["repeat 2\ntick\n", "end\n", "repeat 0\nend\n"] {
@@ -158,7 +158,7 @@ import Testing
   }
 
   @Test(
-    "New claims say what they see",
+    "Expectations report what they observed",
     arguments: [
       ("members 1 1 2 3", "its voters are S1, S2 and S3"), ("commit 2 1", "its commit index is 1"),
       ("progress 3 1", "S1 has match index 1 for it"), ("not role 2 leader", "S2 is a follower"),

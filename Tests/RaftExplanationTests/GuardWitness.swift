@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Evaluates the guards of recorded decisions again: on the numbers of the record, and on the state before and after the event.
+/// Re-evaluates the guards of recorded decisions, from the record's numbers and the states before and after the event.
 struct GuardWitness {
   private var tallies: [Place: [NodeID: ContentID]] = [:]
   /// How many guards were evaluated, by the name of the decision.
@@ -109,7 +109,7 @@ struct GuardWitness {
       let tally = tallies[Place(leader: node, term: term, index: index)] ?? [:]
       let voted = holders.filter { tally[$0] == content }
       guard voted.count == votes, voted.count == holders.count || voted == holders.filter({ $0 != node }) else { return "votes: \(tally)" }
-      // Whoever voted wrote it to disk before, and nothing has been cut since, unless a later leader covered it with the same value.
+      // Each voter wrote the value to disk before voting, and still has it.
       for holder in holders where !holds(holder, content, index, in: after) { return "\(nodeName(holder)) does not hold it" }
       return nil
     case .committedClassic(_, let to, let matches):

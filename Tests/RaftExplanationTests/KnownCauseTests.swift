@@ -3,8 +3,8 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// Where an event shows why something happened, its reason names that, and nothing else that could have been.
-@Suite("Causes that are known") struct KnownCauseTests {
+/// If an event shows its cause, the explanation names that cause and no alternatives.
+@Suite("Known causes") struct KnownCauseTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let lines: String
     let line: String
@@ -20,7 +20,7 @@ import Testing
       paragraph: "has not heard from a leader for an election timeout. It moves to term 1"),
     Case(
       lines: "campaign 1\nsettle\ntransfer 2\ndeliver 1>2 MsgTimeoutNow", line: "campaigns for term 2",
-      paragraph: "S1 is transferring leadership and told S2 to start an election. It asks for votes in term 2."),
+      paragraph: "S1 is transferring leadership and told S2 to start an election."),
     Case(
       lines: "campaign 2\nsettle", line: "becomes a candidate in term 1", paragraph: "S2 has won the pre-vote",
       cluster: "nodes=3 classic prevote"),
@@ -39,14 +39,14 @@ import Testing
     Case(lines: "campaign 1\nsettle\npropose 1 a\ndrop 1>3 MsgApp", line: "MsgApp", paragraph: "S1 is not notified."),
     Case(
       lines: "campaign 1\npersist 1", line: "has nothing new to write, and releases the replies",
-      paragraph: "There was nothing new to write",
+      paragraph: "wait until all earlier writes are on disk",
       cluster: "nodes=3 classic slow-disks prevote"),
     Case(
       lines: "campaign 1\nsettle\nremove 3\nsettle\ntransfer 3", line: "remains the leader: S3 is not in its configuration",
-      paragraph: "S3 is not in S1's configuration: it was removed."),
+      paragraph: "Only the members of a node's configuration"),
   ]
 
-  @Test("The reason names it", arguments: cases) func told(_ cause: Case) throws {
+  @Test("The explanation names the actual cause", arguments: cases) func told(_ cause: Case) throws {
     let story = try Story(cause.cluster, cause.lines)
     let line = try story.line { $0.hasPrefix(cause.line) }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
@@ -56,7 +56,7 @@ import Testing
 
   // MARK: - Conflicts
 
-  @Test("Only where the leader has another entry is it said to have one") func conflict() throws {
+  @Test("The leader is said to have a different entry only where it has one") func conflict() throws {
     let story = try Story(
       "nodes=3 classic",
       "campaign 1\nsettle\nisolate 1\npropose 1 a\npropose 1 b\ncampaign 2\ndeliver 2>3\ndeliver 3>2\nheal\ndeliver 2>1 "

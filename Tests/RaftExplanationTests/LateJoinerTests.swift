@@ -3,9 +3,9 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// What `W` says of a member that joined after the leader's latest snapshot was taken, and what it offers does help.
+/// `W` for a member that joined after the leader's latest snapshot.
 @Suite("A member that waits for a newer snapshot") struct LateJoinerTests {
-  /// S1 has cut its log, and S4 has joined since. The newer snapshot waits for the slow disk of S1.
+  /// S1 has compacted its log, and S4 has joined since. The newer snapshot is waiting for S1's slow disk.
   private let joined = """
     campaign 1
     settle
@@ -24,7 +24,7 @@ import Testing
     deliver 4>1 MsgAppResp
     """
 
-  @Test("is told why the snapshot is kept from it, and what brings a newer one") func withheld() throws {
+  @Test("is explained, along with what produces a newer snapshot") func withheld() throws {
     let story = try Story("nodes=3 classic slow-disks", joined)
     let answer = story.run.whyNot(.lag(4))
     #expect(
@@ -51,14 +51,14 @@ import Testing
     try expectSnapshot(answer, in: story.run)
   }
 
-  @Test("is told of the leader's stalled disk, which keeps the newer one back") func leaderStalled() throws {
+  @Test("is blocked by the leader's stalled disk") func leaderStalled() throws {
     let story = try Story("nodes=3 classic slow-disks", joined + "\nstall 1 on")
     let answer = story.run.whyNot(.lag(4))
     #expect(answer.obstacles.first?.text.hasSuffix("reaches 3; has a stalled disk (fix: `stall 1 off`)") == true)
     #expect(answer.ways.isEmpty && answer.opening.isEmpty)
   }
 
-  /// Does what the answer offers first: the newcomer gets the snapshot, and what follows it.
+  /// Follows the first way, and checks that the new member catches up from a snapshot.
   private func expectSnapshot(_ answer: WhyNot, in start: Run) throws {
     var run = start
     for input in answer.opening { run.act(input) }

@@ -3,11 +3,11 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-@Suite("Reads where a configuration has one voter") struct LoneVoterReadTests {
+@Suite("Reads in a configuration with one voter") struct LoneVoterReadTests {
   private static let succession = "settle; isolate 1; campaign 2; put 2 k new; read 1 k; heal"
 
   @Test(
-    "never see the past, as they do with etcd/raft's shortcut",
+    "are never stale, unlike with etcd/raft's shortcut",
     arguments: [
       ("nodes=2 classic leads-when-removed", "remove 1; \(succession)"), ("nodes=2 fast leads-when-removed", "remove 1; \(succession)"),
       ("nodes=2 classic leads-when-removed", "learner 1; \(succession)"),
@@ -19,7 +19,7 @@ import Testing
     #expect(try Story("\(cluster) break=loneVoterReadsAtOnce", lines).run.cluster.violations.map(\.checker) == ["linearizable"])
   }
 
-  @Test("are met by random schedules of one and two nodes, which the soak takes only when asked") func random() {
+  @Test("are covered by random schedules of one and two nodes") func random() {
     func failure(seed: UInt64, mutants: [Mutant] = []) -> ScheduleFailure? {
       var schedule = RandomSchedule(seed: seed, nodeCount: 1 + Int(seed % 2), fastPath: seed % 4 > 1, mutants: mutants)
       schedule.run(eventCount: 1000)

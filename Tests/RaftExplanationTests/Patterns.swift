@@ -1,6 +1,6 @@
 import Foundation
 
-/// A literal of a regular expression is parsed each time that it is reached. That took three quarters of the witness's time.
+/// Swift parses a regex literal each time it is evaluated, which would dominate the witness's run time.
 enum Patterns {
   /// The pattern of a line of code, parsed once for each thread.
   static func once<Output>(_ pattern: @autoclosure () -> Regex<Output>, file: String = #fileID, line: Int = #line) -> Regex<Output> {

@@ -5,8 +5,8 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// Whatever comes to nothing says so, with the rule and the numbers.
-@Suite("Refusals and what comes to nothing") struct RefusalTests {
+/// A request without an effect gets a line with the rule and the numbers.
+@Suite("Rejected and ignored requests") struct RefusalTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let cluster: String
     let lines: String
@@ -113,7 +113,7 @@ import Testing
     #expect(why.paragraph.hasSuffix(".") && !why.paragraph.contains("raft proposal dropped"))
   }
 
-  @Test("Over random runs nothing that was asked for ends without a word on what came of it") func nothingUnsaid() {
+  @Test("In random runs, every request is followed by a line about its outcome") func nothingUnsaid() {
     for seed in Seeds.range(usual: 12) {
       var settings = RandomInputs.settings(seed: seed)
       (settings.preVote, settings.checkQuorum, settings.hasSlowDisks) = (seed % 3 == 0, seed % 2 == 0, seed % 4 == 1)
@@ -127,7 +127,7 @@ import Testing
         let lines = run.lines(of: run.cursor)
         let isAsked = lines[0].text.hasPrefix("is asked to ") || lines[0].text.hasPrefix("is told to ")
         if isAsked && lines.count < 2 { Issue.record("seed \(seed), event \(run.cursor): nothing came of: \(lines[0].plainText)") }
-        // Where the line stands alone, its reason says more than the line.
+        // If the event has only one line, its explanation must add something.
         if lines.count == 1, case .deliver? = run.input(of: run.cursor), let why = run.explainWhy(event: run.cursor) {
           #expect(!why.paragraph.contains(lines[0].text), "seed \(seed), event \(run.cursor): \(why.paragraph)")
         }

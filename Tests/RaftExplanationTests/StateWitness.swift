@@ -1,8 +1,8 @@
 import Raft
 import RaftSimulation
 
-/// Evaluates the guard of each recorded decision by itself: from the state before the event and the message that arrived in it. Of the record
-/// it takes what was decided, and lets none of its numbers stand unless the state before gives the same.
+/// Re-evaluates the guard of each recorded decision from the previous state and the delivered message, without trusting the record's
+/// numbers.
 struct StateWitness {
   /// How many guards were evaluated, by the name of the decision.
   private(set) var counts: [String: Int] = [:]
@@ -155,7 +155,7 @@ extension StateWitness {
       }
     case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
       guard let message = scene.message, message.kind == .fastVote, voter == message.from else { return nil }
-      // The leader's own copy is shown as a vote from the moment at which it stands there, and may have been counted or not.
+      // The leader's own vote may or may not have been counted yet.
       let heard = scene.heard(at: index).subtracting([scene.node])
       let same = scene.voters(for: content, at: index)
       return hold(
@@ -172,7 +172,7 @@ extension StateWitness {
         (votes <= known.count, "only \(known.sorted()) can have voted"), (index > before.log.lastIndex, "the index was decided before"))
     case .fastProposed(let index, _, attempt: 1):
       let held = max(before.log.lastIndex, before.slots.lastIndex, before.proposer.pending.map(\.entry.index).max() ?? 0)
-      // A refusal may have told it of more that is taken, of which no more counts than the window has room for (L5).
+      // A rejection may have reported more indexes as taken, up to the end of the window (L5).
       let taken = min(before.proposer.taken, before.log.lastIndex + before.config.fastWindow)
       return hold(
         "aimed", (index == max(held, taken) + 1, "it holds or has in flight all up to \(held), and heard that \(taken) is taken (L6)"))
@@ -188,8 +188,7 @@ extension StateWitness {
     }
   }
 
-  /// Whether a count names the voters of each half of the configuration, each half's own majority, and, of those voters, who agrees: exactly
-  /// them, or some of them where a state before the event cannot tell.
+  /// Whether a count has the right voters, quorum and supporters for each half. With `isSame` false, a subset of the supporters is enough.
   private func halves(
     _ count: QuorumCount, of before: Replica, isSame: Bool = true, _ agrees: (NodeID) -> Bool?
   ) -> Bool {
@@ -225,7 +224,7 @@ extension StateWitness {
         (count.isReached && matching.isSuperset(of: count.agreeing), "only \(matching.sorted()) are known to have it (R6)"))
     case .frontiersLearned(_, let commit, let fast):
       guard let message = scene.message, message.kind == .append || message.kind == .heartbeat else { return nil }
-      // A message that comes late may bring news of one frontier and know less of the other, which stays then.
+      // A late message may advance one frontier and leave the other unchanged.
       let (knownCommit, knownFast) = (before.log.committed, before.log.fast)
       return hold(
         "learned",

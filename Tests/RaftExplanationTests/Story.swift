@@ -2,11 +2,11 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// A cluster, what is done to it, and what is told of that.
+/// A run, with helpers for searching its event log.
 struct Story {
   private(set) var run: Run
 
-  /// Sets a cluster up, as the first line of a scenario does, and performs lines.
+  /// Takes the settings of a scenario's first line, and performs the commands.
   init(_ cluster: String, _ lines: String) throws {
     run = Run(settings: try ScenarioSettings.parse("cluster \(cluster)"))
     try perform(lines)
@@ -22,12 +22,12 @@ struct Story {
   /// Their texts.
   var texts: [String] { lines.map(\.text) }
 
-  /// The last line whose text fits.
+  /// The last line whose text matches.
   func line(where fits: (String) -> Bool) throws -> EventLine {
     guard let line = lines.last(where: { fits($0.text) }) else { throw Missing(told: texts.suffix(12).joined(separator: "\n")) }
     return line
   }
 
-  /// No line fits; the last ones say what was told instead.
+  /// No line matches. The payload is the end of the log.
   struct Missing: Error { let told: String }
 }

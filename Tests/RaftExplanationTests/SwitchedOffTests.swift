@@ -5,8 +5,8 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// Where a rule is switched off, no reason says that it held.
-@Suite("Reasons with a rule switched off") struct SwitchedOffTests {
+/// No explanation relies on a rule that is switched off.
+@Suite("Explanations with a rule switched off") struct SwitchedOffTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let name: String
     let line: String
@@ -20,41 +20,43 @@ import Testing
       line: "grants S3 its vote for term 2: S3's log ends at index 1 (term 1), and its own ends at index 2",
       paragraph: [
         "The candidate's log is older and may lack committed entries. The rule “election restriction” is switched off here: ",
-        "With that rule, S2 would refuse.",
+        "So this is not guaranteed: a node grants one vote per term, and never to an older log.",
       ]),
     Case(
       name: "break-vote-forgotten", line: "grants S2 its vote for term 1",
       paragraph: [
-        "The rule “one vote a term” is switched off here: a restart forgets the vote. So this is not guaranteed: S3 has not "
-          + "voted for another node"
+        "The rule “one vote a term” is switched off here: a restart forgets the vote. So this is not guaranteed: a node grants "
+          + "one vote per term"
       ]),
     Case(
       name: "break-reads-unconfirmed", line: "assigns read index 2 to its own read",
       paragraph: ["The rule “read index” is switched off here: ", "So this is not guaranteed: a quorum confirmed"]),
     Case(
       name: "break-commit-by-union", line: "commits ‘x’ at index 3",
-      paragraph: ["The rule “joint quorums” is switched off here: ", "index 3 would wait for 1 more acknowledgement from the old voters."]),
+      paragraph: [
+        "The rule “joint quorums” is switched off here: ", "A correct node would wait for 1 more acknowledgement from the old voters.",
+      ]),
     Case(
       name: "break-older-terms-committed-by-count", line: "commits ‘x’ at index 2",
       paragraph: [
-        "The entry at index 2 is from term 1, but S1 is the leader of term 3",
-        "With that rule, S1 would wait until an entry from its own term commits",
+        "The rule “commit rule” is switched off here: ",
+        "So this is not guaranteed: entry 2 is from the leader's own term",
       ]),
     Case(
       name: "break-m14", line: "recovers ‘2x’ at index 2",
-      paragraph: ["R10 is switched off here: ", "With that rule, S2 would have to keep ‘2y’, which a majority reported."]),
+      paragraph: ["R10 is switched off here: ", "So this is not guaranteed: a value that was committed on the fast track"]),
     Case(
       name: "break-m8", line: "ends recovery at index 2",
       paragraph: ["R9 is switched off here: voters report nothing. So this is not guaranteed: none of its voters (S2, S3 and S4)"]),
     Case(
       name: "break-m12", line: "recovers ‘2y’ at index 2",
-      paragraph: ["So this is not guaranteed: without a majority, nothing can", "The entry keeps its old term."]),
+      paragraph: ["So this is not guaranteed: without a majority, nothing was committed", "recovered entries keep their old term"]),
     Case(
       name: "break-m9", line: "commits ‘2y’ at index 2 on the fast track",
       paragraph: ["R2 is switched off here: a newer proposal overwrites a slot."]),
   ]
 
-  @Test("It says that the rule is off, and what would have held", arguments: cases) func told(_ reason: Case) throws {
+  @Test("The explanation names the disabled rule and what it would have guaranteed", arguments: cases) func told(_ reason: Case) throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(reason.name)).scenario(), file: reason.name)
     runner.runToEnd()
     let lines = runner.run.lines(of: 1...runner.run.eventCount)
@@ -65,27 +67,27 @@ import Testing
     #expect(!why.arithmetic.contains { !Comparison.holds($0) }, "\(why.arithmetic)")
   }
 
-  @Test("Who is elected by the union of both halves does not wait for more") func union() throws {
+  @Test("A candidate elected by the union of both halves is not said to need more votes") func union() throws {
     let story = try Story(
       "nodes=3 classic break=electionByUnion",
       "campaign 1\nsettle\njoint add 4 add 5 add 6 remove 2 remove 3 explicit\nsettle\ncrash 1\ncampaign 4\ndeliver all MsgVote\n"
         + "deliver 5>4 MsgVoteResp\ndeliver 6>4 MsgVoteResp\ndeliver 2>4 MsgVoteResp")
     let line = try story.line { $0.hasPrefix("counts S2's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
-    #expect(why.paragraph.hasSuffix("So S4 is elected, although a correct node would wait for 1 more vote from the old voters."))
+    #expect(why.paragraph.hasPrefix("S4 is elected, although a correct node would wait for 1 more vote from the old voters."))
     #expect(story.run.cluster.leader == 4)
   }
 
-  @Test("Who is elected by half of the voters is told what a majority would be") func half() throws {
+  @Test("A candidate elected by half of the voters is compared with a true majority") func half() throws {
     let story = try Story("nodes=4 fast break=M1", "campaign 2\ndeliver all MsgVote\ndeliver 1>2 MsgVoteResp")
     let line = try story.line { $0.hasPrefix("counts S1's vote") }
     let why = try #require(story.run.explainWhy(event: line.event, part: line.part))
     #expect(why.paragraph.contains("R1 is switched off here: half of the voters is a classic quorum."))
-    #expect(why.paragraph.contains("any two quorums of 3 share a voter"))
-    #expect(why.paragraph.hasSuffix("So S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
+    #expect(why.paragraph.contains("not guaranteed: any two quorums share a voter"))
+    #expect(why.paragraph.hasPrefix("S2 is elected, although a correct node would wait for 1 more vote."), "\(why.paragraph)")
   }
 
-  @Test("In a classic cluster a broken property is told without the numbers of the fast track") func classicNames() throws {
+  @Test("In a classic cluster, a violation does not cite the fast track's rule numbers") func classicNames() throws {
     let name = "break-inherited-conf-changes-forgotten"
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
     runner.runToEnd()
@@ -96,7 +98,7 @@ import Testing
     #expect(!why.paragraph.contains("recovers"))
   }
 
-  @Test("With any rule of the catalogue off, every comparison that a reason makes is true") func comparisons() throws {
+  @Test("With any one rule disabled, every comparison in an explanation is true") func comparisons() throws {
     var told = 0
     for (position, mutant) in Mutant.all.enumerated() {
       let isClassic = mutant.rules.allSatisfy { !mutant.rule.hasPrefix("R") || $0 == .inheritedConfChangesForgotten } && position % 2 == 0
@@ -116,9 +118,9 @@ import Testing
   }
 }
 
-/// Reads a comparison of numbers, such as `2·2 > 3`, `(term 1, index 2) ≥ (term 1, index 1)` or `1 < 2 (outgoing half)`, and makes it again.
+/// Re-evaluates a comparison such as `2·2 > 3`, `(term 1, index 2) ≥ (term 1, index 1)` or `1 < 2 (old voters)`.
 enum Comparison {
-  /// Whether it is true; a text that compares nothing is.
+  /// Text without a comparison counts as true.
   static func holds(_ text: String) -> Bool {
     for relation in ["≥", "≤", "≠", "<", ">", "="] {
       let sides = text.components(separatedBy: " \(relation) ")
@@ -137,7 +139,7 @@ enum Comparison {
     return true
   }
 
-  /// The numbers of a side: products and sums are carried out, pairs stay pairs.
+  /// The numbers of one side, with products and sums evaluated.
   private static func numbers(_ side: String) -> [Int] {
     let numbers = side.matches(of: /\d+/).compactMap { Int($0.0) }
     if side.contains("·") { return [numbers.reduce(1, *)] }

@@ -24,12 +24,12 @@ import Testing
         decidedCount += view.tallies.count { $0.decidedTag != nil }
       }
     }
-    // Nothing above passes by there being nothing to compare.
+    // Make sure that the comparisons above were not vacuous.
     #expect(comparedCount > 200 && decidedCount > 20, "\(comparedCount) tallies, \(decidedCount) of them decided")
   }
 }
 
-/// Keeps the votes by itself that the cores said they had counted.
+/// Independently tracks the votes that the cores counted.
 private struct VoteWitness {
   private var votes: [NodeID: [LogIndex: [NodeID: ContentID]]] = [:]
 

@@ -2,7 +2,7 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// What a text says of its moment: who led, and what was voted, known, written and applied then.
+/// Checks what a text says about the state at its event: leaders, votes, writes and applied entries.
 extension TextWitness {
   /// What is false in a line with its reason, if anything is.
   mutating func objection(to why: Why, before: Cluster, after: Cluster) -> String? {
@@ -12,7 +12,7 @@ extension TextWitness {
       ?? hold("causes", (!why.causes.contains { $0.event == why.event }, "the event is its own cause"))
   }
 
-  /// `puts ‘x’ at index 2: 2 of 3 voters have voted`: whoever has voted has something there on its disk.
+  /// `puts ‘x’ at index 2: 2 of 3 voters have voted`: every voter has an entry at that index on disk.
   private mutating func decision(_ why: Why, _ before: Cluster, _ after: Cluster) -> String? {
     guard let match = why.headline.firstMatch(of: Patterns.once(/^puts .* at index (\d+): (\d+) of \d+ voters? ha/)) else { return nil }
     let (index, votes) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0)
@@ -25,21 +25,21 @@ extension TextWitness {
     return hold("decisions", (votes <= holders, "only \(holders) can have voted"))
   }
 
-  /// `So far 3 of the 3 voters have voted there`: a quorum leads to a decision, or the text says why not.
+  /// `Of the 3 voters, 3 have voted there`: a quorum leads to a decision, or the text says why not.
   private mutating func idleVotes(_ why: Why, _ leader: NodeID, _ after: Cluster) -> String? {
-    guard let match = why.paragraph.firstMatch(of: Patterns.once(/at index (\d+)\. So far (\d+) of the (\d+) voters/)),
+    guard let match = (why.headline + why.paragraph).firstMatch(of: Patterns.once(/at index (\d+) .*Of the (\d+) voters, (\d+) ha/)),
       why.headline.hasSuffix("needed)")
     else { return nil }
-    let (index, votes, voters) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0, Int(match.3) ?? 0)
+    let (index, voters, votes) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0, Int(match.3) ?? 0)
     let isDecided = (after.node(leader)?.raft?.replica.log.lastIndex ?? 0) >= index
     return hold("votes", (votes < voters / 2 + 1 || isDecided, "a quorum has voted, and nothing is decided"))
   }
 
-  /// `S1 is the leader of term 1 and sends …`, `S1, the leader, has …`.
+  /// `S1 is the leader.`, `S1, the leader, has …`.
   private mutating func leaders(_ why: Why, _ before: Cluster) -> String? {
     let text = "\(why.headline). \(why.paragraph)"
     for match in text.matches(
-      of: Patterns.once(/S(\d+)(?: is the leader of term \d+ and sends| is the leader, and reported|, the leader, has)/))
+      of: Patterns.once(/S(\d+)(?: is the leader\.| is the leader, and reported|, the leader, has)/))
     {
       let leader = before.node(NodeID(match.1) ?? 0)?.raft?.replica
       if let problem = hold("leaders", (leader?.role == .leader, "S\(match.1) leads no more")) { return problem }
@@ -71,7 +71,7 @@ extension TextWitness {
       let last = LogIndex(match.2),
       let (was, now) = before.node(node)?.raft.flatMap({ was in after.node(node)?.raft.map { (was.replica.log, $0.replica.log) } })
     else { return nil }
-    // Entries that give way to others are new too.
+    // Entries that replace conflicting ones are new too.
     let isNew = was.lastIndex < last || was.termOrZero(at: last) != now.termOrZero(at: last)
     return hold("accepted", (isNew == (match.1 == "accepts"), "it \(isNew ? "lacked" : "had") \(last)"))
   }

@@ -2,9 +2,9 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// Reads the numbers out of what is told, and counts again: on disks, hard states and messages alone. It knows nothing of how the texts are made.
+/// Parses the numbers out of the rendered English and recounts them from the cluster's state, which catches mistakes in the wording.
 struct TextWitness {
-  /// How many sentences were counted again, by what they tell.
+  /// How many sentences of each kind were checked.
   private(set) var counts: [String: Int] = [:]
 
   /// What is false in a line, if anything is.
@@ -14,29 +14,16 @@ struct TextWitness {
       ?? deposed(line.text, node, before, after) ?? silence(line.text, node, before, after)
   }
 
-  /// What is false in the reason of a message that nothing more came of, if anything is.
-  mutating func objection(toReason reason: String, of message: Message, before: Cluster, after: Cluster) -> String? {
-    guard let was = before.node(message.to)?.raft?.replica, let now = after.node(message.to)?.raft?.replica else { return nil }
-    if reason.hasSuffix("Nothing else happens."), let problem = silence(after) { return problem }
-    if reason.contains("resets its election timer") {
-      return hold(
-        "heartbeats", (now.electionElapsed == 0 && now.leader == message.from, "\(now.electionElapsed) ticks have gone by"),
-        (Self.halves(of: message.to, in: after).contains { $0.contains(message.to) }, "it has no vote"))
-    }
-    if reason.contains("counts it as active") { return hold("signs of life", (now.role == .leader, "it does not lead")) }
-    if reason.contains("already knew") {
-      let match = was.tracker.progress[message.from]?.match ?? 0
-      return hold("old news", (now.role == .leader && match >= message.index, "it knew of \(match)"))
-    }
-    return nil
+  /// What is false in the explanation of a delivery or a tick, if anything is.
+  mutating func objection(toReason reason: String, of message: Message?, after: Cluster) -> String? {
+    if reason.hasSuffix("No message is sent."), let problem = silence(after) { return problem }
+    guard reason.contains("resets its election timer"), let message, let now = after.node(message.to)?.raft?.replica else { return nil }
+    return hold(
+      "heartbeats", (now.electionElapsed == 0 && now.leader == message.from, "\(now.electionElapsed) ticks have passed"),
+      (Self.halves(of: message.to, in: after).contains { $0.contains(message.to) }, "it is not a voter"))
   }
 
-  /// What is false in the reason of a tick that nothing more came of, if anything is.
-  mutating func objection(toReasonOfTick reason: String, after: Cluster) -> String? {
-    reason.hasSuffix("no message is sent.") ? silence(after) : nil
-  }
-
-  /// Where nothing is said to have come of an event, no message has left in it.
+  /// Checks that the event sent no message.
   private mutating func silence(_ after: Cluster) -> String? {
     let sent = after.network.messages.filter { $0.sentByEvent == after.eventCount && $0.copyOf == nil }
     return hold("nothing more", (sent.isEmpty, "\(sent.map(\.message.kind)) left"))
@@ -119,7 +106,7 @@ struct TextWitness {
     }
     let (old, new) = (Term(UInt64(match.1) ?? 0), match.2.flatMap { UInt64($0) }.map { Term($0) })
     let was = before.node(node)?.raft?.replica
-    // A crash before the write takes the new term back.
+    // A crash before the write loses the new term.
     let isDown = after.node(node)?.isAlive != true
     let now = Self.state(node, in: after).term
     return hold(

@@ -5,9 +5,8 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// Random runs of every kind of cluster, whose texts are counted again by a witness that knows nothing of the explainer. `FASTRAFT_SEEDS=1000` runs so many
-/// seeds of each kind.
-@Suite("Texts against a witness") struct TextWitnessTests {
+/// `FASTRAFT_SEEDS=1000` runs that many seeds of each kind.
+@Suite("Rendered text against an independent witness") struct TextWitnessTests {
   enum Kind: CaseIterable {
     case classic, fast, fastSlowDisks, joint, slowDisks, leases
 
@@ -20,7 +19,7 @@ import Testing
     }
   }
 
-  @Test("Each count, each half, each end of a leadership, each tie, and each \"enough\" is so", arguments: Kind.allCases) func holds(
+  @Test("Counts, step-downs, split votes and suggested ways are true in random runs", arguments: Kind.allCases) func holds(
     kind: Kind
   ) {
     var witness = TextWitness()
@@ -60,23 +59,23 @@ import Testing
       "\(kind): sentences counted again: \(witness.counts.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }), answers \(answers)")
   }
 
-  /// What is asked for, and every message that arrives, has a word on what came of it and why.
+  /// Every request has an outcome, and every delivery has an explanation.
   private static func silence(_ run: Run, before: Cluster, _ witness: inout TextWitness) -> String? {
     let lines = run.lines(of: run.cursor)
     guard lines.count == 1, let line = lines.first else { return nil }
     if line.text.hasPrefix("is asked to ") || line.text.hasPrefix("is told to ") { return "nothing came of: \(line.plainText)" }
     if case .tick? = run.input(of: run.cursor) {
       let reason = run.explainWhy(event: run.cursor)?.paragraph ?? ""
-      return witness.objection(toReasonOfTick: reason, after: run.cluster).map { "\(reason) \($0)" }
+      return witness.objection(toReason: reason, of: nil, after: run.cluster).map { "\(reason) \($0)" }
     }
     guard case .deliver(let number)? = run.input(of: run.cursor), let message = before.network.message(number)?.message else { return nil }
     guard let reason = run.explainWhy(event: run.cursor)?.paragraph, !reason.contains(line.text) else {
       return "no reason for: \(line.plainText)"
     }
-    return witness.objection(toReason: reason, of: message, before: before, after: run.cluster).map { "\(reason) \($0)" }
+    return witness.objection(toReason: reason, of: message, after: run.cluster).map { "\(reason) \($0)" }
   }
 
-  /// Random inputs, with writes, memberships and long silences where the kind is about them.
+  /// Random inputs, with extra writes, membership changes or ticks, depending on the kind.
   static func input(_ event: Int, _ kind: Kind, _ run: Run, _ inputs: inout RandomInputs) -> Input {
     switch kind {
     case .slowDisks where event % 2 == 0, .fastSlowDisks where event % 2 == 0: return run.nextStepInput()
@@ -90,7 +89,7 @@ import Testing
     }
   }
 
-  /// Every way that is named commits the index; where none is, no few messages and writes do.
+  /// Every suggested way commits the index. If there is none, no short schedule does.
   private func objection(toAnswerIn run: Run, _ answers: inout (ways: Int, none: Int)) -> String? {
     let index = run.cluster.commits.lastIndex + 1
     let answer = run.whyNot(.commit(index: index, content: nil))
@@ -110,8 +109,7 @@ import Testing
 
 /// Tries schedules.
 enum Schedules {
-  /// A set of at most so many of the messages and writes that wait, with the answers to them, which commits the index, by trying all; nil when there is
-  /// none. What a new leader sends does not wait yet.
+  /// Searches for at most `steps` pending deliveries and writes, including replies, that commit the index.
   static func committing(_ index: LogIndex, from cluster: Cluster, steps: Int) -> [Input]? {
     committing(index, from: cluster, steps: steps, last: cluster.network.sentCount, behind: 0)
   }

@@ -1,9 +1,10 @@
 import Foundation
 import Raft
-import RaftExplanation
 import RaftSession
 import RaftSimulation
 import Testing
+
+@testable import RaftExplanation
 
 @Suite("The table of verbs") struct VerbTableTests {
   /// An input of each kind, in turn. A kind without a place here does not compile.
@@ -61,7 +62,7 @@ import Testing
       return last
     })
 
-  @Test("Every input has a verb, whose command is read again and whose bytes come back from a token", arguments: inputs)
+  @Test("Every input has a verb, and round-trips through its command and through a share token", arguments: inputs)
   func input(_ input: Input) throws {
     let command = Command(for: input)
     #expect(try Command.parse("\(command)") == command)
@@ -79,9 +80,9 @@ import Testing
     #expect(Set(names) == Set(Verbs.all.map { $0.name == "forget-leader" ? "forgetLeader" : $0.name }))
   }
 
-  @Test("An input that leaves no fact is told in the words of its verb") func withoutFacts() {
+  @Test("An input without facts is described by its verb's help text") func withoutFacts() {
     let run = Run(settings: ClusterSettings(nodeCount: 3))
     let record = EventRecord(number: 4, input: .forgetLeader(2), time: 0, facts: [])
-    #expect(Explainer(run.cluster).lines(of: record).map(\.text) == ["forget-leader 2: the node forgets its leader"])
+    #expect(run.lines(of: record).map(\.text) == ["forget-leader 2: the node forgets its leader"])
   }
 }

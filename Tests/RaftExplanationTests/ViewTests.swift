@@ -4,7 +4,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-@Suite("What a screen is given") struct ViewTests {
+@Suite("The view model") struct ViewTests {
   private func run(_ lines: [String], settings: ClusterSettings = ClusterSettings(seed: 7)) throws -> Run {
     var run = Run(settings: settings)
     for line in lines { try run.perform(line: line) }
@@ -20,7 +20,7 @@ import Testing
     return entry
   }
 
-  @Test("Before anything has happened there is nothing to draw, and nothing fails") func start() {
+  @Test("An empty run has an empty view") func start() {
     let view = Run(settings: ClusterSettings()).view()
     #expect(view.indexes == nil)
     #expect(view.rows.count == 5)
@@ -30,7 +30,7 @@ import Testing
     #expect(view.invariantCount == 15)
   }
 
-  @Test("Self-approved, leader-approved, committed, first track, changed now and different from the leader are told apart") func cells()
+  @Test("Cells distinguish approval, commits, tracks, recent changes and conflicts") func cells()
     throws
   {
     let run = try run([
@@ -58,7 +58,7 @@ import Testing
     #expect(view.commits.last?.delaysAtLeader == 2)
   }
 
-  @Test("A tally shows votes, thresholds, votes on their way and who is silent") func tally() throws {
+  @Test("A tally shows votes, thresholds, votes in flight and silent nodes") func tally() throws {
     let run = try run([
       "campaign 1", "settle", "crash 4", "contend 2 e 3 f", "deliver 2>1 MsgFastProp", "deliver 3>5 MsgFastProp", "deliver 2>1 MsgFastVote",
     ])
@@ -94,7 +94,7 @@ import Testing
     }
   }
 
-  @Test("Messages in flight are listed in the order in which they would arrive, each with what it says") func flow() throws {
+  @Test("Messages in flight are listed in delivery order, with their contents") func flow() throws {
     var run = try run(["campaign 1", "settle", "propose 3 e", "crash 4"])
     let view = run.view()
     #expect(view.flow.first { $0.status == .inFlight }?.number == run.cluster.network.nextDeliverable?.number)
@@ -107,7 +107,7 @@ import Testing
     #expect(run.view().flow.contains { $0.isHeartbeat })
   }
 
-  @Test("A window of the matrix is clipped to what there is") func window() throws {
+  @Test("A window of the matrix is clipped to the existing entries") func window() throws {
     var run = try run(["campaign 1", "settle"])
     for number in 0..<20 { try run.perform(line: "propose 1 v\(number)") }
     try run.perform(line: "settle")
@@ -119,7 +119,7 @@ import Testing
     #expect(view.commits.map(\.index) == Array(10...21))
   }
 
-  @Test("A crashed node shows what is on its disk; cut links, members and reads are there") func rest() throws {
+  @Test("The view shows a crashed node's disk, cut links, members and reads") func rest() throws {
     let run = try run(["campaign 1", "settle", "put 3 k v", "settle", "crash 5", "cut 3>4", "isolate 2", "read 1 k"])
     let view = run.view()
     let crashed = view.rows[4]
@@ -133,7 +133,7 @@ import Testing
     #expect(view.reads.first?.request.key == "k" && view.reads.first?.answer == nil)
   }
 
-  @Test("Completion offers verbs, then what fits") func suggestions() throws {
+  @Test("Completion offers verbs, then their arguments") func suggestions() throws {
     let run = try run(["campaign 1", "settle", "propose 3 a"])
     #expect(run.suggestions(for: "cr").map(\.text) == ["crash "])
     #expect(run.suggestions(for: "").count == Verbs.all.count)

@@ -5,13 +5,13 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// What is said of things that wait: writes for a disk, nodes that lag, reads, and answers that came too late for a lease.
-@Suite("What waits, and for what") struct WaitingTests {
+/// Explanations for queued writes, lagging nodes, pending reads and expired leases.
+@Suite("Pending writes, lagging nodes and reads") struct WaitingTests {
   // MARK: - Slow disks
 
   private let waiting = "campaign 1\nsettle\npropose 1 a\npersist 1\ndeliver 1>2 MsgApp\ndeliver 1>3 MsgApp"
 
-  @Test("Entries that followers hold in memory are told so, and each write that commits them is named") func followersWrite() throws {
+  @Test("Unwritten entries are reported, along with each write that would commit them") func followersWrite() throws {
     let story = try Story("nodes=3 classic slow-disks", waiting)
     #expect(
       try story.line { $0.hasPrefix("queues") }.text
@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test("The leader's own disk counts, as any other") func leaderWrites() throws {
+  @Test("The leader's own disk counts like any other") func leaderWrites() throws {
     let story = try Story(
       "nodes=3 classic slow-disks", "campaign 1\nsettle\npropose 1 a\ndeliver 1>2 MsgApp\npersist 2\ndeliver 2>1 MsgAppResp")
     let answer = story.run.whyNot(.commit(index: 2, content: nil))
@@ -40,7 +40,7 @@ import Testing
     #expect(answer.ways.first?.steps.map(\.text) == ["let S1 write ‘a’ at index 2 (`persist 1`)"])
   }
 
-  @Test("A candidate's own vote has to be written before anybody is asked") func candidateWrites() throws {
+  @Test("A candidate writes its own vote before it sends requests") func candidateWrites() throws {
     let story = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle")
     let answer = story.run.whyNot(.elect(2))
     #expect(answer.opening == [.campaign(2), .persist(2)] && answer.ways.count == 2)
@@ -50,7 +50,7 @@ import Testing
     #expect(run.cluster.leader == 2)
   }
 
-  @Test("Over random runs with slow disks every way does what it says, and where none is named no three steps commit the index")
+  @Test("With slow disks, every way works, and if there is none, no short schedule commits the index")
   func slowDisks() throws {
     var wayCount = 0
     var noWayCount = 0
@@ -83,7 +83,7 @@ import Testing
 
   // MARK: - Nodes that lag
 
-  @Test("A follower behind a full window lags until it acknowledges") func fullWindow() throws {
+  @Test("A follower with a full window lags until it acknowledges") func fullWindow() throws {
     let story = try Story("nodes=3 classic inflight=1 message=0", "campaign 1\nsettle\npropose 1 a\npropose 1 b\npropose 1 c")
     let answer = story.run.whyNot(.lag(3))
     #expect(answer.headline == "S3 has not caught up. It lacks indexes 2–4.")
@@ -97,7 +97,7 @@ import Testing
     #expect(answer.ways.first?.outcome == "S3 catches up with S1 at index 4")
   }
 
-  @Test("A follower whose entries are cut is sent a snapshot, and nothing else") func snapshot() throws {
+  @Test("A follower that needs compacted entries gets a snapshot") func snapshot() throws {
     let rounds = Array(repeating: "deliver all but MsgSnap", count: 4).joined(separator: "\n")
     let story = try Story(
       "nodes=3 classic", "campaign 1\nsettle\nisolate 3\npropose 1 a\npropose 1 b\nsettle\ndrop all\ncompact 1\nheal\ntick\n\(rounds)")
@@ -107,7 +107,7 @@ import Testing
     #expect(answer.ways.first?.steps.first?.kind == .snapshot)
   }
 
-  @Test("Who is cut off, down, no member or up to date is told so") func otherLags() throws {
+  @Test("Nodes that are cut off, down, removed or up to date are reported as such") func otherLags() throws {
     var story = try Story("nodes=3 classic", "campaign 1\nsettle")
     #expect(story.run.whyNot(.lag(2)).hasHappened && story.run.whyNot(.lag(1)).headline.hasPrefix("S1 is the leader"))
     try story.perform("cut 1 3\npropose 1 a\nsettle")
@@ -144,7 +144,7 @@ import Testing
 
   private let overrun = "campaign 1\nsettle\nput 1 k old\nsettle\ntransfer 2\ndeliver MsgTimeoutNow\nisolate 1\nsettle\n"
 
-  @Test("An answer by a lease that was over is told with the newer leader and what it missed; the property may be claimed") func staleRead()
+  @Test("A stale lease read names the newer leader and the missed write") func staleRead()
     throws
   {
     var story = try Story("nodes=3 classic checkquorum lease-reads", overrun + "put 2 k new\nsettle\nread 1 k\nexpect read 1 k old")
@@ -159,7 +159,7 @@ import Testing
     try story.perform("expect violation lease-reads-current")
   }
 
-  @Test("A lease that was over does no harm where nothing was missed, and one that holds is not mentioned") func freshRead() throws {
+  @Test("An expired lease is harmless if no write was missed, and a valid one is not mentioned") func freshRead() throws {
     let story = try Story("nodes=3 classic checkquorum lease-reads", overrun + "read 1 k")
     #expect(
       try story.line { $0.hasPrefix("the lease") }.text.hasSuffix("the read did not miss any write") && story.run.cluster.unpromised.isEmpty

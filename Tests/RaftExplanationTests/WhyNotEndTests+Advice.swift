@@ -1,16 +1,15 @@
-/// Advice that knows every way to an end and takes the one that loses least: a transfer, entries that arrive first, another campaign, leases that run out;
-/// and what stands in the way is named with what ends it, on the way back as well.
+/// The advice picks the way that loses the fewest entries: a transfer, delivering entries first, another campaign, or waiting for leases.
 extension WhyNotEndTests {
   static let adviceCases = elections + prices + waysBack + others + leaderless + fastTracks
 
   private static let elections = [
-    // A healthy cluster hands over, whatever the leases.
+    // A healthy cluster transfers leadership, regardless of leases.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle", subject: .elect(2),
       said: ["After `transfer 2`", "MsgTimeoutNow S1>S2", "lease has not expired"]),
     Case(
       cluster: "nodes=5 fast prevote checkquorum", lines: "campaign 1; settle", subject: .elect(4), said: ["After `transfer 4`"]),
-    // Votes that are given are given for one term.
+    // A vote lasts for one term.
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; drop all", subject: .elect(3), said: ["After `campaign 3` twice", "S3 is elected"]),
     Case(
@@ -21,7 +20,7 @@ extension WhyNotEndTests {
       said: ["After `tick 10` and `campaign 3`", "S3 is elected"]),
     Case(
       cluster: "nodes=5 classic checkquorum prevote", lines: "campaign 1; settle; crash 1", subject: .elect(5), said: ["S5 is elected"]),
-    // Promises of a vote are told as short as votes.
+    // Pre-votes are summarized like votes.
     Case(
       cluster: "nodes=5 classic prevote", lines: "campaign 1; settle", subject: .elect(3),
       said: ["After `campaign 3`, any 2 of these 4 are enough, and S3 is elected"], unsaid: ["everything"]),
@@ -37,7 +36,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .elect(2),
       said: ["lacks ‘a’ at index 2, which may be lost", "After `deliver 13` and `campaign 2`"]),
-    // What is held back can be released, and then the leader can hand over.
+    // Held messages can be released, and then the leader can transfer leadership.
     Case(
       cluster: "nodes=3 classic inflight=2",
       lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; propose 1 d; hold all to 3; deliver all to 2; deliver all to 1",
@@ -67,7 +66,7 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; block 1>2 MsgVoteResp; block 3>2 MsgVoteResp", subject: .elect(2),
       isPossible: false, said: ["the link S1>S2 blocks MsgVoteResp"]),
-    // A node that gives no answer is not behind a link.
+    // A silent node is not blamed on a link.
     Case(
       cluster: "nodes=3 classic prevote checkquorum", lines: "campaign 1; settle; cut 1>2; campaign 2; deliver S2>S1 MsgPreVote",
       subject: .elect(2), said: ["S1: ignores vote requests while it is the leader"], unsaid: ["would grant"]),
@@ -83,21 +82,21 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; crash 1; campaign 2; campaign 3; deliver all; deliver all", subject: .elect(2),
       said: ["has refused to vote for S2; voted for itself in term 2", "After `campaign 2`"]),
-    // Nobody has sent what a link would lose.
+    // A link is not blamed for a message that was never sent.
     Case(
       lines: "campaign 1; settle; loss 1 2 50", subject: .elect(2), said: ["the link S2>S1 loses 50% of its messages"],
       unsaid: ["was lost"]),
   ]
 
   private static let others = [
-    // Who has applied less does not know better who is a member.
+    // A node that has applied less has an older view of the membership.
     Case(
       lines: "campaign 1; settle; isolate 3; remove 2; settle", subject: .elect(2), isPossible: false,
       said: ["is not a member of the cluster", "`add 2`"], unsaid: ["not applied", "too many"]),
     Case(
       cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; joint add 4 remove 3 explicit; deliver all; deliver all; crash 1",
       subject: .elect(4), isPossible: false, said: ["is a learner", "the addition of S4 and the removal of S3"]),
-    // Much is on its way that is about something else.
+    // Many unrelated messages are in flight.
     Case(
       lines: "campaign 1; settle; propose 1 a; deliver S1>S2 MsgApp 2; cut 1 3; cut 1>2; propose 1 b",
       subject: .commit(index: 3, content: nil), isPossible: false, said: ["S2: the link S1>S2 is cut"]),

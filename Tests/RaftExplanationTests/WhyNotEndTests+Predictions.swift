@@ -17,7 +17,7 @@ extension WhyNotEndTests {
       lines: "campaign 1; settle; propose 1 x", subject: .elect(2),
       said: [
         "After `campaign 2`, S2 would not win", "‘x’ at index 2 would still commit",
-        "S3: would refuse: its log, which ends at index 2 (term 1), is newer",
+        "S3: once earlier messages arrive, S3 would refuse: its log, which ends at index 2 (term 1), is newer",
       ],
       unsaid: ["overwritten", "lost"]),
     Case(

@@ -1,5 +1,4 @@
-/// Answers about who has not been heard of: what is on its way counts, whatever has become of its sender, and a link that lets something not pass is
-/// named with what ends that.
+/// Answers about silent nodes. A reply in flight counts even if its sender has crashed, and a faulty link is named with its fix.
 extension WhyNotEndTests {
   static let silenceCases = filters + senders + windows + waits + idleQuestions
 
@@ -54,7 +53,7 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 2>1 MsgFastVote", subject: .fastTrack,
       said: ["would not commit on it: that takes 3 votes, and only S1 and S3 would vote"]),
-    // Nobody is asked before the candidate's own vote is written.
+    // No request is sent before the candidate's own vote is written.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; campaign 2", subject: .elect(2), isPossible: false,
       said: ["has to write its own vote to disk before it can ask for votes"], unsaid: ["no vote request"]),
@@ -84,7 +83,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; cut 2>1; cut 3>1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
       unsaid: ["Waiting is enough"]),
-    // What cannot reach the node that asks is no reason to doubt.
+    // Messages that cannot reach the reading node are irrelevant.
     Case(
       lines:
         "campaign 1; settle; partition 1 | 2 3; campaign 2; settle; transfer 3 from 1; add 4 at 1; propose 1 z; read 1 k; "

@@ -1,12 +1,11 @@
-/// Answers that have to look at more than the moment: an entry that has no future, a leader whose term is over, a change of the membership that is
-/// under way, a handover that only needs its messages.
+/// Answers that look ahead: doomed entries, deposed leaders, pending membership changes and transfers.
 extension WhyNotEndTests {
   static let standingCases = handovers + oldLeaders + changes
 
   private static let abandonment = "S2 is elected, but the new leader lacks ‘x’ at index 2, which may be lost"
 
   private static let handovers = [
-    // A leader that hands over needs no campaign, which would leave entries behind.
+    // A transfer is preferred to a campaign, which would lose entries.
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
       said: ["MsgApp 13 S1>S2 and all that follows from it: S2 is elected"], unsaid: ["campaign 2", "may be lost"]),
@@ -17,7 +16,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2; drop all", subject: .elect(2), isPossible: false,
       said: ["Waiting is enough: after 1 tick S2 is elected"], unsaid: ["campaign 2"]),
-    // Where only a campaign does it, what it costs is said.
+    // If only a campaign works, the answer names the entries at risk.
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; crash 1", subject: .elect(2), said: ["After `campaign 2`", abandonment]),
     Case(
@@ -47,7 +46,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; propose 1 x; isolate 3; campaign 3", subject: .commit(index: 2, content: nil), unsaid: ["lost its quorum"]
     ),
-    // An entry that an old leader holds is in a log, and has no future there.
+    // An entry in a deposed leader's log cannot commit.
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; crash 1; campaign 2; settle; restart 1", subject: .commit(index: 3, content: nil),
       isPossible: false, said: ["‘x’, proposed in event 14, is at index 2 in a part of S1's log that conflicts"],
@@ -80,7 +79,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; propose 1 x; remove 3", subject: .lag(3), isPossible: false,
       said: ["Index 3, the removal of S3, is not committed yet"]),
-    // What a change before an index will ask for is said beside what is asked for now.
+    // A pending change before the index alters the quorum, and the answer says so.
     Case(
       lines: "campaign 1; settle; add 4; propose 1 x", subject: .commit(index: 3, content: nil),
       said: ["1 of the 2 needed (S1)", "Once that change is applied, a commit needs a majority of S1, S2, S3 and S4"]),

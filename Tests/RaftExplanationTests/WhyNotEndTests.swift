@@ -5,9 +5,8 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// An answer is about what was asked for, and about nothing less: what would do it ends the question, be it by messages that nobody has sent yet, at a
-/// node that nobody has elected yet, or by time.
-@Suite("What is offered ends the question") struct WhyNotEndTests {
+/// A way must reach the goal itself, even if that takes messages that are not sent yet, a new leader or time.
+@Suite("Suggested ways reach the goal") struct WhyNotEndTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var cluster = "nodes=3 classic"
     let lines: String
@@ -21,7 +20,7 @@ import Testing
   }
 
   static let cases = [
-    // Nobody leads yet, and what is on its way elects somebody who does the rest.
+    // There is no leader yet, but the messages in flight elect one.
     Case(lines: "campaign 1", subject: .commit(index: 1, content: nil)),
     Case(
       cluster: "nodes=3 classic prevote", lines: "campaign 1", subject: .commit(index: 1, content: nil), unsaid: ["has started an election"]
@@ -37,7 +36,7 @@ import Testing
     Case(
       lines: "campaign 1; settle; propose 1 a; drop all; crash 1", subject: .commit(index: 2, content: nil), isPossible: false,
       said: ["a no-op commits at index 2 instead of ‘a’"], unsaid: ["Waiting is enough"]),
-    // Another value in the place of the one that is asked for is no answer.
+    // Committing a different value does not count.
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x", subject: .commit(index: 2, content: nil), isPossible: false,
       said: ["a no-op commits at index 2 instead of ‘x’", "To unblock it, run `mend 1"], unsaid: ["Waiting is enough"]),
@@ -47,7 +46,7 @@ import Testing
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; campaign 2; deliver 2>3", subject: .commit(index: 2, content: nil),
       isPossible: false, said: ["instead of ‘x’"]),
-    // Entries that are on their way make a log new enough for an election, and let a transfer come to its end.
+    // Entries in flight make a log new enough for an election, or complete a transfer.
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp", subject: .elect(3),
       said: ["After `transfer 3`", "MsgApp 14 S1>S3"]),
@@ -57,7 +56,7 @@ import Testing
     Case(
       lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp; transfer 3", subject: .elect(3),
       said: ["S1 is transferring leadership to S3", "S3: MsgApp 14 S1>S3 (‘x’ at index 2) is in flight"]),
-    // What slow disks have to write is a part of what is offered, however much waits there.
+    // Queued writes are part of a way, however many there are.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; deliver 1>2 MsgApp", subject: .elect(2),
       said: [
@@ -67,7 +66,7 @@ import Testing
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 3; deliver 3>2 MsgVote; deliver 3>1 MsgVote",
       subject: .elect(3), isPossible: false, said: ["Waiting is enough"]),
-    // One step further is not the end.
+    // Partial progress does not count.
     Case(
       lines: "campaign 1; settle; cut 1 3; propose 1 a; propose 1 b; mend 1 3", subject: .lag(3), said: ["S3 catches up with S1 at index 3"]
     ),
@@ -79,11 +78,11 @@ import Testing
       said: ["S2: is already in term 2, which is higher than term 1"]),
     Case(lines: "campaign 1; settle; cut 1 2; read 2 k", subject: .read(1), isPossible: false, unsaid: ["after 1 tick"]),
     Case(lines: "campaign 1; settle; read 2 k; drop all", subject: .read(1), isPossible: false, said: ["Waiting is enough"]),
-    // A message to another node brings forth what helps.
+    // A message to another node triggers the one that helps.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),
       said: ["MsgHeartbeat 14 S1>S3"]),
-    // What a node knows to be committed on the fast track it knows.
+    // A node's knowledge of fast commits counts.
     Case(
       cluster: "nodes=3 fast",
       lines:
@@ -97,7 +96,7 @@ import Testing
   ]
 
   @Test(
-    "Where something would do it, it does; where nothing would, nothing does",
+    "Every suggested way works, and if none is suggested, none exists",
     arguments: cases + standingCases + silenceCases + adviceCases + predictionCases
   )
   func ends(_ example: Case) throws {
@@ -113,7 +112,7 @@ import Testing
     for words in example.unsaid { #expect(!text.contains(words), "\(text)") }
   }
 
-  @Test("Over random runs every answer is taken at its word") func random() {
+  @Test("Every answer holds in random runs") func random() {
     var witness = AnswerWitness()
     // In 196 a voter is about to hear of its leader.
     for seed in [196] + Seeds.range(usual: 4) {

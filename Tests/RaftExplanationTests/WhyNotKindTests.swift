@@ -4,8 +4,8 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-/// What is missing for a commit, an election, a read or a node that lags, where a disk, a link, an application or an old leader is behind it.
-@Suite("What is missing, whatever stands in the way") struct WhyNotKindTests {
+/// Commits, elections, reads and lagging nodes that are blocked by a disk, a link, an application or a deposed leader.
+@Suite("Obstacles of every kind") struct WhyNotKindTests {
   private func answer(_ setup: String, _ lines: String, _ subject: WhyNot.Subject) throws -> WhyNot {
     let story = try Story(setup, lines.replacingOccurrences(of: "; ", with: "\n"))
     return story.run.whyNot(subject)
@@ -13,7 +13,7 @@ import Testing
 
   private func text(_ answer: WhyNot) -> String { answer.lines.joined(separator: "\n") }
 
-  /// Carries out the first way, and looks whether the thing has happened then.
+  /// Follows the first way, and checks that the goal is reached.
   private func works(_ setup: String, _ lines: String, _ subject: WhyNot.Subject) throws -> Bool {
     var run = try Story(setup, lines.replacingOccurrences(of: "; ", with: "\n")).run
     let answer = run.whyNot(subject)
@@ -26,7 +26,7 @@ import Testing
 
   private let stalled = "campaign 1; settle; stall 2 on; propose 1 a; deliver 1>2 MsgApp"
 
-  @Test("A stalled disk is named, and keeps nobody waiting for an answer") func stalledDisk() throws {
+  @Test("A stalled disk is named") func stalledDisk() throws {
     let commit = try answer("nodes=3 classic slow-disks", stalled, .commit(index: 2, content: nil))
     #expect(commit.obstacles.contains { $0.node == 2 && $0.text.hasSuffix("has a stalled disk (fix: `stall 2 off`)") })
     #expect(try answer("nodes=3 classic slow-disks", stalled, .lag(2)).obstacles.first?.text.contains("stalled disk") == true)
@@ -42,7 +42,7 @@ import Testing
     #expect(try works("nodes=1 classic", "", .elect(1)))
   }
 
-  @Test("Of several writes that wait, no more are asked for than it takes") func severalWrites() throws {
+  @Test("A way asks for no more writes than it needs") func severalWrites() throws {
     let lines = "campaign 1; persist 1; persist 1; propose 1 a; propose 1 b"
     let commit = try answer("nodes=1 classic slow-disks", lines, .commit(index: 2, content: nil))
     #expect(commit.ways.count == 1 && !text(commit).contains("finish 3 writes"), "\(text(commit))")
@@ -50,7 +50,7 @@ import Testing
     #expect(try works("nodes=1 classic slow-disks", lines, .commit(index: 3, content: nil)))
   }
 
-  @Test("An acknowledgement that is on its way goes before a later write that waits") func acknowledged() throws {
+  @Test("An acknowledgement in flight is preferred to a later queued write") func acknowledged() throws {
     let commit = try answer(
       "nodes=3 classic slow-disks",
       "campaign 1; settle; propose 1 a; propose 1 b; persist 1; persist 1; deliver 1>2 MsgApp; deliver 1>2 MsgApp; persist 2",
@@ -58,7 +58,7 @@ import Testing
     #expect(commit.obstacles.first { $0.node == 2 }?.text.contains("S2>S1 (acknowledges index 2) is in flight") == true, "\(text(commit))")
   }
 
-  @Test("A node whose disk has lost what it had acknowledged does not have it", arguments: ["wipe", "rollback"])
+  @Test("A node whose disk lost acknowledged entries is reported as lacking them", arguments: ["wipe", "rollback"])
   func lostDisk(verb: String) throws {
     let lag = try answer("nodes=3 classic", "campaign 1; settle; backup 3; propose 1 a; settle; crash 3; \(verb) 3; restart 3", .lag(3))
     #expect(
@@ -72,19 +72,19 @@ import Testing
 
   // MARK: - Many messages
 
-  @Test("Where every set cannot be tried, all that is on its way is", arguments: [3, 5, 9]) func manyProposals(nodes: Int) throws {
+  @Test("If there are too many sets to try, delivering everything is tried", arguments: [3, 5, 9]) func manyProposals(nodes: Int) throws {
     let lines = "campaign 1; settle" + "abcdefgh".map { "; propose 1 \($0)" }.joined()
     let commit = try answer("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil))
     #expect(!commit.ways.isEmpty, "\(text(commit))")
     #expect(try works("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil)))
   }
 
-  @Test("Seventy sets of four among eight acknowledgements are told as any four of them") func anyOf() throws {
+  @Test("Seventy sets of four out of eight acknowledgements are summarized as any four") func anyOf() throws {
     let commit = try answer("nodes=9 classic", "campaign 1; settle; propose 1 a", .commit(index: 2, content: nil))
     #expect(commit.waysTitle == "Any 4 of these 8 are enough, and ‘a’ commits at index 2:" && commit.wayTexts.count == 8)
   }
 
-  @Test("A rejected append, and a proposal on its way to the leader, bring forth what commits") func followers() throws {
+  @Test("A rejected append or a forwarded proposal can lead to the commit") func followers() throws {
     let retry =
       "campaign 1; settle; isolate 3; propose 1 x; settle; drop all; heal; crash 1; campaign 2; deliver 2>3 MsgVote; deliver 3>2"
     #expect(try works("nodes=3 classic", retry, .commit(index: 3, content: nil)))
@@ -95,7 +95,7 @@ import Testing
 
   // MARK: - Links and applications
 
-  @Test("A link that lets one kind not pass is named") func blockedKind() throws {
+  @Test("A link that blocks one kind of message is named") func blockedKind() throws {
     let lines = "campaign 1; settle; block 1>2 MsgApp; block 1>3 MsgApp; propose 1 x"
     let commit = try answer("nodes=3 classic", lines, .commit(index: 2, content: nil))
     #expect(commit.obstacles.map(\.text) == [2, 3].map { "the link S1>S\($0) blocks MsgApp (fix: `unblock 1>\($0) MsgApp`)" })
@@ -107,13 +107,13 @@ import Testing
     #expect(elect.obstacles.first?.text == "the link S1>S2 blocks MsgVote (fix: `unblock 1>2 MsgVote`)")
   }
 
-  @Test("An application that takes nothing is named") func heldApplication() throws {
+  @Test("A paused application is named") func heldApplication() throws {
     let lag = try answer("nodes=3 classic slow-disks", "campaign 1; settle; apply 2 off; propose 1 x; settle", .lag(2))
     #expect(lag.headline == "S2 has not caught up. It knows of commits up to index 2 and has applied up to index 1.")
     #expect(lag.obstacles.first?.text.contains("(fix: `apply 2 on`)") == true)
   }
 
-  @Test("Entries that will be cut are told as that") func conflict() throws {
+  @Test("Conflicting entries are reported") func conflict() throws {
     let lag = try answer(
       "nodes=3 classic",
       "campaign 1; settle; isolate 1; propose 1 a; propose 1 b; campaign 2; deliver 2>3; deliver 3>2; heal; deliver 2>1 MsgVote", .lag(1))
@@ -122,7 +122,7 @@ import Testing
 
   // MARK: - Old leaders
 
-  @Test("A read at a leader that was deposed waits for a quorum that it will not get") func deposedRead() throws {
+  @Test("A read at a deposed leader waits for a quorum that it cannot get") func deposedRead() throws {
     let before = try answer("nodes=3 classic", "campaign 1; settle; isolate 1; read 1 k", .read(1))
     #expect(before.headline.hasSuffix("S1 needs a quorum to confirm that it is still the leader.") && before.rule == .readIndex)
     let after = try answer("nodes=3 classic", "campaign 1; settle; isolate 1; read 1 k; campaign 2; deliver 2>3; deliver 3>2", .read(1))
@@ -133,7 +133,7 @@ import Testing
     #expect(try answer("nodes=3 classic", "", .read(1)).headline == "There is no read 1.")
   }
 
-  @Test("Whom a leader hands over to is elected by its order, whatever the leases") func transfer() throws {
+  @Test("A transferee is elected regardless of leases") func transfer() throws {
     let setup = "nodes=3 classic checkquorum"
     let elect = try answer(setup, "campaign 1; settle; transfer 2", .elect(2))
     #expect(elect.headline.contains("S1 is transferring leadership to S2") && elect.ways.count == 2)
@@ -143,13 +143,13 @@ import Testing
     #expect(text(other).contains("the leader's lease has not expired"), "\(text(other))")
   }
 
-  @Test("In a joint configuration the rule is that of both halves") func joint() throws {
+  @Test("A joint configuration cites the joint quorum rule") func joint() throws {
     let lines = "campaign 1; settle; joint add 4 explicit; settle; propose 1 x"
     #expect(try answer("nodes=3 classic", lines, .commit(index: 4, content: nil)).rule == .jointQuorums)
     #expect(try answer("nodes=3 classic", lines + "; settle", .elect(2)).rule == .jointQuorums)
   }
 
-  @Test("Settle says which disks are stalled, and what does not pass") func unrest() throws {
+  @Test("settle reports stalled disks and blocked links") func unrest() throws {
     var story = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle\nstall 2 on\nstall 3 on\npropose 1 a\nsettle")
     #expect(story.run.cluster.noQuorumReason == "no quorum is up, connected and able to write: the disks of S2 and S3 are stalled")
     story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 2>1\npropose 1 x")
@@ -158,7 +158,7 @@ import Testing
 
   // MARK: - What time or a command does
 
-  @Test("A leader that hands over decides nothing, and time ends that") func handingOver() throws {
+  @Test("A leader decides nothing during a transfer, until it times out") func handingOver() throws {
     let lines = "campaign 1; settle; crash 4; transfer 4; propose 2 b; deliver all MsgFastProp; deliver all MsgFastVote"
     let commit = try answer("nodes=4 fast", lines, .commit(index: 2, content: nil))
     #expect(commit.headline.hasSuffix("S1 is transferring leadership to S4 and accepts no proposals meanwhile."))
@@ -166,13 +166,13 @@ import Testing
     #expect(try answer("nodes=4 fast", lines, .fastTrack).headline.contains("S1 is transferring leadership to S4"))
   }
 
-  @Test("What the leader decides alone after a while is told as that") func overdue() throws {
+  @Test("A decision after a timeout is reported as such") func overdue() throws {
     let commit = try answer(
       "nodes=3 fast", "campaign 1; settle; propose 2 x; drop all MsgFastProp; deliver all MsgFastVote", .commit(index: 2, content: nil))
     #expect(commit.ways.isEmpty && commit.ticks == 2, "\(text(commit))")
   }
 
-  @Test("An explicit joint configuration ends with leave; a held application is named wherever it is in the way") func commands() throws {
+  @Test("An explicit joint configuration needs leave, and a paused application is named wherever it blocks") func commands() throws {
     let joint = try answer("nodes=3 fast", "campaign 1; settle; joint add 4 remove 3 explicit; settle", .fastTrack)
     #expect(joint.headline.hasSuffix("The joint configuration lasts until you run `leave`."))
     let held = try answer("nodes=3 classic slow-disks", "campaign 1; settle; apply 2 off; propose 1 x; settle; read 2 k; settle", .read(1))
@@ -181,12 +181,12 @@ import Testing
 
   // MARK: - Nodes that do not answer
 
-  @Test("A voter that has not heard of its membership is no stranger") func newVoter() throws {
+  @Test("A voter that has not learned of its promotion is not called a non-member") func newVoter() throws {
     let elect = try answer("nodes=3 classic", "campaign 1; settle; add 4; deliver all; deliver all", .elect(4))
     #expect(elect.headline.contains("is a voter in S1's configuration, but has not applied that change yet"), "\(text(elect))")
   }
 
-  @Test("A grant that waits for a disk, and a refusal that is on its way, are told as that") func answers() throws {
+  @Test("A grant that waits for a disk and a refusal in flight are both reported") func answers() throws {
     let grant = try answer(
       "nodes=3 classic slow-disks", "campaign 1; settle; crash 1; stall 3 on; campaign 2; persist 2; deliver all", .elect(2))
     #expect(grant.obstacles.first { $0.node == 3 }?.text.contains("stalled disk") == true, "\(text(grant))")
@@ -195,7 +195,7 @@ import Testing
     #expect(refusal.obstacles.first { $0.node == 1 }?.text.contains("(a refusal) is in flight") == true, "\(text(refusal))")
   }
 
-  @Test("Who keeps a lease has not answered, and is told with it") func leases() throws {
+  @Test("A voter that observes a lease is reported with that lease") func leases() throws {
     let elect = try answer("nodes=3 classic checkquorum", "campaign 1; settle; campaign 2; deliver all", .elect(2))
     #expect(
       elect.obstacles.first { $0.node == 1 }?.text.hasPrefix("ignores vote requests while it is the leader") == true,
@@ -205,19 +205,19 @@ import Testing
     )
   }
 
-  @Test("A node that is down takes nothing before it is restarted") func down() throws {
+  @Test("A node that is down has to be restarted first") func down() throws {
     let lag = try answer("nodes=3 classic", "campaign 1; settle; crash 3; propose 1 a; settle", .lag(3))
     #expect(lag.headline == "S3 has not caught up. It is down (fix: `restart 3`). It lacks index 2." && lag.ways.isEmpty)
   }
 
-  @Test("A request that cannot arrive, and a node that knows no leader, keep a read waiting") func requests() throws {
+  @Test("An undeliverable request or an unknown leader keeps a read waiting") func requests() throws {
     let down = try answer("nodes=3 classic", "campaign 1; settle; crash 1; read 2 k", .read(1))
     #expect(down.headline.contains("S2>S1 cannot be delivered. S1 is down"), "\(text(down))")
     let unknown = try answer("nodes=3 classic", "campaign 1; settle; forget-leader 2; read 2 k", .read(1))
     #expect(unknown.headline.contains("S2 does not know of a leader"), "\(text(unknown))")
   }
 
-  @Test("What a leader of an older term sends is refused for its term alone") func olderLeader() throws {
+  @Test("Messages from the leader of an older term are rejected because of their term") func olderLeader() throws {
     let story = try Story(
       "nodes=3 classic", "campaign 1\nsettle\nisolate 1\npropose 1 red\ncampaign 2\nsettle\nheal\ndeliver 1>3 MsgApp")
     #expect(!story.texts.contains { $0.contains("rejects the entries") })

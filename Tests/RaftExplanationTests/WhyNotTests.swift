@@ -12,7 +12,7 @@ import Testing
     return run
   }
 
-  @Test("Two votes short of a fast quorum: the ways are the pairs of votes on their way") func twoVotesShort() throws {
+  @Test("Two votes short of a fast quorum, the ways are the pairs of votes in flight") func twoVotesShort() throws {
     let run = try run(
       """
       campaign 1
@@ -74,7 +74,7 @@ import Testing
     #expect(other.ways.allSatisfy { $0.steps.count == 2 && $0.outcome == "S4 is elected" })
   }
 
-  @Test("With a broken rule of quorums the numbers are those that the broken core counts with") func broken() throws {
+  @Test("With a broken quorum rule, the counts are those of the broken core") func broken() throws {
     var settings = ClusterSettings(nodeCount: 4, seed: 7)
     settings.mutants = [try #require(Mutant.named("M1"))]
     var run = Run(settings: settings)
@@ -84,7 +84,7 @@ import Testing
     #expect(answer.ways.allSatisfy { $0.steps.count == 1 } && answer.ways.count == 3)
   }
 
-  @Test("What has happened is said with its event, and what can never happen with its reason") func settled() throws {
+  @Test("A past outcome names its event, and an impossible one its reason") func settled() throws {
     let run = try run(
       """
       campaign 1
@@ -102,7 +102,7 @@ import Testing
     #expect(run.whyNot(.fastTrack).hasHappened)
   }
 
-  @Test("A proposal on its way to a voter whose vote is counted helps nobody, and is not named") func idleProposal() throws {
+  @Test("A proposal to a node that has already voted is not listed") func idleProposal() throws {
     let run = try run(
       """
       campaign 1
@@ -120,7 +120,7 @@ import Testing
     #expect(answer.ways.allSatisfy { way in way.steps.allSatisfy { $0.link.to != 4 } })
   }
 
-  @Test("Over random runs each set does it, leaving one out does not, and no other set of messages does it") func minimalSets() {
+  @Test("In random runs, the ways are sufficient, minimal and complete") func minimalSets() {
     var wayCount = 0
     var kinds: [String: Int] = [:]
     // In 76 and 430 a leader whose term is over can still commit.
@@ -190,8 +190,7 @@ import Testing
     return nil
   }
 
-  /// Tries sets of messages of every kind and to every node, each with the answers that it brings forth at once: one that commits the index
-  /// contains one of the sets.
+  /// Tries sets of messages of every kind, with their immediate replies. Any set that commits the index must contain one of the ways.
   private func checkAnyDeliveries(_ answer: WhyNot, _ index: LogIndex, in start: Run) -> String? {
     guard let leader = start.cluster.leader else { return nil }
     let deliverable = start.cluster.network.messages.filter { start.cluster.network.status(of: $0) == .inFlight }

@@ -48,17 +48,17 @@ import Testing
   @Test("A recovery is explained by the reports and the messages that carried them") func recovery() throws {
     let run = try run("leader-dies-after-fast-commit")
     let why = try why(run) { $0.text.hasPrefix("recovers") }
-    #expect(why.paragraph.contains("S3, S4 and S5 reported ‘x’ at index 2. That is 3 of 3, and a majority is 2."))
+    #expect(why.paragraph.contains("S3, S4 and S5 reported ‘x’. A majority is 2."))
     #expect(why.causes.filter { $0.text.contains("reported ‘x’ at index 2") }.count == 3)
     for cause in why.causes where cause.text.contains("reported") && !cause.text.hasPrefix("S5") {
       let number = try #require(cause.message)
-      // The report that the event itself brings is told where it was sent.
+      // The report that this event delivers is attributed to the event that sent it.
       #expect(cause.event < why.event)
       #expect(run.input(of: cause.event) == .deliver(number) || run.input(of: why.event) == .deliver(number))
     }
   }
 
-  @Test("Every line of every built-in scenario has a reason that reads as sentences", arguments: BuiltInScenario.all.map(\.name))
+  @Test("Every line of every built-in scenario has a well-formed explanation", arguments: BuiltInScenario.all.map(\.name))
   func everyLine(name: String) throws {
     let run = try run(name)
     for event in 1...run.eventCount {
@@ -74,7 +74,7 @@ import Testing
     }
   }
 
-  @Test("The guard of each recorded reason holds again, on the record and on the state before it") func guardsHold() {
+  @Test("The guard of each recorded decision holds on the record and on the previous state") func guardsHold() {
     var counts: [String: Int] = [:]
     var before: [String: Int] = [:]
     let seeds = Seeds.count(usual: 100)

@@ -78,7 +78,7 @@ struct WhyNotOverlay: Component {
     let texts = subject.wayTexts
     for text in texts.prefix(8) { lines.append(StyledText("  \(glyphs.middleDot) ", .dim) + StyledText(text, .text)) }
     if texts.count > 8 { lines.append(StyledText("  and \(texts.count - 8) others", .dim)) }
-    if !subject.isComplete { lines.append(StyledText("  there are too many messages to try every set", .dim)) }
+    if !subject.isComplete { lines.append(StyledText("  there are too many messages to try every combination", .dim)) }
     return lines
   }
 

@@ -4,9 +4,7 @@ import RaftSimulation
 
 extension Run {
   /// Compares the states after two events of the current branch. Events past the end are clamped to it.
-  public func compare(_ event: Int, _ other: Int) -> StateComparison {
-    compare((branch, event), (branch, other))
-  }
+  public func compare(_ event: Int, _ other: Int) -> StateComparison { compare((branch, event), (branch, other)) }
 
   /// Compares the current branch with another and finds where they diverge. Nil if there is no such branch.
   ///
@@ -58,23 +56,9 @@ extension Run {
     }
   }
 
-  /// The last event that the current branch has in common with another.
+  /// The last event up to which the current branch has the same inputs as another.
   private func lastSharedEvent(with other: Branch.ID) -> Int {
-    let mine = lineage(of: branch)
-    let theirs = lineage(of: other)
-    let shared = mine.first { step in theirs.contains { $0.branch == step.branch } }
-    let until = [mine, theirs].compactMap { line in line.first { $0.branch == shared?.branch }?.until }
-    return until.min() ?? 0
-  }
-
-  /// A branch and its ancestors, each with the last of its events that the branch inherits.
-  private func lineage(of branch: Branch.ID) -> [(branch: Branch.ID, until: Int)] {
-    var line = [(branch: branch, until: branches[branch].eventCount)]
-    var current = branches[branch]
-    while let parent = current.parent {
-      line.append((parent, min(current.forkEvent, line[line.count - 1].until)))
-      current = branches[parent]
-    }
-    return line
+    let theirs: Run = at((other, 0))
+    return (0..<eventCount).first { input(of: $0 + 1) != theirs.input(of: $0 + 1) } ?? eventCount
   }
 }

@@ -4,94 +4,87 @@ import RaftSimulation
 /// Lists the differences between two cluster states: each node in the order of the screen's columns, then the network, then the time, which
 /// almost always differs.
 struct StateComparer {
-  let one: Cluster
-  let other: Cluster
   private(set) var differences: [StateDifference] = []
 
   init(_ one: Cluster, _ other: Cluster) {
-    self.one = one
-    self.other = other
-    let ids = Set((one.nodes + other.nodes).map(\.id)).sorted()
-    for id in ids { compareNodes(id, one.node(id), other.node(id)) }
-    compareMessages()
-    note(nil, "cut links", links(one), links(other))
-    note(nil, "new proposals", one.fastProposalsOn ? "fast" : "classic", other.fastProposalsOn ? "fast" : "classic")
-    note(nil, "time", milliseconds(one.time), milliseconds(other.time))
+    for id in Set((one.nodes + other.nodes).map(\.id)).sorted() {
+      note(id, "process", one, other) { $0.node(id) == nil ? "not started" : "started" }
+      if let left = one.node(id), let right = other.node(id) { compare(left, right) }
+    }
+    for number in Set((one.network.messages + other.network.messages).map(\.number)).sorted() {
+      let count: Int = differences.count
+      note(nil, "message \(number)", one, other) { Self.text(ofMessage: number, in: $0) }
+      guard differences.count == count else { continue }
+      note(nil, "message \(number) is due at", one, other) { milliseconds($0.network.message(number)?.dueAt ?? 0) }
+    }
+    note(nil, "cut links", one, other) { Explainer.words(for: $0.network.cutLinks) }
+    note(nil, "new proposals", one, other) { $0.fastProposalsOn ? "fast" : "classic" }
+    note(nil, "time", one, other) { milliseconds($0.time) }
     // Catch differences that have no field, such as future latencies, so that an empty list really means identical.
     if differences.isEmpty && one.digest != other.digest {
-      note(nil, "future events", "one schedule", "another schedule (links, delays or counters differ)")
+      note(nil, "future events", "one schedule", "another schedule (links, delays or counters differ)") { $0 }
     }
   }
 
-  private mutating func note(_ node: NodeID?, _ field: String, _ one: String, _ other: String) {
-    if one != other { differences.append(StateDifference(node: node, field: field, one: one, other: other)) }
+  /// Records a field if its text differs between two states.
+  private mutating func note<State>(_ node: NodeID?, _ field: String, _ one: State, _ other: State, _ text: (State) -> String) {
+    let texts: [String] = [one, other].map(text).map { $0.isEmpty ? "none" : $0 }
+    if texts[0] != texts[1] { differences.append(StateDifference(node: node, field: field, one: texts[0], other: texts[1])) }
   }
 
-  private func links(_ cluster: Cluster) -> String {
-    cluster.network.cutLinks.isEmpty ? "none" : Explainer.words(for: cluster.network.cutLinks)
-  }
-}
-
-extension StateComparer {
-  private mutating func compareNodes(_ id: NodeID, _ one: SimulatedNode?, _ other: SimulatedNode?) {
-    guard let one, let other else {
-      note(id, "process", one == nil ? "not started" : "started", other == nil ? "not started" : "started")
-      return
-    }
-    let countBefore = differences.count
-    note(id, "process", one.isAlive ? "up" : "down", other.isAlive ? "up" : "down")
-    let (mine, theirs) = (NodeFacts(one), NodeFacts(other))
-    note(id, mine.diskFields, theirs.diskFields)
+  private mutating func compare(_ one: SimulatedNode, _ other: SimulatedNode) {
+    let count: Int = differences.count
+    func field(_ name: String, _ text: (SimulatedNode) -> String) { note(one.id, name, one, other, text) }
     // Volatile state is not comparable if one of the two is down.
-    if one.isAlive == other.isAlive { note(id, mine.memoryFields, theirs.memoryFields) }
-    compareLogs(id, one, other)
-    note(id, mine.applicationFields, theirs.applicationFields)
-    if one.isAlive == other.isAlive { note(id, mine.innerFields, theirs.innerFields) }
-    // The fields above cover only part of a node's state; the fingerprint covers all of it.
-    if differences.count == countBefore && one.fingerprint() != other.fingerprint() { note(id, "internal state", "one", "another") }
-  }
-
-  private mutating func note(_ id: NodeID, _ mine: [NodeFacts.Field], _ theirs: [NodeFacts.Field]) {
-    for (one, other) in zip(mine, theirs) {
-      note(id, one.name, one.value, one.value == other.value && one.key != other.key ? "another" : other.value)
+    func memory(_ name: String, _ text: (Replica) -> String) {
+      if let left = one.raft, let right = other.raft { note(one.id, name, left.replica, right.replica, text) }
     }
-  }
-
-  private mutating func compareLogs(_ id: NodeID, _ one: SimulatedNode, _ other: SimulatedNode) {
-    let mine = HeldEntries(one)
-    let theirs = HeldEntries(other)
-    note(id, "first index", "\(mine.first)", "\(theirs.first)")
-    let first = max(mine.first, theirs.first)
-    let last = max(mine.last, theirs.last)
-    guard first <= last else { return }
-    for index in first...last {
-      let (left, right) = (mine.entry(at: index), theirs.entry(at: index))
-      if left == right { continue }
-      let isSlot = (left?.isSlot ?? true) && (right?.isSlot ?? true)
-      let (leftText, rightText) = HeldEntries.texts(left, right)
-      note(id, isSlot ? "slot \(index)" : "entry \(index)", leftText, rightText)
-    }
-  }
-
-  private mutating func compareMessages() {
-    let mine = Dictionary(uniqueKeysWithValues: one.network.messages.map { ($0.number, $0) })
-    let theirs = Dictionary(uniqueKeysWithValues: other.network.messages.map { ($0.number, $0) })
-    for number in Set(mine.keys).union(theirs.keys).sorted() where mine[number] != theirs[number] {
-      let left = text(of: mine[number], in: one)
-      let right = text(of: theirs[number], in: other)
-      if left == right {
-        note(nil, "message \(number) is due at", due(mine[number]), due(theirs[number]))
-      } else {
-        note(nil, "message \(number)", left, right)
+    field("process") { $0.isAlive ? "up" : "down" }
+    field("term") { "\($0.currentHardState.term)" }
+    field("vote") { $0.currentHardState.vote.map(nodeName) ?? "" }
+    field("commit") { "\($0.currentHardState.commit)" }
+    memory("role") { $0.role.word }
+    memory("leader") { $0.leader == noNode ? "unknown" : nodeName($0.leader) }
+    memory("fast frontier") { "\($0.log.fast)" }
+    field("first index") { "\($0.firstLogIndex)" }
+    let last: LogIndex = [one, other].map { max($0.lastLogIndex, $0.slotEntries.last?.index ?? 0) }.max() ?? 0
+    for index in stride(from: max(one.firstLogIndex, other.firstLogIndex), through: last, by: 1) {
+      guard one.entry(at: index) != other.entry(at: index) else { continue }
+      let looksAlike: Bool = Self.text(at: index, of: one) == Self.text(at: index, of: other)
+      field(index > max(one.lastLogIndex, other.lastLogIndex) ? "slot \(index)" : "entry \(index)") { node in
+        Self.text(at: index, of: node) + (looksAlike ? " with ID \(node.entry(at: index)?.content ?? ContentID.none)" : "")
       }
     }
+    field("applied") { "\($0.application.appliedIndex)" }
+    field("stored values") { $0.application.pairs.map { "\($0.key)=\($0.value)" }.joined(separator: " ") }
+    field("applied entries") { $0.application.history == one.application.history ? "one sequence of values" : "another" }
+    field("members") { Explainer.words(for: $0.confState) }
+    field("snapshot") { "\($0.disk.snapshot().index)" }
+    field("incarnation") { "\($0.currentHardState.incarnation)" }
+    field("starts") { "\($0.startCount)" }
+    memory("votes counted") { $0.fastTallies.map(Self.text).joined(separator: "; ") }
+    memory("acknowledged") { replica in
+      let voters: [NodeID] = replica.role == .leader ? replica.tracker.voterNodes : []
+      return voters.map { "\(nodeName($0)) \(replica.tracker.progress[$0]?.match ?? 0)" }.joined(separator: ", ")
+    }
+    if one.isAlive == other.isAlive { field("queued writes") { "\($0.waitingWrites.count)" } }
+    memory("election timer") { "\($0.electionElapsed) of \($0.randomizedElectionTimeout) ticks" }
+    // The fields above cover only part of a node's state; the fingerprint covers all of it.
+    if differences.count == count { field("internal state") { $0.fingerprint() == one.fingerprint() ? "one" : "another" } }
   }
 
-  private func text(of item: InFlightMessage?, in cluster: Cluster) -> String {
-    guard let item else { return "not in flight" }
-    let words = "\(item.link) \(item.message.kind) \(Explainer(cluster).text(of: item.message))"
-    return item.isHeld ? words + ", held back" : words
+  /// An entry in the notation of the log matrix.
+  private static func text(at index: LogIndex, of node: SimulatedNode) -> String {
+    guard let entry = node.entry(at: index) else { return "nothing" }
+    return index > node.lastLogIndex ? "(\(EntryValue(entry).tag)\(entry.term))" : "[\(EntryValue(entry).tag)\(entry.term)]"
   }
 
-  private func due(_ item: InFlightMessage?) -> String { item.map { milliseconds($0.dueAt) } ?? "" }
+  private static func text(of tally: FastTally) -> String {
+    "\(tally.index): " + tally.candidates.map { "\(EntryValue($0.entry).tag) by \(nodeNames($0.voters))" }.joined(separator: ", ")
+  }
+
+  private static func text(ofMessage number: MessageNumber, in cluster: Cluster) -> String {
+    guard let item = cluster.network.message(number) else { return "not in flight" }
+    return "\(item.link) \(item.message.kind) \(Explainer(cluster).text(of: item.message))\(item.isHeld ? ", held back" : "")"
+  }
 }

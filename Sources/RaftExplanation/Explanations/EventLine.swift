@@ -16,6 +16,9 @@ public struct EventLine: Hashable, Sendable {
   /// The number of the line: `41` or `41.2`.
   public var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
 
+  /// The text with the node's name.
+  var sentence: String { node.map { "\(nodeName($0)) \(text)" } ?? text }
+
   /// The line as plain text: `41.2  S1  commits ‘d’ at index 6 …`.
   public var plainText: String {
     let who = node.map { nodeName($0) + "  " } ?? ""
@@ -48,19 +51,4 @@ public enum LineKind: UInt8, Hashable, Sendable, CaseIterable {
   case membership
   /// A safety property was violated.
   case violation
-}
-
-/// An event line before it is numbered.
-struct Sentence: Hashable, Sendable {
-  var node: NodeID?
-  var text: String
-  var kind: LineKind
-  var rule: Rule?
-
-  init(_ node: NodeID?, _ text: String, _ kind: LineKind = .neutral, _ rule: Rule? = nil) {
-    self.node = node
-    self.text = text
-    self.kind = kind
-    self.rule = rule
-  }
 }

@@ -15,6 +15,9 @@ func subject(_ nodes: [NodeID], _ singular: String, _ plural: String) -> String 
   "\(nodeNames(nodes)) \(nodes.count == 1 ? singular : plural)"
 }
 
+/// `3 ≥ 2` or `1 < 2`.
+func comparison<Number: Comparable>(_ one: Number, _ other: Number) -> String { "\(one) \(one >= other ? "≥" : "<") \(other)" }
+
 /// `index 5 (term 2)`, or `the start of the log`.
 func logPosition(_ position: EntryPosition) -> String {
   position.index == 0 ? "the start of the log" : "index \(position.index) (term \(position.term))"
@@ -118,16 +121,14 @@ extension String {
 }
 
 extension QuorumCount {
-  /// Describes each half, the incoming one first. The closure gets the half and its name, `new` or `old`.
+  /// Describes each half, the incoming one first. The closure gets the half and the name of its members: `voter`, `new voter`.
   func words(joinedBy separator: String = " and ", _ half: (Half, String) -> String) -> String {
-    let names = ["new", "old"]
-    return zip(halves, names).map { half($0, $1) }.joined(separator: separator)
+    zip(halves, outgoing == nil ? ["voter"] : ["new voter", "old voter"]).map { half($0, $1) }.joined(separator: separator)
   }
 
   /// Each half's count against its quorum: `2 ≥ 2`, or `3 ≥ 3 (new voters)` and `1 < 2 (old voters)`.
   var comparisons: [String] {
-    let names = outgoing == nil ? [""] : [" (new voters)", " (old voters)"]
-    return zip(halves, names).map { half, name in "\(half.agreeing.count) \(half.isReached ? "≥" : "<") \(half.needed)\(name)" }
+    zip(halves, outgoing == nil ? [""] : [" (new voters)", " (old voters)"]).map { comparison($0.agreeing.count, $0.needed) + $1 }
   }
 
   /// What is missing for a true majority, whatever a mutant accepts: `1 more vote from the old voters`. Nil if nothing is.
@@ -138,5 +139,18 @@ extension QuorumCount {
       return missing > 0 ? counted(missing, "more \(noun)") + name : nil
     }
     return parts.isEmpty ? nil : parts.joined(separator: " and ")
+  }
+}
+
+extension VoteRefusal {
+  func phrase(voter: NodeID, candidate: NodeID, _ candidateLast: EntryPosition, _ ownLast: EntryPosition) -> String {
+    switch self {
+    case .votedFor(let other): "it has already voted for \(other == voter ? "itself" : nodeName(other))"
+    case .leaderKnown(let leader): leader == voter ? "it is the leader of that term" : "it already follows \(nodeName(leader))"
+    case .logNotUpToDate: "its log, which \(logEnd(ownLast)), is newer than \(nodeName(candidate))'s, which \(logEnd(candidateLast))"
+    case .belowCompacted(let index): "it has compacted its log up to index \(index), and \(nodeName(candidate))'s \(logEnd(candidateLast))"
+    case .leaseNotExpired: "the leader's lease has not expired"
+    case .staleTerm: "it is already in a higher term"
+    }
   }
 }

@@ -1,9 +1,9 @@
-/// The rules that explanations cite. Fast Raft's are numbered: R1 to R18 for safety, L1 to L7 for liveness and identity. Classic Raft's are
-/// named as in its paper, its thesis and etcd/raft. A classic cluster cites only those.
+/// The rules that explanations cite. Fast Raft's are numbered: R1 to R18 for safety, L1 to L7 for liveness and identity, and E1 for
+/// eager append. Classic Raft's are named as in its paper, its thesis and etcd/raft. A classic cluster cites only those.
 public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   /// The numbered rules of Fast Raft.
   // swift-format-ignore
-  case r1, r2, r3, r4, r5, r6, r7, r8, r9, r10, r11, r12, r13, r14, r15, r16, r17, r18, l1, l2, l3, l4, l5, l6, l7
+  case r1, r2, r3, r4, r5, r6, r7, r8, r9, r10, r11, r12, r13, r14, r15, r16, r17, r18, l1, l2, l3, l4, l5, l6, l7, e1
   /// Raft's rules for terms and elections.
   // swift-format-ignore
   case majority, terms, oneVote, electionTimeout, electionRestriction, preVote, checkQuorum, leaderLease, leadershipTransfer
@@ -15,10 +15,13 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case jointQuorums, oneChange, learners, readIndex, leaseReads
 
   /// The number, such as `R2` or `L3`, or the name, such as `election restriction`.
-  public var name: String {
-    if let raftText { return raftText.name }
-    return rawValue < Self.l1.rawValue ? "R\(rawValue + 1)" : "L\(rawValue - Self.l1.rawValue + 1)"
-  }
+  public var name: String { text.name }
+  /// The title of a numbered rule, or the source of a Raft rule.
+  public var title: String { text.title }
+  /// What the rule says, in one sentence.
+  public var sentence: String { text.sentence }
+  /// Where the paper, the thesis and etcd/raft define the rule. Nil for rules of the fast track.
+  public var sources: String? { text.sources }
 
   /// Looks a rule up by number or name, ignoring case and punctuation: `r14`, `Election-Restriction`.
   public init?(name: String) {
@@ -31,11 +34,9 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
 
   /// The rule as it is cited on the screen.
   public var citation: String { "\(name), \(title): \(sentence)" }
-}
 
-extension Rule {
   /// Whether it is a rule of classic Raft.
-  public var isOfRaft: Bool { raftText != nil }
+  public var isOfRaft: Bool { sources != nil }
 
   /// The equivalent rule of classic Raft. Nil if only the fast track needs it.
   public var ofRaft: Rule? {
@@ -50,7 +51,7 @@ extension Rule {
     case .r14: .oneChange
     case .r15: .commitIndex
     case .r16: .readIndex
-    case .r2, .r4, .r5, .r9, .r10, .r13, .r17, .l1, .l2, .l3, .l4, .l5, .l6, .l7: nil
+    case .r2, .r4, .r5, .r9, .r10, .r13, .r17, .l1, .l2, .l3, .l4, .l5, .l6, .l7, .e1: nil
     default: self
     }
   }

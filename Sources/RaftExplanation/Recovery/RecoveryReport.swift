@@ -4,7 +4,6 @@ import RaftSimulation
 /// An election as the screen shows it: who replied, what each voter reported at each index, and what was recovered (R9 and R10). All
 /// numbers come from the core.
 public struct RecoveryReport: Hashable, Sendable {
-  /// A voter that granted its vote.
   public struct Grant: Hashable, Sendable {
     public var voter: NodeID
     /// The messages that carried the grant. Empty for the candidate's own.
@@ -17,7 +16,6 @@ public struct RecoveryReport: Hashable, Sendable {
     public var isLate: Bool
   }
 
-  /// A voter that refused its vote.
   public struct Refusal: Hashable, Sendable {
     public var voter: NodeID
     public var message: MessageNumber?
@@ -63,16 +61,12 @@ public struct RecoveryReport: Hashable, Sendable {
     public var index: LogIndex
     /// One for each voter whose grant counts, ascending.
     public var reports: [Report]
-    /// The reported values, most reports first.
-    public var candidates: [Candidate]
     /// The value that was recovered or, during the election, that would be recovered if it were won now.
     public var choice: Candidate
     /// Whether a majority reported it, so that it must be kept.
     public var isByMajority: Bool
     /// The term that the entry gets.
     public var newTerm: Term
-    /// The slot in one or two sentences.
-    public var text: String
   }
 
   public var candidate: NodeID
@@ -97,12 +91,9 @@ public struct RecoveryReport: Hashable, Sendable {
   public var lateReports: [Report]
   /// The first index without reports, where recovery ends and the new leader's no-op goes.
   public var endIndex: LogIndex?
-  /// What happened, in one line.
   public var headline: String
 
-  /// How many grants count.
   public var grantCount: Int { grants.count { !$0.isLate } }
   public var isRunning: Bool { outcome == .running }
-  /// The event in which the candidate won.
   public var wonByEvent: Int? { if case .won(let event) = outcome { event } else { nil } }
 }

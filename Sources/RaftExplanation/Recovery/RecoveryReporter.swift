@@ -1,15 +1,11 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// Builds a ``RecoveryReport`` from the core's records of an election.
 struct RecoveryReporter {
   let cluster: Cluster
-  let explainer: Explainer
-
-  init(_ cluster: Cluster) {
-    self.cluster = cluster
-    explainer = Explainer(cluster)
-  }
+  private var explainer: Explainer { Explainer(cluster) }
 
   func report(of election: Election) -> RecoveryReport {
     let found = election.isRunning ? preview(of: election) : (election.recoveries, election.endIndex)
@@ -46,8 +42,7 @@ struct RecoveryReporter {
   }
 
   private func grants(of election: Election) -> [RecoveryReport.Grant] {
-    let late = election.answers.filter { $0.isLate && $0.isGrant && !election.grants.contains($0.voter) }.map(\.voter)
-    return (election.grants + late).map { voter in
+    (election.grants + lateGrants(in: election).map(\.voter)).map { voter in
       let answers = election.answers.filter { $0.voter == voter && $0.isGrant }
       return RecoveryReport.Grant(
         voter: voter, messages: answers.compactMap(\.message), event: answers.last?.event ?? election.event,
@@ -61,78 +56,44 @@ struct RecoveryReporter {
     if election.isRunning { return cluster.running(voter)?.replica.slots.entries.count ?? 0 }
     return election.recoveries.count { recovery in recovery.reports.contains { $0.voter == voter && !$0.content.isNone } }
   }
-}
 
-extension RecoveryReporter {
   private func slot(_ recovery: Election.Recovery, of election: Election) -> RecoveryReport.Slot {
-    let reports = recovery.reports.map { report(of: $0, at: recovery.index, in: election) }
-    let candidates = candidates(among: reports)
-    let choice =
-      candidates.first { $0.content == recovery.content }
-      ?? RecoveryReport.Candidate(tag: explainer.tag(recovery.content), content: recovery.content, voters: [])
+    let reports = recovery.reports.map { report(of: $0, at: recovery.index, from: election.source(of: $0.voter, at: recovery.index)) }
+    let voters: [NodeID] = reports.filter { $0.content == recovery.content }.map(\.voter)
+    let choice = RecoveryReport.Candidate(tag: explainer.tag(recovery.content), content: recovery.content, voters: voters)
     return RecoveryReport.Slot(
-      index: recovery.index, reports: reports, candidates: candidates, choice: choice, isByMajority: recovery.isByMajority,
-      newTerm: election.term, text: text(of: recovery, choice, reports, election))
+      index: recovery.index, reports: reports, choice: choice, isByMajority: recovery.isByMajority, newTerm: election.term)
   }
 
   /// The entries in late grants, without duplicates.
   private func lateReports(of election: Election) -> [RecoveryReport.Report] {
-    let answers = election.answers.filter { $0.isLate && $0.isGrant && !election.grants.contains($0.voter) }
     var reports: [RecoveryReport.Report] = []
-    for answer in answers {
+    for answer in lateGrants(in: election) {
       for entry in answer.entries where !reports.contains(where: { ($0.index, $0.voter) == (entry.index, answer.voter) }) {
-        let holding: RecoveryReport.Holding = entry.insertedBy == .leader ? .leaderApproved : .selfApproved
-        reports.append(
-          RecoveryReport.Report(
-            index: entry.index, voter: answer.voter, holding: holding, tag: EntryValue(entry).tag, content: entry.content,
-            term: entry.term, message: answer.message, event: answer.event))
+        let hint: HintReport = HintReport(voter: answer.voter, content: entry.content, term: entry.term, insertedBy: entry.insertedBy)
+        reports.append(report(of: hint, at: entry.index, from: answer))
       }
     }
     return reports.sorted { ($0.index, $0.voter) < ($1.index, $1.voter) }
   }
 
-  private func report(of hint: HintReport, at index: LogIndex, in election: Election) -> RecoveryReport.Report {
-    let source = election.source(of: hint.voter, at: index)
-    let holding: RecoveryReport.Holding =
-      if hint.content.isNone { .nothing } else if hint.insertedBy == .leader { .leaderApproved } else { .selfApproved }
-    return RecoveryReport.Report(
-      index: index, voter: hint.voter, holding: holding, tag: holding == .nothing ? nil : explainer.tag(hint.content),
-      content: hint.content, term: hint.term, message: source?.message, event: source?.event)
+  private func lateGrants(in election: Election) -> [Election.Answer] {
+    election.answers.filter { $0.isLate && $0.isGrant && !election.grants.contains($0.voter) }
   }
 
-  private func candidates(among reports: [RecoveryReport.Report]) -> [RecoveryReport.Candidate] {
-    var candidates: [RecoveryReport.Candidate] = []
-    for report in reports where report.holding != .nothing {
-      if let known = candidates.firstIndex(where: { $0.content == report.content }) {
-        candidates[known].voters.append(report.voter)
-      } else {
-        candidates.append(RecoveryReport.Candidate(tag: report.tag ?? "", content: report.content, voters: [report.voter]))
-      }
-    }
-    return candidates.sorted {
-      $0.voters.count != $1.voters.count ? $0.voters.count > $1.voters.count : $0.content < $1.content
-    }
-  }
-
-  private func text(
-    of recovery: Election.Recovery, _ choice: RecoveryReport.Candidate, _ reports: [RecoveryReport.Report], _ election: Election
-  ) -> String {
-    let majority = QuorumSize.reports(grants: reports.count)
-    let share =
-      "\(choice.voters.count) of \(counted(reports.count, "voter")) reported it, and a majority is \(majority)"
-    let verb = election.isRunning ? "would be kept" : "is kept"
-    let why =
-      recovery.isByMajority
-      ? "It may already be committed"
-      : "Nothing can have been committed there, so the value with the most reports wins"
-    return "\(EntryValue.quoted(tag: choice.tag)) \(verb) at index \(recovery.index) with term \(election.term): \(share). \(why)"
+  private func report(of hint: HintReport, at index: LogIndex, from source: Election.Answer?) -> RecoveryReport.Report {
+    RecoveryReport.Report(
+      index: index, voter: hint.voter,
+      holding: hint.content.isNone ? .nothing : hint.insertedBy == .leader ? .leaderApproved : .selfApproved,
+      tag: hint.content.isNone ? nil : explainer.tag(hint.content), content: hint.content, term: hint.term, message: source?.message,
+      event: source?.event)
   }
 
   private func headline(of election: Election, grantCount: Int, slotCount: Int) -> String {
     let name = nodeName(election.candidate)
-    let share = "\(grantCount) of the \(counted(election.quorum, "vote")) it needs"
     switch election.outcome {
-    case .running: return "\(name) is a candidate in term \(election.term) and has \(share)"
+    case .running:
+      return "\(name) is a candidate in term \(election.term) and has \(grantCount) of the \(counted(election.quorum, "vote")) it needs"
     case .lost(_, let reason): return "\(name) did not win term \(election.term): \(Self.words(for: reason))"
     case .won:
       if !cluster.settings.fastPath { return "\(name) won term \(election.term) with \(counted(grantCount, "vote"))" }
@@ -149,5 +110,16 @@ extension RecoveryReporter {
     case .campaignedAgain: "it started another campaign"
     case .crashed: "it crashed"
     }
+  }
+}
+
+extension Run {
+  /// The elections up to the cursor, in the order in which they started.
+  public var recoveries: [RecoveryReport] { cluster.elections.elections.map(RecoveryReporter(cluster: cluster).report) }
+
+  /// The latest election that started at or before an event, as it was right after that event. The default is the cursor.
+  public func recovery(at event: Int? = nil) -> RecoveryReport? {
+    let state: Cluster = at(event ?? cursor).cluster
+    return state.elections.elections.last.map(RecoveryReporter(cluster: state).report)
   }
 }

@@ -15,7 +15,7 @@ extension LinkImpairment {
     let loss = network.lossPercent(on: link)
     if loss > 0 { parts.append("drops \(loss)% of messages") }
     if let microseconds = network.ownLatencyMicroseconds(on: link) { parts.append("takes \(milliseconds(microseconds))") }
-    let kinds = network.blocked.filter { $0.link == link }.map(\.kind.description).sorted()
+    let kinds = network.blocked.filter { $0.link == link }.map { "\($0.kind)" }.sorted()
     if !kinds.isEmpty { parts.append("blocks \(kinds.joined(separator: ", "))") }
     if parts.isEmpty { return nil }
     self.init(link: link, text: parts.joined(separator: ", "))

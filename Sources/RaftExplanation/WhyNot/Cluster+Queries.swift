@@ -5,6 +5,7 @@ import RaftSimulation
 extension SimulatedNode {
   var currentHardState: HardState { raft?.basicStatus.hardState ?? disk.hardState }
   var knownCommit: LogIndex { raft?.frontier ?? disk.hardState.commit }
+  var firstLogIndex: LogIndex { raft?.replica.log.firstIndex ?? disk.firstIndex() }
   var lastLogIndex: LogIndex { raft?.replica.log.lastIndex ?? disk.lastIndex() }
   var lastLogPosition: EntryPosition {
     raft?.replica.log.lastPosition ?? EntryPosition(term: (try? disk.term(at: disk.lastIndex())) ?? 0, index: disk.lastIndex())
@@ -12,14 +13,11 @@ extension SimulatedNode {
   var slotEntries: [Entry] { raft?.replica.slots.entries ?? disk.slots }
 
   func logEntries(from first: LogIndex) -> [Entry] {
-    let start: LogIndex = max(first, raft?.replica.log.firstIndex ?? disk.firstIndex())
+    let start: LogIndex = max(first, firstLogIndex)
     return start > lastLogIndex ? [] : (start...lastLogIndex).compactMap(logEntry)
   }
 
-  func logEntry(at index: LogIndex) -> Entry? {
-    if let replica = raft?.replica { return replica.log.entry(at: index) }
-    return disk.entry(at: index)
-  }
+  func logEntry(at index: LogIndex) -> Entry? { isAlive ? raft?.replica.log.entry(at: index) : disk.entry(at: index) }
 
   /// The entry in the log or, failing that, in a slot.
   func entry(at index: LogIndex) -> Entry? { logEntry(at: index) ?? slotEntries.first { $0.index == index } }

@@ -79,20 +79,6 @@ public struct WhyNot: Hashable, Sendable {
     public var text: String
   }
 
-  /// A claim in the form in which it is exported.
-  public struct Statement: Hashable, Sendable {
-    public enum Value: Hashable, Sendable {
-      case number(UInt64)
-      case numbers([UInt64])
-      case flag(Bool)
-      case text(String)
-    }
-
-    public var kind: String
-    public var fields: [String: Value]
-    public var text: String
-  }
-
   public var subject: Subject
   /// The entry that a question about an index refers to. Nil if any value will do.
   public var expected: Entry?
@@ -132,7 +118,7 @@ extension WhyNot {
     rule = findings.rule
     headline = wording.sentences(findings.summary) + "."
     needs = findings.needs.map { Need($0, text: wording.sentences([$0])) }
-    obstacles = findings.rows.map { Obstacle(node: $0.node, text: wording.row($0.claims, of: $0.node)) }
+    obstacles = findings.rows.sorted { $0.key < $1.key }.map { Obstacle(node: $0.key, text: wording.row($0.value, of: $0.key)) }
     let outlook: [Claim] = findings.status == .pending ? search.claims(about: findings.goal) : []
     noWay = outlook.isEmpty || !search.ways.isEmpty ? "No way forward was found." : wording.sentences(outlook) + "."
     claims = findings.stateClaims + outlook
@@ -194,34 +180,13 @@ extension WhyNot.Need {
   }
 }
 
-extension WhyNot.Statement {
-  /// Takes the kind from the name of the case and the fields from its labels. Compound values appear in the text only.
+extension Statement {
   fileprivate init(_ claim: Claim, text: String) {
-    if case .after(let inputs, let inner) = claim {
-      self.init(inner, text: text)
-      fields["after"] = .text(commands(inputs))
+    guard case .after(let inputs, let inner) = claim else {
+      self.init(reflecting: claim, text: text)
       return
     }
-    let payload: Mirror.Child? = Mirror(reflecting: claim).children.first
-    self.init(kind: payload?.label ?? "\(claim)", fields: [:], text: text)
-    guard let payload else { return }
-    for child in Mirror(reflecting: payload.value).children {
-      guard let label = child.label else { continue }
-      switch child.value {
-      case let node as NodeID: fields[label] = .number(node.value)
-      case let term as Term: fields[label] = .number(term.value)
-      case let number as UInt64: fields[label] = .number(number)
-      case let number as Int: fields[label] = .number(UInt64(clamping: number))
-      case let flag as Bool: fields[label] = .flag(flag)
-      case let nodes as [NodeID]: fields[label] = .numbers(nodes.map(\.value))
-      case let value as EntryValue: fields[label] = .text(value.tag)
-      case let item as InFlightMessage: fields[label] = .number(UInt64(item.number))
-      case let fault as Fault: fields["fix"] = .text(commands(fault.fix))
-      case let count as Quorum.Count:
-        (fields["nodes"], fields["needed"]) = (.numbers(count.counted.map(\.value)), .number(UInt64(count.needed)))
-      case let wait as WhyNot.Wait: fields["ticks"] = .number(UInt64(wait.ticks))
-      default: continue
-      }
-    }
+    self.init(reflecting: inner, text: text)
+    fields["after"] = .text(commands(inputs))
   }
 }

@@ -62,7 +62,10 @@ struct HeadlineBuilder {
     switch fact {
     case .crashed(let node, _):
       let vacancy: String = view.leader == nil ? " There is no leader until a node times out and wins an election." : ""
-      return Headline(.fault, "\(nodeName(node)) crashes.", "It loses its memory and keeps its disk." + vacancy)
+      let hasLied: Bool = record.facts.contains { if case .diskFailed = $0 { true } else { false } }
+      let loss: String =
+        hasLied ? "It loses its memory, and the writes that its disk only pretended to make." : "It loses its memory and keeps its disk."
+      return Headline(.fault, "\(nodeName(node)) crashes.", loss + vacancy)
     case .restarted(let node, _): return Headline(.neutral, "\(nodeName(node)) restarts from its disk.")
     case .linksCut:
       guard let partition = view.partitionText else { return nil }
@@ -96,10 +99,11 @@ struct HeadlineBuilder {
     switch decision {
     case .campaignStarted(let term, preVote: false, _):
       return Headline(.election, "\(name) starts an election in term \(term).", "It votes for itself and asks the others for their votes.")
-    case .decided(let index, _, let votesForValue, let votes, _, _, .quorum):
+    case .decided(let index, _, let votesForValue, let votes, _, let voters, .quorum):
+      let rest: String = votesForValue < QuorumSize.fast(voters: voters) ? ", but not yet to commit" : ""
       return Headline(
         .replication, "\(name) chooses \(value(at: index, node)) for index \(index).",
-        "\(votes) nodes have voted, \(votesForValue) for this value. That is enough to choose, but not yet to commit.")
+        "\(votes) nodes have voted, \(votesForValue) for this value. That is enough to choose\(rest).")
     case .entriesCut(let leader, let positions, _):
       return positions.first.map {
         Headline(
@@ -114,12 +118,13 @@ struct HeadlineBuilder {
     switch decision {
     case .slotFilled(let index, _, _, _, _):
       return Headline(
-        .fastTrack, "\(name) accepts \(value(at: index, node)) at index \(index).", "It is self-approved: no leader has chosen it yet.")
+        .fastTrack, "\(name) accepts \(value(at: index, node)) at index \(index).",
+        "It is self-approved: it did not come from the leader's log.")
     case .fastVoteCounted(let index, let voter, let content, let votesForValue, _, let voters):
       let entry: Entry? = delivered?.entries.first { $0.content == content }
       guard let entry, cluster.commits[index] == nil else { return nil }
       return Headline(
-        .fastTrack, "\(name) counts \(nodeName(voter))'s vote for \(label(EntryValue(entry))) at index \(index).",
+        .fastTrack, "\(name) counts \(nodeName(voter))'s vote for \(label(Explainer(cluster).value(of: entry))) at index \(index).",
         "That makes \(votesForValue) of the \(QuorumSize.fast(voters: voters)) needed for a fast commit.")
     case .frontiersLearned(_, let commit, let fast):
       guard record.facts.contains(where: { if case .applied(node, _, _) = $0 { true } else { false } }) else { return nil }

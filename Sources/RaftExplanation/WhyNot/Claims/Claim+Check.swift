@@ -14,7 +14,7 @@ extension Claim {
     case .undeliverable(let item): return cluster.network.message(item.number) == item && cluster.network.passage(of: item) != .inFlight
     case .nothingInFlight(let node, let receiver, let quorum):
       return !cluster.network.messages.contains {
-        $0.link.joins(node, receiver) && quorum.concerns($0.message) && cluster.network.passage(of: $0) == .inFlight
+        quorum.concerns($0, of: node, at: receiver, in: cluster) && cluster.network.passage(of: $0) == .inFlight
       }
     case .pendingWrites(let id, let count, let first):
       guard let node = cluster.node(id), count > 0, node.waitingWrites.count == count else { return false }
@@ -148,7 +148,9 @@ extension Claim {
       return (cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []).sorted() == voted
         && replica.decisionQuorum(voters: replica.tracker.voterNodes.count) == needed
     case .fastVoted(let node, let leader, let index, let value):
-      return cluster.tally(at: index, of: leader)?.candidates.contains { EntryValue($0.entry) == value && $0.voters.contains(node) } == true
+      return cluster.tally(at: index, of: leader)?.candidates.contains {
+        Explainer(cluster).value(of: $0.entry) == value && $0.voters.contains(node)
+      } == true
     case .fastQuorumLost(let leader, let index):
       // The leader's own vote goes to whichever value it chooses, so it never counts against one.
       let voted: [NodeID] = cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []
@@ -160,6 +162,7 @@ extension Claim {
     case .after(let inputs, let claim): return claim.holds(in: cluster.applying(inputs))
     case .wouldRespond(let node, let verdict, let overtaking):
       return Forecast(cluster, first: overtaking).verdicts(of: node).contains(verdict)
+    case .wouldRespondLater(let node, let verdict): return Forecast(cluster).verdicts(of: node).contains(verdict)
     case .wouldCount(let node, let receiver, let quorum): return Forecast(cluster, counting: quorum, at: receiver).origins[node] != nil
     case .wouldWin(let candidates, let winner):
       let forecast: Forecast = Forecast(cluster)

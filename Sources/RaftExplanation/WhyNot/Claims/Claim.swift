@@ -102,6 +102,8 @@ indirect enum Claim: Hashable, Sendable {
   case after(inputs: [Input], claim: Claim)
   /// With `overtaking`, that message is delivered before all others.
   case wouldRespond(node: NodeID, verdict: Verdict, overtaking: MessageNumber?)
+  /// The reason for the verdict is not true yet: it takes the earlier messages to arrive.
+  case wouldRespondLater(node: NodeID, verdict: Verdict)
   case wouldCount(node: NodeID, receiver: NodeID, quorum: Quorum)
   case wouldWin(candidates: [NodeID], winner: NodeID?)
   case wouldCommit(entry: Entry, commits: Bool)
@@ -132,6 +134,21 @@ enum Verdict: Hashable, Sendable {
     case .roleChanged(.follower, let term, let leader?): self = .follows(leader: leader, term: term)
     default: return nil
     }
+  }
+
+  /// The claim that a node responds like this if messages arrive in order, given its state before they do.
+  func claim(about id: NodeID, in cluster: Cluster) -> Claim {
+    let voter: Replica? = cluster.replica(of: id)
+    let isCurrent: Bool =
+      switch self {
+      case .refuses(_, let term, .votedFor(let other), _, _): voter?.term == term && voter?.vote == other
+      case .refuses(_, let term, .leaderKnown(let leader), _, _): voter?.term == term && voter?.leader == leader
+      case .refuses(_, let term, .staleTerm, _, _): voter?.term ?? 0 > term
+      case .refuses(_, _, .logNotUpToDate, _, let last): voter?.log.lastPosition == last
+      case .refusesProposal(_, .gateClosed(_, let term)): voter?.term == term
+      default: true
+      }
+    return isCurrent ? .wouldRespond(node: id, verdict: self, overtaking: nil) : .wouldRespondLater(node: id, verdict: self)
   }
 
   var isGrant: Bool { if case .grants = self { true } else { false } }

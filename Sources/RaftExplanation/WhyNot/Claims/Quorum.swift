@@ -53,6 +53,16 @@ enum Quorum: Hashable, Sendable {
     }
   }
 
+  /// Whether a message in flight is a request to the voter or its reply. Any node can send a fast proposal, and a heartbeat's reply may
+  /// belong to an earlier read.
+  func concerns(_ item: InFlightMessage, of voter: NodeID, at receiver: NodeID, in cluster: Cluster) -> Bool {
+    guard concerns(item.message), item.link.joins(voter, receiver) || item.message.kind == .fastProposal && item.link.to == voter else {
+      return false
+    }
+    return item.message.kind != .heartbeatResponse || cluster.network.passage(of: item) != .inFlight
+      || hasCounted(voter, at: receiver, in: cluster.applying([.deliver(item.number)]))
+  }
+
   func hasCounted(_ voter: NodeID, at receiver: NodeID, in cluster: Cluster) -> Bool {
     guard let replica = cluster.replica(of: receiver) else { return false }
     switch self {
@@ -82,7 +92,8 @@ enum Quorum: Hashable, Sendable {
     let counts: [Count] = (cluster.tally(at: index, of: receiver)?.candidates ?? []).compactMap { candidate in
       guard chosen == nil || chosen?.content == candidate.content else { return nil }
       return Count(
-        quorum: self, half: .all, voters: voters, counted: candidate.voters, needed: none.needed, value: EntryValue(candidate.entry))
+        quorum: self, half: .all, voters: voters, counted: candidate.voters, needed: none.needed,
+        value: Explainer(cluster).value(of: candidate.entry))
     }
     return counts.isEmpty ? [none] : counts
   }

@@ -51,9 +51,9 @@ struct Wording {
     case .noSuchNode(let node): (nil, "there is no \(nodeName(node))")
     case .unrecorded(let node): (node, "has no recording for this moment, so its state is unknown")
     case .fault(let fault): Self.phrase(fault)
-    case .ruleOff(let mutant): (nil, String(explainer.switchedOff(mutant).dropLast()))
-    case .inFlight(let item): (nil, "\(Self.name(item)) is \(item.isHeld ? "held back" : "in flight")")
-    case .undeliverable(let item): (nil, "\(Self.name(item)) \(item.isSwallowed ? "was lost on the link" : "cannot be delivered")")
+    case .ruleOff(let mutant): (nil, explainer.switchedOff(mutant))
+    case .inFlight(let item): (nil, "\(name(item)) is \(item.isHeld ? "held back" : "in flight")")
+    case .undeliverable(let item): (nil, "\(name(item)) \(item.isSwallowed ? "was lost on the link" : "cannot be delivered")")
     case .nothingInFlight(let node, let receiver, let quorum):
       (nil, "no \(Self.messages(quorum)) is in flight between \(nodeName(receiver)) and \(nodeName(node))")
     case .pendingWrites(let node, let count, let first):
@@ -75,7 +75,7 @@ struct Wording {
         "\(nodes.count == 1 ? "has" : "\(nodeNames(nodes)) have") started \(isPreVote ? "a pre-vote" : "an election")"
       )
     case .notCampaigning(let node): (node, "has not started an election")
-    case .cannotCampaign(let node, let denial): (node, explainer.words(for: denial, at: node).0)
+    case .cannotCampaign(let node, let denial): (node, denial.words(at: node).text)
     case .cannotWin(let node, let term, let others):
       (node, "cannot win term \(term): \(subject(others, "is", "are")) no longer free to vote for it")
     case .ownVoteUnwritten(let node): (node, "has to write its own vote to disk before it can ask for votes or win")
@@ -87,7 +87,8 @@ struct Wording {
     case .lease(let node, let leader, let ticks):
       (node, "ignores vote requests until \(nodeName(leader))'s lease expires in \(counted(ticks, "tick"))")
     case .transferring(let leader, let node): (leader, "is transferring leadership to \(nodeName(node)) and accepts no proposals meanwhile")
-    case .timeoutNowLost(_, let node): (nil, "the MsgTimeoutNow that tells \(nodeName(node)) to campaign was lost or had no effect")
+    case .timeoutNowLost(_, let node):
+      (nil, "the \(MessageKind.timeoutNow) that tells \(nodeName(node)) to campaign was lost or had no effect")
 
     case .committed(let index, let value, let track, let node, let event):
       (nil, "index \(index) is committed: \(nodeName(node)) committed \(value.phrase) there\(explainer.onTrack(track)) in event \(event)")
@@ -169,10 +170,7 @@ struct Wording {
     case .fastPathOff: (nil, "this cluster runs classic Raft and has no fast track")
     case .fastProposalsOff: (nil, "fast proposals are switched off (fix: \(commands([.fastProposals(true)])))")
     case .fastTrack(let leader, let closure):
-      (
-        nil,
-        closure.map { "the fast track is closed at \(nodeName(leader)): \($0.phrase)" } ?? "the fast track is open at \(nodeName(leader))"
-      )
+      (nil, "the fast track is \(closure == nil ? "open" : "closed") at \(nodeName(leader))\(closure.map { ": \($0.phrase)" } ?? "")")
     case .undecided(let leader, let index, let voted, let needed):
       (
         leader,
@@ -190,6 +188,8 @@ struct Wording {
     case .after(let inputs, let claim): (nil, "after \(commands(inputs)), \(clause(claim))")
     case .wouldRespond(let node, let verdict, let overtaking):
       (node, Self.response(verdict, of: node) + (overtaking == nil ? "" : " if the request overtook the other messages"))
+    case .wouldRespondLater(let node, let verdict):
+      (nil, "once earlier messages arrive, \(nodeName(node)) \(Self.response(verdict, of: node))")
     case .wouldCount(let node, _, let quorum): (node, "would \(Self.reply(quorum)) \(Self.inOrder)")
     case .wouldWin(_, let winner?): (winner, "would win \(Self.inOrder)")
     case .wouldWin(let candidates, nil):
@@ -252,13 +252,14 @@ extension Wording {
   }
 
   /// A message with what it carries: `MsgApp 13 S1>S2 (‘x’ at index 2)`.
-  private static func name(_ item: InFlightMessage) -> String {
+  private func name(_ item: InFlightMessage) -> String {
     let message: Message = item.message
     let content: String? =
       switch message.kind {
       case .append, .fastProposal: valuesAt(message.entries)
       case .propose: list(message.entries.map { EntryValue($0).phrase })
-      case .fastVote: message.reject ? "a refusal" : "a vote for \(valuesAt(message.entries))"
+      case .fastVote where message.reject: message.rejectHint == 0 ? "a request for the value" : "a refusal"
+      case .fastVote: "a vote for \(valuesAt(message.entries.map { ($0.index, explainer.value(of: $0).phrase) }))"
       case .appendResponse: message.reject ? "a rejection" : "acknowledges index \(message.index)"
       case .voteResponse, .preVoteResponse: message.reject ? "a refusal" : "a grant"
       case .snapshot: message.snapshot.map { "up to index \($0.index)" }
@@ -287,7 +288,7 @@ extension Wording {
     case .acknowledgements(let index): "append or acknowledgement of index \(index)"
     case .fastVotes(let index): "proposal or vote for index \(index)"
     case .votes: "vote request or reply"
-    case .confirmations: "heartbeat for a read"
+    case .confirmations: "heartbeat for this read"
     }
   }
 
@@ -305,19 +306,6 @@ extension Wording {
     case .probe: "probing \(follower)'s log"
     case .replicate: "replicating to \(follower)"
     case .snapshot: "sending \(follower) a snapshot"
-    }
-  }
-}
-
-extension VoteRefusal {
-  func phrase(voter: NodeID, candidate: NodeID, _ candidateLast: EntryPosition, _ ownLast: EntryPosition) -> String {
-    switch self {
-    case .votedFor(let other): "it has already voted for \(other == voter ? "itself" : nodeName(other))"
-    case .leaderKnown(let leader): leader == voter ? "it is the leader of that term" : "it already follows \(nodeName(leader))"
-    case .logNotUpToDate: "its log, which \(logEnd(ownLast)), is newer than \(nodeName(candidate))'s, which \(logEnd(candidateLast))"
-    case .belowCompacted(let index): "it has compacted its log up to index \(index), and \(nodeName(candidate))'s \(logEnd(candidateLast))"
-    case .leaseNotExpired: "the leader's lease has not expired"
-    case .staleTerm: "it is already in a higher term"
     }
   }
 }

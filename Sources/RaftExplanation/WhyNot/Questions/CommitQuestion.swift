@@ -131,7 +131,8 @@ struct CommitQuestion: Question {
     let favorite: ContentID? = cluster.node(leader)?.logEntry(at: index)?.content ?? candidates.first?.content
     for candidate in candidates where candidate.content != favorite {
       for voter in candidate.voters where voter != leader {
-        findings.add([.fastVoted(node: voter, leader: leader, index: index, value: EntryValue(candidate.entry))], to: voter)
+        findings.add(
+          [.fastVoted(node: voter, leader: leader, index: index, value: Explainer(cluster).value(of: candidate.entry))], to: voter)
       }
     }
     return true

@@ -138,6 +138,7 @@ struct ElectQuestion: Question {
       let messages: [InFlightMessage] = state.network.messages.filter {
         $0.link.joins(voter, id) && ($0.sender == id ? Quorum.votes.requests : Quorum.votes.replies).contains($0.message.kind)
           && $0.message.term >= ($0.message.reject ? candidate.term : term)
+          && (candidate.role == .preCandidate) == [.preVote, .preVoteResponse].contains($0.message.kind)
       }
       let reply: InFlightMessage? = isRunning ? messages.first { $0.sender == voter } : nil
       if let reply, !reply.message.reject, cluster.network.passage(of: reply) == .inFlight {
@@ -167,7 +168,7 @@ struct ElectQuestion: Question {
       }
     }
     let inOrder: Verdict? = responses(forecast).last
-    var claims: [Claim] = inOrder.map { [.wouldRespond(node: voter, verdict: $0, overtaking: nil)] } ?? []
+    var claims: [Claim] = inOrder.map { [$0.claim(about: voter, in: state)] } ?? []
     if inOrder?.isGrant != true, let request, state.network.passage(of: request) == .inFlight,
       state.nextStepInput != .deliver(request.number),
       let first = responses(Forecast(state, first: request.number)).first, first.isGrant

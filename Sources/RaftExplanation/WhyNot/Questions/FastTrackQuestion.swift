@@ -42,8 +42,7 @@ struct FastTrackQuestion: Question {
     findings.summary.append(.noFastCommit(leader: leader, voters: best.voters, needed: replica.fastCommitQuorum(voters: voters.count)))
     for voter in voters where !best.voters.contains(voter) {
       let refusal: Verdict? = best.forecast.verdicts(of: voter).last { if case .refusesProposal = $0 { true } else { false } }
-      findings.add(
-        refusal.map { [.after(inputs: [best.input], claim: .wouldRespond(node: voter, verdict: $0, overtaking: nil))] } ?? [], to: voter)
+      findings.add(refusal.map { [.after(inputs: [best.input], claim: $0.claim(about: voter, in: cluster))] } ?? [], to: voter)
       findings.add(obstacles(at: voter, .fastVotes(index: 0), receiver: leader, term: replica.term), to: voter)
       findings.add(
         facts(.knowsNoLeader(node: voter)) + claims(cluster.faults(on: Link(from: best.proposer, to: voter), [.fastProposal])), to: voter)

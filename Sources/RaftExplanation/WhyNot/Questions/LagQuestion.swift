@@ -79,12 +79,8 @@ struct LagQuestion: Question {
     findings.rule = .snapshots
     let outdated: [Claim] = facts(.snapshotPredates(node: id, leader: leader.id, index: leader.disk.snapshot().index))
     findings.summary += outdated
-    if !outdated.isEmpty {
-      findings.add(
-        facts(
-          leader.unpublishedSnapshot.map { .snapshotUnpublished(node: leader.id, index: $0.index) }, .fault(fault: .stalledDisk(leader.id))),
-        to: leader.id)
-    }
+    let newer: Claim? = leader.unpublishedSnapshot.map { .snapshotUnpublished(node: leader.id, index: $0.index) }
+    if !outdated.isEmpty { findings.add(facts(newer, .fault(fault: .stalledDisk(leader.id))), to: leader.id) }
     var script: Script = Script(cluster)
     while script.state.node(leader.id)?.disk.snapshot().confState.names(id) == false, script.state.canWrite(leader.id) {
       script.take(.persist(leader.id))

@@ -28,7 +28,7 @@ extension Question {
     let steps: [WhyNot.Step] = helpful.filter { $0.speaks(for: voter, to: receiver) }
     let used: [InFlightMessage] = steps.compactMap { $0.message.flatMap(cluster.network.message) }
     let term: Term = cluster.running(receiver)?.term ?? 0
-    let related: [InFlightMessage] = cluster.network.messages.filter { $0.link.joins(voter, receiver) && quorum.concerns($0.message) }
+    let related: [InFlightMessage] = cluster.network.messages.filter { quorum.concerns($0, of: voter, at: receiver, in: cluster) }
     let reply: InFlightMessage? = (used + related).first {
       $0.sender == voter && $0.message.term >= term && $0.message.kind != .fastProposal
     }
@@ -40,7 +40,7 @@ extension Question {
     if steps.contains(where: { $0.message == nil }) { return pendingWrites(of: voter) }
     if let item = used.first { return [.inFlight(message: item)] + rejections }
     if case .deliver(let number)? = forecast.origins[voter], let item = cluster.network.message(number),
-      item.link.to == voter || item.sender == voter
+      item.link.to == voter || item.sender == voter && item.message.reject
     {
       return [.inFlight(message: item)] + rejections + pendingWrites(of: voter)
     }

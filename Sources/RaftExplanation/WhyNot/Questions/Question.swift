@@ -22,20 +22,14 @@ struct Findings {
   var summary: [Claim]
   var rule: Rule?
   var needs: [Claim] = []
-  var rows: [(node: NodeID, claims: [Claim])] = []
+  var rows: [NodeID: [Claim]] = [:]
   var search: SearchResult = SearchResult()
 
-  var stateClaims: [Claim] { summary + needs + rows.flatMap(\.claims) }
+  var stateClaims: [Claim] { summary + needs + rows.sorted { $0.key < $1.key }.flatMap(\.value) }
 
   /// Adds claims to a node's row, unless the row or the summary already has them.
   mutating func add(_ claims: [Claim], to node: NodeID) {
-    for claim in claims where !summary.contains(claim) {
-      guard let position = rows.firstIndex(where: { $0.node == node }) else {
-        rows.append((node, [claim]))
-        continue
-      }
-      if !rows[position].claims.contains(claim) { rows[position].claims.append(claim) }
-    }
+    for claim in claims where !summary.contains(claim) && rows[node]?.contains(claim) != true { rows[node, default: []].append(claim) }
   }
 }
 
@@ -45,19 +39,23 @@ extension Question {
     let explainer: Explainer = Explainer(cluster)
     if findings.status == .pending && findings.search.isStuck && !cluster.isTooBusyToSearch { addRemedy(to: &findings) }
     // The counts follow the rules, so a core that does not has to be pointed out.
-    if findings.status != .happened {
-      findings.summary += cluster.settings.mutants.filter { $0.bears(on: findings.goal.subject) }.map { .ruleOff(mutant: $0) }
+    for mutant in cluster.settings.mutants where findings.status != .happened {
+      if case .lag = findings.goal.subject, !Assumptions(.r7, .r11, .r12, .terms, .flowControl).areBroken(by: mutant) { continue }
+      findings.summary.append(.ruleOff(mutant: mutant))
     }
     if findings.goal.subject != .fastTrack { findings.rule = explainer.cited(findings.rule) }
-    findings.rows.sort { $0.node < $1.node }
     return WhyNot(findings, Wording(explainer: explainer))
   }
 
   /// Finds out what is really in the way by removing it, and names whatever the rows have missed.
   private func addRemedy(to findings: inout Findings) {
     let named: [Fault] = findings.stateClaims.compactMap { if case .fault(let fault) = $0 { fault } else { nil } }
-    findings.search.remedy = Remedy.find(
-      in: cluster, goal: findings.goal, suspects: named, isStrict: findings.search.wait != nil, action: action)
+    // Timeouts can keep electing the wrong candidates, so as a last resort the node with the newest log is told to campaign.
+    for mayCampaign in [false, true] where findings.search.remedy == nil && !(mayCampaign && findings.search.wait != nil) {
+      findings.search.remedy = Remedy.find(in: cluster, goal: findings.goal, suspects: named, isStrict: findings.search.wait != nil) {
+        mayCampaign && $0.leader == nil ? $0.referenceNode.map(Input.campaign) : action(in: $0)
+      }
+    }
     for fault in findings.search.remedy?.faults ?? [] where !named.contains(fault) {
       findings.add([.fault(fault: fault)], to: fault.node(leader: cluster.leader))
     }
@@ -132,17 +130,6 @@ extension Question {
         + cluster.network.messages.filter { $0.isHeld && Quorum.votes.concerns($0.message) }.flatMap(claims(about:))
     }
     return []
-  }
-}
-
-extension Mutant {
-  fileprivate func bears(on subject: WhyNot.Subject) -> Bool {
-    guard case .lag = subject else { return true }
-    let guards: BrokenRules = BrokenRules.acknowledgements.union([
-      .staleRefusalsHeeded, .appendsOfOlderTermsTaken, .compactionBeyondCommit, .olderSnapshotRestored, .matchingLogRebased,
-      .snapshotOfStrangersRestored, .rebasingDropsEntries,
-    ])
-    return rules.contains(where: guards.contains)
   }
 }
 

@@ -18,6 +18,7 @@ struct ReadQuestion: Question {
     var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: rule)
     if let index = read.index {
       findings.summary.append(.readAwaitsApply(read: number, node: node.id, index: index, applied: node.application.appliedIndex))
+      findings.summary += facts(.noLeader)
       findings.search = goal.search(in: cluster) { steps(in: $0, to: node.id, [.append, .heartbeat, .snapshot]) }
       let links: [Fault] =
         cluster.actingLeader.map { cluster.faults(on: Link(from: $0, to: node.id), [.append, .snapshot, .heartbeat]) } ?? []

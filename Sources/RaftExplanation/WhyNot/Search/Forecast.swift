@@ -81,9 +81,10 @@ struct FastProbe {
     commitsFast = forecast.end.commits.records.contains {
       $0.event > cluster.eventCount && $0.value == .text(Self.value) && $0.track == .fast
     }
+    let explainer: Explainer = Explainer(forecast.end)
     var voters: Set<NodeID> = cluster.node(leader)?.isDiskStalled == true ? [] : [leader]
     for case .delivered(let item) in forecast.facts where item.message.kind == .fastVote && item.message.to == leader {
-      if !item.message.reject && item.message.entries.map(EntryValue.init).contains(.text(Self.value)) { voters.insert(item.sender) }
+      if !item.message.reject && item.message.entries.map(explainer.value).contains(.text(Self.value)) { voters.insert(item.sender) }
     }
     self.voters = voters.filter { cluster.isVoter($0, at: leader) }.sorted()
   }

@@ -1,0 +1,204 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// Groups the facts of an event into lines, and collects the claims of each. It never builds text.
+struct EventAnalysis {
+  let run: Run
+  let record: EventRecord
+
+  private var context: Circumstances { record.circumstances }
+
+  /// The input, then its effects, then any violations.
+  var lines: [LineClaims] {
+    var lines: [LineClaims] = record.facts.isEmpty ? [LineClaims(subject: .input(record.input))] : []
+    var prefix: [Fact] = []
+    for (position, fact) in record.facts.enumerated() {
+      switch fact {
+      case .was, .leaderReaches:
+        prefix.append(fact)
+        continue
+      case .committedOtherwise, .decision(_, .classicProposed(nil, .noLeader)): break
+      // No message waits for a write that holds only the commit index.
+      case .writeWaits(_, let write, _) where !write.promises: break
+      case _ where position > 0 && Self.continues(record.facts[position - 1], with: fact): lines[lines.count - 1].facts.append(fact)
+      default: lines.append(LineClaims(subject: .fact(fact), facts: prefix + [fact], details: details(of: fact, at: position)))
+      }
+      prefix = []
+    }
+    return lines + record.violations.map { LineClaims(subject: .violation($0)) }
+  }
+
+  private static func continues(_ previous: Fact, with fact: Fact) -> Bool {
+    switch (previous, fact) {
+    case (.applied(let node, _, _), .applied(let other, _, _)): node == other
+    case (.delivered, .progressed): true
+    case (.decision(_, .slotFilled(let index, _, _, _, _)), .decision(_, .fastVoteSent(_, _, let first, let last))),
+      (.decision(_, .slotTaken(let index, _, _)), .decision(_, .fastVoteSent(_, _, let first, let last))):
+      first == index && last == index
+    default: false
+    }
+  }
+
+  /// Adds what "why" says about a line.
+  func explaining(_ line: LineClaims) -> LineClaims {
+    guard case .fact(let fact) = line.subject else { return line }
+    var line: LineClaims = line
+    let assumptions: Assumptions = .of(line.facts.last { if case .progressed = $0 { true } else { false } } ?? fact, term: term)
+    // Lies that no crash has exposed yet count too.
+    let fault: DiskFault? = (run.cluster.diskFaults + context.lies).last { $0.event <= record.number && assumptions.areBroken(by: $0) }
+    let mutants: [EventClaim] = run.settings.mutants.filter(assumptions.areBroken).map { .afterwards(.ruleOff(mutant: $0)) }
+    line.premise = mutants.first ?? fault.map { .diskFault(fault: $0) } ?? .guaranteed(assumptions: assumptions)
+    line.remarks = remarks(on: fact) + mutants.dropFirst()
+    return line
+  }
+
+  /// The term of the election whose votes are counted in the event.
+  private var term: Term {
+    for case .decision(_, .campaignStarted(let term, false, _)) in record.facts { return term }
+    for case .decision(let node, .pollCounted) in record.facts { return context.standing(of: node)?.term ?? 0 }
+    return 0
+  }
+
+  private func details(of fact: Fact, at position: Int) -> [EventClaim] {
+    switch fact {
+    case .delivered(let item) where item.message.kind == .append: return formerLeader(item.message.from)
+    case .denied(let node, .leads): return replaced(node)
+    case .persisted(let node, _, _) where context.lyingDisks.contains(node): return [.lyingDisk(node: node)]
+    case .decision(_, .entriesCut(let leader, _, _)), .decision(_, .slotReplaced(_, _, let leader)),
+      .decision(_, .frontiersLearned(let leader, _, _)):
+      return formerLeader(leader)
+    case .decision(let node, .confChangeApplied): return [.configured(node: node, source: source(at: position, of: node))]
+    case .decision(let node, .appendAccepted(_, _, let last, 1...)):
+      let isChanged: Bool = record.facts.contains { if case .decision(node, .entriesCut) = $0 { true } else { false } }
+      return !isChanged && context.standing(of: node)?.last ?? 0 >= last ? [.alreadyHad(node: node, last: last)] : []
+    case .decision(let node, .committedClassic(let from, let to, _)):
+      for case .committedOtherwise(node, _, _) in record.facts { return [] }
+      let isFast: Bool = from < to && (from + 1...to).allSatisfy { run.cluster.commits[$0]?.track == .fast }
+      return isFast ? [.committedFastBefore(first: from + 1, last: to)] : []
+    case .decision(let node, .snapshotRestored(let snapshot, rebased: true)): return discarded(by: snapshot, at: node)
+    case .decision(let node, .fastProposed(let index, _, let attempt)):
+      // Retries that go to the leader only may share their event with proposals that go to every node.
+      let receivers: [NodeID] = context.sent.filter { $0.kind == .fastProposal && $0.link.from == node }.map(\.link.to)
+      let counts: [NodeID: Int] = Dictionary(receivers.map { ($0, 1) }, uniquingKeysWith: +)
+      let most: [NodeID] = counts.keys.filter { counts[$0] == counts.values.max() }
+      return receivers.isEmpty ? [] : [.proposalSent(node: node, index: index, only: attempt > 1 && most.count == 1 ? most[0] : nil)]
+    case .decision(_, .fastVoteIgnored(_, let index, .outOfRange)) where isCommitted(index): return [.alreadyCommitted(index: index)]
+    case .decision(let node, .fastVoteCounted(let index, _, let content, let votesForContent, let votes, let voters)):
+      guard let counted = context.counted.first(where: { $0.leader == node && $0.index == index }), let own = context.standing(of: node)
+      else { return [] }
+      let broken: BrokenRules = run.settings.mutants.broken
+      let isEnough: Bool =
+        counted.placed.map { $0 == content && votesForContent >= QuorumSize.fast(voters: voters, broken: broken) }
+        ?? (votes >= QuorumSize.classic(voters: voters, broken: broken))
+      let blocker: CountedIndex.Blocker? = isEnough && !isCommitted(index) ? counted.hindrance : nil
+      let placed: ContentID? = index <= own.last ? counted.placed : nil
+      return [
+        placed.map { .placed(leader: node, position: EntryPosition(term: own.term, index: index), content: $0) },
+        blocker.map { .blocked(leader: node, index: index, blocker: $0) },
+      ].compactMap { $0 }
+    default: return []
+    }
+  }
+
+  private func remarks(on fact: Fact) -> [EventClaim] {
+    switch fact {
+    case .ticked: return sent
+    case .delivered(let item):
+      guard item.message.kind == .heartbeat, let own = context.standing(of: item.message.to), own.term <= item.message.term,
+        survives(item.message.to)
+      else { return sent }
+      return [own.isVoter ? .resetsTimer(node: item.message.to) : .nonVoter(node: item.message.to, isLearner: own.isLearner)] + sent
+    case .restarted(let node, _):
+      var members: ConfState?
+      for case .decision(node, .confChangeApplied(let state)) in record.facts { members = state }
+      guard let members, !(members.voters + members.votersOutgoing).contains(node) else { return [] }
+      return [.nonVoter(node: node, isLearner: members.learners.contains(node))]
+    case .persisted(let node, let write, _) where survives(node): return ownCount(of: node, write) + (context.sent.isEmpty ? [] : sent)
+    case .denied(let node, .tailFull(_, _, isHeld: true, _, _)): return [.afterwards(.fault(fault: .pausedApplication(node)))]
+    case .transferGivenUp(let node, _, _), .decision(let node, .transferStarted), .decision(let node, .appended(_, _, _, .proposal)),
+      .decision(let node, .appended(_, _, _, .confChange)):
+      return replaced(node)
+    case .decision(let node, .frontiersLearned(_, let commit, let fast)) where survives(node):
+      let last: LogIndex = max(commit, fast)
+      if context.standing(of: node)?.applied ?? 0 >= last { return [.appliedBefore(node: node, index: last)] }
+      guard let backlog = context.backlogs[node], backlog.applied < last else { return [.appliesNow(node: node, index: last)] }
+      if backlog.isHeld { return [.afterwards(.fault(fault: .pausedApplication(node)))] }
+      return backlog.written < last ? [.unwritten(node: node, last: backlog.written)] : []
+    case .decision(let node, .messageIgnored(_, let leader, _)):
+      // With pre-vote or check-quorum, a node answers the leader of an older term.
+      guard let reply = context.sent.first(where: { $0.link == Link(from: node, to: leader) }) else { return [] }
+      if context.standing(of: leader) == nil { return [.afterwards(.fault(fault: .down(leader)))] }
+      if context.isReceiverMember == false { return [.afterwards(.notMember(node: node, viewer: leader))] }
+      let former: [EventClaim] = formerLeader(leader)
+      return former.isEmpty ? [.wouldStepDown(leader: leader, reply: reply.number)] : former
+    default: return []
+    }
+  }
+
+  private func survives(_ node: NodeID) -> Bool { !record.facts.contains { if case .crashed(node, _) = $0 { true } else { false } } }
+
+  private func isCommitted(_ index: LogIndex) -> Bool { run.cluster.commits[index].map { $0.event <= record.number } ?? false }
+
+  private func replaced(_ node: NodeID) -> [EventClaim] {
+    context.successor(of: node).map { [.replaced(node: node, by: $0.node, term: $0.term)] } ?? []
+  }
+
+  private func formerLeader(_ node: NodeID) -> [EventClaim] {
+    guard let term = record.delivered?.message.term, record.delivered?.sender == node else { return [] }
+    return context.standing(of: node).map { $0.role == .leader && $0.term == term } == true ? [] : [.formerLeader(node: node, term: term)]
+  }
+
+  /// The messages of the event, grouped by sender and kind.
+  private var sent: [EventClaim] {
+    var claims: [EventClaim] = []
+    for first in context.sent {
+      let receivers: [NodeID] = context.sent.filter { $0.link.from == first.link.from && $0.kind == first.kind }.map(\.link.to)
+      let claim: EventClaim = .sent(node: first.link.from, kind: first.kind, to: Set(receivers).sorted())
+      if !claims.contains(claim) { claims.append(claim) }
+    }
+    return claims.isEmpty ? [.nothingSent] : claims
+  }
+
+  /// A leader or candidate counts itself once its own write is complete.
+  private func ownCount(of node: NodeID, _ write: StorageWrite) -> [EventClaim] {
+    for case .decision(node, .pollCounted(node, true, false, _)) in record.facts { return [.countsOwnVote(node: node)] }
+    guard let own = context.standing(of: node), own.isVoter, own.role == .leader, let last = write.entries.last, last.term == own.term
+    else { return [] }
+    return [.countsOwnEntries(node: node, index: last.index)]
+  }
+
+  /// The first configuration after a start is loaded, not changed.
+  private func source(at position: Int, of node: NodeID) -> MembershipSource {
+    for case .decision(node, .snapshotRestored(_, rebased: true)) in record.facts[position...] { return .snapshot }
+    for case .decision(node, .confChangeApplied) in record.facts[..<position] { return .change }
+    for case .restarted(node, _) in record.facts { return .disk }
+    return record.facts.contains(.joined(node)) ? .founding : .change
+  }
+
+  /// The uncommitted entries that a node loses by restoring a snapshot. No fact records them, so this needs the state before the event.
+  private func discarded(by snapshot: EntryPosition, at id: NodeID) -> [EventClaim] {
+    let before: Cluster = run.at(record.number - 1).cluster
+    guard let node = before.node(id) else { return [] }
+    let covered: [Entry] = node.slotEntries.filter { $0.index <= snapshot.index }
+    let lost: [Entry] = (node.logEntries(from: node.currentHardState.commit + 1) + covered).filter { entry in
+      !record.facts.contains(.decision(id, .demoted(index: entry.index, content: entry.content, term: entry.term)))
+        && (entry.index > snapshot.index || before.commits[entry.index].map { $0.entry.data != entry.data } == true)
+    }
+    return lost.isEmpty ? [] : [.discarded(node: id, entries: lost)]
+  }
+}
+
+extension EventRecord {
+  /// The message whose delivery started the event.
+  var delivered: InFlightMessage? { if case .delivered(let item)? = facts.first { item } else { nil } }
+}
+
+extension Run {
+  /// A copy with the cursor at an event.
+  func at(_ event: Int) -> Run {
+    var copy: Run = self
+    copy.seek(to: event)
+    return copy
+  }
+}

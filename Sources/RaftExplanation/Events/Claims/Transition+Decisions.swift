@@ -1,0 +1,206 @@
+import Raft
+import RaftSimulation
+
+extension Transition {
+  func holds(_ decision: Decision, of id: NodeID) -> Bool {
+    func isLogged(_ index: LogIndex, _ content: ContentID) -> Bool { now(id) { $0.log.entry(at: index)?.content == content } }
+    func has(_ node: NodeID, _ index: LogIndex, _ content: ContentID) -> Bool {
+      [before, after].contains { $0.node(node)?.entry(at: index)?.content == content }
+    }
+    var answers: [Election.Answer] { after.elections.elections.last { $0.candidate == id }?.answers ?? [] }
+    switch decision {
+    case .roleChanged(let role, let term, let leader):
+      let isLast: Bool = record.facts.last { if case .decision(id, .roleChanged) = $0 { true } else { false } } == .decision(id, decision)
+      return !was(id) { $0.term > term } && (!isLast || now(id) { $0.role == role && $0.term == term && $0.leader == leader ?? $0.leader })
+        && (role != .leader || ever(id) { replica in replica.count { mayHaveVoted($0, for: id, in: term) }.isReached })
+    case .campaignStarted(let term, let preVote, let last):
+      return was(id) { $0.log.lastPosition == last && $0.term < term } && (preVote || now(id) { $0.term >= term && $0.vote == id })
+    case .voteGranted(let candidate, let term, let preVote, let candidateLast, let ownLast, let hints):
+      let reported: Int? = before.node(id).map { node in
+        (node.logEntries(from: candidateLast.index + 1) + node.slotEntries).count {
+          $0.index > candidateLast.index && !$0.kind.isConfChange
+        }
+      }
+      return isRequest(candidate, term, candidateLast) && was(id) { $0.log.lastPosition == ownLast }
+        && (preVote || now(id) { $0.term == term && $0.vote == candidate } && (!after.settings.fastPath || hints == reported))
+    case .voteRefused(let candidate, let term, _, let reason, let candidateLast, let ownLast):
+      return isRequest(candidate, term, candidateLast)
+        && was(id) { $0.log.lastPosition == ownLast && refuses($0, reason, term, candidateLast) }
+    case .pollCounted(let voter, let granted, let preVote, let count):
+      let term: Term = max(before.running(id)?.term ?? 0, message?.term ?? 0)
+      return (voter == id || message?.from == voter && message?.reject == !granted) && isTally(count, at: id)
+        && (granted ? count.agreeing : count.opposing).contains(voter) == count.halves.contains { $0.voters.contains(voter) }
+        && (preVote || count.agreeing.allSatisfy { $0 == id || mayHaveVoted($0, for: id, in: term) })
+    case .quorumLost(let count):
+      return isTally(count, at: id) && !count.isReached && now(id) { $0.role != .leader }
+        && count.agreeing.allSatisfy { $0 == id || before.progress(of: $0, at: id)?.recentActive == true }
+    case .appendAccepted(let leader, let previous, let last, let count):
+      return message.map { ($0.from, $0.index, $0.entries.count) == (leader, previous.index, count) } == true
+        && last == previous.index + LogIndex(count) && was(id) { $0.log.termOrZero(at: previous.index) == previous.term }
+        && now(id) { $0.log.termOrZero(at: last) == message?.entries.last?.term ?? previous.term }
+    case .appendRejected(_, let previous, let ownTerm, let hint):
+      return message?.logTerm == previous.term && was(id) { $0.log.termOrZero(at: previous.index) == ownTerm && ownTerm != previous.term }
+        && sends(id) { $0.reject && $0.rejectHint == hint }
+    case .appended(let index, let term, let content, _):
+      return !was(id) { $0.log.lastIndex >= index } && isLogged(index, content) && now(id) { $0.log.termOrZero(at: index) == term }
+    case .entriesCut(_, let positions, _):
+      return positions.allSatisfy { position in
+        was(id) { $0.log.termOrZero(at: position.index) == position.term && position.index > $0.log.frontier }
+          && now(id) { $0.log.termOrZero(at: position.index) != position.term }
+      }
+    case .demoted(let index, let content, let term):
+      return was(id) { $0.log.entry(at: index)?.term == term } && now(id) { $0.slots.entry(at: index)?.content == content }
+    case .committedClassic(let from, let to, let count):
+      let isOwnTerm: Bool = now(id) { $0.log.termOrZero(at: to) == $0.term }
+      return from < to && isOwnTerm && isTally(count, at: id) && now(id) { $0.log.committed >= to }
+        && count.agreeing.allSatisfy { voter in
+          voter == id || ever(id) { $0.tracker.progress.hasMatched(to, voter) } || message?.from == voter && message?.index ?? 0 >= to
+        }
+    case .committedFast(let index, let content, let holders, _, let quorum, let voters):
+      return after.commits[index]?.entry.content == content && was(id) { $0.log.frontier < index } && holders.count >= quorum
+        && ever(id) { $0.tracker.voterNodes.count == voters && $0.fastCommitQuorum(voters: voters) == quorum }
+        && holders.allSatisfy { $0 == id || votes(at: index, of: id, by: decision)[$0] == content }
+    case .frontiersLearned(let leader, let commit, let fast):
+      return message?.from == leader && now(id) { $0.log.committed == commit } && max(commit, fast) <= before.commits.lastIndex
+    case .fastProposed(let index, let content, _), .fastProposalRepeated(let index, let content):
+      return sends(id) { $0.kind == .fastProposal && $0.entries.contains { $0.index == index && $0.content == content } }
+        || was(id) { $0.tracker.progress.ids.allSatisfy { $0 == id } }
+    case .classicProposed(let leader, let reason): return was(id) { $0.leader == leader ?? noNode && takesClassicTrack($0, reason) }
+    case .slotFilled(let index, let content, _, let lastTerm, let term):
+      return ever(id) { $0.log.lastPosition.term == lastTerm && $0.term == term } && before.node(id)?.entry(at: index) == nil
+        && now(id) { $0.slots.entry(at: index)?.content == content || $0.role == .leader && $0.log.lastIndex >= index }
+    case .slotTaken(let index, let held, _): return has(id, index, held)
+    case .slotReplaced(let index, let content, _):
+      return !was(id) { $0.slots.entry(at: index).map { $0.content != content } == true }
+        && now(id) { $0.log.lastIndex >= index && $0.log.entry(at: index)?.content != content }
+    case .slotRefused(let index, _, .covered(let last, let content)):
+      return index <= last && ever(id) { $0.log.lastIndex >= last } && (content.isNone || has(id, index, content))
+    case .slotRefused(_, _, .gateClosed(let last, let term)): return last != term && now(id) { $0.log.lastPosition.term == last }
+    case .slotRefused(let index, _, .beyondWindow(let last)):
+      return index > last && was(id) { $0.log.lastIndex + $0.config.fastWindow == last }
+    case .fastVoteSent(let leader, let term, let first, let last):
+      return now(id) { $0.leader == leader && $0.term == term }
+        && [first, last].allSatisfy { index in leader == id || sends(id) { $0.kind == .fastVote && $0.carries(index: index) } }
+    case .fastVoteCounted(let index, let voter, let content, let votesForContent, let count, let voters):
+      let known: [NodeID: ContentID] = votes(at: index, of: id, by: decision)
+      return known[voter] == content && known.count == count && known.values.count { $0 == content } == votesForContent
+        && ever(id) { $0.tracker.voterNodes.count == voters }
+    case .fastVoteIgnored(let voter, _, .notVoter): return was(id) { !$0.tracker.config.voters.contains(voter) }
+    case .fastVoteIgnored(let voter, let index, .repeated):
+      return voter == id || earlierVotes(at: index, of: id).contains { $0.voter == voter }
+    case .fastVoteIgnored(_, let index, .outOfRange):
+      return after.commits[index] != nil || was(id) { index > $0.log.lastIndex + $0.config.fastWindow }
+    case .decided(let index, let content, let votesForContent, let count, _, _, let cause):
+      let known: [NodeID: ContentID] = votes(at: index, of: id, by: decision)
+      return was(id) { $0.log.lastIndex < index && decides($0, cause, votes: count) } && isLogged(index, content)
+        && known.count == count && known.values.count { $0 == content } == votesForContent
+    case .recovered(let index, let content, let reports, let grants, let byMajority):
+      return isLogged(index, content) && byMajority == (2 * reports.count { $0.content == content } > grants.count)
+        && reports.allSatisfy { report in
+          let entries: [Entry] =
+            report.voter == id ? before.node(id)?.slotEntries ?? [] : answers.filter { $0.voter == report.voter }.flatMap(\.entries)
+          return entries.first { $0.index == index }?.content ?? ContentID.none == report.content
+        }
+    case .recoveryEnded(let index, let grants):
+      return !answers.contains { grants.contains($0.voter) && $0.indexes.contains(index) } && now(id) { $0.leadership?.fast.noop == index }
+    case .fastTrackOpened(let commit, let barrier): return barrier <= commit && now(id) { $0.log.committed >= commit }
+    case .fastTrackClosed: return ever(id) { $0.fastTrackClosure != nil } || after.commits.lastIndex > before.commits.lastIndex
+    case .proposalSettled(.committed(let content, let index)): return after.commits[index]?.entry.content == content
+    case .proposalSettled(.reproposed(let content, let from, _)): return after.commits[from].map { $0.entry.content != content } == true
+    case .proposalSettled(.unknown(_, let index)):
+      return after.nodes.contains { $0.firstLogIndex > index }
+    case .snapshotRestored(let position, let rebased):
+      return message?.snapshot?.index == position.index
+        && rebased != was(id) { $0.log.termOrZero(at: position.index) == position.term || $0.log.committed >= position.index }
+        && now(id) { $0.log.committed >= position.index }
+    case .snapshotSent(let to, let position): return sends(id) { $0.to == to && $0.snapshot?.index == position.index }
+    case .snapshotWithheld(let to, let position):
+      return [before, after].contains(where: Claim.snapshotPredates(node: to, leader: id, index: position.index).holds)
+    case .confChangeApplied(let state):
+      let isLast: Bool =
+        record.facts.last { if case .decision(id, .confChangeApplied) = $0 { true } else { false } } == .decision(id, decision)
+      return !isLast || now(id) { $0.tracker.confState == state }
+    case .confChangeRefused(.changePending(let index, let applied)): return applied < index && was(id) { $0.log.applied == applied }
+    case .confChangeRefused(.jointConfiguration): return was(id) { $0.tracker.config.voters.isJoint }
+    case .confChangeRefused(.notJoint): return was(id) { !$0.tracker.config.voters.isJoint }
+    case .confChangeRefused(.noopUncommitted): return was(id) { $0.log.committed < $0.leadership?.fast.noop ?? 0 }
+    case .transferStarted(let to): return now(id) { $0.transferee == to }
+    case .transferRefused(let to, let reason):
+      return reason.rejection(of: to).map { holds(.denied(id, $0)) } ?? was(id) { $0.leader == (reason == .noLeader ? noNode : to) }
+    case .readIndexed(let index, _): return ever(id) { $0.role == .leader } && index <= after.commits.lastIndex
+    case .readPostponed(let noop, let commit):
+      return commit < noop && was(id) { $0.log.committed == commit && $0.leadership?.fast.noop == noop }
+    case .messageIgnored(let kind, let from, _):
+      // With a slow disk, a node also sends messages to itself.
+      return (from == id || message?.kind == kind && message?.from == from)
+        && now(id) { $0.log.lastIndex >= before.node(id)?.lastLogIndex ?? 0 }
+    case .readFailed: return after.node(id)?.isAlive == true
+    case .halted: return now(id) { $0.haltReason != nil }
+    }
+  }
+
+  private func isRequest(_ candidate: NodeID, _ term: Term, _ last: EntryPosition) -> Bool {
+    message.map { $0.kind.asksForVote && ($0.from, $0.term, $0.logTerm, $0.index) == (candidate, term, last.term, last.index) } == true
+  }
+
+  /// A voter that has moved on to a higher term no longer remembers its vote, and a faulty disk may have lost it.
+  private func mayHaveVoted(_ voter: NodeID, for candidate: NodeID, in term: Term) -> Bool {
+    guard let state = after.node(voter)?.currentHardState else { return false }
+    return voter == candidate || state.term > term || state.term == term && state.vote == candidate || !after.diskFaults.isEmpty
+  }
+
+  /// Whether a count is over the node's voters, with a majority for each half.
+  private func isTally(_ count: QuorumCount, at id: NodeID) -> Bool {
+    ever(id) { $0.count { _ in nil }.halves.map(\.voters) == count.halves.map(\.voters) }
+      && count.halves.allSatisfy { $0.needed == QuorumSize.classic(voters: $0.voters.count, broken: after.settings.mutants.broken) }
+  }
+
+  /// The fast votes that a leader had at an index when it made a decision: the earlier ones, the one that arrived, and its own.
+  private func votes(at index: LogIndex, of leader: NodeID, by decision: Decision) -> [NodeID: ContentID] {
+    var votes: [NodeID: ContentID] = [:]
+    if let message, message.kind == .fastVote, !message.reject, before.isVoter(message.from, at: leader) {
+      votes[message.from] = message.entries.first { $0.index == index }?.content
+    }
+    let facts: [Fact] = record.facts.prefix { $0 != .decision(leader, decision) } + [.decision(leader, decision)]
+    for case .decision(leader, .fastVoteCounted(index, leader, let content, _, _, _)) in facts { votes[leader] = content }
+    for vote in earlierVotes(at: index, of: leader) { votes[vote.voter] = vote.content }
+    return votes
+  }
+
+  private func earlierVotes(at index: LogIndex, of leader: NodeID) -> [PossibleEntries.Vote] {
+    before.replica(of: leader)?.leadership?.fast.possibleEntries.tally(at: index)?.votes ?? []
+  }
+
+  private func refuses(_ voter: Replica, _ reason: VoteRefusal, _ term: Term, _ last: EntryPosition) -> Bool {
+    switch reason {
+    case .votedFor(let other): voter.term == term && voter.vote == other
+    case .leaderKnown(let leader): voter.term == term && voter.leader == leader
+    case .logNotUpToDate: !last.isUpToDate(with: voter.log.lastPosition)
+    case .belowCompacted(let index): last.index < index && voter.log.firstIndex == index + 1
+    case .leaseNotExpired(let ticks): NodeStateSummary(voter).leaseTicks == ticks && sent.isEmpty
+    case .staleTerm: voter.term > term
+    }
+  }
+
+  private func takesClassicTrack(_ node: Replica, _ reason: ClassicReason) -> Bool {
+    switch reason {
+    case .off: !before.fastProposalsOn
+    case .gateClosed: node.log.lastPosition.term != node.term
+    case .windowFull, .confChange: !sent.contains { $0.message.kind == .fastProposal }
+    case .proposalsFull(let count): node.proposer.pending.count >= count
+    case .noLeader: node.leader == noNode
+    case .contention(let quiet, let caution): node.config.yieldsUnderContention && quiet < caution
+    }
+  }
+
+  private func decides(_ leader: Replica, _ cause: DecisionCause, votes: Int) -> Bool {
+    switch cause {
+    case .quorum(let quorum): votes >= quorum && ever(leader.id) { $0.decisionQuorum(voters: $0.tracker.voterNodes.count) == quorum }
+    case .overdue(0): leader.config.appendsEagerly || leader.config.avoidsStalls
+    case .overdue(let ticks): ticks >= leader.config.fastDecisionTicks && message == nil
+    case .classicFollows: now(leader.id) { $0.log.lastIndex > leader.log.lastIndex + 1 || $0.config.uncommittedEntriesSizeMax > 0 }
+    case .askedAlone: message?.kind == .fastProposal && message?.context.isEmpty == false
+    case .fastTrackClosed: ever(leader.id) { $0.fastTrackClosure != nil }
+    }
+  }
+}

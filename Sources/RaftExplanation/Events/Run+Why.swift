@@ -1,0 +1,50 @@
+import RaftSession
+import RaftSimulation
+
+extension Run {
+  /// Explains a line of the event log. Nil if the event or the part does not exist.
+  ///
+  /// - Parameters:
+  ///   - event: an event of the current branch.
+  ///   - part: a line of it; 0 is the input itself.
+  /// - Complexity: searches at most ``CauseFinder/eventCountMax`` earlier events for causes.
+  public func explainWhy(event: Int, part: Int = 0) -> Why? {
+    guard let record = record(of: event) else { return nil }
+    let analysis: EventAnalysis = EventAnalysis(run: self, record: record)
+    guard part >= 0, var claims = analysis.lines.dropFirst(part).first.map(analysis.explaining) else { return nil }
+    if case .violation = claims.subject {
+      claims.remarks = Contrast(self, brokenAt: event).map { [.avoidable($0)] } ?? []
+    } else {
+      claims.causes = CauseFinder(run: self, record: record).causes(of: claims.subject)
+    }
+    return Why(part: part, wording(claims, in: record, isDetailed: true))
+  }
+
+  /// Explains the first safety violation up to the cursor, and what would have prevented it.
+  public func explainViolation() -> Why? {
+    guard let record = cluster.violations.first.flatMap({ record(of: $0.event) }) else { return nil }
+    return explainWhy(event: record.number, part: lines(of: record).count - record.violations.count)
+  }
+
+  /// The lines of an event with their explanations, without causes and violations.
+  package func sentences(of event: Int) -> [(line: String, reason: String?)] {
+    guard let record = record(of: event) else { return [] }
+    let analysis: EventAnalysis = EventAnalysis(run: self, record: record)
+    return analysis.lines.dropLast(record.violations.count).map { claims in
+      let wording: EventWording = wording(analysis.explaining(claims), in: record, isDetailed: true)
+      let paragraph: String = wording.paragraph(of: wording.main)
+      return (wording.main.sentence, paragraph.isEmpty ? nil : paragraph)
+    }
+  }
+
+  func lines(of record: EventRecord) -> [EventLine] {
+    EventAnalysis(run: self, record: record).lines.enumerated().map { part, claims in
+      let line: EventWording.Line = wording(claims, in: record, isDetailed: false).main
+      return EventLine(event: record.number, part: part, node: line.node, text: line.text, kind: line.kind, rule: line.rule)
+    }
+  }
+
+  private func wording(_ claims: LineClaims, in record: EventRecord, isDetailed: Bool) -> EventWording {
+    EventWording(explainer: Explainer(cluster), claims: claims, event: record.number, facts: record.facts, isDetailed: isDetailed)
+  }
+}

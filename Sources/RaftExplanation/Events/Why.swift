@@ -1,0 +1,77 @@
+import Raft
+import RaftSimulation
+
+/// Why something happened: the rule, the numbers that were compared, and the causes. All of its text is rendered from claims.
+public struct Why: Hashable, Sendable {
+  /// An earlier event that the user can jump to.
+  public struct Cause: Hashable, Sendable {
+    public var text: String
+    public var event: Int
+    /// The message involved, if any.
+    public var message: MessageNumber?
+  }
+
+  public var event: Int
+  /// The line within the event.
+  public var part: Int
+  /// Nil if the line is about the cluster as a whole.
+  public var node: NodeID?
+  /// The text of the line.
+  public var headline: String
+  public var paragraph: String
+  /// The comparisons on their own: `4 ≥ 4`.
+  public var arithmetic: [String]
+  /// Oldest first.
+  public var causes: [Cause]
+  public var rule: Rule?
+  /// Everything that the line and its explanation assert.
+  public var statements: [Statement]
+  var claims: [EventClaim]
+
+  public var citation: String? { rule?.citation }
+
+  /// The line's number: `41` or `41.2`.
+  public var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
+
+  /// The whole explanation as plain text.
+  public var lines: [String] {
+    let who = node.map { nodeName($0) + " " } ?? ""
+    var lines = ["\(label)  \(who)\(headline)"] + (paragraph == "\(who)\(headline)." ? [] : [paragraph]) + arithmetic.map { "  " + $0 }
+    lines += causes.map { "  because of event \($0.event): \($0.text)" }
+    if let citation { lines.append(citation) }
+    return lines
+  }
+}
+
+extension Why {
+  init(part: Int, _ wording: EventWording) {
+    let line: EventWording.Line = wording.main
+    (event, self.part, node, headline, rule, arithmetic) = (wording.event, part, line.node, line.text, line.rule, line.arithmetic)
+    paragraph = wording.paragraph(of: line)
+    if paragraph.isEmpty { paragraph = line.sentence + "." }
+    claims = wording.claims.all
+    causes = claims.compactMap { claim in
+      switch claim {
+      case .cause(let event, _, let message): Cause(text: wording.sentence(claim), event: event, message: message)
+      case .avoidable(.without(let event, let command)): Cause(text: command, event: event)
+      case .avoidable(.withAllRules(_, let divergence?)) where divergence.event < wording.event:
+        Cause(text: divergence.here ?? "the runs diverge", event: divergence.event)
+      default: nil
+      }
+    }
+    statements = claims.map { Statement($0, text: wording.sentence($0)) }.filter { !$0.text.isEmpty }
+  }
+}
+
+extension Statement {
+  fileprivate init(_ claim: EventClaim, text: String) {
+    switch claim {
+    case .fact(.decision(let node, let decision)):
+      self.init(reflecting: decision, text: text)
+      fields["node"] = .number(node.value)
+    case .fact(let fact): self.init(reflecting: fact, text: text)
+    case .afterwards(let claim): self.init(reflecting: claim, text: text)
+    default: self.init(reflecting: claim, text: text)
+    }
+  }
+}

@@ -1,0 +1,266 @@
+import Raft
+import RaftSimulation
+
+extension EventWording {
+  func line(for decision: Decision, of node: NodeID) -> Line {
+    let name: String = nodeName(node)
+    switch decision {
+    // MARK: Elections
+
+    case .roleChanged(let role, let term, let leader): return roleChanged(node, role, term, leader)
+    case .campaignStarted(let term, let preVote, let last):
+      let text: String = "\(preVote ? "starts a pre-vote" : "campaigns") for term \(term); its \(explainer.log) \(logEnd(last))"
+      return line(node, text, .election, preVote ? .preVote : .r8)
+        .because("\(causeOfElection(name)) Voters compare its \(explainer.log) with their own.")
+    case .voteGranted(let candidate, let term, let preVote, let last, let ownLast, let hints):
+      return voteGranted(node, candidate, term, preVote, last, ownLast, hints)
+    case .voteRefused(let candidate, let term, let preVote, let reason, let last, let ownLast):
+      return voteRefused(node, candidate, term, preVote, reason, last, ownLast)
+    case .pollCounted(let voter, let granted, let preVote, let count): return pollCounted(node, voter, granted, preVote, count)
+    case .quorumLost(let count):
+      let heard: String = count.words(joinedBy: ", ") { half, voter in
+        count.outgoing == nil
+          ? "only \(half.agreeing.count) of \(half.voters.count) voters"
+          : "\(half.agreeing.count) of the \(half.voters.count) \(voter)s (\(half.needed) needed)"
+      }
+      return line(node, "loses its quorum: it has heard from \(heard)", .fault, .checkQuorum)
+        .because("Too few voters have answered within an election timeout. The others may have elected a new leader.")
+        .comparing(count.comparisons)
+    case .transferStarted(let to):
+      return line(node, "starts transferring leadership to \(nodeName(to))", .election, .leadershipTransfer)
+        .because("The transfer is abandoned if it takes longer than an election timeout.")
+        .inGeneral("\(name) stops accepting proposals, brings \(nodeName(to)) up to date, and then tells it to campaign at once.")
+    case .transferRefused(let to, let reason):
+      if let rejection = reason.rejection(of: to) { return rejected(node, rejection) }
+      return reason == .noLeader
+        ? line(node, "drops the transfer request: it does not know of a leader", .refused, .throughLeader)
+        : line(node, "is already the leader, so there is nothing to transfer", .refused, .leadershipTransfer)
+
+    // MARK: Replication
+
+    case .appended(let index, let term, let content, let cause):
+      return appended(node, EntryPosition(term: term, index: index), content, cause)
+    case .appendAccepted(let leader, let previous, let last, let count):
+      let matching: String = "\(name) has the entry at \(logPosition(previous)). Logs that share an entry are identical up to it."
+      if count == 0 {
+        return line(node, "confirms that its log matches \(nodeName(leader))'s up to \(logPosition(previous))", .neutral, .r7)
+          .because("\(nodeName(leader)) sent no entries and only checked where the logs match.")
+          .inGeneral(previous.index > 0 ? matching : "")
+      }
+      let entries: String = "\(indexRange(previous.index + 1, last)) from \(nodeName(leader))"
+      if let had = claims.details.first { return line(node, "already has \(entries)", .neutral, .r7).because("\(sentence(had)).") }
+      return line(node, "accepts \(entries)", .leaderApproved, .r7)
+        .because("\(nodeName(leader))'s append continues from \(logPosition(previous)).")
+        .inGeneral(previous.index > 0 ? matching : "There is no earlier entry that could conflict.")
+    case .appendRejected(let leader, let previous, let ownTerm, let hint):
+      let start: String = hint == 0 ? "from the start of the log" : "after index \(hint)"
+      let own: String =
+        ownTerm == 0
+        ? "it has no entry \(previous.index)" : "its entry \(previous.index) is from term \(ownTerm), not term \(previous.term)"
+      let text: String = "rejects the append: \(own). It asks \(nodeName(leader)) to retry \(start)"
+      return line(node, text, .refused, .r7)
+        .because("\(nodeName(leader))'s append continues from \(logPosition(previous)), and \(name) does not have that entry.")
+        .comparing(ownTerm == 0 ? [] : ["\(ownTerm) ≠ \(previous.term)"])
+    case .entriesCut(let leader, let positions, let contents): return entriesCut(node, leader, positions, contents)
+    case .committedClassic(let from, let to, let count): return committedClassic(node, from + 1, to, count)
+    case .frontiersLearned(let leader, let commit, let fast):
+      let ahead: String = fast > commit ? ", and up to index \(fast) on the fast track" : ""
+      let reported: LogIndex = max(commit, fast > commit ? 0 : message?.commit ?? 0)
+      return line(node, "learns from \(nodeName(leader)) that the log is committed up to index \(commit)\(ahead)", .leaderApproved, .r15)
+        .because("\(leading(leader)), and reported commits up to index \(max(reported, fast)).")
+        .inGeneral(reported > commit ? "\(name)'s log is only known to match up to index \(commit)." : "\(name) has these entries.")
+    case .snapshotRestored(let position, rebased: true):
+      var text: String = "replaces its log with the snapshot at \(logPosition(position))"
+      for case .discarded(_, let entries) in claims.details { text += " and discards \(valuesAt(entries)), which it had not committed" }
+      return line(node, text, .leaderApproved, settings.fastPath ? .r15 : .snapshots)
+        .because("The leader has compacted entries that \(name) needs. The snapshot covers all of them up to index \(position.index).")
+    case .snapshotRestored(let position, _):
+      let text: String = "keeps its log: it already has every entry in the snapshot at \(logPosition(position))"
+      return line(node, text, .leaderApproved, settings.fastPath ? .r15 : .snapshots)
+    case .snapshotSent(let to, let position):
+      let text: String = "sends \(nodeName(to)) the snapshot at \(logPosition(position)), because the entries it needs have been compacted"
+      return line(node, text, .neutral, .r12)
+        .because("\(name) pauses replication to \(nodeName(to)) until it learns how the transfer went.")
+    case .snapshotWithheld(let to, let position):
+      let text: String = "needs a newer snapshot for \(nodeName(to)), which joined after the one at \(logPosition(position)) was taken"
+      return line(node, text, .refused, .r12)
+        .because("A node rejects a snapshot that does not list it as a member, so \(name) asks its application for a newer one.")
+
+    // MARK: The fast track
+
+    case .fastProposed(let index, let content, let attempt): return fastProposed(node, index, content, attempt)
+    case .fastProposalRepeated(let index, let content):
+      return line(node, "resends its proposal of \(explainer.quoted(content)) for index \(index) to all nodes", .selfApproved, .l1)
+        .because("\(name) does not know yet what is committed at index \(index), and messages may have been lost.")
+    case .classicProposed(let leader, let reason): return classicProposed(node, leader, reason)
+    case .proposalSettled(let outcome): return settled(node, outcome)
+    case .slotFilled(let index, let content, _, let lastTerm, let term): return slotFilled(node, index, content, lastTerm, term)
+    case .slotTaken(let index, let held, let proposed): return slotTaken(node, index, held, proposed)
+    case .slotRefused(let index, let content, let reason): return slotRefused(node, index, content, reason)
+    case .slotReplaced(let index, let content, let leader):
+      let winner: String = leader == node ? "as the leader, it" : "\(nodeName(leader)), \(leaderTitle),"
+      let text: String = "discards \(explainer.quoted(content)) from slot \(index): \(winner) has put another value there"
+      return line(node, text, .selfApproved, .r7)
+        .because("\(leading(leader)). A leader's entry replaces a slot, and the proposer that lost can try another index.")
+    case .demoted(let index, let content, let term):
+      let text: String = "moves the conflicting \(explainer.quoted(content)) (term \(term)) from its log to slot \(index)"
+      return line(node, text, .selfApproved, .r7)
+        .because(
+          "The entry has to leave \(name)'s log. It may be part of a fast commit that counted \(name), so \(name) keeps it in a slot."
+        )
+        .inGeneral("A node reports its slots when it votes in an election.")
+    case .fastVoteSent(let leader, _, let first, let last):
+      let text: String = leader == node ? "votes" : "sends \(nodeName(leader)) its \(first < last ? "votes" : "vote")"
+      return line(node, "\(text) for \(indexRange(first, last))", .selfApproved, .l4)
+        .because("A vote reports what \(name) has stored in a slot. The leader counts the votes for each value.")
+    case .fastVoteCounted(let index, let voter, let content, let votesForContent, let votes, let voters):
+      return voteCounted(node, voter, index, content, votesForContent, of: votes, voters: voters)
+    case .fastVoteIgnored(let voter, let index, let reason):
+      let cause: String =
+        switch reason {
+        case .notVoter: "the sender is not a voter"
+        case .repeated: "only a node's first vote counts"
+        case .outOfRange: claims.details.isEmpty ? "that index is beyond the window" : "that index is already committed"
+        }
+      return line(node, "ignores \(whose(voter, at: node)) vote at index \(index): \(cause)", .refused, .r2)
+        .inGeneral("A leader counts one vote per voter for each uncommitted index within its window.")
+    case .decided(let index, let content, let votesForContent, let votes, let ownSlot, let voters, let cause):
+      return decided(node, index, content, votesForContent, of: votes, ownSlot, voters: voters, cause)
+    case .committedFast(let index, let content, let holders, let votes, let quorum, let voters):
+      return committedFast(node, index, content, holders, votes: votes, quorum: quorum, voters: voters)
+    case .recovered(let index, let content, let reports, let grants, let byMajority):
+      return recovered(node, index, content, reports, grants, byMajority)
+    case .recoveryEnded(let index, let grants):
+      let cause: String =
+        explainer.isOff(.recoveryStopsWithoutMajority)
+        ? ", where its no-op will go" : ": no voter reported a value there, so its no-op goes there"
+      return line(node, "ends recovery at index \(index)\(cause)", .recovery, .r10)
+        .inGeneral("None of its voters (\(nodeNames(grants))) had a value there, so no fast commit can have happened there or later.")
+    case .fastTrackOpened(let commit, let barrier):
+      let noop: String = barrier == 0 ? "its no-op" : "the no-op at index \(barrier), which follows the membership change,"
+      let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r3, .r14).areBroken)
+      let text: String = "opens the fast track\(isSafe ? ": \(noop) is committed" : " at commit index \(commit)")"
+      return line(node, text, .leaderApproved, barrier == 0 || !isSafe ? .r3 : .r14)
+        .because("\(name)'s commit index is \(commit).")
+        .inGeneral("A classic quorum shares \(name)'s log and no membership change is under way, so fast votes can count.")
+        .comparing(barrier == 0 ? [] : [comparison(commit, barrier)])
+    case .fastTrackClosed(let reason):
+      return line(node, "closes the fast track: \(reason.phrase)", .refused, reason.rule)
+        .because("Until the fast track reopens, votes commit nothing, so \(name) decides each index without waiting for them.")
+
+    // MARK: Membership, reads and errors
+
+    case .confChangeApplied(let state): return configured(node, state)
+    case .confChangeRefused(let reason):
+      let cause: String =
+        switch reason {
+        case .changePending(let index, let applied):
+          "an earlier change may still be pending, since it has applied index \(applied) but not yet index \(index)"
+        case .jointConfiguration: "it has to leave the joint configuration first"
+        case .notJoint: "the configuration is not joint, so there is nothing to leave"
+        case .noopUncommitted: reason.description
+        }
+      return line(node, "replaces the membership change with a no-op: \(cause)", .refused, .oneChange)
+        .because("A leader makes one change at a time, because two concurrent changes could produce quorums that do not overlap.")
+    case .readIndexed(let index, let from):
+      let text: String = "assigns read index \(index) to \(from == node ? "its own" : from == noNode ? "a" : "\(nodeName(from))'s") read"
+      let why: String = "The read can be answered once index \(index) is applied."
+      return settings.readsByLease
+        ? line(node, "\(text), relying on its lease", .read, .leaseReads)
+          .because("\(why) If another leader has been elected, the answer may be stale.")
+        : line(node, text, .read, .r16)
+          .because(why)
+          .inGeneral("A quorum confirmed the leader after the read arrived, so nothing newer was committed before it began.")
+    case .readPostponed(let noop, let commit):
+      return line(node, "postpones a read until its no-op at index \(noop) is committed", .read, .r16)
+        .because("Until then, a new leader may not know how far its predecessor had committed.")
+        .comparing([comparison(commit, noop)])
+    case .messageIgnored(let kind, let from, let reason):
+      return line(node, "ignores \(kind) from \(nodeName(from)): \(reason)", .refused, reason.contains("R17") ? .r17 : .terms)
+        .because(reason.contains("older") ? "\(nodeName(from)) sent it in an older term, so its contents may be out of date." : "")
+    case .readFailed(let what, let error, let ticks):
+      return line(node, "cannot read \(what) (\(error)) and will retry in \(counted(ticks, "tick"))", .fault)
+        .because("The error may be temporary.")
+    case .halted(let reason):
+      return line(node, "halts: \(withNodeNames(reason))", .violation)
+        .because("\(name) detected something that cannot happen unless a rule is broken or a disk has lost data. Continuing could do harm.")
+    }
+  }
+
+  private func appended(_ node: NodeID, _ position: EntryPosition, _ content: ContentID, _ cause: AppendCause) -> Line {
+    let (value, place): (String, String) = (explainer.quoted(content, at: position), logPosition(position))
+    return switch cause {
+    case .noop:
+      line(node, "appends its no-op at \(place)", .leaderApproved, .r3)
+        .because("A leader counts replicas only for entries of its own term. Once the no-op commits, so do all earlier entries.")
+    case .proposal:
+      line(node, "appends \(value == EntryValue.noop.phrase ? "a no-op" : value) at \(place)", .leaderApproved, .leaderAppendOnly)
+        .because("A leader appends each proposal and replicates it. To commit, the entry needs a quorum that has it on disk.")
+    case .confChange:
+      line(node, "appends \(value) at \(place)", .membership, .oneChange)
+        .because("The change is an ordinary entry in the log. It takes effect at each node when that node applies it.")
+        .inGeneral("The next change has to wait until the leader has applied this one.")
+    case .barrier:
+      line(node, "appends a no-op at index \(position.index), which must commit before the fast track reopens", .membership, .r14)
+        .because("Votes cast under the old configuration must not count under the new one.")
+    }
+  }
+
+  private func entriesCut(_ node: NodeID, _ leader: NodeID, _ positions: [EntryPosition], _ contents: [ContentID]) -> Line {
+    // Entries beyond the leader's log are discarded only because they follow a conflict. Of a former leader, only the message is known.
+    var end: LogIndex = message?.entries.last?.index ?? .max
+    for case .leaderReaches(_, let last) in claims.facts where claims.details.isEmpty { end = last }
+    let replaced: [LogIndex] = positions.map(\.index).filter { $0 <= end }
+    let who: String = "\(nodeName(leader)), \(leaderTitle)"
+    let place: String = replaced.count == positions.count ? "there" : "at \(indexRange(replaced.first ?? 0, replaced.last ?? 0))"
+    let cause: String =
+      replaced.isEmpty
+      ? "its log diverges earlier from that of \(who)"
+      : "\(who), has \(replaced.count == 1 ? "a different entry" : "different entries") \(place)"
+    let (first, last): (Term, Term) = (positions.first?.term ?? 0, positions.last?.term ?? 0)
+    let entries: String = valuesAt(zip(positions, contents).map { ($0.index, explainer.quoted($1, at: $0)) })
+    let text: String = "discards \(entries) (uncommitted, \(first == last ? "term \(first)" : "terms \(first) to \(last)")): \(cause)"
+    return line(node, text, .fault, .logMatching)
+      .because("\(leading(leader)). A follower discards the first entry that conflicts with the leader's log, and everything after it.")
+      .inGeneral("Every leader has all entries that were committed before its election.")
+  }
+
+  private func committedClassic(_ node: NodeID, _ first: LogIndex, _ last: LogIndex, _ count: QuorumCount) -> Line {
+    let values: String = valuesAt(
+      stride(from: first, through: last, by: 1).map { index in
+        for case .committedOtherwise(node, index, let value) in facts { return (index, value.phrase) }
+        return (index, explainer.committedValue(at: index))
+      })
+    let holders: String = count.words(joinedBy: ", and ") { half, voter in
+      "\(half.agreeing.count) of \(counted(half.voters.count, voter)) \(half.agreeing.count == 1 ? "has" : "have") "
+        + "\(first < last ? "them" : "it") (\(half.needed) needed)"
+    }
+    let verdict: String = count.missing("acknowledgement").map { "A correct node would wait for \($0)." } ?? "That is a quorum."
+    let isNew: Bool = claims.details.isEmpty
+    let text: String =
+      (isNew ? "commits \(values)\(explainer.onTrack(.classic))" : "confirms the fast commit of \(values) on the classic track")
+      + ": \(holders)"
+    return line(
+      node, text, isNew ? .classicCommit : .leaderApproved, count.isReached ? .r6 : count.outgoing == nil ? .majority : .jointQuorums
+    )
+    .because("\(subject(count.agreeing, "has", "have")) acknowledged \(nodeName(node))'s log up to index \(last). \(verdict)")
+    .inGeneral("Entry \(last) is from the leader's own term, so every later leader will have it and all before it.")
+    .comparing(count.comparisons)
+  }
+
+  private func configured(_ node: NodeID, _ state: ConfState) -> Line {
+    func share(_ voters: [NodeID], _ noun: String) -> String {
+      "\(QuorumSize.classic(voters: voters.count)) of \(counted(voters.count, noun))"
+    }
+    let isJoint: Bool = !state.votersOutgoing.isEmpty
+    var rule: Rule? = nil
+    for case .configured(_, let source) in claims.details { rule = source == .change ? .r14 : source == .snapshot ? .snapshots : nil }
+    return line(node, "now has \(Explainer.words(for: state))", .membership, isJoint ? .jointQuorums : rule)
+      .because(claims.details.map { sentence($0) + "." }.joined())
+      .inGeneral(
+        "An election or a commit needs "
+          + (isJoint
+            ? "two majorities: \(share(state.voters, "new voter")) and \(share(state.votersOutgoing, "old voter"))."
+            : "\(share(state.voters, "voter"))."))
+  }
+}

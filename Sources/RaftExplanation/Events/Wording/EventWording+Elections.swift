@@ -1,0 +1,169 @@
+import Raft
+import RaftSimulation
+
+extension EventWording {
+  func causeOfElection(_ name: String) -> String {
+    switch facts.first {
+    case .campaignAsked?: "\(name) was told to start an election."
+    case .ticked?: "\(name) has not heard from a leader for an election timeout."
+    case .delivered(let item)? where item.message.kind == .timeoutNow:
+      "\(nodeName(item.sender)) is transferring leadership and told \(name) to start an election."
+    case .delivered?, .persisted?: "\(name) has won the pre-vote."
+    default: "\(name) starts an election."
+    }
+  }
+
+  func roleChanged(_ node: NodeID, _ role: Role, _ term: Term, _ leader: NodeID?) -> Line {
+    let name: String = nodeName(node)
+    return switch role {
+    case .leader:
+      line(node, "becomes the leader of term \(term)", .election, .r1)
+        .inGeneral("A quorum voted for \(name) in term \(term), so no other node can win that term.")
+    case .candidate:
+      line(node, "becomes a candidate in term \(term)", .election, .oneVote)
+        .because("\(causeOfElection(name)) It moves to term \(term) and votes for itself.")
+    case .preCandidate:
+      line(node, "becomes a pre-candidate and stays in term \(term)", .election, .preVote)
+        .because("\(causeOfElection(name)) Before raising its term, it asks whether a quorum would vote for it.")
+    case .follower: follows(node, term, leader, was: before ?? NodeStateSummary(role: .follower, term: term))
+    }
+  }
+
+  private func follows(_ node: NodeID, _ term: Term, _ leader: NodeID?, was: NodeStateSummary) -> Line {
+    let name: String = nodeName(node)
+    guard was.term == term && leader == nil else {
+      let former: String? =
+        switch was.role {
+        case .follower: nil
+        case .leader: "steps down as leader of term \(was.term)"
+        case .candidate: "gives up its campaign for term \(was.term)"
+        case .preCandidate: "gives up its pre-vote"
+        }
+      let news: String = leader.map { "\(nodeName($0)) is the leader of term \(term)" } ?? "it has seen term \(term)"
+      let plain: String =
+        leader.map { "follows \(nodeName($0)) in term \(term)" } ?? "moves to term \(term) and does not know its leader yet"
+      return line(node, former.map { "\($0): \(news)" } ?? plain, .election, .terms)
+        .because(
+          "\(name) was \(was.phrase) and received a message from term \(term).\(was.term < term ? " It adopts the higher term." : "")"
+        )
+        .inGeneral(leader == nil ? "" : "Only a leader sends this kind of message, and each term has at most one leader.")
+        .comparing(was.term < term ? ["\(term) > \(was.term)"] : [])
+    }
+    let refused: String = "So many voters refused \(name) that it cannot reach a quorum."
+    return switch was.role {
+    case .leader:
+      line(
+        node, "steps down as leader of term \(term): it \(was.isVoter ? "has not heard from a quorum" : "is no longer a voter")", .election
+      )
+      .because(was.isVoter ? "The others may have elected a new leader." : "It has applied the change that takes away its vote.")
+    case .candidate: line(node, "loses the election for term \(term)", .election, .r1).because("\(refused) It becomes a follower again.")
+    case .preCandidate:
+      line(node, "loses the pre-vote and does not start an election", .election, .r1).because("\(refused) It stays in term \(term).")
+    case .follower:
+      line(node, "is \(was.phrase) with no known leader", .election)
+        .because("The leader's identity is not stored on disk, so a node has to hear from it.")
+    }
+  }
+
+  func voteGranted(
+    _ node: NodeID, _ candidate: NodeID, _ term: Term, _ preVote: Bool, _ last: EntryPosition, _ own: EntryPosition, _ hints: Int
+  ) -> Line {
+    let (name, who): (String, String) = (nodeName(node), nodeName(candidate))
+    let rest: String =
+      hints > 0
+      ? " and reports \(counted(hints, "entry", "entries")) above index \(last.index)"
+      : ": \(who)'s \(explainer.log) \(last == own ? "is as up to date as its own" : "\(logEnd(last)), and its own \(logEnd(own))")"
+    let report: String = hints > 0 ? " It reports everything it has above index \(last.index), because it may be committed." : ""
+    let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is older and may lack committed entries"
+    return line(node, "grants \(who) its \(preVote ? "pre-vote" : "vote") for term \(term)\(rest)", .election, hints > 0 ? .r9 : .r8)
+      .because("\(who)'s \(explainer.log) \(logEnd(last)), and \(name)'s \(logEnd(own)). The candidate's log \(verdict).")
+      .inGeneral(preVote ? "A pre-vote is not binding." : "A node grants one vote per term, and never to an older log.\(report)")
+      .comparing([Self.compare(last, own)])
+  }
+
+  func voteRefused(
+    _ node: NodeID, _ candidate: NodeID, _ term: Term, _ preVote: Bool, _ reason: VoteRefusal, _ last: EntryPosition, _ own: EntryPosition
+  ) -> Line {
+    var text: String =
+      "refuses \(nodeName(candidate)) its \(preVote ? "pre-vote" : "vote") for term \(term): "
+      + reason.phrase(voter: node, candidate: candidate, last, own)
+    switch reason {
+    case .votedFor: return line(node, text, .refused, .oneVote).because("A node votes once per term.")
+    case .leaderKnown:
+      return line(node, text, .refused, .oneVote)
+        .because("Term \(term) already has a leader, so another vote is pointless.")
+    case .staleTerm: return line(node, text, .refused, .terms).because("Term \(term) is over as far as \(nodeName(node)) is concerned.")
+    case .logNotUpToDate:
+      return line(node, text, .refused, .r8)
+        .because("The candidate's log is older and may lack committed entries.")
+        .comparing([Self.compare(last, own)])
+    case .belowCompacted(let index):
+      return line(node, text, .refused, .r12)
+        .because("\(nodeName(node)) could not report the entries that the candidate lacks.")
+        .comparing([comparison(last.index, index)])
+    case .leaseNotExpired(let ticks):
+      text =
+        before?.leader == node
+        ? "it is the leader of term \(before?.term ?? 0) and ignores vote requests as long as it leads"
+        : "it follows \(before.map { nodeName($0.leader) } ?? "a leader"), whose lease lasts \(counted(ticks, "more tick"))"
+      return line(node, "ignores \(nodeName(candidate))'s request for term \(term): \(text)", .refused, .leaderLease)
+        .because("During a lease a node neither votes nor adopts a new term, so a leader that can reach a quorum is not deposed.")
+    }
+  }
+
+  private static func compare(_ one: EntryPosition, _ other: EntryPosition) -> String {
+    "(term \(one.term), index \(one.index)) \(one.isUpToDate(with: other) ? "≥" : "<") (term \(other.term), index \(other.index))"
+  }
+
+  func pollCounted(_ node: NodeID, _ voter: NodeID, _ granted: Bool, _ preVote: Bool, _ count: QuorumCount) -> Line {
+    let (name, isJoint): (String, Bool) = (nodeName(node), count.outgoing != nil)
+    let answer: String = granted ? preVote ? "pre-vote" : "vote" : preVote ? "pre-vote refusal" : "refusal"
+    var ballots: String = count.words(joinedBy: "; ") { half, voter in
+      "\(isJoint ? "\(voter)s: " : "")\(half.agreeing.count) for, \(half.opposing.count) against, \(half.needed) needed"
+    }
+    if isJoint {
+      ballots +=
+        explainer.isOff(.electionByUnion)
+        ? "; here a majority of both groups together is enough"
+        : explainer.isOff(.electionByIncomingHalf) ? "; here the new voters alone are enough" : "; it needs a majority of both"
+    }
+    let isLost: Bool = !count.isReached && count.isOutOfReach
+    let isElected: Bool = facts.contains { if case .decision(node, .roleChanged(.leader, _, _)) = $0 { !preVote } else { false } }
+    let outcome: String =
+      switch count.missing(preVote ? "pre-vote" : "vote") {
+      case let missing? where isElected: "\(name) is elected, although a correct node would wait for \(missing)."
+      case _ where isLost: "Too many voters have refused, so the \(preVote ? "pre-vote" : "election") is lost."
+      case let missing?: "\(settings.mutants.isEmpty ? "\(name) needs" : "A correct node would need") \(missing)."
+      case nil where preVote: "That is enough to start an election."
+      // On the fast track the candidate's own report is needed for recovery (R10).
+      case nil: isElected ? "That is a quorum, so \(name) is elected." : "That is a quorum. \(name) can lead once its own vote is on disk."
+      }
+    let text: String = "counts \(whose(voter, at: node)) \(answer): \(ballots)\(isLost ? "; it can no longer win" : "")"
+    return line(node, text, .election, isJoint ? .jointQuorums : .r1)
+      .because(outcome + (preVote ? " Pre-votes are not binding, and a node may grant several." : ""))
+      .inGeneral(preVote ? "" : "Any two quorums share a voter, and each voter votes once per term, so at most one candidate can win.")
+      .comparing(count.comparisons)
+  }
+
+  /// `no candidate can win term 1: S1 has 2 votes, S2 has 2 votes; 3 are needed`.
+  func voteSplit(_ split: SplitVote) -> Line {
+    let isJoint: Bool = split.shares.contains { $0.count.outgoing != nil }
+    let shares: [String] = split.shares.map { share in
+      let halves: String = share.count.words { half, voter in
+        "\(half.agreeing.count) of the \(half.needed) votes it needs from the \(voter)s"
+      }
+      return "\(nodeName(share.candidate)) has \(isJoint ? halves : counted(share.count.agreeing.count, "vote"))"
+    }
+    let needed: String = isJoint ? "" : split.shares.prefix(1).map { "; \($0.count.incoming.needed) are needed" }.joined()
+    let text: String = "no candidate can win term \(split.term): \(shares.joined(separator: isJoint ? "; " : ", "))\(needed)"
+    return line(nil, text, .election, isJoint ? .jointQuorums : .oneVote)
+      .because("Too few votes are left for a quorum. The next timeout starts a new term, and random timeouts make another split unlikely.")
+  }
+}
+
+extension NodeStateSummary {
+  /// `the leader of term 2`, `a learner in term 2`.
+  var phrase: String {
+    role == .leader ? "the leader of term \(term)" : "a \(role == .follower && isLearner ? "learner" : role.word) in term \(term)"
+  }
+}

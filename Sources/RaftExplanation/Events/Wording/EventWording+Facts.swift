@@ -1,0 +1,298 @@
+import Raft
+import RaftSimulation
+
+extension EventWording {
+  func line(for fact: Fact) -> Line {
+    func external(_ cause: String, _ node: NodeID?, _ text: String, _ kind: LineKind = .neutral, _ rule: Rule? = nil) -> Line {
+      line(node, text, kind, rule).because("This is an external event, caused by \(cause) and not by a rule of Raft.")
+    }
+    func network(_ text: String, _ kind: LineKind = .fault) -> Line { external("the network", nil, text, kind) }
+    func admin(_ node: NodeID?, _ text: String, _ kind: LineKind) -> Line { external("an operator", node, text, kind) }
+    func host(_ node: NodeID, _ text: String, _ kind: LineKind, _ rule: Rule? = nil) -> Line {
+      external("the node's environment", node, text, kind, rule)
+    }
+    func name(_ item: InFlightMessage) -> String { "\(item.message.kind) \(item.number) \(item.link)" }
+    func names(_ links: [Link]) -> String { Explainer.words(for: links) }
+    func noun(_ links: [Link]) -> String { Set(links.flatMap { [$0.from, $0.to] }).count == 2 ? "link" : "links" }
+    switch fact {
+    case .decision(let node, let decision): return line(for: decision, of: node)
+    case .recorded(let node, let fact): return line(for: fact, of: node)
+
+    // MARK: Requests
+
+    case .requested(let request, let value): return external("a client", request.client, "is asked to propose \(value.phrase)")
+    case .readAsked(let request): return external("a client", request.node, "is asked to read ‘\(request.key)’", .read)
+    case .campaignAsked(let node): return admin(node, "is told to start an election", .election)
+    case .transferAsked(let node, let to): return admin(node, "is told to transfer leadership to \(nodeName(to))", .election)
+    case .forgetAsked(let node): return admin(node, "is told to forget its leader", .election)
+    case .memberAsked(let change, let leader): return admin(leader, "is asked to \(change.words)", .membership)
+    case .jointAsked(let change, let leader): return admin(leader, "is asked to \(change.words)", .membership)
+    case .leaveAsked(let leader): return admin(leader, "is asked to leave the joint configuration", .membership)
+    case .configured(let node, let setting, let isUp):
+      return admin(node, "will run with \(setting.text) \(isUp ? "after a restart" : "when it starts")", .neutral)
+    case .fastProposalsSwitched where !settings.fastPath:
+      return line(nil, "nothing changes: this cluster has only one way to propose", .refused, .throughLeader)
+    case .fastProposalsSwitched(let isOn):
+      let text: String = isOn ? "may use the fast track" : "use the classic track; votes in flight still count"
+      return external("an operator", nil, "new proposals \(text)", .neutral, .r17)
+    case .refused(let node, let reason): return line(node, "rejects the request: \(reason)", .refused)
+    case .impossible(let reason): return line(nil, "nothing happens: \(reason)", .refused, reason.contains(" its log") ? .r12 : nil)
+    case .denied(let node, let reason): return rejected(node, reason)
+    case .unneeded(let node, let reason): return ignored(node, reason)
+    case .passedOn(let node, let leader, let request):
+      let (text, task): (String, String) =
+        switch request {
+        case .proposal: ("forwards the proposal to its leader, \(nodeName(leader))", "append to the log")
+        case .read: ("asks its leader, \(nodeName(leader)), for a read index", "assign a read index")
+        case .transfer: ("forwards the transfer request to its leader, \(nodeName(leader))", "transfer leadership")
+        }
+      return line(node, text, request == .read ? .read : .neutral, .throughLeader)
+        .because("Only the leader can \(task). \(nodeName(node)) is not the leader, and believes that \(nodeName(leader)) is.")
+
+    // MARK: The network and the clocks
+
+    case .delivered(let item): return delivered(item)
+    case .dropped(let item):
+      return lost(item, "\(name(item)) is dropped: \(explainer.text(of: item.message))", "A network may lose any message.")
+    case .lost(let item, .receiverDown): return lost(item, "\(name(item)) is lost: \(nodeName(item.message.to)) is down", "")
+    case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy", "A network may lose any message.")
+    case .lost(let item, _):
+      return lost(item, "\(name(item)) is lost: the link is cut or blocks it", "The link does not let this message through.")
+    case .duplicated(let item):
+      return network("\(item.message.kind) \(item.copyOf ?? 0) \(item.link) is duplicated as message \(item.number)")
+    case .held(let item): return network("\(name(item)) is held back: \(explainer.text(of: item.message))")
+    case .released(let item): return network("\(name(item)) is released", .heal)
+    case .reordered(let item, let place): return network("\(name(item)) is moved to the \(place == .first ? "front" : "back") of the queue")
+    case .delayed(let item, let time):
+      return network("\(name(item)) is delayed by \(milliseconds(time)) and now arrives at \(milliseconds(item.dueAt))")
+    case .linksCut(let links): return network("\(noun(links)) cut: \(names(links))")
+    case .linksMended(let links): return network("\(noun(links)) restored: \(names(links))", .heal)
+    case .kindBlocked(let links, let kind, true): return network("\(kind) is blocked on \(names(links))")
+    case .kindBlocked(let links, let kind, false): return network("\(kind) is unblocked on \(names(links))", .heal)
+    case .everythingPasses: return network("all kinds of message are unblocked", .heal)
+    case .lossSet(let links, 0): return network("messages are no longer lost on \(names(links))", .heal)
+    case .lossSet(let links, let percent): return network("\(percent)% of messages are now lost on \(names(links))")
+    case .latencySet(let links, 0): return network("latency is back to normal on \(names(links))", .heal)
+    case .latencySet(let links, let time): return network("messages now take at least \(milliseconds(time)) on \(names(links))", .neutral)
+    case .linksRestored: return network("message loss and latency are back to normal on all links", .heal)
+    case .ticked(let node):
+      return line(node, node == nil ? "all clocks tick" : "advances its clock by one tick")
+        .because("Ticks drive the timers: a leader sends heartbeats, and a voter that hears from no leader for too long campaigns.")
+    case .clockSet(let node, 100): return host(node, "runs its clock at normal speed again", .heal)
+    case .clockSet(let node, let percent): return host(node, "now runs its clock at \(percent)% of normal speed", .fault, .electionTimeout)
+    case .clockRan(let node, let ticks):
+      return line(node, ticks == 0 ? "skips this tick, because its clock is slow" : "ticks \(ticks) times, because its clock is fast")
+        .inGeneral("A wrong clock makes elections start too early or too late. Only lease reads become unsafe.")
+
+    // MARK: Crashes and disks
+
+    case .crashArmed(let node, let point):
+      return host(node, "will crash \(point == .beforeWrite ? "before" : "after") its next write", .fault)
+    case .crashed(let node, let point): return crashed(node, point)
+    case .writesLost(let node, let count):
+      return line(node, "loses \(counted(count, "write")) that had not reached its disk", .fault, .r11)
+        .because("Writes that are queued for a slow disk exist only in memory.")
+        .inGeneral(Self.durability)
+    case .restarted(let node, let applied):
+      return line(node, "restarts from its disk\(applied == 0 ? "" : ", with entries applied up to index \(applied)")", .heal)
+        .because("\(nodeName(node)) starts as a follower and waits to hear from a leader.")
+        .inGeneral("A node keeps its term, vote and log across a restart.")
+    case .joined(let node):
+      return line(node, "starts with an empty log", .membership).because("\(nodeName(node)) is new and has to get the log from the leader.")
+    case .writeWaits(let node, let write, let count):
+      let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r11).areBroken)
+      let text: String =
+        "queues \(write.phrase) for its disk\(count > 1 ? ", after \(counted(count - 1, "other write"))" : "")"
+        + (isSafe ? "; replies that depend on it have to wait" : "")
+      return line(node, text, .neutral, .r11)
+        .because("\(nodeName(node))'s disk is slow and has \(counted(count, "write")) queued. `persist \(node)` completes the oldest.")
+        .inGeneral("A crash would lose this write, so every message that depends on it waits until it is on disk.")
+    case .persisted(let node, let write, let waiting): return persisted(node, write, waiting)
+    case .diskStalled(let node, true): return host(node, "has a stalled disk: writes queue up while time passes", .fault, .r11)
+    case .diskStalled(let node, false): return host(node, "has a working disk again", .heal, .r11)
+    case .diskKept(let node, true):
+      return host(node, "has a lying disk from now on: the next crash will lose whatever it writes", .fault, .r11)
+    case .diskKept(let node, false): return host(node, "has its disk backed up", .neutral)
+    case .diskReplaced(let node): return host(node, "gets a replacement disk with the same contents, so nothing is lost", .neutral)
+    case .diskFailed(let fault):
+      return line(nil, "\(fault.words(in: event)); Raft assumes that disks never lose acknowledged writes", .fault, .r11)
+        .because("Other nodes rely on what \(nodeName(fault.node)) has acknowledged. Now it may vote twice or elect a stale leader.")
+
+    // MARK: Applications, snapshots and reads
+
+    case .applied(let node, let first, _):
+      var entries: [(index: LogIndex, name: String)] = []
+      for case .applied(_, let index, let effect) in claims.facts where index >= first {
+        entries.append((index, explainer.name(of: effect, at: index)))
+      }
+      return line(node, "applies \(valuesAt(entries))")
+        .because("\(nodeName(node)) knows that the log is committed up to index \(entries.last?.index ?? first).")
+        .inGeneral("Every node applies the same entries in the same order, so they all reach the same state.")
+    case .applicationHeld(let node, let isHeld):
+      return host(node, "\(isHeld ? "stops" : "resumes") applying committed entries", isHeld ? .fault : .heal)
+    case .snapshotTaken(let node, let index, .order), .snapshotTaken(let node, let index, .compaction):
+      return line(node, "takes a snapshot at index \(index)", .neutral, .r12)
+        .because("The snapshot contains the result of all entries up to index \(index), so \(nodeName(node)) may now compact them.")
+    case .snapshotTaken(let node, let index, let cause):
+      let reason: String = cause == .members ? "the membership has changed" : "the old one does not list the node that needs it"
+      return line(node, "takes a new snapshot at index \(index), because \(reason)", .neutral, .r12)
+        .because("A new node may need a snapshot to catch up, and it rejects one that does not list it as a member.")
+    case .snapshotWaits(let node, let index, let commit):
+      return line(node, "holds back its snapshot at index \(index) until its commit index, now \(commit), reaches it", .neutral, .r15)
+    case .snapshotReported(let node, let to, let succeeded):
+      // If the receiver cannot reply, the sender treats even a delivered snapshot as failed.
+      let text: String =
+        !succeeded && message?.kind == .snapshot
+        ? "gets no confirmation of its snapshot from \(nodeName(to)) and treats the transfer as failed"
+        : "learns that its snapshot \(succeeded ? "has reached" : "did not reach") \(nodeName(to))"
+      return line(node, text, .neutral, .flowControl)
+        .because("A leader pauses replication to a node until it learns how its snapshot fared.")
+    case .compacted(let node, let index):
+      return line(node, "compacts its log up to index \(index)", .neutral, .r12)
+        .because("These entries are applied and covered by a snapshot. A leader sends its snapshot to a node that still needs them.")
+    case .applicationRestored(let node, let index):
+      return line(node, "restores its state machine from the snapshot at index \(index)")
+        .because("The snapshot contains the result of all entries up to index \(index), so they do not have to be applied one by one.")
+    case .confirming(let node, let index):
+      return line(node, "asks a quorum to confirm its leadership before serving the read at index \(index)", .read, .r16)
+        .because("A leader can be replaced without knowing it. Replies from a quorum prove that it still led when the read began.")
+    case .readAnswered(let answer):
+      let text: String = "answers the read at index \(answer.request.index ?? 0): \(Outcome.reading(answer.request.key, answer.value))"
+      return line(answer.request.node, text, .read, settings.readsByLease ? .leaseReads : .r16)
+        .because("\(nodeName(answer.request.node)) has applied the read index, so it can answer from its own store.")
+        .inGeneral(settings.readsByLease ? "A lease read may be stale." : "The store includes every write committed before the read began.")
+    case .readRepeated(let read): return line(read.node, "retries its read of ‘\(read.key)’, which has had no reply", .read, .throughLeader)
+    case .readsLost(let node, let reads):
+      let text: String = "loses the pending \(reads.count == 1 ? "read" : "reads") of \(list(reads.map { "‘\($0.key)’" }))"
+      return line(node, text, .fault, .throughLeader)
+        .because("Pending reads are kept only in memory. The clients have to retry, which is safe because a read changes nothing.")
+    case .leaseOverrun(let overrun): return leaseOverrun(overrun)
+
+    // MARK: Leadership
+
+    case .voteSplit(let split): return voteSplit(split)
+    case .progressed(let leader, let follower, let from, let to):
+      let (name, who): (String, String) = (nodeName(leader), nodeName(follower))
+      let mode: String =
+        switch to.state {
+        case .probe: "\(name) probes \(who)'s log: it sends one append at a time until one is accepted."
+        case .replicate: "\(name) streams entries to \(who) from index \(to.next) on, without waiting for each reply."
+        case .snapshot: "\(who) needs entries that \(name) has compacted, so \(name) sends a snapshot and pauses replication."
+        }
+      return line(leader, "updates its progress for \(who): \(Self.change(from, to))", .neutral, .flowControl)
+        .because(mode)
+        .inGeneral(to.match > 0 ? "\(who) has written \(name)'s log to disk up to index \(to.match)." : "")
+        .comparing(to.match > from.match ? ["\(to.match) > \(from.match)"] : to.next < from.next ? ["\(to.next) < \(from.next)"] : [])
+    case .forgot(let node, let leader, nil):
+      return line(node, "forgets that \(nodeName(leader)) is the leader until it hears from a leader again", .election, .throughLeader)
+        .because("\(nodeName(node)) observes no lease. It only forgets where to send proposals and reads.")
+    case .forgot(let node, let leader, let ticks?):
+      return line(node, "forgets that \(nodeName(leader)) is the leader and may now vote for another node", .election, .leaderLease)
+        .because("It would have ignored vote requests until \(nodeName(leader))'s lease expired in \(counted(ticks, "tick")).")
+    case .transferReplaced(let node, let former):
+      return abandons(node, former, "", "A newer request replaces the transfer that is under way.")
+    case .transferGivenUp(let node, let successor, let ticks):
+      let why: String = "A leader accepts no proposals during a transfer, so it waits at most one election timeout."
+      return abandons(node, successor, ", which did not take over within \(counted(ticks, "tick"))", why)
+    case .successorDemoted(let node, let successor):
+      return abandons(node, successor, ", which is no longer a voter", "Only a voter can be elected.")
+
+    // MARK: Facts that support another line
+
+    case .was(let node, let summary): return line(node, "was \(summary.phrase)")
+    case .leaderReaches(let leader, let last): return line(leader, "has a log that ends at index \(last)")
+    case .committedOtherwise(let node, let index, let value): return line(node, "commits \(value.phrase) at index \(index) instead")
+    }
+  }
+
+  private static let durability: String =
+    "A message is sent only after the writes that it depends on, so no other node relies on what is lost."
+
+  private func abandons(_ node: NodeID, _ successor: NodeID, _ clause: String, _ why: String) -> Line {
+    line(node, "abandons the transfer to \(nodeName(successor))\(clause)", .refused, .leadershipTransfer).because(why)
+  }
+
+  private func crashed(_ node: NodeID, _ point: CrashPoint) -> Line {
+    for case .diskFailed(let fault) in facts where fault.node == node {
+      let text: String = "crashes and loses its memory, along with the writes that its disk only pretended to make"
+      return line(node, text, .fault).because("Other nodes may rely on those writes.")
+    }
+    let text: String =
+      switch point {
+      case .now: "crashes: its memory is lost, but its disk survives"
+      case .beforeWrite: "crashes before its write: the write is lost, and no message is sent"
+      case .afterWrite: "crashes after its write: the write survives, but no message is sent"
+      }
+    return line(node, text, .fault)
+      .because("The crash erases \(nodeName(node))'s memory, but not what is on its disk.")
+      .inGeneral(Self.durability)
+  }
+
+  private func persisted(_ node: NodeID, _ write: StorageWrite, _ waiting: Int) -> Line {
+    let rest: String = waiting == 0 ? "" : "; \(counted(waiting, "more write")) queued"
+    if facts.contains(.crashed(node, .beforeWrite)) {
+      return line(node, "starts writing \(write.phrase) to disk", .neutral, .r11)
+        .because("\(nodeName(node)) crashes before it has written it.")
+    }
+    if write.isEmpty {
+      return line(node, "has nothing new to write, and releases the replies that were waiting for its disk", .neutral, .r11)
+        .because("Some replies, including those to the node itself, wait until all earlier writes are on disk.")
+    }
+    if claims.details.contains(.lyingDisk(node: node)) {
+      let text: String = "believes it has written \(write.phrase), but its disk is lying\(rest)"
+      return line(node, text, .fault, .r11).because("\(sentence(.lyingDisk(node: node))). \(nodeName(node)) cannot detect that.")
+    }
+    let why: String =
+      write.promises
+      ? "The write will now survive a crash."
+      : write.hardState?.incarnation ?? 0 > 0
+        ? "A node counts its starts and puts that number in the identifier of each proposal, so no identifier is reused after a crash."
+        : "No other node depends on this write."
+    return line(node, "writes \(write.phrase) to disk\(rest)", .neutral, .r11)
+      .because(why)
+      .inGeneral(write.promises ? "Messages that depend on a write are sent only after it completes." : "")
+  }
+
+  private func leaseOverrun(_ overrun: LeaseOverrun) -> Line {
+    let leader: String = nodeName(overrun.leader)
+    let way: String =
+      switch overrun.way {
+      case .restarts(let voters):
+        "But leases are kept only in memory. \(nodeNames(voters)) restarted, forgot the lease and voted for \(leader)."
+      case .transfer: "But a leadership transfer bypasses the lease, and that is how \(leader) was elected."
+      case .time: "That depends on accurate clocks and timely messages, and \(leader) was elected anyway."
+      }
+    let who: String = "\(leader) is already the leader of term \(overrun.term)"
+    let stale: String? = overrun.missed.map {
+      "the read is stale: \(who), and ‘\($0.value)’ was committed at index \($0.index) in event \($0.event), before the read began. Lease "
+        + "reads can be stale"
+    }
+    let text: String = stale ?? "the lease was no longer valid, because \(who), but the read did not miss any write"
+    return line(nil, text, stale == nil ? .read : .fault, .leaseReads)
+      .because("A leader that answers from its lease assumes that no other node is elected before the lease expires. \(way)")
+  }
+
+  private func line(for fact: RecordedFact, of node: NodeID) -> Line {
+    switch fact {
+    case .begins(let applied): line(node, "is recorded from here on, with entries applied up to index \(applied)", .heal)
+    case .beginsAgain(let applied):
+      line(node, "is recorded again, with entries applied up to index \(applied). What it did in between is unknown", .heal)
+    case .continues: line(node, "continues its recording in another file")
+    case .ends(let reason): line(node, "is unknown from here on: \(reason)", .fault)
+    case .founded(let members): line(node, "starts a new cluster with \(nodeNames(members))", .membership)
+    case .proposed(let values): line(node, "is asked to propose \(list(values.map(\.phrase)))")
+    case .proposedChange(let value): line(node, "is asked to propose \(value.phrase)", .membership)
+    case .appliedChange(let value): line(node, "applies \(value.phrase)", .membership)
+    case .readAsked: line(node, "is asked to read", .read)
+    case .arrived(let sent):
+      line(node, "receives \(sent.kind) from \(nodeName(sent.from)) (no send was recorded in the last 2 s): \(explainer.text(of: sent))")
+    case .ticked(let count): line(node, "advances its clock by \(counted(count, "tick"))")
+    case .unreachable(let other): line(node, "learns that a message to \(nodeName(other)) was lost", .fault)
+    case .fastProposalsSwitched(let isOn): line(node, isOn ? "may use the fast track again" : "proposes on the classic track from now on")
+    case .snapshotRead(let index): line(node, "reads its snapshot at index \(index) in order to send it")
+    case .ordered(let command): line(nil, "the real nodes execute the command: \(command)")
+    case .worked: line(node, "finishes its pending writes, sends and applies")
+    case .lost(let count, _): line(node, "is assumed to have missed \(counted(count, "message")) that did not arrive within 2 s", .fault)
+    }
+  }
+}

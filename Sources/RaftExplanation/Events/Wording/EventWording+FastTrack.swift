@@ -1,0 +1,220 @@
+import Raft
+import RaftSimulation
+
+extension EventWording {
+  private var isVoted: Bool { if case .decision(_, .fastVoteSent)? = claims.facts.last { true } else { false } }
+
+  func fastProposed(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ attempt: Int) -> Line {
+    var (value, receivers, route): (String, String, String) = (explainer.quoted(content), "", "")
+    // A mutant may reuse an identifier, so prefer the value that the client proposed.
+    for case .requested(_, let asked) in facts where attempt == 1 && !settings.mutants.isEmpty { value = asked.phrase }
+    for case .proposalSent(_, _, let only) in claims.details {
+      receivers = " to " + (only.map { "\(nodeName($0)) only" } ?? "all nodes")
+      if only == nil { route = " Each node sends its vote straight to the leader, so the value can commit after two message delays." }
+    }
+    let text: String = "proposes \(value) for index \(index)\(receivers)\(attempt > 1 ? " (attempt \(attempt))" : "")"
+    return line(node, text, .selfApproved, attempt > 1 ? .l1 : .l6)
+      .because((attempt > 1 ? "Its previous index went to another value." : "That is the first index that it believes to be free.") + route)
+  }
+
+  func classicProposed(_ node: NodeID, _ leader: NodeID?, _ reason: ClassicReason) -> Line {
+    let what: String =
+      leader.map { $0 == node ? "takes the classic track as the leader" : "forwards the proposal to \(nodeName($0)) on the classic track" }
+      ?? "cannot propose"
+    let (cause, rule): (String, Rule?) =
+      switch reason {
+      case .off: ("fast proposals are switched off", .r17)
+      case .gateClosed: ("it has no entry from the current term yet", .r2)
+      case .windowFull: ("its window of slots is full", .l5)
+      case .proposalsFull(let count): ("it has reached its limit of \(counted(count, "pending fast proposal"))", .l1)
+      case .confChange: ("membership changes never use the fast track", .r13)
+      case .contention(let quiet, let caution):
+        ("it tries the fast track after \(counted(caution, "uncontended proposal")) in a row, and has had \(quiet) so far", .l1)
+      case .noLeader: ("it does not know of a leader", nil)
+      }
+    return line(node, "\(what): \(cause)", rule == nil ? .refused : .neutral, rule)
+      .because("On the classic track, the leader appends a proposal and replicates it.")
+  }
+
+  func settled(_ node: NodeID, _ outcome: FastOutcome) -> Line {
+    switch outcome {
+    case .committed(let content, let index):
+      line(node, "learns that its proposal \(explainer.quoted(content)) is committed at index \(index)", .neutral, .l1)
+        .because("\(nodeName(node)) no longer has to resend it.")
+    case .reproposed(let content, let from, let to):
+      line(
+        node, "lost index \(from) to another value and moves its proposal \(explainer.quoted(content)) to index \(to)", .selfApproved, .l1
+      )
+      .inGeneral("A proposal moves only once another value is committed at its index, so it cannot be committed twice.")
+    case .unknown(let content, let index):
+      line(node, "cannot tell whether \(explainer.quoted(content)) was committed: index \(index) is covered by a snapshot", .refused, .l1)
+        .because("A snapshot contains the result of the entries, but not the entries themselves.")
+    }
+  }
+
+  func slotFilled(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ lastTerm: Term, _ term: Term) -> Line {
+    let isLearner: Bool = before?.isLearner == true
+    let vote: String =
+      isVoted
+      ? isLearner ? " and reports it to the leader" : " and votes for it"
+      : before?.leader == noNode ? ", but cannot vote until it knows the leader" : ""
+    return line(node, "stores \(explainer.quoted(content)) in slot \(index)\(vote)", .selfApproved, .r2)
+      .because(
+        "\(nodeName(node)) is in term \(term), and its last leader-approved entry is from term \(lastTerm)."
+          + (isLearner ? " It is a learner, so its vote does not count." : "")
+      )
+      .inGeneral("Its log is therefore a prefix of the leader's. Slot \(index) was empty, and the first proposal to arrive keeps it.")
+      .comparing(["\(lastTerm) \(lastTerm == term ? "=" : "≠") \(term)"])
+  }
+
+  func slotTaken(_ node: NodeID, _ index: LogIndex, _ held: ContentID, _ proposed: ContentID) -> Line {
+    let value: String = explainer.quoted(held)
+    let kept: String = isVoted ? "votes for \(value), which is already in slot \(index)," : "keeps \(value) in slot \(index)"
+    let text: String =
+      held == proposed
+      ? "already has \(value) in slot \(index)\(isVoted ? " and repeats its vote" : "")"
+      : "\(kept) and rejects \(explainer.quoted(proposed))"
+    return line(node, text, .selfApproved, held == proposed ? .l4 : .r2)
+      .inGeneral("A proposal never overwrites a slot, because a node that changed its vote could be counted twice.")
+  }
+
+  func slotRefused(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ reason: SlotRefusal) -> Line {
+    let what: String = "rejects \(explainer.quoted(content)) for index \(index)"
+    return switch reason {
+    case .covered(let last, content):
+      line(node, "already has \(explainer.quoted(content)) at index \(index) from the leader", .leaderApproved, .r2)
+        .because("The proposal is late, so there is nothing to store or vote for.")
+        .comparing(["\(index) ≤ \(last)"])
+    case .covered(let last, let other):
+      line(
+        node, "\(what): \(other.isNone ? "its log already reaches index \(last)" : "the leader has put \(explainer.quoted(other)) there")",
+        .refused, .r2
+      )
+      .because("A proposal never replaces an entry from a leader.")
+      .comparing(["\(index) ≤ \(last)"])
+    case .gateClosed(let lastTerm, let term):
+      line(node, "\(what): its log ends in term \(lastTerm), so it has no entry from the leader of term \(term) yet", .refused, .r2)
+        .because("\(nodeName(node)) may lack entries that the leader has, so it must not vote until the classic track has caught it up.")
+        .comparing(["\(lastTerm) ≠ \(term)"])
+    case .beyondWindow(let last):
+      line(node, "\(what): its window of slots ends at index \(last)", .refused, .l5)
+        .because("The window keeps slots from piling up.")
+        .comparing(["\(index) > \(last)"])
+    }
+  }
+
+  func voteCounted(_ node: NodeID, _ voter: NodeID, _ index: LogIndex, _ content: ContentID, _ share: Int, of votes: Int, voters: Int)
+    -> Line
+  {
+    let value: String = explainer.quoted(content)
+    if before?.isJoint == true {
+      let news: String = voter == node ? "notes that it has" : "learns that \(nodeName(voter)) has"
+      let text: String = "\(news) \(value) at index \(index); the configuration is joint, so it does not wait for votes"
+      return line(node, text, .selfApproved, .r14)
+        .inGeneral("The fast track is closed, because a fast quorum of all voters need not be one of both the old and the new voters.")
+    }
+    let toChoose: Int = QuorumSize.classic(voters: voters, broken: settings.mutants.broken)
+    let toCommit: Int = QuorumSize.fast(voters: voters, broken: settings.mutants.broken)
+    var needs: String =
+      "While the fast track is open, a leader needs \(toChoose) votes to choose a value and \(toCommit) for the same value to commit it."
+    var math: [String] = ["\(votes) of \(toChoose) to choose", "\(share) of \(toCommit) for a fast commit"]
+    var blocker: String?
+    for claim in claims.details {
+      if case .blocked = claim { blocker = sentence(claim) }
+      guard case .placed(_, _, let placed) = claim else { continue }
+      needs =
+        sentence(claim) + (placed == content ? ", and a fast commit needs \(toCommit) voters that have it." : ", so this vote is too late.")
+      math = placed == content ? [math[1]] : []
+    }
+    let outlook: String = blocker.map { " That is enough, but \($0)." } ?? ""
+    let progress: String = share > toCommit ? "\(share) votes, \(toCommit) needed" : "\(share) of the \(toCommit) needed"
+    let text: String =
+      "counts \(whose(voter, at: node)) vote for \(value) at index \(index) (\(progress))\(blocker.map { "; \($0)" } ?? "")"
+    return line(node, text, .selfApproved, .r4)
+      .because("Of the \(voters) voters, \(votes) \(votes == 1 ? "has" : "have") voted there, \(share) for \(value). \(needs)\(outlook)")
+      .comparing(math)
+  }
+
+  func decided(
+    _ node: NodeID, _ index: LogIndex, _ content: ContentID, _ share: Int, of votes: Int, _ ownSlot: ContentID, voters: Int,
+    _ cause: DecisionCause
+  ) -> Line {
+    let (when, rule, why): (String, Rule, String) =
+      switch cause {
+      case .quorum:
+        (
+          ": \(votes) of \(counted(voters, "voter")) \(votes == 1 ? "has" : "have") voted, enough to choose", .r4,
+          "Choosing only puts the value in the leader's log. It still needs a fast quorum of votes or a classic quorum to commit."
+        )
+      case .eager where votes == 0 && ownSlot.isNone:
+        (" at once, to fill the gap below a later proposal", .l3, "A log cannot have gaps, and a leader that avoids stalls does not wait.")
+      case .eager: (" at once, without waiting for a quorum of votes", .e1, "A leader may choose any value for an undecided index.")
+      case .overdue(let ticks): (" after waiting \(counted(ticks, "tick")) for a quorum", .l3, "A leader does not wait for votes forever.")
+      case .classicFollows: (" now, because a classic entry has to follow it", .l3, "A log cannot have gaps.")
+      case .askedAlone:
+        (" at once, because its proposer lost an earlier index", .l1, "A value that is sent to the leader only gets no other votes.")
+      case .fastTrackClosed:
+        (" at once, because the fast track is closed", .l3, "Votes cannot commit anything now, so waiting would gain nothing.")
+      }
+    // The leader's own slot affects the choice even before it is counted as a vote.
+    let own: String? = ownSlot.isNone ? nil : "its own slot has \(explainer.quoted(ownSlot))"
+    let value: String = explainer.quoted(content)
+    let lead: String =
+      share == votes
+      ? "has \(votes == 1 ? "the only vote" : "every vote so far")"
+      : 2 * share > votes ? "leads \(share)–\(votes - share)" : "has \(share) of the \(counted(votes, "vote")) cast"
+    let support: String = votes == 0 ? own ?? "there are no votes" : "\(value) \(lead)\(own.map { ", and \($0)" } ?? "")"
+    var math: [String] = []
+    if case .quorum(let quorum) = cause { math = [comparison(votes, quorum)] }
+    return line(node, "puts \(value) at index \(index)\(when). \(support.asSentence)", .decision, rule)
+      .because(why)
+      .inGeneral(votes == 0 ? "" : "The most votes win, counting the leader's own slot. Ties go to the lowest identifier.")
+      .comparing(math)
+  }
+
+  func committedFast(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ holders: [NodeID], votes: Int, quorum: Int, voters: Int)
+    -> Line
+  {
+    let (name, value, classic): (String, String, Int) = (nodeName(node), explainer.quoted(content), QuorumSize.classic(voters: voters))
+    let count: String =
+      votes == holders.count
+      ? "\(votes) of \(voters) voters voted for it" : "\(holders.count) of \(voters) voters have it, counting \(name), which chose it"
+    // With a wrong quorum size the argument fails, and the text says so.
+    let witnesses: Int = classic + quorum - voters
+    let isSafe: Bool = witnesses >= QuorumSize.reports(grants: classic)
+    let argument: String =
+      "Any later leader hears from at least \(classic) voters, and at least \(witnesses) of those will report \(value). That is "
+      + (isSafe ? "a majority of them, so the value will be recovered." : "not a majority of them, so a later leader may miss it.")
+    return line(node, "commits \(value) at index \(index) on the fast track: \(count) (\(quorum) needed)", .fastCommit, .r5)
+      .because(
+        "\(holders.count) of the \(voters) voters (\(nodeNames(holders))) have \(value) at index \(index), as shown by their votes in this "
+          + "term\(votes < holders.count ? " or the leader's log" : ""), and a fast quorum is \(quorum).\(isSafe ? "" : " \(argument)")"
+      )
+      .inGeneral(isSafe ? "All earlier indexes are already committed. \(argument)" : "")
+      .comparing([comparison(holders.count, quorum), "2·\(witnesses) \(isSafe ? ">" : "≤") \(classic)"])
+  }
+
+  func recovered(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ reports: [HintReport], _ grants: [NodeID], _ byMajority: Bool)
+    -> Line
+  {
+    let (value, majority): (String, Int) = (explainer.quoted(content), QuorumSize.reports(grants: grants.count))
+    let supporters: [NodeID] = reports.filter { $0.content == content }.map(\.voter)
+    let all: String = grants.count == 1 ? "its only voter" : grants.count == 2 ? "both voters" : "all \(grants.count) voters"
+    let share: String = supporters.count < grants.count ? "\(supporters.count) of \(grants.count) voters" : all
+    // Only a mutant ignores a value that a majority reported.
+    let rival: ContentID? = reports.map(\.content).first { other in !other.isNone && reports.count { $0.content == other } >= majority }
+    let principle: String =
+      rival != nil
+      ? "A value that was committed on the fast track is reported by a majority of any quorum, so such a value is kept."
+      : "Without a majority, nothing was committed there. The most reports win, and ties go to the lowest identifier."
+    let verdict: String =
+      byMajority
+      ? ", so it must be kept"
+      : rival.map { ", although a majority reported \(explainer.quoted($0))" } ?? ". No value has a majority, so any of them is safe"
+    let text: String = "recovers \(value) at index \(index): \(share) reported it\(verdict)"
+    return line(node, text, .recovery, .r10)
+      .because("\(nodeNames(grants)) elected \(nodeName(node)), and \(nodeNames(supporters)) reported \(value). A majority is \(majority).")
+      .inGeneral("\(principle) The entry gets the new term.")
+      .comparing([comparison(supporters.count, majority)])
+  }
+}

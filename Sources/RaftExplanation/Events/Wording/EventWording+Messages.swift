@@ -1,0 +1,135 @@
+import Raft
+import RaftSimulation
+
+/// Messages that arrive, are lost, or are turned down.
+extension EventWording {
+  func delivered(_ item: InFlightMessage) -> Line {
+    let text: String = "receives \(item.message.kind) \(item.number) from \(nodeName(item.sender)): \(explainer.text(of: item.message))"
+    guard let last = claims.facts.last, case .progressed(_, _, let from, let to) = last else {
+      return line(item.message.to, text).because(meaning(of: item))
+    }
+    var line: Line = self.line(for: last)
+    (line.text, line.rule) = ("\(text) (\(Self.change(from, to)))", nil)
+    return line
+  }
+
+  /// `match 0 → 1`, `next 5 → 3, now probing`.
+  static func change(_ from: ProgressSummary, _ to: ProgressSummary) -> String {
+    let state: String = to.state == .probe ? "probing" : to.state == .replicate ? "replicating" : "sending a snapshot"
+    let parts: [String] = [
+      from.match != to.match ? "match \(from.match) → \(to.match)" : nil, to.next < from.next ? "next \(from.next) → \(to.next)" : nil,
+      from.state != to.state ? "now \(state)" : nil,
+    ].compactMap { $0 }
+    return parts.isEmpty ? "match \(to.match), next \(to.next)" : parts.joined(separator: ", ")
+  }
+
+  /// What the sender meant. What the receiver makes of it is the subject of other claims.
+  private func meaning(of item: InFlightMessage) -> String {
+    let message: Message = item.message
+    let (from, to): (String, String) = (nodeName(message.from), nodeName(message.to))
+    for case .decision(message.to, .messageIgnored(message.kind, _, _)) in facts {
+      return "\(from) sent this \(message.kind) in term \(message.term), and \(to) ignores it."
+    }
+    return switch message.kind {
+    case .transferLeader: "\(nodeName(item.sender)) forwards the request to make \(from) the leader, because only the leader can do that."
+    case _ where item.passedOnBy != nil:
+      "\(nodeName(item.sender)) is not the leader, so it forwards the request from the client at \(from)."
+    case .heartbeat: "\(from) sent this heartbeat as the leader of term \(message.term)."
+    case .heartbeatResponse: "\(from) has answered a heartbeat. A leader uses these replies to learn which nodes are up."
+    case .append: "\(leading(message.from)). Its append continues from index \(message.index)."
+    case .appendResponse where message.reject: "\(from) did not have the entry that \(to) expected at index \(message.index)."
+    case .appendResponse where message.index == 0: "\(from) only tells \(to) that it is in term \(message.term)."
+    case .appendResponse: "\(from) acknowledges \(to)'s log up to index \(message.index)."
+    case .vote: "\(from) asks for \(to)'s vote in term \(message.term)."
+    case .preVote: "\(from) asks whether \(to) would vote for it in term \(message.term)."
+    case .voteResponse: "\(from) replies to \(to)'s vote request."
+    case .preVoteResponse: "\(from) replies to \(to)'s pre-vote request."
+    case .snapshot: "\(from) sent a snapshot in place of entries that it has compacted."
+    case .timeoutNow: "\(from) sent this to transfer leadership. It tells \(to) to start an election at once."
+    case .propose: "\(from) forwards its client's proposal, because only the leader appends to the log."
+    case .readIndex: "\(from) asks for the index at which it may serve its client's read."
+    case .readIndexResponse: "\(from) has assigned the read index. The read may be answered once index \(message.index) is applied."
+    case .fastProposal where message.context.isEmpty: "\(from) sent this proposal directly to all nodes."
+    case .fastProposal: "\(from) sent this proposal to the leader only, because its value lost an earlier index."
+    case .fastVote where message.reject && message.rejectHint == 0: "\(from) has a vote for a value that it has not received."
+    case .fastVote: message.reject ? "\(from) did not store \(to)'s proposal." : "\(from) reports what it has stored in its slots."
+    default: "\(from) sent it to \(to)."
+    }
+  }
+
+  func lost(_ item: InFlightMessage, _ text: String, _ cause: String) -> Line {
+    let (sender, receiver): (String, String) = (nodeName(item.sender), nodeName(item.message.to))
+    let isReported: Bool =
+      item.message.kind == .snapshot && facts.contains(.snapshotReported(item.sender, to: item.message.to, succeeded: false))
+    let report: String =
+      isReported ? "Snapshots are large, so the transport reports the failure to \(sender)." : "\(sender) is not notified."
+    let remedy: String =
+      switch item.message.kind {
+      case .timeoutNow: "It is not resent. If \(receiver) does not take over within an election timeout, a leader abandons the transfer."
+      case .transferLeader, .propose: "It is not resent, so the client has to retry."
+      case .vote, .voteResponse, .preVote, .preVoteResponse: "If too few votes arrive, the next election timeout starts another election."
+      case .append, .snapshot: "A leader learns from later replies what a follower lacks, and resends it."
+      case .appendResponse, .heartbeat, .heartbeatResponse: "A later message of the same kind can make up for it."
+      case .readIndex, .readIndexResponse: "A node retries a read that has had no reply."
+      case .fastProposal: "A proposer resends its value until it knows what is committed at that index."
+      case .fastVote: "Later votes can repeat it, and a leader that has waited too long chooses without a quorum."
+      default: "Anything important is resent or superseded by a later message."
+      }
+    return line(nil, text, .fault).because(cause.isEmpty ? report : "\(cause) \(report)").inGeneral(remedy)
+  }
+
+  func rejected(_ node: NodeID, _ reason: RejectionReason) -> Line {
+    let (text, rule, principle): (String, Rule?, String) = reason.words(at: node, event: event)
+    for case .replaced(_, let other, let newer) in claims.details {
+      guard case .leads(let term) = reason else { break }
+      let text: String =
+        "does not campaign: it still acts as leader of term \(term), unaware that \(nodeName(other)) was elected in term \(newer)"
+      return line(node, text, .refused, .terms).because("\(nodeName(node)) still believes that it is the leader.").inGeneral(principle)
+    }
+    // Only a disk fault makes a rejection cite the durability rule.
+    return line(node, text, rule == .r11 ? .fault : .refused, rule).inGeneral(principle)
+  }
+
+  func ignored(_ node: NodeID, _ reason: IgnoreReason) -> Line {
+    switch reason {
+    case .answer(let role, let term):
+      let (voter, parts): (String, Int) = (message.map { nodeName($0.from) } ?? "the voter", Int(message?.hintPartCount ?? 0))
+      let isPreVote: Bool = message?.kind == .preVoteResponse
+      if role == .candidate && !isPreVote && parts > 1 {
+        let text: String =
+          "has part \((message?.hintPart ?? 0) + 1) of \(parts) of \(voter)'s reply; the vote counts once all parts have arrived"
+        return line(node, text, .refused, .majority)
+          .because("\(voter)'s report does not fit into one message, and a new leader may need all of it to recover committed entries.")
+      }
+      let cause: String =
+        switch role {
+        case .leader: "it has already won term \(term)"
+        case .candidate: isPreVote ? "it has already won the pre-vote" : "it has already counted \(voter)"
+        case .preCandidate: "it is a duplicate or belongs to an earlier round"
+        case .follower: "its \(isPreVote ? "pre-vote" : "election") is over, and it is a follower in term \(term)"
+        }
+      return line(node, "ignores the reply: \(cause)", .refused, .majority)
+        .because("A reply counts once, and only until its round is decided.")
+    case .acknowledgement(_, let term, let hasLed):
+      let text: String = "ignores the reply: it is \(hasLed ? "no longer" : "not") the leader of term \(term)"
+      return line(node, text, .refused, hasLed ? nil : .terms)
+        .because("Only a leader uses these replies, to learn which nodes are up and what they have.")
+    case .membership:
+      return line(node, "already has that membership: the change goes through the log but has no effect", .membership, .oneChange)
+    case .entries(let commit):
+      return line(node, "ignores the entries: it has already committed up to index \(commit)", .neutral, .logMatching)
+        .because("The append starts within the committed entries, which never change, so the reply only gives the commit index.")
+    case .refusal(let index, let follower, let progress) where progress.state != .snapshot && index <= progress.match:
+      let text: String = "ignores the rejection: \(nodeName(follower)) has already acknowledged index \(progress.match)"
+      return line(node, text, .refused, .flowControl)
+        .because("A leader never resends entries that were acknowledged.")
+        .inGeneral("A node keeps what it acknowledged, unless a newer leader replaces it.")
+        .comparing(["\(index) ≤ \(progress.match)"])
+    case .refusal(_, let follower, let progress):
+      let cause: String =
+        progress.state == .snapshot ? "it is already sending \(nodeName(follower)) a snapshot" : "it has sent a newer append since"
+      return line(node, "ignores the rejection: \(cause)", .refused, .flowControl)
+        .because("The rejection is stale: it answers an earlier append.")
+    }
+  }
+}

@@ -1,0 +1,174 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// Renders the claims of one line as English. This is the last step, and it does not look at the state of the cluster.
+struct EventWording {
+  struct Line {
+    var node: NodeID?
+    /// What happened, without the node's name.
+    var text: String
+    var kind: LineKind
+    var rule: Rule?
+    let isDetailed: Bool
+    var why: String = ""
+    var principle: String = ""
+    var arithmetic: [String] = []
+
+    var sentence: String { node.map { "\(nodeName($0)) \(text)" } ?? text }
+
+    /// Adds the same claim in more detail.
+    func because(_ text: @autoclosure () -> String) -> Line { adding { $0.why = text() } }
+    /// Adds a general statement about Raft. It is asserted only if its ``Assumptions`` hold.
+    func inGeneral(_ text: @autoclosure () -> String) -> Line { adding { $0.principle = text() } }
+    func comparing(_ numbers: @autoclosure () -> [String]) -> Line { adding { $0.arithmetic = numbers() } }
+
+    private func adding(_ detail: (inout Line) -> Void) -> Line {
+      var line: Line = self
+      if isDetailed { detail(&line) }
+      return line
+    }
+  }
+
+  let explainer: Explainer
+  let claims: LineClaims
+  /// The event's number and its facts, each of which is a claim of some line.
+  let event: Int
+  let facts: [Fact]
+  /// The event list needs only the text of each line.
+  var isDetailed: Bool = false
+
+  var settings: ClusterSettings { explainer.settings }
+  var message: Message? { if case .delivered(let item)? = facts.first { item.message } else { nil } }
+  /// The node's state just before its decision, if that was recorded.
+  var before: NodeStateSummary? { if case .was(_, let summary)? = claims.facts.first { summary } else { nil } }
+
+  func line(_ node: NodeID?, _ text: String, _ kind: LineKind = .neutral, _ rule: Rule? = nil) -> Line {
+    Line(node: node, text: text, kind: kind, rule: explainer.cited(rule), isDetailed: isDetailed)
+  }
+
+  func whose(_ voter: NodeID, at node: NodeID) -> String { voter == node ? "its own" : "\(nodeName(voter))'s" }
+
+  /// `the leader`, or `the former leader of term 1`.
+  var leaderTitle: String {
+    for case .formerLeader(_, let term) in claims.details { return "the former leader of term \(term)" }
+    return "the leader"
+  }
+
+  /// `S1 is the leader`, or `S1 was the leader of term 1 when it sent this`.
+  func leading(_ leader: NodeID) -> String {
+    for case .formerLeader(let node, let term) in claims.details { return sentence(.formerLeader(node: node, term: term)) }
+    return "\(nodeName(leader)) is the leader"
+  }
+
+  /// The answer to "why". Empty if there is nothing to add to the line.
+  func paragraph(of line: Line) -> String {
+    var premise: String = ""
+    switch claims.premise {
+    case .afterwards(let rule)? where line.principle.isEmpty: premise = "\(sentence(.afterwards(rule)))."
+    case .afterwards(let rule)?: premise = "\(sentence(.afterwards(rule))). So this is not guaranteed: \(line.principle.afterColon)"
+    case .diskFault(let fault)? where !line.principle.isEmpty:
+      premise =
+        "This would be guaranteed if disks never lost acknowledged writes: \(line.principle.afterColon) But \(fault.deed(in: event))."
+    default: premise = line.principle
+    }
+    return ([line.why, premise] + claims.remarks.map { sentence($0) + "." }).filter { !$0.isEmpty }.joined(separator: " ")
+  }
+
+  var main: Line {
+    switch claims.subject {
+    case .fact(let fact): line(for: fact)
+    case .violation(let violation): line(for: violation)
+    default: line(nil, sentence(claims.subject))
+    }
+  }
+
+  /// A claim as a sentence, without the final period.
+  func sentence(_ claim: EventClaim) -> String {
+    switch claim {
+    case .fact(let fact): line(for: fact).sentence
+    case .input(let input): "\(Command(for: input)): \(Command(for: input).verb.help)"
+    case .violation(let violation): line(for: violation).text
+    case .afterwards(let claim): Wording(explainer: explainer).sentences([claim])
+    case .replaced(let node, let other, let term):
+      "\(nodeName(other)) has since been elected in term \(term), but \(nodeName(node)) does not know that yet"
+    case .formerLeader(let node, let term): "\(nodeName(node)) was the leader of term \(term) when it sent this"
+    case .resetsTimer(let node): "\(nodeName(node)) resets its election timer"
+    case .nonVoter(let node, let isLearner):
+      "\(nodeName(node)) is \(isLearner ? "a learner" : "not a member, as far as it knows"), so it does not start elections"
+    case .configured(let node, .change): "\(nodeName(node)) has applied the change and uses the new configuration from now on"
+    case .configured(let node, .disk): "\(nodeName(node)) loaded this configuration from its disk"
+    case .configured(let node, .founding): "\(nodeName(node)) is new, so it starts with the cluster's initial configuration"
+    case .configured(let node, .snapshot): "\(nodeName(node)) took this configuration from the snapshot that it restored"
+    case .sent(let node, let kind, let receivers): "\(nodeName(node)) sends \(kind) to \(nodeNames(receivers))"
+    case .nothingSent: "No message is sent"
+    case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? "all nodes")"
+    case .countsOwnEntries(let node, let index):
+      "As the leader, \(nodeName(node)) now counts itself as having the entries up to index \(index)"
+    case .countsOwnVote(let node): "\(nodeName(node)) can now count its own vote"
+    case .lyingDisk(let node): "\(nodeName(node))'s disk only claims to write, and the next crash will lose it"
+    case .alreadyHad(let node, let last): "The log does not change, because \(nodeName(node)) already had the entries up to index \(last)"
+    case .discarded(let node, let entries): "\(nodeName(node)) discards \(valuesAt(entries))"
+    case .alreadyCommitted(let index): "Index \(index) is already committed"
+    case .committedFastBefore(let first, let last): "The fast track had already committed \(indexRange(first, last))"
+    case .appliedBefore(_, let index): "It had already applied the entries up to index \(index)"
+    case .appliesNow: "It can now apply them"
+    case .unwritten(_, let last): "It only applies entries that are on its disk, where its log ends at index \(last)"
+    case .placed(let leader, let position, let content):
+      "\(nodeName(leader)) has already put \(explainer.quoted(content, at: position)) at that index"
+    case .blocked(_, _, .undecided(let index)): "index \(index) has to be decided first"
+    case .blocked(_, _, .uncommitted(let index)): "index \(index) has to commit first"
+    case .blocked(_, _, .handingOver(let node)): "it cannot decide while it is transferring leadership to \(nodeName(node))"
+    case .blocked(_, _, .tailFull): "it cannot decide now, because its uncommitted entries have reached their limit"
+    case .blocked(_, _, .closed(let closure)): "the fast track is closed (\(closure.phrase))"
+    case .cause(_, let fact, _): cause(fact)
+    case .guaranteed: main.principle
+    case .diskFault(let fault): fault.deed(in: event)
+    case .wouldStepDown(let leader, _): "If the reply arrives, \(nodeName(leader)) learns of the newer term and steps down"
+    case .avoidable(.without(let event, _)): "Without event \(event), the same commands cause no violation"
+    case .avoidable(.withAllRules(let isComplete, let divergence)):
+      [
+        "With all rules on, the same commands cause no violation\(isComplete ? "" : ", as far as they can be run")",
+        divergence.map { "The runs diverge at event \($0.event)" }, divergence?.here.map { "Only in this run: \($0)" },
+        divergence?.there.map { "Only with all rules on: \($0)" },
+      ].compactMap { $0 }.joined(separator: ". ")
+    }
+  }
+
+  private func cause(_ fact: Fact) -> String {
+    switch fact {
+    case .decision(_, .fastVoteCounted(let index, let voter, let content, _, _, _)):
+      return "\(nodeName(voter)) voted for \(explainer.quoted(content)) at index \(index)"
+    case .decision(let leader, .decided(let index, _, _, _, _, _, _)): return "\(nodeName(leader)) chose the value for index \(index)"
+    case .decision(let leader, .appended(let index, _, _, _)): return "\(nodeName(leader)) appended index \(index)"
+    case .progressed(_, let follower, _, let progress): return "\(nodeName(follower)) acknowledged index \(progress.match)"
+    case .decision(_, .pollCounted(let voter, let granted, _, _)):
+      guard case .fact(.decision(_, .recovered(let index, _, let reports, _, _))) = claims.subject,
+        let content = reports.first(where: { $0.voter == voter })?.content
+      else { return "\(nodeName(voter)) \(granted ? "granted" : "refused") its vote" }
+      return "\(nodeName(voter)) reported \(content.isNone ? "nothing" : explainer.quoted(content)) at index \(index)"
+    case .delivered(let item):
+      let number: String = item.copyOf.map { "\($0), which the network duplicated as message \(item.number)" } ?? "\(item.number)"
+      return "\(nodeName(item.sender)) sent \(item.message.kind) \(number)"
+    default: return line(for: fact).sentence
+    }
+  }
+
+  /// It cites a disabled rule if there is one, or else the first that the property depends on.
+  private func line(for violation: Violation) -> Line {
+    let rules: [Rule] = violation.rule.split(separator: ", ").compactMap { explainer.cited(Rule(name: String($0))) }
+    let off: [Rule] = settings.mutants.flatMap(\.switchedOff).compactMap(explainer.cited)
+    let rule: Rule? = off.first(where: rules.contains) ?? off.first ?? rules.first
+    let note: String = settings.mutants.first { $0.bears(on: rule) }.map { " (\(explainer.switchedOff($0, rule: rule)))" } ?? ""
+    let mutants: [String] = settings.mutants.map { mutant in
+      let names: Set<String> = Set(mutant.switchedOff.compactMap(explainer.cited).map(\.name))
+      let rules: String = settings.fastPath || names.isEmpty ? mutant.rule : names.sorted().joined(separator: ", ")
+      return " \(mutant.name) switches a rule off (\(rules)): \(mutant.title). As a result, \(mutant.consequence)."
+    }
+    let isRaft: Bool = violation.diskFault == nil
+    return line(nil, "\(isRaft ? "SAFETY BROKEN" : "BROKEN BY A DISK, not by Raft"): \(violation.description)\(note)", .violation, rule)
+      .because(
+        "\(violation.explanation). The invariant is: \(Invariants.claim(of: violation.checker, fastPath: settings.fastPath)) It depends "
+          + "on \(violation.rule)\(isRaft ? "" : ", and on disks that never lose acknowledged writes").\(mutants.joined())")
+  }
+}

@@ -1,0 +1,63 @@
+import Raft
+import RaftSimulation
+
+/// What a general statement about Raft takes for granted: that some rules are in force, and that some disks are reliable.
+struct Assumptions: Hashable, Sendable {
+  enum Disks: Hashable, Sendable {
+    case none
+    case of(NodeID)
+    /// The votes in a term, of one node or of all.
+    case votes(NodeID?, Term)
+    /// Every disk, and every rule that affects safety too.
+    case all
+  }
+
+  var rules: [Rule]
+  var disks: Disks
+
+  init(_ rules: Rule..., disks: Disks = .none) { (self.rules, self.disks) = (rules, disks) }
+
+  /// - Parameter term: the term of the election whose votes the fact counts, if any.
+  static func of(_ fact: Fact, term: Term) -> Self {
+    switch fact {
+    case .decision(let node, let decision): of(decision, at: node, term: term)
+    case .crashed, .writesLost, .writeWaits, .persisted: Self(.r11)
+    case .restarted(let node, _): Self(.oneVote, disks: .of(node))
+    case .progressed(_, let follower, _, _), .unneeded(_, .refusal(_, let follower, _)): Self(.r7, .r11, .terms, disks: .of(follower))
+    case .readAnswered: Self(.r16, disks: .all)
+    case .applied, .denied(_, .committedDiffers): Self(disks: .all)
+    default: Self()
+    }
+  }
+
+  private static func of(_ decision: Decision, at node: NodeID, term: Term) -> Self {
+    switch decision {
+    case .voteGranted(_, let term, _, _, _, _): Self(.oneVote, .r8, .r9, .r11, .r12, .leaderLease, disks: .votes(node, term))
+    case .pollCounted: Self(.r1, .oneVote, .terms, .r11, .jointQuorums, disks: .votes(nil, term))
+    case .roleChanged(_, let term, _?): Self(.r1, .oneVote, .terms, .r11, .jointQuorums, disks: .votes(nil, term))
+    case .appendAccepted: Self(.logMatching, .terms)
+    case .frontiersLearned: Self(.r15)
+    case .slotFilled, .slotTaken, .fastVoteSent: Self(.r2)
+    case .fastVoteCounted, .fastVoteIgnored, .decided: Self(.r1, .r2, .r4, .r5)
+    case .demoted: Self(.r9)
+    case .fastTrackOpened: Self(.r3, .r14)
+    case .appended(_, _, _, .confChange): Self(.oneChange)
+    case .confChangeApplied: Self(.r1, .jointQuorums)
+    case .transferStarted: Self(.leadershipTransfer)
+    case .readIndexed: Self(.r16, disks: .all)
+    case .entriesCut, .committedClassic, .committedFast, .recovered, .recoveryEnded, .proposalSettled: Self(disks: .all)
+    default: Self()
+    }
+  }
+
+  func areBroken(by mutant: Mutant) -> Bool { rules.contains(where: mutant.bears) || disks == .all && mutant.verdict == .unsafe }
+
+  func areBroken(by fault: DiskFault) -> Bool {
+    switch disks {
+    case .none: false
+    case .of(let node): fault.node == node
+    case .votes(let node, let term): (node ?? fault.node) == fault.node && fault.doubtfulTerms?.contains(term) == true
+    case .all: true
+    }
+  }
+}

@@ -1,0 +1,89 @@
+import Raft
+import RaftSimulation
+
+extension RejectionReason {
+  /// What the node does, the rule behind it, and the general reason.
+  func words(at node: NodeID, event: Int = 0) -> (text: String, rule: Rule?, principle: String) {
+    func blaming(_ faults: [DiskFault]) -> String { faults.isEmpty ? "" : "; " + list(faults.map { $0.deed(in: event) }) }
+    let unapplied: String = "A node uses its old configuration until it has applied the change, and the old voters may not be a quorum."
+    let learners: String = "A learner replicates the log but is not a voter, so it is not part of any quorum and cannot be elected."
+    let members: String = "Only the members of a node's configuration count toward its quorums or can be elected."
+    switch self {
+    case .noLeader(let term):
+      let principle: String = "Proposals and reads go through the leader. A node does not queue them, so the client has to retry later."
+      return ("drops the request: it does not know of a leader in term \(term)", .throughLeader, principle)
+    case .handingOver(let successor):
+      let principle: String = "A successor needs the whole log before it can be elected. New entries would keep it from catching up."
+      return ("drops the proposal: it is transferring leadership to \(nodeName(successor))", .leadershipTransfer, principle)
+    case .removed:
+      let principle: String = "A removed leader leads only until another one is elected, and appends no new entries."
+      return ("drops the proposal: it is still the leader but has been removed from the cluster", .oneChange, principle)
+    case .tailFull(let bytes, let committed, _, let proposed, let limit):
+      let state: String = committed == 0 ? "uncommitted" : committed == bytes ? "committed but not applied" : "not yet committed or applied"
+      let cause: String =
+        bytes + proposed > limit
+        ? "\(bytes) bytes are \(state), and another \(proposed) would exceed the limit of \(limit)"
+        : "the values in its slots must be appended first and do not fit. \(bytes) bytes are \(state), and the limit is \(limit)"
+      return ("drops the proposal: \(cause)", .flowControl, "Entries use memory until they are applied. The client may retry later.")
+    case .leads(let term):
+      return ("does not campaign: it is already the leader of term \(term)", .oneVote, "A leader has no reason to start an election.")
+    case .promotionUnapplied(let leader):
+      let text: String = "cannot campaign: it is a voter in \(nodeName(leader))'s configuration, but has not applied that change yet"
+      return (text, .oneChange, unapplied)
+    case .unappliedChange(let applied, let commit):
+      let text: String = "cannot campaign: it has not applied a committed membership change yet (applied \(applied), commit \(commit))"
+      return (text, .oneChange, unapplied)
+    case .learner(node): return ("cannot campaign: it is a learner", .learners, learners)
+    case .learner(let other): return ("remains the leader: \(nodeName(other)) is a learner and cannot lead", .learners, learners)
+    case .stranger(node): return ("cannot campaign: it is not a member of the cluster", .majority, members)
+    case .stranger(let other): return ("ignores the message: \(nodeName(other)) is not in its configuration", .majority, members)
+    case .successorUnknown(let other): return ("remains the leader: \(nodeName(other)) is not in its configuration", .majority, members)
+    case .installing:
+      let principle: String = "A snapshot replaces the log once it is on disk. Until then, a node cannot tell voters where its log ends."
+      return ("cannot campaign: it is still writing a snapshot to disk", .snapshots, principle)
+    case .underWay(let successor):
+      return ("is already transferring leadership to \(nodeName(successor))", .leadershipTransfer, "A second request changes nothing.")
+    case .followsItself(let term):
+      return ("has no leader to forget: it is the leader of term \(term) itself", .oneVote, "A leader does not follow another node.")
+    case .forgetsNobody: return ("has no leader to forget", .terms, "A node learns of a leader only from that leader's messages.")
+    case .leaseHolds:
+      let principle: String = "A leader that answers reads from its lease assumes that no other node is elected before it expires."
+      return ("refuses to forget its leader, because lease reads depend on followers remembering it", .leaseReads, principle)
+    case .snapshotCurrent(let index):
+      return ("already has a snapshot at index \(index) and has applied nothing since", .snapshots, "A new snapshot would be identical.")
+    case .noVoterLeft(let index):
+      let principle: String = "Without voters the cluster could never elect a leader or commit again. To shut it down, stop its nodes."
+      return ("keeps its configuration: the committed change at index \(index) would leave no voters", .majority, principle)
+    case .halted: return ("does nothing: it has halted", nil, "A node halts when it detects a broken rule or lost data.")
+    case .logLost(let commit, let last, let fault?):
+      return (
+        "has lost entries that it acknowledged: index \(commit) is committed, but its log ends at index \(last)\(blaming([fault]))", .r11,
+        "The message is valid. A leader trusts an acknowledgement and never resends those entries. Only a new leader would probe again."
+      )
+    case .logLost(let commit, let last, nil):
+      return ("rejects commit index \(commit): its own log ends at index \(last)", .r15, "A node commits only entries that it has.")
+    case .committedDiffers(let index, let leader, let faults):
+      return (
+        "rejects the entries from \(nodeName(leader)): it has a different entry committed at index \(index)\(blaming(faults))",
+        faults.isEmpty ? .r7 : .r11, "Every leader has all committed entries."
+      )
+    case .acknowledgedBeyond(let index, let last, let follower, let fault):
+      return (
+        "lacks entries that \(nodeName(follower)) has acknowledged: \(nodeName(follower)) has index \(index), but its own log ends at "
+          + "index \(last)\(blaming(fault.map { [$0] } ?? []))", .r11, "A follower acknowledges only entries that its leader once sent."
+      )
+    }
+  }
+}
+
+extension TransferRefusal {
+  /// The equivalent reason of the simulation, if there is one.
+  func rejection(of successor: NodeID) -> RejectionReason? {
+    switch self {
+    case .learner: .learner(successor)
+    case .stranger: .successorUnknown(successor)
+    case .underWay: .underWay(successor)
+    case .alreadyLeader, .noLeader: nil
+    }
+  }
+}

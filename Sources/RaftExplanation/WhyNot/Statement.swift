@@ -1,0 +1,45 @@
+import Raft
+import RaftSimulation
+
+/// A claim in the form in which it is exported.
+public struct Statement: Hashable, Sendable {
+  public enum Value: Hashable, Sendable {
+    case number(UInt64)
+    case numbers([UInt64])
+    case flag(Bool)
+    case text(String)
+  }
+
+  public var kind: String
+  public var fields: [String: Value] = [:]
+  public var text: String
+
+  /// Takes the kind from the name of an enum case and the fields from its labels. Compound values appear in the text only.
+  init(reflecting claim: Any, text: String) {
+    let payload: Mirror.Child? = Mirror(reflecting: claim).children.first
+    (kind, self.text) = (payload?.label ?? "\(claim)", text)
+    guard let payload else { return }
+    let tuple: Mirror = Mirror(reflecting: payload.value)
+    for (label, value) in tuple.displayStyle == .tuple ? Array(tuple.children) : [(nil, payload.value)] {
+      // The first value of each type that has no label is named after its type.
+      func add(_ value: Value, or name: String) {
+        if let label, !label.hasPrefix(".") { fields[label] = value } else if fields[name] == nil { fields[name] = value }
+      }
+      switch value {
+      case let node as NodeID: add(.number(node.value), or: "node")
+      case let term as Term: add(.number(term.value), or: "term")
+      case let number as UInt64: add(.number(number), or: "index")
+      case let number as Int: add(.number(UInt64(clamping: number)), or: "count")
+      case let flag as Bool: add(.flag(flag), or: "isOn")
+      case let nodes as [NodeID]: add(.numbers(nodes.map(\.value)), or: "nodes")
+      case let value as EntryValue: add(.text(value.tag), or: "value")
+      case let item as InFlightMessage: add(.number(UInt64(item.number)), or: "message")
+      case let fault as Fault: fields["fix"] = .text(commands(fault.fix))
+      case let count as Quorum.Count:
+        (fields["nodes"], fields["needed"]) = (.numbers(count.counted.map(\.value)), .number(UInt64(count.needed)))
+      case let wait as WhyNot.Wait: fields["ticks"] = .number(UInt64(wait.ticks))
+      default: continue
+      }
+    }
+  }
+}

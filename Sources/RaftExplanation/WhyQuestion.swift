@@ -1,0 +1,99 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// The arguments of `why`: `41`, `41.2`, `not commit 3`, `not elect 2`, `not read`, `not lag 3`, `not fast`.
+public enum WhyQuestion: Hashable, Sendable {
+  /// Why an event happened. A nil part means all of its lines.
+  case event(Int, part: Int?)
+  /// Why something has not happened.
+  case notYet(WhyNot.Subject)
+
+  public static let usage =
+    "why [EVENT[.PART]] | why not commit [INDEX] | why not elect [NODE] | why not read [NUMBER] | why not lag [NODE] | why not fast"
+
+  /// Parses the arguments. An omitted number defaults to the event at the cursor, the lowest uncommitted index, a node that is not the
+  /// leader, the oldest read, or the node that lags most.
+  ///
+  /// - Throws: ``CommandFailure`` if they are not a valid question.
+  public init(words: [String], in run: Run) throws(CommandFailure) {
+    guard words.first == "not" else {
+      self = try Self.event(words, in: run)
+      return
+    }
+    self = .notYet(try Self.subject(Array(words.dropFirst()), in: run))
+  }
+
+  private static func event(_ words: [String], in run: Run) throws(CommandFailure) -> WhyQuestion {
+    guard let word = words.first else { return .event(run.cursor, part: nil) }
+    let parts = word.split(separator: ".", omittingEmptySubsequences: false).map { Int($0) }
+    guard words.count == 1, parts.count <= 2, let event = parts[0], parts.allSatisfy({ $0 != nil }) else { throw mistake(words) }
+    guard (1...max(run.eventCount, 1)).contains(event), run.eventCount > 0 else {
+      throw CommandFailure(.impossible, "there is no event \(event); the run has \(counted(run.eventCount, "event"))")
+    }
+    let part = parts.count == 2 ? parts[1] : nil
+    if let part, part >= run.lines(of: event).count { throw CommandFailure(.impossible, "event \(event) has no line \(event).\(part)") }
+    return .event(event, part: part)
+  }
+
+  /// Parses the subject of `why not`: `commit 3`, `elect`, `lag S2`.
+  public static func subject(_ words: [String], in run: Run) throws(CommandFailure) -> WhyNot.Subject {
+    guard let subject = words.first, words.count <= 2 else { throw mistake(["not"] + words) }
+    let number = words.count == 2 ? Int(words[1].drop { $0 == "S" || $0 == "s" }) : nil
+    if words.count == 2 && (number ?? 0) < 1 { throw mistake(["not"] + words) }
+    switch subject {
+    case "commit": return .commit(index: number.map(LogIndex.init) ?? run.cluster.commits.lastIndex + 1, content: nil)
+    case "elect": return .elect(try node(number, in: run) ?? run.cluster.nodes.first { $0.isAlive && $0.id != run.cluster.leader }?.id ?? 1)
+    case "lag": return .lag(try node(number, in: run) ?? laggard(in: run.cluster))
+    case "read":
+      return .read(number ?? run.cluster.nodes.flatMap(\.reads).map(\.number).min() ?? run.cluster.readAnswers.last?.request.number ?? 1)
+    case "fast" where number == nil: return .fastTrack
+    default: throw mistake(["not"] + words)
+    }
+  }
+
+  private static func node(_ number: Int?, in run: Run) throws(CommandFailure) -> NodeID? {
+    guard let number else { return nil }
+    guard let node = run.cluster.node(NodeID(number)) else {
+      throw CommandFailure(.impossible, "there is no S\(number); the nodes are \(nodeNames(run.cluster.nodes.map(\.id)))")
+    }
+    return node.id
+  }
+
+  /// The member with the lowest match index.
+  private static func laggard(in cluster: Cluster) -> NodeID {
+    let progress = cluster.leader.flatMap { cluster.running($0)?.replica.tracker.progress }
+    let rest = cluster.nodes.map(\.id).filter { $0 != cluster.leader }
+    let members = rest.filter { !cluster.isRemoved($0) }
+    let others = members.isEmpty ? rest : members
+    return others.min { (progress?[$0]?.match ?? .max) < (progress?[$1]?.match ?? .max) } ?? 1
+  }
+
+  private static func mistake(_ words: [String]) -> CommandFailure {
+    CommandFailure(.syntax, "\"why \(words.joined(separator: " "))\" is not a valid question; expected \(usage)")
+  }
+}
+
+public enum WhyAnswer: Hashable, Sendable {
+  /// One explanation for each line, in order.
+  case reasons([Why])
+  case missing(WhyNot)
+
+  public var lines: [String] {
+    switch self {
+    case .reasons(let whys): whys.flatMap(\.lines)
+    case .missing(let answer): answer.lines
+    }
+  }
+}
+
+extension Run {
+  /// Answers a question about an event of the current branch, or about the state at the cursor.
+  public func answer(_ question: WhyQuestion) -> WhyAnswer {
+    switch question {
+    case .event(let event, let part):
+      .reasons((part.map { [$0] } ?? lines(of: event).map(\.part)).compactMap { explainWhy(event: event, part: $0) })
+    case .notYet(let subject): .missing(whyNot(subject))
+    }
+  }
+}

@@ -1,0 +1,110 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+@testable import RaftExplanation
+
+/// A random run with faults, in one of the kinds of cluster whose explanations are checked.
+struct RandomRun {
+  enum Kind: CaseIterable { case classic, fast, joint, slowDisks, reads }
+
+  let kind: Kind
+  private(set) var run: Run
+  private var inputs: RandomInputs
+
+  init(_ kind: Kind, seed: UInt64) {
+    var settings = ClusterSettings(nodeCount: 3 + Int(seed % 3), seed: seed, fastPath: kind == .fast || kind != .classic && seed % 2 == 0)
+    (settings.preVote, settings.checkQuorum) = (seed % 5 == 0, seed % 7 < 2)
+    switch kind {
+    case .classic: break
+    case .fast:
+      (settings.yieldsUnderContention, settings.appendsEagerly, settings.avoidsStalls) = (seed % 8 == 1, seed % 8 > 5, seed % 8 == 7)
+    case .joint: settings.learnerCount = 1
+    case .slowDisks: settings.hasSlowDisks = true
+    case .reads: settings.readsByLease = settings.checkQuorum
+    }
+    (self.kind, run, inputs) = (kind, Run(settings: settings), RandomInputs(seed: seed))
+  }
+
+  /// Most runs start by electing a leader undisturbed.
+  mutating func step() {
+    let (event, seed) = (run.cursor + 1, run.settings.seed)
+    let isCalm = seed % 4 != 0 && event < 30 && run.cluster.commits.lastIndex == 0
+    run.act(event == 1 ? .campaign(1) : isCalm ? run.nextStepInput() : disturbance(event, seed) ?? inputs.next(run.cluster))
+  }
+
+  /// What the kind is about, and the faults that ``RandomInputs`` does not inject.
+  private func disturbance(_ event: Int, _ seed: UInt64) -> Input? {
+    let turn = event / 7 + Int(seed)
+    let (node, other) = (NodeID(1 + turn % 3), NodeID(1 + (turn + 1 + event % 2) % 3))
+    switch kind {
+    case .joint where event % 30 == 21:
+      let changes = [MemberChange(kind: .add, node: 7), MemberChange(kind: turn % 4 == 0 ? .learner : .remove, node: node)]
+      return .joint(JointChange(changes, transition: turn % 5 < 3 ? .jointExplicit : .auto))
+    case .joint where event % 45 == 40: return .leaveJoint
+    case .reads where event % 7 == 3: return event % 21 == 3 ? .put(node: node, key: "k", value: "\(event)") : .read(node: node, key: "k")
+    case _ where event % 23 == 9: break
+    case .joint, .slowDisks: return event % 2 == 0 ? run.nextStepInput() : nil
+    default: return nil
+    }
+    let kinds: [MessageKind] = [.append, .appendResponse, .vote, .heartbeat, .fastVote, .voteResponse, .readIndexResponse]
+    return switch (turn + event / 23) % 8 {
+    case 0: .block([Link(from: node, to: other)], kinds[turn % kinds.count])
+    case 1: .loseMessages([Link(from: node, to: other)], percent: turn % 2 == 0 ? 100 : 50)
+    case 2: run.cluster.network.messages.first.map { .hold($0.number) }
+    case 3: kind == .slowDisks ? .stallDisk(node, true) : .crash(node, .now)
+    case 4: kind == .slowDisks ? .holdApplication(node, true) : .forgetLeader(node)
+    case 5, 6: .compact(node, nil)
+    default: .transfer(to: node)
+    }
+  }
+
+  /// One question of each kind that applies to the cluster.
+  var questions: [WhyNot.Subject] {
+    let node = run.cluster.nodes[Int(run.settings.seed / 3) % run.cluster.nodes.count].id
+    let read = run.cluster.nodes.flatMap(\.reads).first.map { WhyNot.Subject.read($0.number) }
+    return [.commit(index: run.cluster.commits.lastIndex + 1, content: nil), .elect(node), .lag(node)]
+      + [read, run.settings.fastPath ? .fastTrack : nil].compactMap { $0 }
+  }
+}
+
+/// `FASTRAFT_SEEDS=1000` runs that many seeds of each kind.
+@Suite("Claims in random runs") struct RandomClaimTests {
+  @Test("Every claim of every event holds", arguments: RandomRun.Kind.allCases) func events(kind: RandomRun.Kind) {
+    var kinds: [String: Int] = [:]
+    for seed in Seeds.range(usual: 6) {
+      var random = RandomRun(kind, seed: seed)
+      for _ in 1...120 {
+        let before = random.run.cluster
+        random.step()
+        for problem in EventClaimTests.falseClaims(in: random.run, before: before, kinds: &kinds) {
+          Issue.record("\(kind), seed \(seed): \(problem)")
+        }
+      }
+    }
+    #expect(kinds.count > 25, "\(kinds)")
+    print("\(kind): \(kinds.values.reduce(0, +)) claims about events, of \(kinds.count) kinds")
+  }
+
+  @Test("Every claim of every answer holds, and removing the named obstacles unblocks the cluster", arguments: RandomRun.Kind.allCases)
+  func questions(kind: RandomRun.Kind) {
+    var witness = AnswerWitness()
+    var (answers, remedies) = (0, 0)
+    for seed in Seeds.range(usual: 8) {
+      var random = RandomRun(kind, seed: seed)
+      for _ in 0..<20 + seed * 37 % 90 { random.step() }
+      for subject in random.questions {
+        let answer = random.run.whyNot(subject)
+        answers += 1
+        remedies += answer.remedy == nil ? 0 : 1
+        if let problem = witness.objection(to: answer, in: random.run) ?? ClaimTests.incompleteness(of: answer, in: random.run) {
+          Issue.record("\(kind), seed \(seed), \(subject): \(problem)\n\(answer.lines.joined(separator: "\n"))")
+        }
+      }
+    }
+    #expect(remedies > 0 && witness.counts["claims", default: 0] > answers)
+    print("\(kind): \(answers) answers, \(witness.counts["claims", default: 0]) claims, \(remedies) remedies")
+  }
+}
