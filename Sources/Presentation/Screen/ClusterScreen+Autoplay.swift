@@ -12,7 +12,7 @@ extension ClusterScreen {
     }
     if lesson.pane == nil && run.isAtHead { run.seek(to: 0) }
     guard lesson.pane != nil || !run.isAtHead else {
-      problem("nothing is recorded that could play by itself; :open NAME opens a scenario")
+      problem("there are no events to play; :open NAME opens a scenario")
       return
     }
     playback.autoplay.isOn = true
@@ -22,8 +22,8 @@ extension ClusterScreen {
   }
 
   private var autoplayText: String {
-    "plays by itself; \(keyName(of: .playPause)) pauses, \(keyName(of: .slower)) and \(keyName(of: .faster)) change the speed, "
-      + "\(keyName(of: .autoplay)) ends it"
+    "autoplay is on; \(keyName(of: .playPause)) pauses, \(keyName(of: .slower)) and \(keyName(of: .faster)) change the speed, "
+      + "\(keyName(of: .autoplay)) stops"
   }
 
   /// Pauses or resumes autoplay.
@@ -57,7 +57,7 @@ extension ClusterScreen {
 
   private mutating func stepRun() {
     guard !run.isAtHead else {
-      endAutoplay("the end; \(keyName(of: .autoplay)) plays it again, \(keyName(of: .playPause)) lets the cluster go on")
+      endAutoplay("end of the run; \(keyName(of: .autoplay)) plays it again, \(keyName(of: .playPause)) keeps the cluster running")
       return
     }
     let record = showing { $0.stepForward() }
@@ -83,7 +83,7 @@ extension ClusterScreen {
       showStop()
     } else {
       run.checkout(0, at: stop.event)
-      endAutoplay("the end of the lesson")
+      endAutoplay("end of the lesson")
     }
   }
 

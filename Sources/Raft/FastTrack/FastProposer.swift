@@ -42,7 +42,7 @@ package struct FastProposer: Hashable, Sendable {
   package var taken: LogIndex = 0
 
   /// Detects concurrent proposals from other nodes.
-  package internal(set) var contention = ContentionDetector()
+  package var contention = ContentionDetector()
 
   /// The number of content IDs assigned in this incarnation.
   package var sequence: UInt64 = 0

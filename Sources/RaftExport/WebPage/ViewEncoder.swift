@@ -126,7 +126,7 @@ struct ViewEncoder {
       let (result, ink): (String, Ink) =
         switch tally.outcome {
         case .open: ("\(option.count) of \(option.marks.count)", Ink(tally.purpose, isRival: option.isRival))
-        case .reached(let word): (word, .committed)
+        case .reached(let word): (option.hasLost ? "" : word, .committed)
         case .failed(let word): (word, .quiet)
         }
       return JSONText.object([

@@ -1,3 +1,4 @@
+import ClusterView
 import RaftLessons
 import RaftSession
 import RaftSimulation
@@ -28,6 +29,14 @@ public enum WebPageExport {
       ("commands", stop.commands.joined(separator: " · ").json), ("paragraphs", stop.paragraphs.jsonArray(\.plainText.json)),
       ("reveals", "\(stop.isReveal)"),
     ]
+    let pointed: [String] = stop.highlights.compactMap { highlight in
+      switch highlight {
+      case .node(let node): "\(node)"
+      case .cell(let node, let index): "\(node):\(index)"
+      case .message: nil
+      }
+    }
+    members.append(("pointed", pointed.sorted().jsonArray(\.json)))
     if let question = stop.question {
       let options: String = question.options.jsonArray { JSONText.array([$0.text.json, "\($0.isRight)"]) }
       members.append(("question", JSONText.object([("text", question.text.json), ("options", options)])))

@@ -150,10 +150,12 @@ function drawLogs(view) {
   const columns = Array.from({ length: last - first + 1 }, (_, offset) => columnAt(first + offset, view));
   drawLogRange(first, last, view);
   const header = (title, cell) => html("tr", {}, html("th", { class: "quiet" }, title), columns.map((column) => html("td", {}, cell(column))));
+  const pointed = data.stops?.[reading].event === current ? data.stops[reading].pointed : [];
+  const pointer = (name) => (pointed.includes(name) ? { class: "pointed" } : {});
   const row = (node) => html(
     "tr", { "data-node": node.name },
-    html("th", {}, span("bold", `${node.name} `), span(node.role === "follower" ? "quiet" : `${roleInk(node)} bold`, node.role === "leader" ? "LEADER" : node.role)),
-    columns.map(({ cells }) => html("td", {}, drawCell(cells[view.nodes.indexOf(node)], node, view.classic))));
+    html("th", pointer(`${node.id}`), span("bold", `${node.name} `), span(node.role === "follower" ? "quiet" : `${roleInk(node)} bold`, node.role === "leader" ? "LEADER" : node.role)),
+    columns.map(({ index, cells }) => html("td", pointer(`${node.id}:${index}`), drawCell(cells[view.nodes.indexOf(node)], node, view.classic))));
   const wall = () => html("tr", {}, html("td", { class: "conflict wall", colspan: columns.length + 1 }, "partition"));
   const sides = view.sides.length ? view.sides.map((side) => view.nodes.filter((node) => side.nodes.includes(node.id))) : [view.nodes];
   show(element("#logs"), html(

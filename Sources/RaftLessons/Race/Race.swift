@@ -20,6 +20,8 @@ public struct Race: Sendable {
   public init(settings: ClusterSettings, lossPermille: Int = 0) {
     var settings = settings
     settings.fastPath = true
+    // The library's default. Scenarios default to the paper's rule, which backs off for much longer.
+    (settings.yieldsUnderContention, settings.startsUncontended) = (true, true)
     fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     settings.fastPath = false
     settings.appendsEagerly = false

@@ -76,6 +76,7 @@ extension SimulatedNode {
     var node = try RawNode(
       config: config(settings: settings, seed: seed), storage: diskWhileDown, traceLogger: traceLogger, broken: broken)
     node.fastProposalsSuspended = fastProposalsSuspended
+    if settings.startsUncontended { node.replica.proposer.contention.win(since: 0) }
     raft = RunningNode(raw: node)
     diskWhileDown = MemoryStorage()
   }

@@ -140,8 +140,12 @@ struct LogsDrawing {
     }
     // Without a row for the delays, the latest count takes the place of the empty columns.
     if height < 3, let last = view.columns.last(where: { $0.delays != nil }), let delays = last.delays {
-      let text: StyledText = StyledText("index \(last.index) took \(delays) delay\(delays == 1 ? "" : "s") ", .dim)
-      if x + text.columns < rect.width { return canvas.buffer.write(text, row: 0, aligned: .right, in: rect) }
+      let count: String = "\(delays) delay\(delays == 1 ? "" : "s") "
+      // Directly after its own column, the count needs no index.
+      let forms: [String] = ["index \(last.index) took " + count] + (last.index == index ? ["took " + count, count] : [])
+      if let text = forms.first(where: { x + $0.columns < rect.width }) {
+        return canvas.buffer.write(StyledText(text, .dim), row: 0, aligned: .right, in: rect)
+      }
     }
     while index >= view.lastIndex && x + columns.emptyWidth <= rect.width {
       index += 1
@@ -174,8 +178,7 @@ struct LogsDrawing {
     if cells.contains(where: { $0.state == .conflict }) { parts.append(StyledText("conflict ≠", .conflict, .reverse)) }
     if cells.contains(where: { !$0.isDurable }) { parts.append(StyledText("{ not on disk", .dim)) }
     if cells.contains(where: { $0.state == .compacted }) { parts.append(StyledText("-- in snapshot", .dim)) }
-    parts.append(StyledText("t1 = term 1", .dim))
-    if isClassic { parts.append(StyledText("colour = term", .dim)) }
+    parts.append(StyledText(isClassic ? "t1, colour = term" : "t1 = term 1", .dim))
     return StyledText(" ") + StyledText.joining(parts, within: width - 1, glyphs)
   }
 }

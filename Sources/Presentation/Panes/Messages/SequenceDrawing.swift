@@ -58,7 +58,7 @@ struct SequenceDrawing {
     if shown.contains(where: { $0.status == .blocked }) { parts.append("ø blocked") }
     if shown.contains(where: { $0.status == .held }) { parts.append("■ held") }
     if shown.contains(where: { $0.status == .unknown }) { parts.append("? arrival unknown") }
-    if Lanes(view, width: room.width).gutter < 8 { parts.append("1 2 3 delay") }
+    if Lanes(view, width: room.width).gutter < 8 { parts.append("numbers = delays") }
     let more: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more (\(canvas.keys.name(of: .enlarge)))", .warning)] : []
     canvas.writeLegend(more + parts.map { StyledText($0, .dim) }, below: frame)
   }
