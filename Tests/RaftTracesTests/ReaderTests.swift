@@ -43,6 +43,12 @@ struct ReaderTests {
     #expect(reader.cutOffLines == ["f0:10"] && reader.eventCount == 1)
   }
 
+  @Test("A program's own events are notes, with one warning for each kind") func ownEvents() throws {
+    let text = "0 state term:2\n0 timeout\n0 timeout\n0 state term:1"
+    #expect(try read(text).unknownEvents == [#"f0:2: unknown event "timeout" is kept as a note"#])
+    #expect(try findings(text) == ["4 terms-never-decrease"])
+  }
+
   @Test("Too many nodes are refused") func nodes() throws {
     #expect(try read((0..<TraceLimits.nodes).map { "\($0) crash" }.joined(separator: "\n")).runs().first?.nodeCount == TraceLimits.nodes)
     #expect(throws: TraceError.self) { try read((0...TraceLimits.nodes).map { "\($0) crash" }.joined(separator: "\n")).runs() }

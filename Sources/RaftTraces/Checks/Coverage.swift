@@ -38,12 +38,24 @@ extension Replay {
     }
   }
 
+  /// Whether a node that reports its log sends a message after a restart without having reported it again.
+  private func omitsLogAfterRestart(_ node: Node) -> Bool {
+    let history: NodeHistory = self[node]
+    guard history.reported.contains(.entryTerms), !history.reported.contains(.gap) else { return false }
+    return history.lines.contains { (line: NodeLine) -> Bool in line.isOutput && line.state.life > 0 && line.state.log.tip == nil }
+  }
+
   /// The nodes that the checks cannot fully cover, because they leave out what other nodes report.
   var coverageNotes: [String] {
     let kinds: [(Reported, String)] = [(.term, "state.term"), (.role, "state.role"), (.log, "log"), (.commit, "state.commit")]
     var notes: [String] = kinds.compactMap { (kind: Reported, word: String) -> String? in
       let silent: [Node] = allNodes.filter { !self[$0].reported.contains(kind) }
       return reported.contains(kind) && !silent.isEmpty ? "No \(word) from \(silent.map(name).joined(separator: ", "))." : nil
+    }
+    let forgetful: [Node] = allNodes.filter(omitsLogAfterRestart)
+    if !forgetful.isEmpty {
+      let names: String = forgetful.map(name).joined(separator: ", ")
+      notes.append("The log is unknown after a restart of \(names). Print the whole log at each restart, so that it can be checked.")
     }
     let ambiguous: [Int32: Int] = messages.ambiguousReceives
     if let first = ambiguous.keys.min() {

@@ -1,4 +1,5 @@
 import Raft
+import TextFormats
 
 /// Reads the events of one or more files, incrementally. It performs no I/O.
 public struct TraceReader: Sendable {
@@ -13,6 +14,9 @@ public struct TraceReader: Sendable {
   public private(set) var eventCount: Int = 0
   /// The last lines that were cut off, each as `file:line`.
   public private(set) var cutOffLines: [String] = []
+  /// A warning for each kind of event that is not part of the format. Such events are kept as notes.
+  public private(set) var unknownEvents: [String] = []
+  private var unknownNames: Set<Symbol> = []
   private(set) var source: TraceSource
   private var splitters: [LineSplitter]
   private var lineCounts: [Int]
@@ -139,7 +143,26 @@ public struct TraceReader: Sendable {
     return nil
   }
 
+  /// Whether the event is one of the program's own, as opposed to a known or a misspelled one.
+  private mutating func isOwnEvent(_ fields: Fields) -> Bool {
+    guard fields.error == nil, EventDecoder.name(in: fields) == nil, let name = source.symbols.intern(.event, of: fields) else {
+      return false
+    }
+    if unknownNames.contains(name) { return true }
+    let word: String = source.symbols[name]
+    guard Keyword.suggestion(for: word, in: EventDecoder.Name.allCases.map(\.rawValue)) == nil else { return false }
+    unknownNames.insert(name)
+    if unknownEvents.count < Self.problemCountMax {
+      unknownEvents.append("\(source.files[Int(line.file)]):\(line.number): unknown event \(SourceText.excerpt(word)) is kept as a note")
+    }
+    return true
+  }
+
   private mutating func decode(_ fields: Fields) {
+    if isOwnEvent(fields) {
+      let node: Symbol? = source.symbols.intern(.node, of: fields)
+      return add(TraceEvent(body: .note(nil), node: node))
+    }
     do throws(LineError) { add(try EventDecoder.event(fields, &source.symbols)) } catch { report(error, fields) }
   }
 

@@ -32,7 +32,7 @@ final class TraceInput {
 
   deinit { for source in sources { close(source.descriptor) } }
 
-  var title: String { sources.map(\.name).joined(separator: " ") }
+  var title: String { sources.prefix(3).map(\.name).joined(separator: " ") + (sources.count > 3 ? " and \(sources.count - 3) more" : "") }
   var hasOpenPipe: Bool { sources.contains { $0.isPipe && !$0.isClosed } }
 
   /// Whether a file was written to so recently that its writer may still be running.
@@ -93,9 +93,9 @@ final class TraceInput {
         first + (reader.damagedCount > 1 ? "; \(reader.damagedCount) lines are damaged, too many to check the rest" : ""))
     }
     let more: Int = reader.damagedCount - reader.problems.count
-    let warnings: [String] =
-      reader.problems + (more > 0 ? ["\(more) more lines are damaged"] : [])
-      + reader.cutOffLines.map { "\($0): the last line is cut off, and is ignored" }
+    var warnings: [String] = reader.problems + reader.unknownEvents
+    if more > 0 { warnings.append("\(more) more lines are damaged") }
+    warnings += reader.cutOffLines.map { "\($0): the last line is cut off, and is ignored" }
     do throws(TraceError) { return (try reader.runs(isComplete: isComplete), warnings) } catch { throw Failure.unusable(error.description) }
   }
 
