@@ -12,6 +12,8 @@ import Dispatch
 final class LogFile {
   /// A sync of the log may have to wait for the unsynced data of other files.
   private static let unsyncedByteCountMax: Int = 4 << 20
+  /// The next append continues in the last page.
+  private static let cachedTailByteCount: Int = 64 << 10
   private static let closingQueue: DispatchQueue = DispatchQueue(label: "raft.storage.close")
 
   var path: String
@@ -20,6 +22,8 @@ final class LogFile {
   private(set) var byteCount: Int
   /// The length of the prefix that is known to be durable.
   private(set) var syncedByteCount: Int
+  /// The file's length when its pages were last dropped from the cache.
+  private var cachedFrom: Int = 0
   /// The error after which the contents on disk are unknown. The file must be reopened.
   var breakage: SystemError?
 
@@ -31,6 +35,7 @@ final class LogFile {
     if descriptor < 0 { throw SystemError("open", path) }
     byteCount = Int(lseek(descriptor, 0, SEEK_END))
     syncedByteCount = 0
+    cachedFrom = byteCount
   }
 
   deinit {
@@ -94,6 +99,17 @@ final class LogFile {
       throw failure
     }
     syncedByteCount = byteCount
+    if byteCount - cachedFrom >= Self.unsyncedByteCountMax { dropCachedPages() }
+  }
+
+  /// What was written is rarely read back. Caching it would evict other data, and make every write allocate fresh pages.
+  private func dropCachedPages() {
+    #if canImport(Darwin)
+      // It has no such advice for a range.
+    #else
+      posix_fadvise(descriptor, 0, off_t(byteCount - Self.cachedTailByteCount), POSIX_FADV_DONTNEED)
+    #endif
+    cachedFrom = byteCount
   }
 
   /// Overwrites one byte, which cannot be torn.
