@@ -65,6 +65,32 @@ import Testing
     #expect(turns == [false, true, false, true])
   }
 
+  @Test("A snapshot in progress satisfies a request for one of its members") func requests() {
+    var schedule = SnapshotSchedule(thresholdBytes: 1000, latest: Snapshot())
+    schedule.runningMembers = ConfState(voters: [1], learners: [2])
+    schedule.request(for: 2)
+    #expect(!schedule.isRequested)
+    schedule.request(for: 3)
+    #expect(schedule.isRequested)
+  }
+
+  @Test("The throttle limits the average rate, and a large batch delays writes only briefly") func throttle() {
+    var (throttle, admitted) = (WriteThrottle(), 0)
+    for _ in 1...300 {
+      throttle.tick(bytesPerTick: 100)
+      if throttle.isExhausted { continue }
+      throttle.spend(300)
+      admitted += 300
+    }
+    #expect(admitted == 30_000)
+    throttle.spend(1_000_000)
+    for _ in 1...6 { throttle.tick(bytesPerTick: 100) }
+    #expect(!throttle.isExhausted)
+    throttle.spend(1_000_000)
+    throttle.tick(bytesPerTick: nil)
+    #expect(!throttle.isExhausted)
+  }
+
   @Test("Merged writes store the same as separate ones, and no response overtakes a sync") func writes() throws {
     var (random, queue, separate, merged) = (SeededNumbers(state: 1), WriteQueue(), MemoryStorage(), MemoryStorage())
     var (running, lastSync, durable): (StorageWrite?, LogIndex, LogIndex) = (nil, 0, 0)

@@ -9,6 +9,7 @@
     private var byteCount: Int = 0
 
     var isEmpty: Bool { held.isEmpty }
+    var isHalfFull: Bool { byteCount > Self.byteCountMax / 2 }
 
     mutating func hold(_ message: Message, until deadline: Int) {
       if byteCount > Self.byteCountMax { return }

@@ -24,10 +24,12 @@
         proposals.lastRefusal = "there is no leader"
         return
       }
-      if !heldProposals.isEmpty && status.leadTransferee == nil { node.step(batch: heldProposals.release()) }
+      if !heldProposals.isEmpty && status.leadTransferee == nil && !isThrottled { node.step(batch: heldProposals.release()) }
       if writes.isBusy {
         // Proposals that arrive during a sync form the next batch.
         proposals.lastRefusal = "the disk is busy"
+      } else if isThrottled {
+        proposals.lastRefusal = "a follower is catching up"
       } else if proposals.hasQueued {
         let (size, count): (Int, Int) = (Int(min(config.raft.sizePerMessageMax, 1 << 20)), proposals.count)
         try proposals.submit(in: status.hardState.term, countMax: config.proposalsMax, byteCountMax: size) { payloads throws(RaftError) in
@@ -55,6 +57,7 @@
       send(ready.messages.filter { !$0.to.isLocalThread })
       // Raft reads an entry from this copy only after the disk has acknowledged it.
       try node.storage.write(ready.storageWrite)
+      throttle.spend(ready.entries.reduce(0) { $0 + $1.data.count })
       proposals.update(from: ready)
       for message in ready.messages where message.to.isLocalThread {
         if message.kind == .storageAppend {
@@ -69,7 +72,7 @@
           reads.confirm(request.number, read.index)
         }
       }
-      if ready.snapshotRequest != nil { schedule.isRequested = true }
+      if let request: SnapshotRequest = ready.snapshotRequest { schedule.request(for: request.node) }
       if let soft: SoftState = ready.softState {
         let leader: String = soft.leader?.description ?? "unknown"
         logger.info("\(soft.role), leader \(leader)", metadata: ["raft.leader": "\(leader)"])

@@ -38,7 +38,7 @@
     var writes: WriteQueue = WriteQueue()
     var state: ReplicatedState<Machine>
     var proposals: Proposals<Machine.Answer> = Proposals()
-    /// Forwarded proposals that arrived during a leader change. Raft would drop them without telling the proposer.
+    /// Forwarded proposals that are throttled, or arrived during a leader change, when Raft would drop them without telling the proposer.
     var heldProposals: HeldMessages = HeldMessages()
     /// See ``delayUntilWritten(_:)``.
     var delayedMessages: HeldMessages = HeldMessages()
@@ -46,6 +46,7 @@
     var changes: MembershipChanges = MembershipChanges()
     var gate: MembershipGate
     var schedule: SnapshotSchedule
+    var throttle: WriteThrottle = WriteThrottle()
     var transfers: SnapshotTransfers = SnapshotTransfers()
     var chooser: TrackChooser = TrackChooser()
     var latencySamples: [LatencySample] = []
@@ -215,6 +216,7 @@
       gate.tick(commit: storedCommit, isLeader: node.basicStatus.softState.role == .leader)
       if diskProblem == nil { node.tick() }
       tickTransfers()
+      tickThrottle()
       if schedule.isRunning && schedule.backoff.allowsAttempt(at: now) { announceSnapshot() }
       if now % 10 == 1 { metrics.measure(node.basicStatus, config.raft.enableFastPath ? node.fastStatus : nil) }
       if now % 20 == 1 || !unsavedPeers.isEmpty { saveIdentity() }
@@ -241,7 +243,7 @@
       if failure != nil || interceptSnapshotMessage(message) || interceptMembershipMessage(message) { return }
       if identity.observe(message) { hasUnsavedIdentity = true }
       if message.kind == .heartbeatResponse && state.members.names(message.from) { gate.heard(from: message.from, at: now) }
-      if message.kind == .propose && (node.basicStatus.softState.leader == nil || node.basicStatus.leadTransferee != nil) {
+      if message.kind == .propose && (node.basicStatus.softState.leader == nil || node.basicStatus.leadTransferee != nil || isThrottled) {
         return heldProposals.hold(message, until: now + 2 * config.raft.electionTicks)
       }
       step(message)

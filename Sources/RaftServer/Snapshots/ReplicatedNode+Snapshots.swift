@@ -11,7 +11,7 @@
       }
       let rank: Int = state.members.all.count { $0 < config.raft.id }
       guard schedule.isTurn(logByteCount: size, at: now, rank: rank, hasLaggard: hasLaggard) else { return }
-      (schedule.isRequested, schedule.isRunning) = (false, true)
+      (schedule.isRequested, schedule.runningMembers) = (false, state.members)
       announceSnapshot()
       let source: ByteSource = state.captureSnapshot()
       let draft: Snapshot = Snapshot(confState: state.members, index: state.appliedIndex)
@@ -22,7 +22,7 @@
           server.snapshotFailed(error)
         }
         Worker.release(source)
-        server.schedule.isRunning = false
+        server.schedule.runningMembers = nil
       }
     }
 
@@ -31,6 +31,11 @@
       let peers: [NodeID] = state.members.all.filter { peerLevels[$0, default: 0] >= 1 }
       send(peers.map { SnapshotSignal.busy.message(from: config.raft.id, to: $0) })
     }
+
+    func tickThrottle() { throttle.tick(bytesPerTick: hasLaggard ? schedule.bytesPerTick(logByteCount: disk.summary.byteCount) : nil) }
+
+    /// Whether proposals must wait. Forwarded ones are admitted before they would be dropped.
+    var isThrottled: Bool { throttle.isExhausted && !heldProposals.isHalfFull }
 
     private var hasLaggard: Bool {
       guard node.basicStatus.softState.role == .leader else { return false }

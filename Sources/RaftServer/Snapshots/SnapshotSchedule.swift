@@ -13,7 +13,8 @@
 
     /// Set when a new member needs a snapshot, which Raft requests only once, and after a failure.
     var isRequested: Bool = false
-    var isRunning: Bool = false
+    /// The members in the snapshot that is being taken, or nil if none is.
+    var runningMembers: ConfState?
     var backoff: Backoff = Backoff(20...600)
     private let thresholdBytes: Int
     private var dueByteCount: Int = 0
@@ -32,6 +33,14 @@
       dueByteCount = max(thresholdBytes, proportional)
       waitingSince = nil
     }
+
+    var isRunning: Bool { runningMembers != nil }
+
+    /// A new member needs a snapshot that includes it. Taking a second one would restart its download.
+    mutating func request(for member: NodeID) { if runningMembers?.names(member) != true { isRequested = true } }
+
+    /// How fast the log may grow while a follower catches up, or nil if it has room. The follower gets 800 ticks until the log is at its limit.
+    func bytesPerTick(logByteCount: Int) -> Int? { logByteCount > dueByteCount ? max(dueByteCount / 400, 1 << 20) : nil }
 
     mutating func peerIsBusy(at tick: Int) { peerBusyUntil = tick + Self.busyTicks }
 

@@ -1,0 +1,20 @@
+#if RealNodes
+  /// Limits how fast a leader's log grows while a follower catches up. At full speed, the leader could have to compact the entries that
+  /// follow its snapshot before the follower has loaded it, again and again.
+  struct WriteThrottle {
+    /// A large batch delays the next one by at most this many ticks.
+    private static let debtTicksMax: Int = 5
+
+    /// Nil while writes are not limited.
+    private var budget: Int?
+
+    var isExhausted: Bool { budget.map { $0 <= 0 } ?? false }
+
+    /// - Parameter bytesPerTick: the limit, or nil for none.
+    mutating func tick(bytesPerTick: Int?) {
+      budget = bytesPerTick.map { [budget] in max(min(budget ?? 0, 0), -Self.debtTicksMax * $0) + $0 }
+    }
+
+    mutating func spend(_ byteCount: @autoclosure () -> Int) { if let left: Int = budget { budget = left - byteCount() } }
+  }
+#endif
