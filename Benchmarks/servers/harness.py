@@ -4,6 +4,7 @@ import json
 import pathlib
 import selectors
 import shutil
+import signal
 import socket
 import subprocess
 import sys
@@ -14,6 +15,9 @@ import urllib.request
 HERE = pathlib.Path(__file__).resolve().parent
 NODE = HERE / "../../RealNodes/.build/release/fastraft-node"
 PORT = 8000
+
+# Exit through the `with` blocks, which end the nodes.
+signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
 
 
 def call(port, path, body=None, headers=None, method=None, timeout=10):
