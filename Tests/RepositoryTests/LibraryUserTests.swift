@@ -2,7 +2,6 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Somebody who depends on the library, in a package of its own.
 @Suite("A package that uses the library alone") struct LibraryUserTests {
   private static let swift = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map { "\($0)/swift" }
     .first { FileManager.default.isExecutableFile(atPath: $0) }
@@ -11,11 +10,11 @@ import Testing
     let process = Process()
     let output = directory.appending(path: "output.txt")
     try Data().write(to: output)
-    process.executableURL = URL(filePath: try #require(Self.swift))
+    process.executableURL = URL(filePath: "/usr/bin/env")
     process.arguments = arguments
     process.currentDirectoryURL = directory
-    // A user's build, not that of the tests.
-    process.environment = ProcessInfo.processInfo.environment.filter { $0.key != "FASTRAFT_OPTIMIZED" }
+    // The tests' own variables must not affect this build, or redirect git.
+    process.environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("FASTRAFT_") && !$0.key.hasPrefix("GIT_") }
     process.standardOutput = try FileHandle(forWritingTo: output)
     process.standardError = process.standardOutput
     try process.run()
@@ -25,14 +24,30 @@ import Testing
     return text
   }
 
-  /// The first Swift in the part of the README that is about the library.
+  /// Commits the working tree to a new repository, and returns the documented dependency on it.
+  private func dependency(in directory: URL) throws -> String {
+    let repository = directory.appending(path: "remote/fastraft")
+    try FileManager.default.createDirectory(at: repository, withIntermediateDirectories: true)
+    for name in ["Package.swift", "Sources", "Tests", "Tools", "Benchmarks/Sources", "Specification", "themes"] {
+      let copy = repository.appending(path: name)
+      try FileManager.default.createDirectory(at: copy.deletingLastPathComponent(), withIntermediateDirectories: true)
+      try FileManager.default.copyItem(at: SourceTree.root.appending(path: name), to: copy)
+    }
+    let git = ["git", "-C", repository.path, "-c", "user.name=test", "-c", "user.email=test@invalid", "-c", "commit.gpgsign=false"]
+    for command in [["init", "-b", "main"], ["add", "."], ["commit", "-qm", "Test"]] { _ = try run(git + command, in: directory) }
+    let line = try #require(try SourceTree.text("Documentation/Installation.md").split(separator: "\n").first { $0.hasPrefix(".package(") })
+    return line.replacing("…/fastraft", with: "file://\(repository.path)").description
+  }
+
+  /// The first Swift block in the README's section on the library.
   private func example() throws -> String {
     let part = try #require(try SourceTree.text("README.md").components(separatedBy: "### Use the library").last)
     return try #require(part.components(separatedBy: "```swift\n").dropFirst().first?.components(separatedBy: "```").first)
   }
 
   @Test(
-    "fetches no other package, and the README's example runs to a commit", .enabled(if: swift != nil, "there is no swift command"),
+    "The documented dependency resolves from git, fetches nothing else, and runs the README's example",
+    .enabled(if: swift != nil, "there is no swift command"),
     .timeLimit(.minutes(15)))
   func readme() throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "library-user-\(UUID().uuidString)")
@@ -42,29 +57,28 @@ import Testing
       // swift-tools-version: 6.2
       import PackageDescription
       let package = Package(
-        name: "user", dependencies: [.package(path: "\(SourceTree.root.path)", traits: [])],
+        name: "user", dependencies: [\(try dependency(in: directory))],
         targets: [
-          .executableTarget(name: "user", dependencies: [.product(name: "Raft", package: "\(SourceTree.root.lastPathComponent)")])
+          .executableTarget(name: "user", dependencies: [.product(name: "Raft", package: "fastraft")])
         ])
       """
     try manifest.write(to: directory.appending(path: "Package.swift"), atomically: true, encoding: .utf8)
     try example().write(to: directory.appending(path: "Sources/user/main.swift"), atomically: true, encoding: .utf8)
-    let output = try run(["run", "--quiet", "user"], in: directory)
+    let output = try run(["swift", "run", "--disable-dependency-cache", "--quiet", "user"], in: directory)
     #expect(Set(output.split(separator: "\n")).isSuperset(of: ["node 1: hello", "node 2: hello", "node 3: hello"]))
-    // What was fetched stands there.
     let checkouts = try? FileManager.default.contentsOfDirectory(atPath: directory.appending(path: ".build/checkouts").path)
-    #expect((checkouts ?? []).isEmpty)
+    #expect(checkouts == ["fastraft"])
     try refusesMistakes(in: directory)
   }
 
-  /// A node, a term and an index are not taken for each other, and who leads has to be unwrapped.
+  /// Node IDs, terms and indexes are distinct types, and the leader is optional.
   private func refusesMistakes(in directory: URL) throws {
     let mistakes = [
       "Config(id: index)", "Config(id: term)", "Entry(term: index)", "Entry(index: node)", "Peer(id: SoftState().leader)", "noNode",
     ]
     let lines = ["import Raft", "let (node, term, index): (NodeID, Term, LogIndex) = (1, 2, 3)"] + mistakes.map { "_ = \($0)" }
     try lines.joined(separator: "\n").write(to: directory.appending(path: "Sources/user/main.swift"), atomically: true, encoding: .utf8)
-    let output = try run(["build", "--product", "user"], in: directory, status: 1)
+    let output = try run(["swift", "build", "--disable-dependency-cache", "--product", "user"], in: directory, status: 1)
     let refused = Set(output.matches(of: #/main\.swift:(\d+):\d+: /#).compactMap { Int($0.1) })
     #expect(refused == Set(3...lines.count), "\(output)")
   }
