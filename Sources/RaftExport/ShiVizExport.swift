@@ -22,21 +22,22 @@ public enum ShiVizExport {
 }
 
 private struct ShiVizWriter {
-  /// Indexed by host: 0 is the network, and any other host is the node with that ID.
-  private typealias Clock = [Int]
-  private static let hostCount: Int = ClusterSettings.nodeCountMax + 1
+  /// Keyed by host: 0 is the network, and any other host is the node with that ID.
+  private typealias Clock = [Int: Int]
 
   private(set) var text: String = ShiVizText.header
-  private var clocks: [Clock] = Array(repeating: Clock(repeating: 0, count: hostCount), count: hostCount)
+  private var clocks: [Int: Clock] = [:]
   /// For each host, its clock after each of its events.
-  private var history: [[(event: Int, clock: Clock)]] = Array(repeating: [], count: hostCount)
+  private var history: [Int: [(event: Int, clock: Clock)]] = [:]
 
   mutating func write(_ event: RunReplay.Event) {
     for (position, group) in Self.groupedByHost(event.lines).enumerated() {
       if position == 0, case .delivered(let item)? = event.record.facts.first { mergeSenderClock(of: item) }
-      clocks[group.host][group.host] += 1
-      history[group.host].append((event.record.number, clocks[group.host]))
-      text += "\(ShiVizText.escaped(group.text))\n\(Self.name(group.host)) \(Self.json(clocks[group.host]))\n"
+      var clock: Clock = clocks[group.host] ?? [:]
+      clock[group.host, default: 0] += 1
+      clocks[group.host] = clock
+      history[group.host, default: []].append((event.record.number, clock))
+      text += "\(ShiVizText.escaped(group.text))\n\(Self.name(group.host)) \(Self.json(clock))\n"
     }
   }
 
@@ -56,13 +57,13 @@ private struct ShiVizWriter {
 
   private mutating func mergeSenderClock(of item: InFlightMessage) {
     let receiver: Int = Int(item.message.to)
-    guard let sent = history[Int(item.sender)].last(where: { $0.event <= item.sentByEvent })?.clock else { return }
-    for host in clocks[receiver].indices where host != receiver { clocks[receiver][host] = max(clocks[receiver][host], sent[host]) }
+    guard let sent = history[Int(item.sender)]?.last(where: { $0.event <= item.sentByEvent })?.clock else { return }
+    clocks[receiver, default: [:]].merge(sent.filter { $0.key != receiver }, uniquingKeysWith: max)
   }
 
   private static func name(_ host: Int) -> String { host == 0 ? "network" : nodeName(NodeID(host)) }
 
   private static func json(_ clock: Clock) -> String {
-    "{" + clock.indices.filter { clock[$0] > 0 }.map { "\"\(name($0))\":\(clock[$0])" }.joined(separator: ", ") + "}"
+    "{" + clock.sorted { $0.key < $1.key }.map { "\"\(name($0.key))\":\($0.value)" }.joined(separator: ", ") + "}"
   }
 }

@@ -1,7 +1,9 @@
 import Testing
 
-@Suite("fastraft attach, where it finds no node") struct AttachCommandTests {
-  @Test("names an address that is none", arguments: ["7201", "host:", "host:0", "host:70000", ":7201"]) func addresses(address: String)
+@Suite("fastraft attach without a node") struct AttachCommandTests {
+  @Test("An invalid address is quoted in the error", arguments: ["7201", "host:", "host:0", "host:70000", ":7201"]) func addresses(
+    address: String
+  )
     throws
   {
     let result = try Fastraft.run(["attach", address, "--plain"])
@@ -9,11 +11,11 @@ import Testing
     #expect(result.errors == "fastraft: expected an address such as 127.0.0.1:7201, found \"\(address)\"\n")
   }
 
-  @Test("says of each address why nobody is there") func nobody() throws {
-    // Nobody but the system may listen there.
+  @Test("The error gives a reason for each address") func unreachable() throws {
+    // A privileged port that is normally unused.
     let result = try Fastraft.run(["attach", "127.0.0.1:1", "[::1]:1", "--plain"])
     #expect(result.status == 2 && result.output.isEmpty)
-    #expect(result.errors.hasPrefix("fastraft: no node can be observed: 127.0.0.1:1 Connection refused; [::1]:1 "), "\(result.errors)")
+    #expect(result.errors.hasPrefix("fastraft: no node can be observed: 127.0.0.1:1: Connection refused; [::1]:1: "), "\(result.errors)")
     #expect(result.errors.split(separator: "\n").count == 1)
   }
 }

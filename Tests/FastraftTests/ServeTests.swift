@@ -2,14 +2,14 @@ import Foundation
 import Testing
 
 @Suite("fastraft serve hands over to fastraft-node") struct ServeTests {
-  /// Has another process write a program: one that this process wrote could not be run while a child of another test is being started, which has
-  /// the file open for writing too.
+  /// Copies a program in a child process. If this process wrote it, a child of another test could inherit the open file, and running it would
+  /// fail with ETXTBSY.
   private func install(_ file: String, as program: String) throws {
     let result = try Command(program: "/usr/bin/env", arguments: ["install", "-m", "755", file, program]).run()
     try #require(result.status == 0, "\(result.errors)")
   }
 
-  /// Runs the program where nothing else is, or a script in the place of the other one.
+  /// Runs fastraft in an empty directory, optionally with a script as fastraft-node.
   private func serve(_ arguments: [String], script: String? = nil) throws -> Command.Result {
     let files = try TemporaryFiles()
     let program = files.directory.appending(path: "fastraft")
@@ -23,16 +23,13 @@ import Testing
     return try command.run()
   }
 
-  @Test("says in one line how to build it where it is missing") func missing() throws {
+  @Test("If it is missing, one line says how to install it") func missing() throws {
     let result = try serve(["--nodes", "3"])
     #expect(result.status == 2 && result.output.isEmpty)
-    #expect(
-      result.errors
-        == "fastraft: serve needs the program fastraft-node; build it with: swift build -c release --package-path RealNodes --product fastraft-node\n"
-    )
+    #expect(result.errors == "fastraft: serve needs fastraft-node, which was not found; run Packaging/install in the source directory\n")
   }
 
-  @Test("gives it all options, and has its output and its status") func handOver() throws {
+  @Test("It gets all options, and its output and status are passed on") func handOver() throws {
     let result = try serve(["--nodes", "3", "--classic", "--data", "a b"], script: "#!/bin/sh\nprintf '%s|' \"$@\"\nexit 7\n")
     #expect(result.output == "--nodes|3|--classic|--data|a b|" && result.errors.isEmpty && result.status == 7)
   }

@@ -62,7 +62,7 @@ import Testing
       case .mark(let mark): difference = replay.difference(from: mark)
       }
     }
-    #expect(difference?.contains("the election clock was") == true, "\(difference ?? "no difference")")
+    #expect(difference?.contains("the election timer is") == true, "\(difference ?? "no difference")")
   }
 
   @Test("An out-of-range time is rejected", arguments: [UInt64.max, UInt64.max / 2 + 1]) func times(

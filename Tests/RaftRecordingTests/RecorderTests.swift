@@ -57,7 +57,7 @@ import Testing
     let recorder = FlightRecorder(directory: directory.path, options: options)
     var node = try node()
     node.record(to: recorder)
-    #expect(recorder.problem?.contains("of 100 that") == true)
+    #expect(recorder.problem?.contains("the limit of 100") == true)
     #expect(try directory.files.isEmpty)
     try work(&node, "a")
   }

@@ -18,7 +18,7 @@ struct PortabilityTests {
     "Sources/RaftStorage/SystemError.swift": "the C library",
     "Sources/UserFiles/Writing/SessionFiles.swift": "the name of a file's time",
     "Sources/fastraft/Attach/StreamSocket.swift": "how sockets are named, and how a lost connection raises no signal",
-    "Sources/fastraft/System/Spawn.swift": "how a process is started",
+    "Sources/fastraft/System/Subprogram.swift": "how a process is started",
     "Tests/FastraftTests/Command.swift": "how a process is started",
     "Tests/PresentationTests/Export/PictureExportTests.swift": "where the XML parser is",
     "Tools/ScreenMonkey/main.swift": "how a timer is named",

@@ -8,20 +8,45 @@ extension ClusterScreen {
   ///
   /// - Returns: Whether the screen needs to be redrawn.
   public mutating func follow(_ steps: [RecordedStep], _ state: LiveState) -> Bool {
-    let hasChanged = liveText != state.text(isAtHead: run.isAtLiveHead, isSimulated: run.branch != 0) || !steps.isEmpty
-    var state = state
+    let textBefore: String? = liveText
+    let missing: UInt64 = state.missingInputCount - (live?.missingInputCount ?? 0)
+    var state: LiveState = state
     state.keep(live, isAtHead: run.isAtLiveHead)
+    // A second reference would make each step copy the history.
+    live = nil
+    let hasReturned: Bool = discardOldEventsIfFull(&state, wasAway: true)
     for step in steps {
-      let isWatched = run.isAtLiveHead && !state.isHeld
-      let record = run.follow(step, staying: state.isHeld)
-      if isWatched, !record.violations.isEmpty { stopForViolation(record) }
+      let isWatched: Bool = run.isAtLiveHead && !state.isHeld
+      let record: EventRecord? = state.retention.follow(step, in: &run, staying: state.isHeld)
+      if isWatched, let record, !record.violations.isEmpty { stopForViolation(record) }
+      discardOldEventsIfFull(&state, wasAway: false)
     }
     if run.isAtLiveHead { state.read(run) }
-    let missing = state.missingInputCount - (live?.missingInputCount ?? 0)
     if missing > 0 { problem("The screen fell behind and missed \(missing) ticks, messages and requests.") }
     live = state
-    if !steps.isEmpty { settle() }
-    return hasChanged
+    if hasReturned || !steps.isEmpty { settle() }
+    return hasReturned || !steps.isEmpty || liveText != textBefore
+  }
+
+  /// Discards the oldest events of a full run, unless the user is looking at the past or has a dialog open that may refer to it.
+  ///
+  /// - Returns: Whether it did.
+  @discardableResult
+  private mutating func discardOldEventsIfFull(_ state: inout LiveState, wasAway: Bool) -> Bool {
+    guard state.retention.isFull, run.isAtLiveHead, !state.isHeld, stack.allSatisfy({ $0 is PromptOverlay }) else { return false }
+    let hadUserWork: Bool = run.branches.count > 1 || !bookmarks.marks.isEmpty
+    state.retention.discardOldEvents(of: &run)
+    state.forgetEvents()
+    (bookmarks, cache, playback.motion, autosave.unsavedCount) = (Bookmarks(), FrameCache(), nil, 0)
+    panes.events.showNewest()
+    if let violation: Violation = state.retention.firstViolation {
+      problem("Violated earlier: \(violation.checker): \(violation.explanation)")
+    } else if wasAway || hadUserWork || !state.hasAnnouncedDiscarding {
+      let discarded: String = hadUserWork ? "older events, branches and marks" : "older events"
+      notice = Notice(text: "The history was full: \(discarded) were discarded.", kind: .information)
+    }
+    state.hasAnnouncedDiscarding = true
+    return true
   }
 
   /// The status line's text for a live cluster, or nil for a simulation.

@@ -2,7 +2,7 @@ import RaftExplanation
 import RaftSession
 
 /// The state of a live cluster, other than its events.
-public struct LiveState: Hashable, Sendable {
+public struct LiveState: Sendable {
   /// The age of the latest event, in milliseconds.
   public var lagMilliseconds: Int
   /// The number of node inputs that could not be observed.
@@ -19,6 +19,10 @@ public struct LiveState: Hashable, Sendable {
   private(set) var history: MessageHistory = MessageHistory()
   /// The last event that was scanned for ``lines``.
   private var lastEvent = 0
+  /// Limits the size of the run.
+  package var retention: LiveHistory = LiveHistory()
+  /// Whether the user knows that old events are discarded.
+  var hasAnnouncedDiscarding: Bool = false
 
   public init(lagMilliseconds: Int, missingInputCount: UInt64, takesOrders: Bool = false) {
     (self.lagMilliseconds, self.missingInputCount, self.takesOrders) = (lagMilliseconds, missingInputCount, takesOrders)
@@ -31,8 +35,11 @@ public struct LiveState: Hashable, Sendable {
   mutating func keep(_ before: LiveState?, isAtHead: Bool) {
     guard let before else { return }
     (isHeld, lines, lastEvent, orders) = (before.isHeld && isAtHead, before.lines, before.lastEvent, before.orders)
-    history = before.history
+    (history, retention, hasAnnouncedDiscarding) = (before.history, before.retention, before.hasAnnouncedDiscarding)
   }
+
+  /// Forgets everything that refers to an event by its number.
+  mutating func forgetEvents() { (lines, history, lastEvent) = ([], MessageHistory(), 0) }
 
   /// Scans the events that were appended since the last call.
   mutating func read(_ run: Run) {
@@ -50,7 +57,7 @@ public struct LiveState: Hashable, Sendable {
   /// The text for the status line.
   func text(isAtHead: Bool, isSimulated: Bool) -> String {
     if isSimulated { return "simulated" }
-    if !isAtHead { return "past" }
+    if !isAtHead || retention.isFull { return "past" }
     let words = orders.words
     if let first = words.first { return "live, \(first)" + (words.count > 1 ? " +\(words.count - 1)" : "") }
     if lagMilliseconds < Self.lagShownMilliseconds { return takesOrders ? "live, faults on" : "live" }

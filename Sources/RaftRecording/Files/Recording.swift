@@ -24,6 +24,8 @@ package struct Recording: Sendable {
   /// The reason that a live stream ended. Nil for files.
   private(set) var endOfStream: String?
 
+  /// Whether this is or was a live stream. An observer has no use for the application's state, so large snapshots lose their data.
+  let isStream: Bool
   private var bytes: [UInt8]
   private var position: Int
   private var sum: UInt32 = 0
@@ -44,13 +46,15 @@ package struct Recording: Sendable {
   /// Decodes the header of an in-memory recording.
   ///
   /// - Throws: ``RecordingError``.
-  package init(_ bytes: [UInt8], name: String) throws(RecordingError) {
+  package init(_ bytes: [UInt8], name: String) throws(RecordingError) { try self.init(bytes, name: name, isStream: false) }
+
+  private init(_ bytes: [UInt8], name: String, isStream: Bool) throws(RecordingError) {
     guard bytes.starts(with: RecordingFormat.magic) else { throw .foreign }
-    self.name = name
+    (self.name, self.isStream) = (name, isStream)
     self.bytes = bytes
     position = RecordingFormat.magic.count
     guard let record = try Self.record(in: bytes, &position, &sum) else { throw .damaged("its header is truncated") }
-    heading = try RecordingHeader(reading: record)
+    heading = try RecordingHeader(reading: record, dropsLargeSnapshots: isStream)
     if heading.time > RecordingFormat.timeMax { throw .damaged("the time in its header is out of range") }
     time = heading.time
   }
@@ -65,7 +69,7 @@ package struct Recording: Sendable {
       ending = start == bytes.count ? .whole : .torn(byte: forgottenByteCount + start)
       return nil
     }
-    var reader = RecordReader(record, hashesPayloads: heading.hashesPayloads)
+    var reader = RecordReader(record, hashesPayloads: heading.hashesPayloads, dropsLargeSnapshots: isStream)
     let elapsed = reader.number()
     let item = RecordedItem(reading: &reader)
     if !reader.isAtEnd { reader.refuse("unexpected trailing bytes") }
@@ -117,14 +121,15 @@ extension Recording {
     let length = Int(Self.number(in: bytes, at: RecordingFormat.magic.count))
     if length > Self.byteCountMax { throw .damaged("a header of \(length) bytes is too large") }
     guard bytes.count >= start + length else { return nil }
-    try self.init(bytes, name: name)
+    try self.init(bytes, name: name, isStream: true)
     isOpen = true
   }
 
   /// Appends newly received bytes.
   package mutating func append(_ more: [UInt8]) {
     if position > 1 << 16 {
-      bytes.removeFirst(position)
+      // A new array, because the old one may have the capacity of a large header.
+      bytes = Array(bytes[position...])
       (forgottenByteCount, position) = (forgottenByteCount + position, 0)
     }
     bytes += more

@@ -6,22 +6,29 @@ import RaftCoding
 struct RecordReader: StateArchive {
   /// The limit on the total original size of the hashed payloads in one record.
   private static let hashedBytesMax: UInt64 = 1 << 28
+  /// The largest snapshot data that is kept if `dropsLargeSnapshots` is set.
+  private static let keptSnapshotBytesMax: Int = 1 << 20
 
   /// The first decoding error, if any.
   private(set) var problem: String?
   private let hashesPayloads: Bool
+  /// Whether to discard the data of large snapshots. The protocol never reads it, so a replay is unaffected.
+  private let dropsLargeSnapshots: Bool
   private let bytes: ArraySlice<UInt8>
   private var position: Int
   private var hashedBytes: UInt64 = 0
 
-  init(_ bytes: ArraySlice<UInt8>, hashesPayloads: Bool) {
+  init(_ bytes: ArraySlice<UInt8>, hashesPayloads: Bool, dropsLargeSnapshots: Bool = false) {
     self.bytes = bytes
+    self.dropsLargeSnapshots = dropsLargeSnapshots
     self.hashesPayloads = hashesPayloads
     position = bytes.startIndex
   }
 
   /// Returns a reader for the remaining bytes.
-  func rest(hashesPayloads: Bool) -> RecordReader { RecordReader(bytes[position...], hashesPayloads: hashesPayloads) }
+  func rest(hashesPayloads: Bool) -> RecordReader {
+    RecordReader(bytes[position...], hashesPayloads: hashesPayloads, dropsLargeSnapshots: dropsLargeSnapshots)
+  }
 
   var isAtEnd: Bool { position == bytes.endIndex }
 
@@ -67,6 +74,7 @@ struct RecordReader: StateArchive {
     var lengths = lengths()
     snapshot = value() ?? Snapshot()
     check(snapshot.position)
+    if isDropped(byteCount: lengths.last ?? UInt64(snapshot.data.count)) { snapshot.data = [] }
     if !snapshot.data.isEmpty { padHashedPayload(&snapshot.data, &lengths) }
   }
 
@@ -74,8 +82,11 @@ struct RecordReader: StateArchive {
     var lengths = lengths()
     var message: Message = value() ?? Message(kind: .hup)
     if hashesPayloads { message.changePayloads { padHashedPayload(&$0, &lengths) } }
+    if isDropped(byteCount: UInt64(message.snapshot?.data.count ?? 0)) { message.snapshot?.data = [] }
     return message
   }
+
+  private func isDropped(byteCount: UInt64) -> Bool { dropsLargeSnapshots && byteCount > Self.keptSnapshotBytesMax }
 
   /// Reads a raw payload that isn't wrapped in an entry.
   mutating func payload() -> [UInt8] {

@@ -28,9 +28,9 @@ package struct RecordingHeader: Sendable {
   /// Decodes and validates a header.
   ///
   /// - Throws: ``RecordingError``.
-  init(reading bytes: ArraySlice<UInt8>) throws(RecordingError) {
+  init(reading bytes: ArraySlice<UInt8>, dropsLargeSnapshots: Bool = false) throws(RecordingError) {
     // Check the version first, because other versions may use a different layout.
-    var reader = RecordReader(bytes, hashesPayloads: false)
+    var reader = RecordReader(bytes, hashesPayloads: false, dropsLargeSnapshots: dropsLargeSnapshots)
     let version = reader.number()
     if version != RecordingFormat.version && reader.problem == nil { throw .otherFormat(version) }
     config = Config(id: 1)

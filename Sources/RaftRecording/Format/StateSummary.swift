@@ -4,10 +4,10 @@ import Raft
 package struct StateSummary: Hashable, Sendable {
   /// The names of the values, in order. New values must be added at the end.
   static let names = [
-    "the term", "the vote", "the leader", "the role", "the commit index", "the fast frontier", "the index handed out to be applied",
+    "the term", "the vote", "the leader", "the role", "the commit index", "the fast frontier", "the applying index",
     "the applied index", "the last index", "the number of filled slots", "the number of proposals in flight",
-    "the number of names given out",
-    "the election clock", "the election timeout",
+    "the proposal sequence number",
+    "the election timer", "the election timeout",
   ]
 
   package let values: [UInt64]
@@ -27,7 +27,7 @@ package struct StateSummary: Hashable, Sendable {
   package func difference(from other: StateSummary) -> String? {
     for (position, name) in Self.names.enumerated() where position < values.count && position < other.values.count {
       if values[position] != other.values[position] {
-        return "\(name) was \(values[position]) there, and is \(other.values[position]) here"
+        return "\(name) is \(values[position]) in the replay, but \(other.values[position]) in the recording"
       }
     }
     return nil

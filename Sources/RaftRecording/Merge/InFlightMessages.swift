@@ -14,10 +14,16 @@ struct InFlightMessages: Sendable {
 
   /// Whether payloads are part of a message's identity. False if only some of the recordings hash their payloads.
   let comparesPayloads: Bool
+  /// Whether to bound memory, for endless streams: duplicates then count as unknown, and very old sends are forgotten.
+  private let isBounded: Bool
   private var underway: [UInt64: UInt32] = [:]
+  /// If bounded, the previous generation of `underway`.
+  private var older: [UInt64: UInt32] = [:]
   private var arrived: Set<UInt64> = []
 
-  init(comparesPayloads: Bool) { self.comparesPayloads = comparesPayloads }
+  private static let generationSize: Int = 1 << 16
+
+  init(comparesPayloads: Bool, isBounded: Bool) { (self.comparesPayloads, self.isBounded) = (comparesPayloads, isBounded) }
 
   /// Returns a fingerprint that identifies the message.
   func key(of message: Message) -> UInt64 {
@@ -35,16 +41,23 @@ struct InFlightMessages: Sendable {
   }
 
   /// Registers a sent message.
-  mutating func send(_ message: Message) { underway[key(of: message), default: 0] += 1 }
+  mutating func send(_ message: Message) {
+    if isBounded && underway.count >= Self.generationSize { (older, underway) = (underway, [:]) }
+    underway[key(of: message), default: 0] += 1
+  }
 
   /// Returns whether a message with this key is in flight.
-  func holds(_ key: UInt64) -> Bool { underway[key] != nil }
+  func holds(_ key: UInt64) -> Bool { underway[key] != nil || older[key] != nil }
 
   /// Registers a received message and matches it to a send.
   mutating func take(_ key: UInt64) -> Arrival {
+    if let count: UInt32 = older[key] {
+      older[key] = count == 1 ? nil : count - 1
+      return .sent
+    }
     guard let count = underway[key] else { return arrived.contains(key) ? .again : .unknown }
     underway[key] = count == 1 ? nil : count - 1
-    arrived.insert(key)
+    if !isBounded { arrived.insert(key) }
     return .sent
   }
 }

@@ -14,11 +14,11 @@ extension MergeError: CustomStringConvertible {
   /// A one-line description that includes the file names.
   package var description: String {
     switch self {
-    case .nothing: "there is no recording"
+    case .nothing: "no recordings were given"
     case .otherFastPath(let with, let without):
-      "\(with) is of a cluster with the fast track, and \(without) of one without it: they do not belong together"
+      "\(with) uses the fast track and \(without) does not, so they do not belong together"
     case .overlap(let node, let one, let other):
-      "\(one) and \(other) are both of node \(node), at the same time: they are of two clusters"
+      "\(one) and \(other) both record node \(node) at the same time; expected each node once, from one cluster"
     }
   }
 }

@@ -21,7 +21,7 @@ extension MergeReport {
   public var lines: [String] {
     var lines = nodes.flatMap { [$0.line] + $0.gaps.map { "    unknown: \($0)" } }
     lines.append("\(Self.counted(matchedCount, "message")) arrived as sent")
-    if repeatedCount > 0 { lines.append("\(Self.counted(repeatedCount, "message")) arrived again") }
+    if repeatedCount > 0 { lines.append("\(Self.counted(repeatedCount, "message")) arrived more than once") }
     if strangerCount > 0 {
       lines.append("\(Self.counted(strangerCount, "message")) came from nodes that were not being recorded")
     }

@@ -34,7 +34,8 @@ package struct RecordingMerge: Sendable {
       throw first.heading.config.enableFastPath ? .otherFastPath(first.name, other.name) : .otherFastPath(other.name, first.name)
     }
     fastPath = first.heading.config.enableFastPath
-    mail = InFlightMessages(comparesPayloads: recordings.allSatisfy { $0.heading.hashesPayloads == first.heading.hashesPayloads })
+    mail = InFlightMessages(
+      comparesPayloads: recordings.allSatisfy { $0.heading.hashesPayloads == first.heading.hashesPayloads }, isBounded: first.isStream)
     for id in Set(recordings.map(\.heading.config.id)).sorted() {
       let own = recordings.filter { $0.heading.config.id == id }.sorted {
         ($0.heading.recorderStart, $0.heading.inputCount) < ($1.heading.recorderStart, $1.heading.inputCount)

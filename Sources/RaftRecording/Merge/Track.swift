@@ -29,7 +29,7 @@ struct Track: Sendable {
   /// Whether a live stream has been fully consumed and is waiting for data. Stored because computing it would copy the track.
   private(set) var isDrained = false
 
-  private var files: ArraySlice<Recording>
+  private var files: [Recording]
   private var current: Recording?
   private var replay: NodeReplay?
   /// The final state of the previous recording, kept in case the next one continues from it.
@@ -40,7 +40,7 @@ struct Track: Sendable {
   /// - Parameter files: The node's recordings, oldest first.
   init(_ id: NodeID, _ files: [Recording], _ mail: InFlightMessages) {
     self.id = id
-    self.files = files[...]
+    self.files = files
     report = MergeReport.NodeReport(id: id, times: files[0].time...files[0].time)
     report.fileCount = files.count
     fetch(mail)
@@ -134,8 +134,8 @@ struct Track: Sendable {
   }
 
   private static func words(forGapBefore name: String, isSameLife: Bool, _ missing: UInt64?) -> String {
-    if !isSameLife { return "what it did between its end and its next start, before \(name)" }
-    return missing.map { "\($0) inputs before \(name)" } ?? "what it did before \(name)"
+    if !isSameLife { return "the time until its restart, before \(name)" }
+    return missing.map { "\($0) inputs before \(name)" } ?? "the inputs before \(name)"
   }
 
   private mutating func openNext() {

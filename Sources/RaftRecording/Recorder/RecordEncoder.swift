@@ -13,6 +13,10 @@ struct RecordEncoder {
   private var batch = RecordBatch()
   /// The consumers for which the node's state was requested, or nil if no request is pending.
   private var asked: (forFile: Bool, forNewcomers: Bool)?
+  /// Whether a new file should start at the next opportunity.
+  private var isFileDue: Bool = false
+  /// Whether the last `Ready` may not have been written yet: until `advance()`, or with asynchronous writes until the next input.
+  private var isReadyOutstanding: Bool = false
 
   private var writer: RecordWriter
   private var inputCount: UInt64 = 0
@@ -42,7 +46,7 @@ struct RecordEncoder {
     // An unrequested state means a different or restarted node, so the existing streams can't continue.
     if asked == nil { endObservers() }
     let asked = asked ?? (forFile: true, forNewcomers: true)
-    self.asked = nil
+    (self.asked, isFileDue, isReadyOutstanding) = (nil, false, false)
     if !isRecording { time = max(now, time) }
     if !isRecording || asked.forFile { (firstIndex, snapshotIndex) = (node.storage.firstIndex(), node.storage.snapshot().index) }
     var heading = RecordingHeader(config: node.replica.config, node: node)
@@ -66,8 +70,14 @@ struct RecordEncoder {
   mutating func note(_ input: NodeInput, _ replica: inout Replica) -> Bool {
     inputCount += 1
     if isRecording { record(input, &replica) }
-    let isFileDue = file?.isDue(atInput: inputCount) ?? false
-    asked = isFileDue || !newcomers.isEmpty ? (isFileDue, !newcomers.isEmpty) : nil
+    switch input {
+    case .ready: isReadyOutstanding = true
+    case .advance: isReadyOutstanding = false
+    default: if replica.config.asyncStorageWrites { isReadyOutstanding = false }
+    }
+    if file?.isDue(atInput: inputCount) == true { isFileDue = true }
+    // While a Ready is outstanding, storage may lack its write, and a replay from that state would never see it.
+    asked = !isReadyOutstanding && (isFileDue || !newcomers.isEmpty) ? (isFileDue, !newcomers.isEmpty) : nil
     return asked != nil
   }
 
@@ -95,7 +105,7 @@ struct RecordEncoder {
 
   /// Stops recording because the node's state couldn't be read. The node keeps running.
   mutating func stop(_ reason: String) {
-    asked = nil
+    (asked, isFileDue) = (nil, false)
     file?.stop(reason)
     endObservers()
   }

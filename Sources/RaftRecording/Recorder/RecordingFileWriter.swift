@@ -37,8 +37,7 @@ struct RecordingFileWriter {
     records = RecordFrames()
     records.append(heading)
     if records.bytes.count > options.bytesMax / 2 {
-      let size = "\(records.bytes.count) bytes, of \(options.bytesMax) that the recordings may have together"
-      return stop("the node's state takes \(size)")
+      return stop("the node's state takes \(records.bytes.count) bytes, more than half of the limit of \(options.bytesMax)")
     }
     headingByteCount = records.bytes.count
     do throws(FileCalls.Failure) {
@@ -49,7 +48,7 @@ struct RecordingFileWriter {
     isRecording = true
     if problem != nil {
       problem = nil
-      options.report?("records again")
+      options.report?("recording resumed")
     }
   }
 
@@ -63,11 +62,11 @@ struct RecordingFileWriter {
   /// Stops recording and reports the reason. The node keeps running.
   mutating func stop(_ reason: String) {
     let isNews = problem == nil
-    problem = "does not record: \(reason)"
+    problem = "recording paused: \(reason)"
     isRecording = false
     records = RecordFrames()
     ring?.close()
-    if isNews { options.report?("does not record: \(reason)") }
+    if isNews { options.report?("recording paused: \(reason)") }
   }
 
   /// Writes the buffered records to the file.

@@ -24,7 +24,7 @@ package struct NodeReplay: Sendable {
     if !input.isReading { inputCount += 1 }
     guard let ready else { return nil }
     do throws(StorageError) { try node.storage.write(ready.storageWrite) } catch {
-      throw impossible("what it wrote does not fit what its storage held: \(error)")
+      throw impossible("its storage rejects a write: \(error)")
     }
     return ready
   }

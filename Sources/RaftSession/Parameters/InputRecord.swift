@@ -19,7 +19,7 @@ package struct InputReader {
 
   /// Returns nil for an ID outside the valid range.
   mutating func readNode() -> NodeID? {
-    guard let node = reader.readNumber().map({ NodeID($0) }), (1...NodeID(ClusterSettings.nodeCountMax)).contains(node) else { return nil }
+    guard let node = reader.readNumber().map({ NodeID($0) }), (1...ClusterSettings.nodeIDMax).contains(node) else { return nil }
     return node
   }
 }

@@ -28,18 +28,23 @@ package struct LinksParameter: InputParameter {
 
   package func encode(_ held: [Link], to record: inout InputRecord) {
     record.writer.write(number: UInt64(held.count))
-    for link in held { record.writer.write(byte: UInt8(link.from.value << 4 | link.to.value)) }
+    for link in held {
+      // A link takes one byte, or a zero and both IDs if they don't fit.
+      let fits: Bool = max(link.from, link.to) < 16
+      record.writer.write(byte: fits ? UInt8(link.from.value << 4 | link.to.value) : 0)
+      if !fits { for node in [link.from, link.to] { record.writer.write(number: node.value) } }
+    }
   }
 
   package func decode(_ record: inout InputReader) -> [Link]? {
-    let side = ClusterSettings.nodeCountMax
-    guard let count = record.reader.readNumber(), count <= UInt64(side * side) else { return nil }
+    guard let count = record.reader.readNumber() else { return nil }
     var links: [Link] = []
     for _ in 0..<count {
       guard let ends = record.reader.readByte() else { return nil }
-      let link = Link(from: NodeID(ends >> 4), to: NodeID(ends & 15))
-      guard (1...NodeID(side)).contains(link.from), (1...NodeID(side)).contains(link.to) else { return nil }
-      links.append(link)
+      guard let from: NodeID = ends == 0 ? record.readNode() : NodeID(ends >> 4).ifAny,
+        let to: NodeID = ends == 0 ? record.readNode() : NodeID(ends & 15).ifAny
+      else { return nil }
+      links.append(Link(from: from, to: to))
     }
     return links
   }

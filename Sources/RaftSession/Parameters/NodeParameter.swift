@@ -75,7 +75,7 @@ package struct OptionalNodeParameter: InputParameter {
   package func encode(_ held: NodeID?, to record: inout InputRecord) { record.writer.write(number: (held ?? Self.allNodes).value) }
 
   package func decode(_ record: inout InputReader) -> NodeID?? {
-    guard let node = record.reader.readNumber().map({ NodeID($0) }), node <= NodeID(ClusterSettings.nodeCountMax) else { return nil }
+    guard let node = record.reader.readNumber().map({ NodeID($0) }), node <= ClusterSettings.nodeIDMax else { return nil }
     return .some(node == Self.allNodes ? nil : node)
   }
 }

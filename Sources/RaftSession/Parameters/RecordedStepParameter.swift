@@ -53,7 +53,7 @@ extension RecordedStep {
   }
 
   fileprivate init?(reading reader: inout ByteReader) {
-    guard let node = reader.readNumber().map({ NodeID($0) }), (1...NodeID(ClusterSettings.nodeCountMax)).contains(node),
+    guard let node = reader.readNumber().map({ NodeID($0) }), (1...ClusterSettings.nodeIDMax).contains(node),
       let time = reader.readNumber(),
       time <= .max / 2, let code = reader.readByte(), let event = Event(code, reading: &reader, node)
     else { return nil }
@@ -77,7 +77,7 @@ extension RecordedStep.Event {
       self = .ends(reason)
     case 12:
       guard let order = reader.readText().flatMap(ClusterOrder.init),
-        order.namedNodes.allSatisfy({ $0 <= NodeID(ClusterSettings.nodeCountMax) })
+        order.namedNodes.allSatisfy({ $0 <= ClusterSettings.nodeIDMax })
       else { return nil }
       self = order.event
     default:

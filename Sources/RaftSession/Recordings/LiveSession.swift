@@ -12,6 +12,10 @@ package struct LiveSession: Sendable {
   private static let warmUpTime: UInt64 = 500_000
   /// How long to wait for nodes that have not sent a header.
   private static let beginningTimeMax: UInt64 = 2_000_000
+  /// How long to keep trying to connect before the first node has responded.
+  private static let connectTimeout: UInt64 = 5_000_000
+  /// How long a connected node may send nothing before its state is complete. Serializing a large state takes a while.
+  private static let stateTimeout: UInt64 = 60_000_000
 
   /// The connection to one node.
   private struct Source {
@@ -20,12 +24,15 @@ package struct LiveSession: Sendable {
     var heading: [UInt8]? = []
     var node: NodeID?
     var heardAt: UInt64 = 0
+    /// When the current connection was opened, or nil if there is none.
+    var connectedAt: UInt64?
   }
 
   private var sources: [Source]
   private var merge: RecordingMerge?
   private var steps = RecordedSteps()
-  private var kinds: [NodeID: RecordedNodeTraits] = [:]
+  /// The node that each source last streamed.
+  private var kinds: [Int: RecordedNodeTraits] = [:]
   private var startedAt: UInt64?
   /// How many inputs were missed while connections were down.
   package private(set) var missingInputCount: UInt64 = 0
@@ -37,6 +44,15 @@ package struct LiveSession: Sendable {
 
   /// - Parameter names: The names of the nodes in error messages.
   package init(names: [String]) { sources = names.map { Source(name: $0) } }
+
+  /// Reports that a node has accepted a connection.
+  package mutating func connect(_ source: Int, at now: UInt64) { (sources[source].connectedAt, sources[source].heardAt) = (now, now) }
+
+  /// Whether ``run(at:)`` may still return a run. The clock must have started at the first attempt to connect.
+  package func isWorthWaiting(at now: UInt64) -> Bool {
+    if startedAt != nil || now < Self.connectTimeout { return true }
+    return sources.contains { ($0.connectedAt ?? .max) < Self.connectTimeout && now < $0.heardAt + Self.stateTimeout }
+  }
 
   /// Adds bytes from a node.
   ///
@@ -59,8 +75,9 @@ package struct LiveSession: Sendable {
 
   private mutating func begin(_ recording: Recording, from source: Int, at now: UInt64) throws {
     let id = recording.heading.config.id
-    kinds[id] = RecordedNodeTraits(recording.heading)
-    _ = try RecordedNodeTraits.settings(for: kinds.values.map { $0 })
+    let all: [Int: RecordedNodeTraits] = kinds.merging([source: RecordedNodeTraits(recording.heading)]) { $1 }
+    _ = try RecordedNodeTraits.settings(for: Array(all.values))
+    kinds = all
     if merge == nil { merge = try RecordingMerge([recording]) } else { try merge?.add(recording) }
     (sources[source].heading, sources[source].node) = (nil, id)
     if startedAt == nil { startedAt = now }
@@ -71,7 +88,7 @@ package struct LiveSession: Sendable {
     if sources[source].heading == nil, let node = sources[source].node {
       _ = merge?.changeStream(of: node) { $0.end(because: reason) }
     }
-    sources[source].heading = []
+    (sources[source].heading, sources[source].connectedAt) = ([], nil)
   }
 
   /// An empty run with the cluster's settings, or nil until they are known.

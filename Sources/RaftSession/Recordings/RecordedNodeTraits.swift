@@ -20,10 +20,12 @@ struct RecordedNodeTraits: Sendable {
   /// - Throws: If the screen can't show these nodes together.
   static func settings(for kinds: [RecordedNodeTraits]) throws(RecordedSession.Problem) -> ClusterSettings {
     let nodes = Set(kinds.flatMap(\.nodes)).sorted()
-    let countMax = NodeID(ClusterSettings.nodeCountMax)
-    if let other = nodes.last(where: { $0 == 0 || $0 > countMax }) {
-      throw .init(
-        description: "node \(other) cannot be shown: the screen supports nodes 1 to \(countMax); fastraft open --check accepts any")
+    let (countMax, idMax): (Int, NodeID) = (ClusterSettings.nodeCountMax, ClusterSettings.nodeIDMax)
+    if let other = nodes.last(where: { $0 == 0 || $0 > idMax }) {
+      throw .init(description: "node \(other) cannot be shown: the screen supports IDs 1 to \(idMax); fastraft open --check accepts any")
+    }
+    if nodes.count > countMax {
+      throw .init(description: "\(nodes.count) nodes cannot be shown: the screen supports \(countMax); fastraft open --check accepts any")
     }
     if Set(kinds.map(\.config.asyncStorageWrites)).count > 1 {
       throw .init(
@@ -33,11 +35,11 @@ struct RecordedNodeTraits: Sendable {
       throw .init(
         description: "some recordings hold payloads and others do not; the screen cannot mix them, but fastraft open --check can")
     }
-    return kinds[0].settings(nodeCount: Int(nodes.last ?? 1))
+    return kinds[0].settings.showing(nodes)
   }
 
-  private func settings(nodeCount: Int) -> ClusterSettings {
-    var settings = ClusterSettings(nodeCount: nodeCount, seed: 1, fastPath: config.enableFastPath)
+  private var settings: ClusterSettings {
+    var settings = ClusterSettings(seed: 1, fastPath: config.enableFastPath)
     settings.isRecorded = true
     settings.electionTicks = config.electionTicks
     settings.heartbeatTicks = config.heartbeatTicks
@@ -50,6 +52,17 @@ struct RecordedNodeTraits: Sendable {
     settings.appendsEagerly = config.appendsEagerly
     settings.avoidsStalls = config.avoidsStalls
     settings.messageBytesMax = config.sizePerMessageMax
+    return settings
+  }
+}
+
+extension ClusterSettings {
+  /// These settings with a row for each of the nodes, which must be sorted. Further nodes get one when their recording begins.
+  func showing(_ nodes: [NodeID]) -> ClusterSettings {
+    guard let last: NodeID = nodes.last else { return self }
+    var settings: ClusterSettings = self
+    settings.recordedIDs = last > NodeID(Self.nodeCountMax) ? Array(nodes.suffix(Self.nodeCountMax)) : []
+    settings.nodeCount = settings.recordedIDs.isEmpty ? Int(last) : settings.recordedIDs.count
     return settings
   }
 }

@@ -1,3 +1,4 @@
+import Raft
 import RaftSimulation
 import TextFormats
 
@@ -20,6 +21,7 @@ package enum ScenarioSettings {
     .flag("eager", \.appendsEagerly, "The leader appends a fast proposal at once, without waiting for votes."),
     .flag("avoid-stalls", \.avoidsStalls, "A proposer that lags or was removed uses the classic track."),
     .flag("recorded", \.isRecorded, "The run comes from recordings of real nodes."),
+    .recordedIDs,
     .number("election", 2...1000, \.electionTicks, units: ticks, "The election timeout, in ticks."),
     .number("heartbeat", 1...999, \.heartbeatTicks, units: ticks, "The heartbeat interval, in ticks."),
     .duration("tick", 1...60_000_000, \.tickMicroseconds, "The length of a tick."),
@@ -76,6 +78,10 @@ package enum ScenarioSettings {
       throw CommandSyntaxError(
         "nodes=\(settings.nodeCount) plus learners=\(settings.learnerCount) is too many",
         expected: "at most \(ClusterSettings.nodeCountMax) together")
+    }
+    let ids: [NodeID] = settings.recordedIDs
+    if !ids.isEmpty && (!settings.isRecorded || ids.count != settings.nodeCount || ids != Set(ids).sorted()) {
+      throw CommandSyntaxError("ids does not fit the other settings", expected: "recorded, and one ID for each node in ascending order")
     }
     if settings.bootstrap && settings.learnerCount > 0 {
       throw CommandSyntaxError("bootstrap cannot create learners", expected: "no learners setting; add them later with: learner NODE")
@@ -156,6 +162,13 @@ extension ClusterOption {
       settings.seed = seed
     },
     text: { "seed=\($0.seed)" })
+
+  fileprivate static let recordedIDs: ClusterOption = ClusterOption(
+    name: "ids", usage: "ids=ID,…", help: "The IDs of recorded nodes, if they are not numbered from 1.",
+    read: { reader, settings throws(CommandSyntaxError) in
+      repeat { settings.recordedIDs.append(try reader.nodeID()) } while reader.keyword.flatMap({ UInt64($0) }) != nil
+    },
+    text: { $0.recordedIDs.isEmpty ? nil : "ids=" + $0.recordedIDs.map { "\($0)" }.joined(separator: ",") })
 
   fileprivate static let mutants: ClusterOption = ClusterOption(
     name: "break", usage: "break=RULE,…", help: "Switches safety rules off, such as `M8`.",

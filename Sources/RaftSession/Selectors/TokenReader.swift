@@ -166,7 +166,7 @@ extension TokenReader {
     if keyword == "node" || keyword == "server" { position += 1 }
     guard let selector: NodeSelector = keyword.flatMap({ NodeSelector(keyword: $0[...]) }) else {
       attempted += ["leader", "follower"]
-      throw unexpected("a node (1 to \(ClusterSettings.nodeCountMax), S1, leader or follower)")
+      throw unexpected("a node (1, S1, leader or follower)")
     }
     position += 1
     return selector
@@ -177,7 +177,7 @@ extension TokenReader {
   package mutating func nodeID() throws(CommandSyntaxError) -> NodeID {
     if keyword == "node" || keyword == "server" { position += 1 }
     guard case .id(let id)? = keyword.flatMap({ NodeSelector(keyword: $0[...]) }) else {
-      throw unexpected("a node by number (1 to \(ClusterSettings.nodeCountMax))")
+      throw unexpected("a node by number")
     }
     position += 1
     return id

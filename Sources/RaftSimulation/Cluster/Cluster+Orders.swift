@@ -67,7 +67,7 @@ extension Cluster {
   /// Proposes a membership change at the leader and starts any new nodes that it adds.
   mutating func changeMembers(_ changes: [MemberChange], _ confChange: AnyConfChange, at asked: NodeID? = nil, fact: (NodeID) -> Fact) {
     let last = NodeID(ClusterSettings.nodeCountMax)
-    if changes.contains(where: { !(1...last).contains($0.node) }) {
+    if changes.contains(where: { !(1...last).contains($0.node) && self.position(of: $0.node) == nil }) {
       return noteImpossible("a simulated cluster has the nodes S1 to \(nodeName(last)) only")
     }
     guard let (leader, position) = self.asked(asked) else { return }

@@ -103,6 +103,7 @@ public struct Cluster: Sendable {
 
   /// The cluster's initial configuration.
   package var initialConfState: ConfState {
+    if !settings.recordedIDs.isEmpty { return ConfState(voters: settings.recordedIDs) }
     let learners = (0..<settings.learnerCount).map { NodeID(settings.nodeCount + 1 + $0) }
     return ConfState(voters: (1...settings.nodeCount).map(NodeID.init), learners: learners)
   }

@@ -31,13 +31,7 @@ extension Network {
   public func isCut(_ link: Link) -> Bool { cuts[link] }
 
   /// The cut links, sorted.
-  public var cutLinks: [Link] {
-    var links: [Link] = []
-    for from in 1..<NodeID(LinkTable<Bool>.side) {
-      for to in 1..<NodeID(LinkTable<Bool>.side) where cuts[Link(from: from, to: to)] { links.append(Link(from: from, to: to)) }
-    }
-    return links
-  }
+  public var cutLinks: [Link] { cuts.changedLinks }
 
   /// Returns whether the message is deliverable now and, if not, why. Being held takes precedence over other reasons.
   public func status(of message: InFlightMessage) -> MessageStatus { message.isHeld ? .held : passage(of: message) }
@@ -48,7 +42,8 @@ extension Network {
     if message.isSwallowed { return .swallowed }
     if cuts[message.link] { return .cutOff }
     if !blocked.isEmpty && blocked.contains(BlockedKind(link: message.link, kind: message.message.kind)) { return .cutOff }
-    return downNodes[Int(message.message.to)] ? .receiverDown : .inFlight
+    let receiver: Int = Int(message.message.to)
+    return receiver < downNodes.count && downNodes[receiver] ? .receiverDown : .inFlight
   }
 
   /// Returns the message with this number, if it is in flight. Takes linear time.
@@ -191,6 +186,7 @@ extension Network {
   }
 
   mutating func setDown(_ node: NodeID, _ isDown: Bool) {
+    while downNodes.count <= Int(node) { downNodes.append(false) }
     downNodes[Int(node)] = isDown
   }
 

@@ -1,6 +1,10 @@
+import Raft
+
 /// The configuration of a simulated cluster, fixed for the whole run.
 public struct ClusterSettings: Hashable, Sendable {
   public static let nodeCountMax = 9
+  /// The highest ID that a recorded node may have. Simulated nodes are numbered up to ``nodeCountMax``.
+  package static let nodeIDMax: NodeID = 999
 
   /// The initial number of voters, from 1 to ``nodeCountMax``.
   public var nodeCount: Int
@@ -54,6 +58,8 @@ public struct ClusterSettings: Hashable, Sendable {
   public var avoidsStalls = false
   /// Whether the cluster replays recordings. If so, each node's state is unknown until its recording begins.
   public var isRecorded = false
+  /// The IDs of the initial voters of a recorded cluster, in ascending order. Empty if they are 1 to `nodeCount`.
+  package var recordedIDs: [NodeID] = []
   /// Whether nodes record their decisions, from which explanations are generated. Soak runs turn this off.
   public var recordsDecisions = true
 

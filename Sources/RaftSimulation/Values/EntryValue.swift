@@ -69,8 +69,16 @@ extension EntryValue {
     }
   }
 
+  /// Real nodes store values of megabytes, which would take too long to decode for every frame.
+  private static let tagByteCountMax: Int = 1024
+
   /// Returns the bytes as text if they are printable, otherwise in hexadecimal.
   private static func tag(of bytes: [UInt8]) -> String {
+    if bytes.count > tagByteCountMax {
+      // Don't cut before a UTF-8 continuation byte.
+      let end: Int = (tagByteCountMax - 3...tagByteCountMax).last { bytes[$0] & 0xC0 != 0x80 } ?? tagByteCountMax
+      return tag(of: Array(bytes[..<end])) + "…"
+    }
     if let text = text(in: bytes[...]) ?? text(behindLabelIn: bytes) { return text }
     return "0x"
       + bytes.map { byte in

@@ -2,7 +2,7 @@ import ArgumentParser
 import RaftSession
 import UserFiles
 
-/// `fastraft attach`: a cluster that runs, on the screen.
+/// `fastraft attach`: shows a running cluster on the screen.
 struct AttachCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "attach",
@@ -10,25 +10,25 @@ struct AttachCommand: ParsableCommand {
     usage:
       "fastraft attach <host:port> ... [--plain] [--orders <host:port> --token-file <path>] [--certificate <path> --key <path> --authority <path>]",
     discussion: """
-      An address is a node's port for observers. fastraft serve --nodes 3 opens one for each of its nodes and prints this command. \
-      The screen goes with the cluster. You can go back while the cluster runs. As soon as you act, you are in a simulation \
-      that begins there; the cluster itself does not notice. Nodes on other machines ask for a certificate, or are reached with \
+      Each address is a node's observer port. fastraft serve --nodes 3 opens one for each node and prints this command. \
+      The screen follows the cluster, and you can step back through recent events while it runs. Any action starts a simulation \
+      from that point, which does not affect the cluster. To reach a node on another machine, use a certificate or a tunnel such as \
       ssh -L 7201:127.0.0.1:7201 HOST.
 
-      With --orders your keys act on the real nodes, as long as you are at the newest event. The nodes must have been started with \
+      With --orders, keys act on the real nodes while you are at the latest event. The nodes must have been started with \
       --allow-faults.
       """)
 
-  @Argument(help: ArgumentHelp("The ports for observers, one of each node.", valueName: "host:port"))
+  @Argument(help: ArgumentHelp("The observer port of each node.", valueName: "host:port"))
   var addresses: [String]
 
-  @Flag(name: .long, help: "Print what happens as lines of text instead of a screen, until you end it.")
+  @Flag(name: .long, help: "Print events as lines of text until interrupted, instead of opening the screen.")
   var plain = false
 
-  @Option(help: ArgumentHelp("Where nodes take orders for faults. The option may be repeated.", valueName: "host:port"))
+  @Option(help: ArgumentHelp("A port that accepts fault commands. Repeatable.", valueName: "host:port"))
   var orders: [String] = []
 
-  @Option(help: ArgumentHelp("The file with the token that the nodes ask for with an order.", valueName: "path"), completion: .file())
+  @Option(help: ArgumentHelp("The file that contains the token for fault commands.", valueName: "path"), completion: .file())
   var tokenFile: String?
 
   @OptionGroup var certificates: CertificateOptions
@@ -39,10 +39,8 @@ struct AttachCommand: ParsableCommand {
 
   func validate() throws {
     if orders.isEmpty != (tokenFile == nil) { throw ValidationError("attach: expected --orders and --token-file together") }
-    if plain && !orders.isEmpty { throw ValidationError("attach: --orders is for the screen; it is not accepted with --plain") }
-    if plain && audience.isGiven {
-      throw ValidationError("attach: --present and --autoplay are for the screen; they are not accepted with --plain")
-    }
+    if plain && !orders.isEmpty { throw ValidationError("attach: --orders cannot be used with --plain") }
+    if plain && audience.isGiven { throw ValidationError("attach: --present and --autoplay cannot be used with --plain") }
   }
 
   func run() throws {

@@ -2,13 +2,13 @@ import ArgumentParser
 
 /// The TLS files with which `attach` authenticates to nodes.
 struct CertificateOptions: ParsableArguments {
-  @Option(help: ArgumentHelp("Your certificate in PEM, for nodes that ask for one.", valueName: "path"), completion: .file())
+  @Option(help: ArgumentHelp("Your certificate as a PEM file, for nodes that use TLS.", valueName: "path"), completion: .file())
   var certificate: String?
 
-  @Option(help: ArgumentHelp("The key of the certificate in PEM.", valueName: "path"), completion: .file())
+  @Option(help: ArgumentHelp("The certificate's private key, as a PEM file.", valueName: "path"), completion: .file())
   var key: String?
 
-  @Option(help: ArgumentHelp("The certificate of the nodes' authority in PEM.", valueName: "path"), completion: .file())
+  @Option(help: ArgumentHelp("The nodes' certificate authority, as a PEM file.", valueName: "path"), completion: .file())
   var authority: String?
 
   func validate() throws {

@@ -63,7 +63,7 @@ final class HTTPExchange {
     let words: [Substring] = String(decoding: response[..<gap.lowerBound], as: UTF8.self).lowercased().split(whereSeparator: \.isWhitespace)
     func header(_ name: String) -> String? { words.drop { $0 != "\(name):" }.dropFirst().first.map(String.init) }
     guard let status: Int = words.dropFirst().first.flatMap({ Int($0) }), let length: Int = header("content-length").flatMap({ Int($0) })
-    else { return .failed("does not answer as a node does") }
+    else { return .failed("sent an invalid HTTP response") }
     let body: ArraySlice<UInt8> = response[gap.upperBound...]
     if body.count < length { return nil }
     etag = header("etag")

@@ -3,22 +3,22 @@ import TerminalUI
 import UserFiles
 
 extension LiveFeed {
-  /// Shows the cluster on the screen until a person quits.
+  /// Shows the cluster on the screen until the user quits.
   ///
   /// - Parameters:
-  ///   - orders: where the nodes take orders, if they do.
-  ///   - hint: what a person may want to do first.
+  ///   - orders: sends fault commands, if the nodes accept them.
+  ///   - hint: an example command that writes a value.
   consuming func show(title: String, _ setting: ScreenSetting, _ audience: AudienceOptions, orders: OrderSender?, hint: String? = nil)
     throws
   {
     var feed = self
     var model = ClusterScreen(run: try feed.begin(), title: title, setting: setting)
     try model.begin(with: audience, setting.configuration)
-    if let hint { model.report("write a value: \(hint)") }
+    if let hint { model.report("To write a value: \(hint)") }
     try orders?.check()
     feed.takesOrders = orders != nil
     _ = model.follow([], feed.state)
-    if orders != nil { model.report("Keys act on the real nodes. In the past they act in a simulation.") }
+    if orders != nil { model.report("Keys act on the real nodes. If you step back, they start a simulation instead.") }
     var loop = try ScreenLoop(model: model, setting: setting)
     loop.feed = { model in
       do {

@@ -3,23 +3,27 @@ import Presentation
 import RaftSession
 import RaftSimulation
 
-/// What nodes that run tell, from their connections to the screen.
+/// Reads the streams of running nodes and turns them into events.
 struct LiveFeed {
-  /// How long nodes have time to appear, in microseconds.
-  private static let beginningTimeMax: UInt64 = 5_000_000
+  /// The most reads from one connection in a poll, so that a large state doesn't freeze the screen.
+  private static let readCountMax: Int = 16
+  /// The interval between progress reports while the nodes send their state, in microseconds.
+  private static let progressInterval: UInt64 = 5_000_000
 
-  /// Whether the nodes take orders from whoever watches.
-  var takesOrders = false
+  /// Whether the screen can send fault commands to the nodes.
+  var takesOrders: Bool = false
   private var connections: [NodeConnection]
   private var session: LiveSession
-  private let start = ContinuousClock.now
-  /// Why a node is not there, by its place.
-  private var troubles: [Int: String] = [:]
+  private let start: ContinuousClock.Instant = .now
+  /// Why each connection was last closed, by its position.
+  private var failures: [Int: String] = [:]
+  /// The number of bytes that the last poll read.
+  private var polledByteCount: Int = 0
 
   /// - Parameters:
-  ///   - addresses: the nodes' ports for observers.
-  ///   - certificates: options of `fastraft-node`, where the nodes ask for certificates.
-  /// - Throws: ``Failure`` for an address that is none.
+  ///   - addresses: the nodes' observer ports.
+  ///   - certificates: the TLS options for `fastraft-node`, if the nodes require TLS.
+  /// - Throws: ``Failure`` for an invalid address.
   init(addresses: [String], certificates: [String]? = nil) throws {
     let relay = try certificates.map { (program: try NodeExecutable.path(for: "attach with certificates"), options: $0) }
     connections = try addresses.map { NodeConnection(to: try HostAddress($0), through: relay) }
@@ -28,60 +32,73 @@ struct LiveFeed {
 
   private var now: UInt64 { UInt64((ContinuousClock.now - start) / .microseconds(1)) }
 
-  /// What has happened since the last call.
+  /// The events since the last call.
   ///
   /// - Throws: ``Failure`` for nodes that cannot be shown together.
   mutating func events() throws -> [RecordedStep] {
-    let now = now
-    if !session.isBehind { for position in connections.indices { try listen(position, at: now) } }
+    polledByteCount = 0
+    if !session.isBehind { for position in connections.indices { try read(position) } }
     return session.events(at: now)
   }
 
-  /// Whether more has come than the last events.
-  var isBehind: Bool { session.isBehind }
+  /// Whether more input is probably waiting, so that the caller should poll again at once.
+  var isBehind: Bool { session.isBehind || polledByteCount >= 1 << 16 }
 
-  private mutating func listen(_ position: Int, at now: UInt64) throws {
-    switch connections[position].look(at: now) {
-    case .nothing: break
-    case .bytes(let bytes):
-      troubles[position] = nil
-      do {
-        if try session.take(bytes, from: position, at: now) { return }
-        lose(position, because: "what it has told makes no sense")
-        connections[position].restart(at: now)
-      } catch {
-        lose(position, because: "\(error)")
-        connections[position].restart(at: now)
-        throw Failure.unusable("\(error)")
+  private mutating func read(_ position: Int) throws {
+    for _ in 0..<Self.readCountMax {
+      switch connections[position].poll(at: now) {
+      case .nothing: return
+      case .connected: return session.connect(position, at: now)
+      case .bytes(let bytes): try take(bytes, from: position)
+      case .ended(let reason): return lose(position, because: reason)
       }
-    case .ended(let reason): lose(position, because: reason)
+    }
+  }
+
+  private mutating func take(_ bytes: [UInt8], from position: Int) throws {
+    failures[position] = nil
+    polledByteCount += bytes.count
+    do {
+      if try session.take(bytes, from: position, at: now) { return }
+      lose(position, because: "its stream cannot be replayed")
+      connections[position].restart(at: now)
+    } catch {
+      lose(position, because: "\(error)")
+      connections[position].restart(at: now)
+      throw Failure.unusable("\(error)")
     }
   }
 
   private mutating func lose(_ position: Int, because reason: String) {
     session.lose(position, because: reason)
-    troubles[position] = reason
+    failures[position] = reason
   }
 
   /// Waits until the cluster can be shown.
   ///
-  /// - Returns: the run with what has happened so far.
-  /// - Throws: ``Failure`` where no node is there in time.
+  /// - Returns: the run with the events so far.
+  /// - Throws: ``Failure`` if no node responds.
   mutating func begin() throws -> Run {
-    var events: [RecordedStep] = []
-    while now < Self.beginningTimeMax {
-      events += try self.events()
-      if var run = session.run(at: now) {
-        for event in events { run.follow(event) }
+    var steps: [RecordedStep] = []
+    var byteCount: Int = 0
+    var reportAt: UInt64 = Self.progressInterval
+    while session.isWorthWaiting(at: now) {
+      if now > reportAt + 1_000_000 {
+        Output.error("fastraft: waiting for the nodes to send their state; \(byteCount / 1_000_000) MB so far")
+        reportAt = now + Self.progressInterval
+      }
+      steps += try events()
+      byteCount += polledByteCount
+      if var run: Run = session.run(at: now) {
+        for step in steps { run.follow(step) }
         return run
       }
-      usleep(10_000)
+      if !isBehind { usleep(10_000) }
     }
-    let reasons = connections.indices.map { "\(connections[$0].address.text) \(troubles[$0] ?? "says nothing")" }
+    let reasons: [String] = connections.indices.map { "\(connections[$0].address.text): \(failures[$0] ?? "timed out")" }
     throw Failure.unusable("no node can be observed: " + reasons.joined(separator: "; "))
   }
 
-  /// What is known beside the events.
   var state: LiveState {
     LiveState(lagMilliseconds: Int(session.lag(at: now) / 1000), missingInputCount: session.missingInputCount, takesOrders: takesOrders)
   }

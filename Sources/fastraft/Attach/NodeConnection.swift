@@ -4,8 +4,10 @@ import RaftRecording
 /// The connection to an observed node, which is reopened whenever it closes.
 struct NodeConnection {
   /// What has happened since the last poll.
-  enum News {
+  enum Event {
     case nothing
+    /// The handshake was sent. The node may need a while to send its state.
+    case connected
     case bytes([UInt8])
     case ended(String)
   }
@@ -14,7 +16,7 @@ struct NodeConnection {
     case waiting(until: UInt64)
     case connecting(StreamSocket)
     /// The handshake was sent, and nothing has arrived yet.
-    case greeted(StreamSocket)
+    case awaitingReply(StreamSocket)
     case streaming(StreamSocket)
   }
 
@@ -31,7 +33,7 @@ struct NodeConnection {
 
   init(to address: HostAddress, through relay: (program: String, options: [String])?) { (self.address, self.relay) = (address, relay) }
 
-  mutating func look(at now: UInt64) -> News {
+  mutating func poll(at now: UInt64) -> Event {
     switch state {
     case .waiting(let time):
       if now < time { return .nothing }
@@ -44,10 +46,10 @@ struct NodeConnection {
       do {
         guard try socket.isConnected else { return .nothing }
         socket.send(ObserverHandshake.line)
-        state = .greeted(socket)
-        return .nothing
+        state = .awaitingReply(socket)
+        return .connected
       } catch { return end(because: "\(error)", at: now) }
-    case .greeted(let socket): return take(from: socket, isFirst: true, at: now)
+    case .awaitingReply(let socket): return take(from: socket, isFirst: true, at: now)
     case .streaming(let socket): return take(from: socket, isFirst: false, at: now)
     }
   }
@@ -60,7 +62,7 @@ struct NodeConnection {
   /// Closes the connection, and reconnects after a delay.
   mutating func restart(at now: UInt64) { _ = end(because: "", at: now) }
 
-  private mutating func take(from socket: StreamSocket, isFirst: Bool, at now: UInt64) -> News {
+  private mutating func take(from socket: StreamSocket, isFirst: Bool, at now: UInt64) -> Event {
     switch socket.receive(countMax: Self.byteCountMax) {
     case .nothing: return .nothing
     case .bytes(let bytes):
@@ -68,7 +70,7 @@ struct NodeConnection {
       state = .streaming(socket)
       return .bytes(bytes)
     case .ended(let reason):
-      let silence = "hangs up without a word; expected a port for observers, as fastraft serve names them"
+      let silence = "closed the connection without a reply; expected an observer port, as printed by fastraft serve"
       return end(because: reason ?? (isFirst ? silence : "the connection to it has ended"), at: now)
     }
   }
@@ -76,12 +78,12 @@ struct NodeConnection {
   /// Describes a reply that is not a recording.
   private static func refusal(_ bytes: [UInt8]) -> String {
     let line = String(decoding: bytes.prefix { $0 != 10 && $0 != 13 }.prefix(200), as: UTF8.self)
-    return line.hasPrefix("refused: ") ? line : "is no port for observers: it says \"\(line)\""
+    return line.hasPrefix("refused: ") ? line : "not an observer port; it replied \"\(line)\""
   }
 
-  private mutating func end(because reason: String, at now: UInt64) -> News {
+  private mutating func end(because reason: String, at now: UInt64) -> Event {
     switch state {
-    case .connecting(let socket), .greeted(let socket), .streaming(let socket): socket.hangUp()
+    case .connecting(let socket), .awaitingReply(let socket), .streaming(let socket): socket.hangUp()
     case .waiting: break
     }
     state = .waiting(until: now + Self.pause)

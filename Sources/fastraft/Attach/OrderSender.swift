@@ -36,8 +36,8 @@ struct OrderSender {
     let missing = order.nodes.filter { !obeying.contains($0) }
     if missing.isEmpty && !obeying.isEmpty { return }
     for answer in answers { _ = try answer.get() }
-    let part = obeying.isEmpty ? "" : "only \(nodeNames(obeying)) obeyed: "
-    throw Failure.unusable("\(part)no address of --orders leads to \(nodeNames(missing))")
+    let part = obeying.isEmpty ? "" : "applied only at \(nodeNames(obeying)): "
+    throw Failure.unusable("\(part)no --orders address reaches \(nodeNames(missing))")
   }
 
   /// - Returns: the nodes that the port has executed it for.

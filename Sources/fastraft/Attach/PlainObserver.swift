@@ -3,25 +3,41 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// `fastraft attach --plain`: what happens in a cluster that runs, line by line.
+/// `fastraft attach --plain`: prints the events of a running cluster, one per line.
 struct PlainObserver {
+  /// Printed events are needed only as context for the next ones.
+  private static let historyByteCountMax: Int = 32 << 20
+
   let names: MessageNames
 
-  /// Prints what has happened, and then whatever happens, until the program is ended.
+  /// Runs until the program is interrupted.
   func watch(_ feed: consuming LiveFeed) throws {
-    var feed = feed
-    var run = try feed.begin()
-    var printedCount = 0
+    var feed: LiveFeed = feed
+    var run: Run = try feed.begin()
+    var history: LiveHistory = LiveHistory(byteCountMax: Self.historyByteCountMax)
+    var printedCount: Int = 0
+    var discardedCount: Int = 0
     while true {
-      for event in try feed.events() { run.follow(event) }
-      if run.eventCount > printedCount { try printLines(of: printedCount + 1...run.eventCount, in: run) }
+      for step in try feed.events() {
+        history.follow(step, in: &run)
+        guard history.isFull else { continue }
+        try printEvents(after: printedCount, in: run, offset: discardedCount)
+        discardedCount += run.eventCount
+        history.discardOldEvents(of: &run)
+        discardedCount -= run.eventCount
+        printedCount = run.eventCount
+      }
+      try printEvents(after: printedCount, in: run, offset: discardedCount)
       printedCount = run.eventCount
       if !feed.isBehind { usleep(20_000) }
     }
   }
 
-  private func printLines(of events: ClosedRange<Int>, in run: Run) throws {
-    for line in names.render({ run.newsLines(of: events) }) {
+  /// - Parameter offset: Added to the event numbers, so that they keep rising when old events are discarded.
+  private func printEvents(after event: Int, in run: Run, offset: Int) throws {
+    guard event < run.eventCount else { return }
+    for var line in names.render({ run.newsLines(of: event + 1...run.eventCount) }) {
+      line.event += offset
       try Output.line("\(line.label)  \(line.node.map { nodeName($0) + " " } ?? "")\(line.text)")
     }
   }

@@ -9,11 +9,10 @@ struct ServeCommand: ParsableCommand {
     usage:
       "fastraft serve --nodes <number> [--allow-faults] [--no-screen] | fastraft serve --id <number> --members <list> --data <directory>",
     discussion: """
-      --nodes starts a whole cluster on this machine, keeps its nodes running, and shows them on the screen. They end with the screen. With \
-      --no-screen, or without a terminal, it prints where they are instead. --id starts one node. Clients use HTTP, for example with curl. \
-      With --allow-faults the keys of the screen kill real processes and cut real links. \
-      The program fastraft-node does the work, and has to be built once: \(NodeExecutable.buildCommand). \
-      fastraft-node --help lists all options.
+      --nodes starts a cluster on this machine, restarts any node that exits, and shows the cluster on the screen until you quit. With \
+      --no-screen, or without a terminal, it prints the nodes' addresses instead. --id starts one node. Clients use HTTP, for example \
+      with curl. With --allow-faults, keys on the screen kill real processes and cut real links. \
+      The nodes run fastraft-node, which is installed with fastraft. fastraft-node --help lists all options.
       """)
 
   private static let noScreen = "--no-screen"
@@ -25,9 +24,7 @@ struct ServeCommand: ParsableCommand {
     let program = try NodeExecutable.path(for: "serve")
     let options = options.filter { $0 != Self.noScreen }
     if wantsScreen { return try show(program, options) }
-    var arguments = (["fastraft-node"] + options).map { strdup($0) } + [nil]
-    execv(program, &arguments)
-    throw Failure.unusable("\(program): \(String(cString: strerror(errno)))")
+    try Subprogram.replaceThisProcess(with: program, options)
   }
 
   /// Whether a whole cluster is being started from a terminal.

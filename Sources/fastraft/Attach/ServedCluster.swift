@@ -7,7 +7,7 @@ struct ServedCluster {
   /// The text that precedes the addresses, and the example command, in its output.
   private static let (invitation, example) = ("fastraft attach ", "try: ")
 
-  private let process: pid_t
+  private let process: Subprogram
   private let input: Int32
   /// Its output, in an unlinked file.
   private let output: Int32
@@ -22,7 +22,7 @@ struct ServedCluster {
     input = ends[1]
     for descriptor in [output, input] { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
     defer { close(ends[0]) }
-    process = try NodeExecutable.start(program, options + ["--end-with-input"], files: [ends[0], output, output])
+    process = try Subprogram(program, options + ["--end-with-input"], files: [ends[0], output, output])
   }
 
   private static func unlinkedFile() throws -> Int32 {
@@ -39,15 +39,15 @@ struct ServedCluster {
   /// - Throws: ``Failure`` with its first line of output, if it exits instead.
   func addresses() throws -> [String] {
     for _ in 0..<Self.stepsMax {
-      let hasEnded = waitpid(process, nil, WNOHANG) != 0
+      let hasEnded = process.hasExited()
       let lines = printed.split(separator: "\n")
       if let addresses = rest(of: lines, after: Self.invitation) {
         return addresses.split(separator: " ").prefix { !$0.hasPrefix("--") }.map(String.init)
       }
-      if hasEnded { throw Failure.unusable("the nodes do not run: \(lines.first.map(String.init) ?? "they printed nothing")") }
+      if hasEnded { throw Failure.unusable("the cluster did not start: \(lines.first.map(String.init) ?? "no output")") }
       usleep(20_000)
     }
-    throw Failure.unusable("the nodes do not say where they can be observed")
+    throw Failure.unusable("the cluster did not print its observer addresses within 10 seconds")
   }
 
   /// The sender for fault commands, or nil if the nodes accept none. Call ``addresses()`` first.
@@ -60,7 +60,7 @@ struct ServedCluster {
   }
 
   /// Why the cluster or one of its nodes cannot run, or nil.
-  var failure: Failure? { printed.split(separator: "\n").first { $0.contains("Error: ") }.map { .unusable("the nodes do not run: \($0)") } }
+  var failure: Failure? { printed.split(separator: "\n").first { $0.contains("Error: ") }.map { .unusable("the cluster failed: \($0)") } }
 
   /// The supervisor's report of the first node that exited by itself.
   var unexpectedExit: String? { printed.split(separator: "\n").first { $0.hasSuffix("is started again") }.map(String.init) }
@@ -83,7 +83,7 @@ struct ServedCluster {
   /// Stops the nodes and waits for them.
   func end() {
     close(input)
-    waitpid(process, nil, 0)
+    process.waitUntilExit()
     close(output)
   }
 }

@@ -33,7 +33,7 @@ struct StreamSocket {
 
   private let descriptor: Int32
   /// The relay process, if there is one.
-  private let relay: pid_t?
+  private let relay: Subprogram?
 
   /// Starts connecting.
   ///
@@ -69,7 +69,7 @@ struct StreamSocket {
     _ = fcntl(ends[0], F_SETFL, O_NONBLOCK)
     Self.suppressSIGPIPE(ends[0])
     descriptor = ends[0]
-    relay = try NodeExecutable.start(program, options, files: [ends[1], ends[1], nowhere])
+    relay = try Subprogram(program, options, files: [ends[1], ends[1], nowhere])
   }
 
   /// Whether the connection is established.
@@ -105,9 +105,7 @@ struct StreamSocket {
 
   func hangUp() {
     close(descriptor)
-    guard let relay else { return }
-    kill(relay, SIGKILL)
-    waitpid(relay, nil, 0)
+    relay?.terminate()
   }
 
   private static func reason(_ error: Int32) -> String { String(cString: strerror(error)) }

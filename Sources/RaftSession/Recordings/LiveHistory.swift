@@ -1,0 +1,119 @@
+import Raft
+import RaftSimulation
+
+/// Bounds the memory of a run that follows a live cluster.
+///
+/// A run can't drop its oldest events, because its checkers, commit records and checkpoints all refer to them. So when it is three quarters
+/// full, a successor starts from the nodes' current state and follows along. When the run is full, the successor replaces it.
+///
+/// ```
+/// run         ●───────────────────────┤
+/// successor                     ●─────┼─────────────────┤
+/// ```
+///
+/// The caller may postpone the replacement while the user looks at old events. The full run then stops growing.
+package struct LiveHistory: Sendable {
+  /// The estimated memory of an event without its payloads, including its share of the checkpoints.
+  private static let bytesPerEvent: Int = 1024
+
+  private let byteCountMax: Int
+  private var byteCount: Int = 0
+  private var successor: Run?
+  private var successorByteCount: Int = 0
+  /// The link faults since the last `heal`. They are not part of any node's state, so a successor has to repeat them.
+  private var linkFaults: [RecordedStep] = []
+  /// The first violation, which outlives the event that caused it.
+  package private(set) var firstViolation: Violation?
+
+  package init(byteCountMax: Int = 128 << 20) { self.byteCountMax = byteCountMax }
+
+  /// Whether the run has stopped growing until ``discardOldEvents(of:)`` is called.
+  package var isFull: Bool { byteCount >= byteCountMax }
+
+  /// Appends an event.
+  ///
+  /// - Parameter staying: Whether the cursor stays in place even if it is at the end.
+  /// - Returns: The event's record, or nil if the run is full.
+  @discardableResult
+  package mutating func follow(_ step: RecordedStep, in run: inout Run, staying: Bool = false) -> EventRecord? {
+    let size: Int = Self.bytesPerEvent + step.payloadByteCount
+    if case .obeys(_, let links?) = step.event { if links == .heal { linkFaults = [] } else { linkFaults.append(step) } }
+    let successorRecord: EventRecord? = successor?.follow(step)
+    successorByteCount += size
+    let record: EventRecord? = isFull ? nil : run.follow(step, staying: staying)
+    if firstViolation == nil { firstViolation = (record ?? successorRecord)?.violations.first }
+    if record != nil {
+      byteCount += size
+      startSuccessorIfDue(of: run)
+    } else if successorByteCount >= byteCountMax / 2, let full: Run = successor {
+      startSuccessor(of: full)
+    }
+    return record
+  }
+
+  /// Replaces a full run with one that has only the newest events, numbered from 1, and no other branches.
+  package mutating func discardOldEvents(of run: inout Run) {
+    guard isFull, let next: Run = successor else { return }
+    (run, byteCount, successor) = (next, successorByteCount, nil)
+    startSuccessorIfDue(of: run)
+  }
+
+  private mutating func startSuccessorIfDue(of run: Run) {
+    if successor == nil && byteCount >= byteCountMax / 4 * 3 { startSuccessor(of: run) }
+  }
+
+  private mutating func startSuccessor(of run: Run) {
+    var end: Run = run
+    if !end.isAtLiveHead { end.checkout(0) }
+    let cluster: Cluster = end.cluster
+    // Nodes that were removed and have stopped are left out.
+    let members: [NodeID] = cluster.nodes.filter(\.isAlive).flatMap { [$0.id] + $0.confState.voters + $0.confState.learners }
+    let nodes: [NodeID] = Set(members).filter { (1...ClusterSettings.nodeIDMax).contains($0) }.sorted()
+    var next: Run = Run(settings: cluster.settings.showing(nodes))
+    for node in cluster.nodes {
+      for event in node.openingEvents { next.follow(RecordedStep(node: node.id, time: cluster.time, event: event)) }
+    }
+    for step in linkFaults { next.follow(step) }
+    (successor, successorByteCount) = (next, 0)
+  }
+}
+
+extension SimulatedNode {
+  /// The events that put a node of a new run into this node's state. Empty if that is unknown.
+  fileprivate var openingEvents: [RecordedStep.Event] {
+    guard var node: RawNode<MemoryStorage> = raft?.raw else { return [] }
+    // The new run won't see the Ready that started a pending write, so complete it now.
+    var applied: LogIndex = application.appliedIndex
+    for write in waitingWrites {
+      try? node.storage.write(write.storageWrite)
+      applied = max(applied, write.snapshot?.index ?? 0)
+    }
+    guard applied != node.replica.log.applied else { return [.begins(RecordedNode(node), .first)] }
+    // The application is ahead of what the node has been told. The first event positions the application, and the second the node.
+    var ahead: RawNode<MemoryStorage> = node
+    ahead.replica.log.applied = applied
+    return [.begins(RecordedNode(ahead), .first), .begins(RecordedNode(node), .continues)]
+  }
+}
+
+extension RecordedStep {
+  /// The size of the entries that the step carries. A node's first state doesn't count, because every run needs one.
+  fileprivate var payloadByteCount: Int {
+    switch event {
+    case .begins(_, .first), .ends, .obeys: 0
+    case .begins(let recorded, _): recorded.node.replica.log.allEntries.reduce(0) { $0 + $1.data.count + 64 }
+    case .takes(let inputs): inputs.reduce(0) { $0 + $1.payloadByteCount }
+    }
+  }
+}
+
+extension NodeInput {
+  fileprivate var payloadByteCount: Int {
+    switch self {
+    case .propose(let payloads): payloads.reduce(0) { $0 + $1.count + 512 }
+    case .step(let message): message.entries.reduce(message.snapshot?.data.count ?? 0) { $0 + $1.data.count + 512 }
+    case .snapshotRead(let snapshot): snapshot.data.count
+    default: 0
+    }
+  }
+}

@@ -1,0 +1,82 @@
+import Raft
+import RaftRecording
+import RaftSession
+import RaftSimulation
+import Testing
+
+@Suite("Attaching to a large or busy node") struct AttachingTests {
+  private let second: UInt64 = 1_000_000
+
+  private func leader(snapshotByteCount: Int = 0) throws -> RawNode<MemoryStorage> {
+    var snapshot = Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1)
+    snapshot.data = [UInt8](repeating: 7, count: snapshotByteCount)
+    var node = try RawNode(config: Config(id: 1), storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))
+    try node.campaign()
+    try settle(&node)
+    return node
+  }
+
+  private func settle(_ node: inout RawNode<MemoryStorage>) throws {
+    while node.hasReady() {
+      let ready = node.ready()
+      try node.storage.write(ready.storageWrite)
+      node.advance()
+    }
+  }
+
+  /// Attaches to the node, lets it commit three values, and returns what the observer shows.
+  private func observe(_ node: inout RawNode<MemoryStorage>, payloads: RecorderOptions.Payloads = .kept) throws -> Cluster {
+    var options = RecorderOptions()
+    options.payloads = payloads
+    options.inputsPerMark = 1
+    let recorder = FlightRecorder(options: options)
+    node.record(to: recorder)
+    try node.propose([1])
+    // The next input is a Ready with an entry to write.
+    let stream = RecordingStream(byteCountMax: 1 << 20) {}
+    recorder.add(stream)
+    for value in UInt8(2)...3 {
+      try settle(&node)
+      try node.propose([value])
+    }
+    try settle(&node)
+    recorder.flush()
+    var session = LiveSession(names: ["node 1"])
+    let bytes = try #require(stream.next())
+    _ = try session.take(bytes, from: 0, at: 1)
+    session.lose(0, because: "the test has ended")
+    let steps = session.events(at: 3 * second)
+    var run = try #require(session.run(at: 3 * second))
+    for step in steps where step.event != .ends("the test has ended") { run.follow(step) }
+    return run.cluster
+  }
+
+  @Test("An observer that arrives just before a Ready sees its write") func duringReady() throws {
+    var node = try leader()
+    let cluster = try observe(&node)
+    #expect(cluster.running(1)?.replica.log.allEntries == node.replica.log.allEntries)
+    #expect(cluster.violations.isEmpty)
+  }
+
+  @Test("The observer does not keep the data of a large snapshot", arguments: [RecorderOptions.Payloads.kept, .hashed])
+  func largeSnapshot(payloads: RecorderOptions.Payloads) throws {
+    var node = try leader(snapshotByteCount: (1 << 20) + 1)
+    let cluster = try observe(&node, payloads: payloads)
+    let shown = try #require(cluster.running(1))
+    #expect(shown.storage.snapshot().index == 1 && shown.storage.snapshot().data.count == 0)
+    #expect(shown.replica.log.committed == node.replica.log.committed)
+  }
+
+  @Test("It waits as long as a connected node keeps sending its state") func slowState() throws {
+    var session = LiveSession(names: ["node 1"])
+    #expect(session.isWorthWaiting(at: 4 * second) && !session.isWorthWaiting(at: 6 * second))
+    session.connect(0, at: second)
+    #expect(session.isWorthWaiting(at: 50 * second))
+    _ = try session.take(RecordingFormat.magic, from: 0, at: 50 * second)
+    #expect(session.isWorthWaiting(at: 100 * second) && !session.isWorthWaiting(at: 120 * second))
+    // A port that keeps accepting and closing connections must not extend the wait.
+    session.lose(0, because: "closed")
+    session.connect(0, at: 60 * second)
+    #expect(!session.isWorthWaiting(at: 61 * second))
+  }
+}
