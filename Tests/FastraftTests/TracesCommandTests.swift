@@ -20,7 +20,7 @@ struct TracesCommandTests {
     compact 2;restart 1;settle;joint add 4 remove 3;settle;propose 4 z;settle
     """.replacing(";", with: "\n")
 
-  /// The first line with the event in which the pattern stands is changed, or left out where there is no replacement.
+  /// Each changes the first line that has the event and matches the pattern, or drops the line if there is no replacement.
   private static let damages: [(event: String, pattern: String, replacement: String?, verdict: String)] = [
     ("Start", #""incarnation":2"#, #""incarnation":1"#, "another incarnation"),
     ("Start", #""vote":"1""#, #""vote":"0""#, "another vote"),
@@ -46,9 +46,9 @@ struct TracesCommandTests {
     ("FastCommit", #""compacted":0"#, #""compacted":2"#, "R12"),
     ("FastCommit", #""barrier":[1-9]\d*"#, #""barrier":0"#, "barrier"),
     ("ReceiveAppendEntriesResponse", #""from":"[23]""#, nil, "R6"),
-    ("SendAppendEntriesRequest", #""commit":0,"frontier":0"#, #""commit":1,"frontier":1"#, "only of what is committed"),
+    ("SendAppendEntriesRequest", #""commit":0,"frontier":0"#, #""commit":1,"frontier":1"#, "only committed indexes"),
     ("ReceiveAppendEntriesRequest", #""sequence":1"#, #""sequence":7"#, "only after it was sent"),
-    ("SendAppendEntriesRequest", #""frontier":1,"reject""#, #""frontier":0,"reject""#, "only of what is committed"),
+    ("SendAppendEntriesRequest", #""frontier":1,"reject""#, #""frontier":0,"reject""#, "only committed indexes"),
     ("SendRequestVoteResponse", #"\}\],"part":1"#, #"}],"part":2"#, "numbered"),
     ("Accept", "", nil, "what is acknowledged"),
     ("Learn", #""frontier":1"#, #""frontier":2"#, "another fast frontier"),
@@ -73,17 +73,43 @@ struct TracesCommandTests {
 
   @Test("accepts a scenario on both tracks, with slow disks, learners, pre-vote and bootstrap") func accepted() throws {
     let files = try TemporaryFiles()
-    let clusters = ["", "slow-disks learners=1", "bootstrap", "classic bootstrap prevote checkquorum", "classic slow-disks volatile"]
+    let clusters = [
+      "", "slow-disks learners=1", "bootstrap", "classic bootstrap prevote checkquorum", "classic slow-disks volatile",
+      "eager avoid-stalls votes-by-id merge-messages", "votes-by-id merge-messages",
+    ]
     for cluster in clusters {
       try files.write(try trace("nodes=3 \(cluster)", Self.story.replacing("drop all\n", with: "")), to: "a\(cluster)")
     }
     let result = try traces(clusters.map { files.file("a\($0)").path })
-    #expect(result.status == 0 && result.output.hasPrefix("TLC accepts 5 traces"), "\(result.output)\(result.errors)")
+    #expect(result.status == 0 && result.output.hasPrefix("TLC accepts 7 traces"), "\(result.output)\(result.errors)")
   }
 
   @Test("accepts random schedules", arguments: [[], ["--classic"]]) func random(track: [String]) throws {
     let result = try traces(["--seeds", "3"] + track)
     #expect(result.status == 0 && result.output.contains("TLC accepts 3 traces"), "\(result.output)\(result.errors)")
+  }
+
+  @Test("checks votes by content ID and merged messages") func optionalSettings() throws {
+    let files = try TemporaryFiles()
+    // Both proposals are lost, and are retransmitted in one message.
+    let story = "campaign 1\nsettle\npropose 2 x\npropose 2 y\ndrop all\nsettle\n"
+    let whole = try trace("nodes=3 votes-by-id merge-messages", story)
+    let missed = "campaign 1\nsettle\npropose 2 x\ndrop 2>1 MsgFastProp\n"
+    let cases = [
+      (whole, ""), (try trace("nodes=3 votes-by-id", missed + "settle"), ""),
+      (whole.replacing(#","acceptsVotesByID":true"#, with: ""), "E2: payloads are omitted only"),
+      (whole.replacing(#","merges":true"#, with: ""), "a message arrives only after it was sent"),
+      (
+        try trace("nodes=3 votes-by-id break=decidesWithoutPayload", missed + "step 4\nexpect violation content-identity"),
+        "E2: a leader decides only"
+      ),
+    ]
+    for (number, one) in cases.enumerated() { try files.write(one.0, to: "\(number)") }
+    let lines = try traces(cases.indices.map { files.file("\($0)").path }).output.split(separator: "\n")
+    for (number, one) in cases.enumerated() {
+      let line = lines.first { $0.hasPrefix(files.file("\(number)").path + ":") }
+      #expect(one.1.isEmpty ? line == nil : line?.contains(one.1) == true, "\(number): \(line ?? "accepted")")
+    }
   }
 
   @Test("rejects each kind of corruption with the matching reason") func damaged() throws {

@@ -195,6 +195,12 @@ extension MemoryStorage {
   /// - Throws: Any error from reading it.
   init(copying storage: AnyStorage) throws(StorageError) {
     let initial = try storage.initialState()
+    if storage is StorageBox<MemoryStorage> {
+      // Copy-on-write makes this constant time.
+      self = storage.memory
+      (appliedConfState, compactsBeyondCommit) = (initial.confState, false)
+      return
+    }
     hardState = initial.hardState
     appliedConfState = initial.confState
     held = FrontTrimmedArray(initial.slots)

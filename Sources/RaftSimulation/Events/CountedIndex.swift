@@ -37,8 +37,14 @@ extension CountedIndex {
       hindrance = .handingOver(to: leader.transferee)
     } else if index > last + 1 {
       hindrance = .undecided(last + 1)
-    } else if leader.config.uncommittedEntriesSizeMax != 0 {
+    } else if leader.config.uncommittedEntriesSizeMax != 0 && !Self.awaitsPayload(at: index, leader) {
       hindrance = .tailFull
     }
+  }
+
+  /// Whether the leader knows the values at `index` only by their content IDs (rule E2).
+  private static func awaitsPayload(at index: LogIndex, _ leader: Replica) -> Bool {
+    leader.slots.entry(at: index) == nil
+      && leader.leadership?.fast.possibleEntries.tally(at: index)?.values.allSatisfy(\.lacksPayload) == true
   }
 }
