@@ -185,7 +185,7 @@ extension ViewBuilder {
   private func tally(_ tally: FastTally, votes: [InFlightMessage], voters: [NodeID], leader: NodeID) -> TallyView {
     let heard = tally.candidates.flatMap(\.voters)
     var candidates = tally.candidates.map {
-      TallyView.Candidate(tag: EntryValue($0.entry).tag, content: $0.content, voters: $0.voters, incoming: [])
+      TallyView.Candidate(tag: explainer.value(of: $0.entry).tag, content: $0.content, voters: $0.voters, incoming: [])
     }
     var announced: [NodeID] = []
     for vote in votes where voters.contains(vote.message.from) {
@@ -198,7 +198,7 @@ extension ViewBuilder {
         candidates[position].incoming.append(onTheWay)
       } else {
         candidates.append(
-          TallyView.Candidate(tag: EntryValue(entry).tag, content: entry.content, voters: [], incoming: [onTheWay]))
+          TallyView.Candidate(tag: explainer.value(of: entry).tag, content: entry.content, voters: [], incoming: [onTheWay]))
       }
     }
     let silent = voters.filter { !heard.contains($0) && !announced.contains($0) }.map {

@@ -34,7 +34,7 @@ struct MessageViewBuilder {
     switch message.kind {
     case .propose: content.value = values.label(entries)
     case .append where entries.isEmpty: content.value = "(commit \(max(message.commit, message.fastCommit)))"
-    case .fastVote where message.reject: content.detail = "index \(message.index)"
+    case .fastVote where message.reject && message.rejectHint != 0: content.detail = "index \(message.index)"
     case .append, .fastProposal, .fastVote:
       content.value = values.label(entries)
       content.detail = Self.indexes(of: entries)
@@ -60,7 +60,7 @@ struct MessageViewBuilder {
     switch message.kind {
     case .propose: "forward"
     case .fastProposal: "propose"
-    case .fastVote: message.reject ? "index taken" : "vote"
+    case .fastVote: !message.reject ? "vote" : message.rejectHint == 0 ? "ask for value" : "index taken"
     case .append: "append"
     case .appendResponse: message.reject ? "reject" : "ack"
     case .vote: "request vote"

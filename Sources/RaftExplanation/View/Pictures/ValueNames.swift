@@ -5,12 +5,14 @@ import RaftSimulation
 /// Names values consistently across the pictures of one moment.
 struct ValueNames {
   private let labels: ValueLabels
+  private let registry: ValueRegistry
   /// The first value proposed on the fast track for each index.
   private var firstProposals: [LogIndex: ContentID] = [:]
 
   static let labelLength: Int = 12
 
   init(history: MessageHistory, cluster: Cluster, rows: [NodeRow]) {
+    registry = cluster.values
     var values: [String] = history.notes.compactMap(\.value)
     var firstMessages: [LogIndex: MessageNumber] = [:]
     var previous: [Entry] = []
@@ -44,7 +46,10 @@ struct ValueNames {
     return label.utf8.count > 8 * Self.labelLength ? String(label.prefix(2 * Self.labelLength)) + "…" : label
   }
 
-  func label(_ entry: Entry) -> String { label(entry.displayValue) }
+  /// A vote by content ID has no payload, so its value is looked up.
+  func label(_ entry: Entry) -> String {
+    label((entry.data.isEmpty ? registry.value(of: entry.content)?.displayText : nil) ?? entry.displayValue)
+  }
 
   /// `x`, `x,y` or `x…z`.
   func label(_ entries: [Entry]) -> String {
