@@ -75,6 +75,13 @@ import Testing
     #expect(short.cluster.network.cutLinks.count == 4)
   }
 
+  @Test("A simulated node still cannot have such an ID", arguments: ["add 12", "learner 12", "joint add 12"]) func adding(line: String)
+    throws
+  {
+    var run = try observed()
+    #expect(throws: CommandFailure.self) { try run.perform(line: line) }
+  }
+
   @Test("An ID or a cluster that is too large for the screen is refused") func refused() {
     let problem = #expect(throws: RecordedSession.Problem.self) { try observed([1, 1000]) }
     #expect(problem?.description.contains("IDs 1 to 999") == true)

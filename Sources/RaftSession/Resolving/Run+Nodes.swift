@@ -80,6 +80,9 @@ extension Run {
   func requireMembers(_ changes: [MemberChange]) throws(CommandFailure) {
     _ = try leader()
     for change in changes where change.kind == .remove && cluster.node(change.node) == nil { throw unknownNode(change.node) }
+    for change in changes where change.node.value > ClusterSettings.nodeCountMax && cluster.node(change.node) == nil {
+      throw impossible("cannot add \(nodeName(change.node)); simulated nodes are numbered 1 to \(ClusterSettings.nodeCountMax)")
+    }
   }
 
   /// Throws unless the leader is in a joint configuration.
