@@ -43,6 +43,8 @@ struct LogChanges {
 
   private var nodes: [NodeSummary] = []
   private var lastCommitted: LogIndex = 0
+  /// A recording can start at a very high index. Whatever every node had compacted by then is left out.
+  private var firstIndex: LogIndex = .max
   private var faultCount: Int = 0
   private var changed: ClosedRange<LogIndex>?
 
@@ -70,7 +72,10 @@ struct LogChanges {
     if !cluster.violations.isEmpty { include(between: run.indexLast - min(run.indexLast, Self.violationIndexCount), .max) }
     (nodes, lastCommitted, faultCount) = (current, cluster.commits.lastIndex, faults)
     defer { changed = nil }
-    return changed
+    let oldest: LogIndex = current.filter { $0.last > 0 || !run.settings.isRecorded }.map { max($0.compacted, 1) }.min() ?? .max
+    firstIndex = min(firstIndex, oldest)
+    guard let range: ClosedRange<LogIndex> = changed, firstIndex != .max else { return nil }
+    return max(range.lowerBound, firstIndex)...max(range.upperBound, firstIndex)
   }
 
   private mutating func compare(_ old: NodeSummary, _ new: NodeSummary) {

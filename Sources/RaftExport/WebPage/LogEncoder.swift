@@ -14,26 +14,27 @@ struct LogEncoder {
     let cells: [Int]
   }
 
-  /// The versions of index 1, 2 and so on, oldest first.
-  private var versions: [[Version]] = []
+  /// The versions of each index, oldest first.
+  private var versions: [LogIndex: [Version]] = [:]
   private var cells: [LogCell] = []
   private var positions: [LogCell: Int] = [:]
 
   /// Records those of the view's indexes that have changed.
   mutating func add(_ view: ClusterView, event: Int) {
     for (offset, column) in view.columns.enumerated() {
-      let slot: Int = Int(column.index) - 1
-      while versions.count <= slot { versions.append([]) }
+      let latest: Version? = versions[column.index]?.last
       let version: Version = Version(event: event, column: column, cells: view.nodes.map { position(of: $0.cells[offset]) })
-      if versions[slot].last?.column != column || versions[slot].last?.cells != version.cells { versions[slot].append(version) }
+      if latest?.column != column || latest?.cells != version.cells { versions[column.index, default: []].append(version) }
     }
   }
 
-  /// `logs` has a list of `[event, track, delays, cells]` for each index, and `cells` has the distinct cells.
+  /// `logs` has a list of `[event, track, delays, cells]` for each index from `firstIndex` on, and `cells` has the distinct cells.
   var members: [(String, String)] {
     // Values are shortened together, so that each has one label throughout the run.
     let labels: ValueLabels = ValueLabels(cells.map(\.value), length: Self.valueLength)
-    return [("logs", versions.jsonArray { $0.jsonArray(Self.json(of:)) }), ("cells", cells.jsonArray { Self.json(of: $0, labels) })]
+    let first: LogIndex = versions.keys.min() ?? 1
+    let logs: [String] = (first...(versions.keys.max() ?? first)).map { versions[$0, default: []].jsonArray(Self.json(of:)) }
+    return [("firstIndex", "\(first)"), ("logs", JSONText.array(logs)), ("cells", cells.jsonArray { Self.json(of: $0, labels) })]
   }
 
   private mutating func position(of cell: LogCell) -> Int {

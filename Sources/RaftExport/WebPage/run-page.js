@@ -13,10 +13,11 @@ function viewAt(event) {
 
 // One index of all logs, with a cell for each node.
 function columnAt(index, view) {
-  const versions = data.logs[index - 1] ?? [];
+  const versions = data.logs[index - data.firstIndex] ?? [];
   const [, track = null, delays = null, cells = []] = versions[lastPassing(versions, ([event]) => event <= view.event)] ?? [];
   const isNew = (node) => data.events[view.event].written?.some(([id, other]) => id === node.id && other === index);
-  return { index, track, delays, cells: view.nodes.map((node, position) => ({ state: "empty", ...data.cells[cells[position]], new: isNew(node) })) };
+  const state = index < data.firstIndex ? "compacted" : "empty";
+  return { index, track, delays, cells: view.nodes.map((node, position) => ({ state, ...data.cells[cells[position]], new: isNew(node) })) };
 }
 
 const roleInks = { leader: "leader", "stale leader": "conflict", candidate: "election", "pre-candidate": "election", crashed: "quiet", unknown: "quiet" };
