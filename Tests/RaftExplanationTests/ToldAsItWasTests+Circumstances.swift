@@ -155,7 +155,7 @@ extension ToldAsItWasTests {
     Case(lines: "heal", line: "nothing happens", said: ["no link is cut or blocked"]),
     Case(cluster: slow, lines: "stall 2 off", line: "nothing happens", said: ["the disk of S2 is not stalled"]),
     Case(lines: "latency 1>2 0", line: "nothing happens", said: ["that link has no extra latency"]),
-    Case(lines: "clock 2 100", line: "nothing happens", said: ["the clock of S2 is right already"]),
+    Case(lines: "clock 2 100", line: "nothing happens", said: ["the clock of S2 already runs at normal speed"]),
     Case(lines: "latency 1>2 40; latency 1>2 0", line: "latency is back to normal on S1>S2"),
     // A question before an election asks for no vote.
     Case(

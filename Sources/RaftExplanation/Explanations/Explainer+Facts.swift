@@ -56,7 +56,7 @@ extension Explainer {
     case .leaveAsked(let leader): return Sentence(leader, "is asked to leave the joint configuration", .membership)
     case .refused(let node, let reason): return Sentence(node, "rejects the request: \(reason)", .refused)
     case .impossible(let reason):
-      return Sentence(nil, "nothing happens: \(reason)", .refused, reason.contains("drop its log") ? .r12 : nil)
+      return Sentence(nil, "nothing happens: \(reason)", .refused, reason.contains("compact its log") ? .r12 : nil)
     default: return nil
     }
   }
