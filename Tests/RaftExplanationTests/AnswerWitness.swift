@@ -18,7 +18,7 @@ struct AnswerWitness {
     guard !answer.hasHappened else {
       return Self.hasHappened(answer.subject, in: run.cluster) ? Self.falseShortage(answer, run) : "it has not happened"
     }
-    let meant = Self.meant(by: answer.subject, in: run.cluster)
+    let meant = Self.meant(by: answer.subject, in: run.cluster) ?? answer.expected
     for way in answer.ways.prefix(3) {
       counts["sets", default: 0] += 1
       var after = run
@@ -38,7 +38,8 @@ struct AnswerWitness {
     }
     guard let ticks = answer.ticks else {
       counts["none", default: 0] += 1
-      return Self.election(of: answer.subject, run)
+      // A remedy that needs only commands is such a way.
+      return answer.remedy?.faults.isEmpty == true ? nil : Self.election(of: answer.subject, run)
     }
     counts["waits", default: 0] += 1
     for _ in 0..<ticks {
@@ -71,6 +72,8 @@ struct AnswerWitness {
     let leading = leader(of: before)?.raft?.replica.log
     for own in before.nodes.compactMap({ $0.raft?.replica.log }) where own.lastIndex > own.committed {
       for index in own.committed + 1...own.lastIndex {
+        // Everything from a conflict with the leader's log onward was doomed already.
+        if !before.settings.fastPath, let theirs = leading?.entry(at: index), theirs.term != own.termOrZero(at: index) { break }
         guard let entry = own.entry(at: index), !entry.data.isEmpty, let rival = log.entry(at: index), rival.data != entry.data else {
           continue
         }
@@ -147,9 +150,10 @@ struct AnswerWitness {
     case .read(let number): return cluster.readAnswers.contains { $0.request.number == number }
     case .lag(let node):
       guard let leader, let follower = cluster.node(node) else { return false }
+      if node == leader.id { return true }
       let known = leader.raft?.replica.tracker.progress[node]?.match ?? 0
       return min(follower.disk.lastIndex(), known) >= leader.disk.lastIndex()
-        && follower.application.appliedIndex >= leader.application.appliedIndex
+        && follower.isAlive && follower.application.appliedIndex >= leader.raft?.frontier ?? 0
     }
   }
 }

@@ -58,6 +58,19 @@ import Testing
     }
   }
 
+  @Test("A joint configuration whose exit is already in the log does not need another leave") func leaving() throws {
+    let joint = "campaign 1; settle; joint add 4 explicit; settle"
+    #expect(try Self.run("nodes=3 fast", joint).whyNot(.fastTrack).headline.contains("until you run `leave`"))
+    #expect(try !Self.run("nodes=3 fast", joint + "; leave").whyNot(.fastTrack).headline.contains("`leave`"))
+  }
+
+  @Test("A row cites only replies that would count") func unrelatedReplies() throws {
+    let reads = try Self.run("nodes=3 classic", "campaign 1; settle; read 1 k; deliver 1>2; read 1 k").whyNot(.read(2))
+    #expect(reads.obstacles.first?.text.hasPrefix("MsgHeartbeat ") == true, "\(reads.lines)")
+    let votes = try Self.run("nodes=3 classic prevote", "campaign 1; deliver all; deliver 2>1").whyNot(.elect(1))
+    #expect(votes.obstacles.count == 2 && !votes.lines.joined().contains("MsgPreVoteResp"), "\(votes.lines)")
+  }
+
   @Test("Claims are exported with their kind and their fields") func statements() throws {
     let statements = try Self.run("nodes=3 classic", "campaign 1; settle; propose 1 a; drop all; crash 3").whyNot(.lag(3)).statements
     let lacks = try #require(statements.first { $0.kind == "lacks" })
@@ -79,15 +92,23 @@ import Testing
   /// Follows the remedy as a user would. Returns what went wrong, if anything.
   static func incompleteness(of answer: WhyNot, in start: Run) -> String? {
     guard !answer.hasHappened, !answer.isOutOfQuestion, answer.ways.isEmpty, answer.wait == nil || answer.remedy != nil else { return nil }
-    guard let remedy = answer.remedy else { return "it is stuck, and no remedy is named" }
+    guard let remedy = answer.remedy else {
+      // A read cannot be saved if its node is about to crash, because disarming the crash restarts the node.
+      if case .read(let number) = answer.subject, let node = start.cluster.pendingRead(number)?.node,
+        answer.claims.contains(.fault(fault: .armedCrash(node)))
+      {
+        return nil
+      }
+      return "it is stuck, and no remedy is named (faults: \(start.cluster.faults))"
+    }
     if let fault = remedy.faults.first(where: { !answer.claims.contains(.fault(fault: $0)) }) { return "\(fault) is not named" }
     var run = start
-    var actions = remedy.actions[...]
     for input in remedy.faults.flatMap(\.fix) { run.act(input) }
-    for tick in 1...70 * (1 + actions.count) {
+    let steps = zip(remedy.pauses, remedy.actions).flatMap { Array(repeating: Input.tick(nil), count: $0) + [$1] }
+    for input in steps + Array(repeating: .tick(nil), count: 70) {
       AnswerWitness.deliverAll(&run)
       if AnswerWitness.hasHappened(answer.subject, in: run.cluster) { return nil }
-      run.act((run.cluster.isSettled || tick % 60 == 0 ? actions.popFirst() : nil) ?? .tick(nil))
+      run.act(input)
     }
     return "the remedy does not help"
   }

@@ -35,6 +35,10 @@ import Testing
       cluster: "nodes=2 classic", lines: "campaign 1; settle; remove 2; deliver 1>2 MsgApp; deliver 2>1 MsgAppResp",
       line: "receives MsgAppResp",
       unsaid: ["already knew"]),
+    // A pre-candidate ignores MsgTimeoutNow, and no snapshot is involved.
+    Case(
+      cluster: "nodes=3 classic prevote", lines: "campaign 1; settle; transfer 2; campaign 2; deliver 1>2 MsgTimeoutNow",
+      line: "S2 ignores the request: it is already campaigning"),
     // A crash comes before the write.
     Case(
       cluster: "nodes=3 classic slow-disks",

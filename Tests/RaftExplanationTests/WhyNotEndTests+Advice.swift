@@ -154,7 +154,7 @@ extension WhyNotEndTests {
     ),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; block 3>1 MsgFastVote", subject: .fastTrack,
-      said: ["only S1 and S2 would vote", "S3: the link S3>S1 blocks MsgFastVote (fix: `unblock 3>1 MsgFastVote`)"]),
+      said: ["only S1 and S2 would be counted", "S3: the link S3>S1 blocks MsgFastVote (fix: `unblock 3>1 MsgFastVote`)"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; fast off", subject: .fastTrack,
       said: ["Fast proposals are switched off (fix: `fast on`)"]),

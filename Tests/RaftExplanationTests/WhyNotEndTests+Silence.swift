@@ -52,7 +52,7 @@ extension WhyNotEndTests {
     // A fast vote that was given counts, and new ones need a way to the leader.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 2>1 MsgFastVote", subject: .fastTrack,
-      said: ["would not commit on it: that takes 3 votes, and only S1 and S3 would vote"]),
+      said: ["would not commit on it: that takes 3 votes, and only S1 and S3 would be counted"]),
     // No request is sent before the candidate's own vote is written.
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; stall 2 on; campaign 2", subject: .elect(2), isPossible: false,

@@ -38,7 +38,7 @@ extension WhyNotEndTests {
       said: ["has lost its quorum"], unsaid: ["conflict"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; isolate 1; campaign 2; settle; crash 2; heal", subject: .fastTrack,
-      isPossible: false, said: ["has lost its quorum"], unsaid: ["would vote", "is open"]),
+      isPossible: false, said: ["has lost its quorum"], unsaid: ["would be counted", "is open"]),
     Case(
       lines: "campaign 1; settle; isolate 1; read 1 k; campaign 2; settle; crash 2", subject: .read(1), isPossible: false,
       said: ["needs a quorum to confirm that it is still the leader", "S2 and S3 are in a higher term"]),

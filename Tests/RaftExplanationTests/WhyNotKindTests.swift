@@ -62,7 +62,8 @@ import Testing
   func lostDisk(verb: String) throws {
     let lag = try answer("nodes=3 classic", "campaign 1; settle; backup 3; propose 1 a; settle; crash 3; \(verb) 3; restart 3", .lag(3))
     #expect(
-      !lag.hasHappened && lag.headline.contains("has lost entries from its disk") && lag.noWay.contains("`remove 3` and `add 3`"),
+      !lag.hasHappened && lag.headline.contains("has lost entries from its disk")
+        && lag.noWay.contains(/`remove 3`, wait \d+ ticks?, run `add 3`/),
       "\(text(lag))")
     let anew = "crash 3\nwipe 3\nrestart 3\nremove 3\nsettle\nadd 3\nsettle"
     var story = try Story("nodes=3 classic", "campaign 1\nsettle\npropose 1 a\nsettle\n\(anew)")

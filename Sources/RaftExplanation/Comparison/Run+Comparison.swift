@@ -35,9 +35,7 @@ extension Run {
     return copy
   }
 
-  private var place: StateComparison.Place {
-    StateComparison.Place(branch: branch, branchName: branches[branch].name, event: cursor)
-  }
+  private var place: StateComparison.Place { StateComparison.Place(branch: branch, branchName: branches[branch].name, event: cursor) }
 
   private func parting(from other: Branch.ID) -> StateComparison.Parting? {
     let last = lastSharedEvent(with: other)

@@ -3,7 +3,6 @@ import RaftSimulation
 
 /// The differences between two states of a run and, if they are on different branches, where those diverge.
 public struct StateComparison: Hashable, Sendable {
-  /// A place in the run.
   public struct Place: Hashable, Sendable {
     public var branch: Branch.ID
     public var branchName: String
@@ -16,7 +15,6 @@ public struct StateComparison: Hashable, Sendable {
 
   /// The moment at which two branches are compared.
   public enum Moment: Hashable, Sendable {
-    /// The event under the cursor.
     case cursor
     /// The last event that both branches have.
     case lastOfBoth

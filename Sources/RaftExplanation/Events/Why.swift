@@ -25,8 +25,9 @@ public struct Why: Hashable, Sendable {
   public var causes: [Cause]
   public var rule: Rule?
   /// Everything that the line and its explanation assert.
-  public var statements: [Statement]
+  public var statements: [Statement] { zip(claims, texts).filter { !$1.isEmpty }.map { Statement($0, text: $1) } }
   var claims: [EventClaim]
+  private var texts: [String]
 
   public var citation: String? { rule?.citation }
 
@@ -59,7 +60,7 @@ extension Why {
       default: nil
       }
     }
-    statements = claims.map { Statement($0, text: wording.sentence($0)) }.filter { !$0.text.isEmpty }
+    texts = claims.map(wording.sentence)
   }
 }
 

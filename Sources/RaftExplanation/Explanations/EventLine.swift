@@ -20,10 +20,7 @@ public struct EventLine: Hashable, Sendable {
   var sentence: String { node.map { "\(nodeName($0)) \(text)" } ?? text }
 
   /// The line as plain text: `41.2  S1  commits ‘d’ at index 6 …`.
-  public var plainText: String {
-    let who = node.map { nodeName($0) + "  " } ?? ""
-    return "\(label)  \(who)\(text)"
-  }
+  public var plainText: String { [label, node.map(nodeName), text].compactMap { $0 }.joined(separator: "  ") }
 }
 
 /// The category of an event line, which determines its color.

@@ -28,8 +28,7 @@ extension Explainer {
 
   /// Both frontiers, in the notation of the screen: `commit 6+1` is classic 6 and fast 7.
   private func frontiers(_ message: Message) -> String {
-    let ahead = message.fastCommit > message.commit ? "+\(message.fastCommit - message.commit)" : ""
-    return "commit \(message.commit)\(ahead)"
+    "commit \(message.commit)" + (message.fastCommit > message.commit ? "+\(message.fastCommit - message.commit)" : "")
   }
 
   private func fastVote(_ message: Message) -> String {

@@ -132,11 +132,7 @@ extension Cluster {
   /// Whether writes are queued for the node's disk, stalled or not.
   func hasWaitingWrites(_ id: NodeID) -> Bool { settings.hasSlowDisks && node(id)?.waitingWrites.isEmpty == false }
 
-  func applying(_ inputs: [Input]) -> Cluster {
-    var state: Cluster = self
-    for input in inputs { state.apply(input) }
-    return state
-  }
+  func applying(_ inputs: [Input]) -> Cluster { inputs.reduce(into: self) { state, input in _ = state.apply(input) } }
 }
 
 extension Entry {

@@ -29,7 +29,7 @@ extension Transition {
     case .pollCounted(let voter, let granted, let preVote, let count):
       let term: Term = max(before.running(id)?.term ?? 0, message?.term ?? 0)
       return (voter == id || message?.from == voter && message?.reject == !granted) && isTally(count, at: id)
-        && (granted ? count.agreeing : count.opposing).contains(voter) == count.halves.contains { $0.voters.contains(voter) }
+        && (count.agreeing + count.opposing).contains(voter) == count.halves.contains { $0.voters.contains(voter) }
         && (preVote || count.agreeing.allSatisfy { $0 == id || mayHaveVoted($0, for: id, in: term) })
     case .quorumLost(let count):
       return isTally(count, at: id) && !count.isReached && now(id) { $0.role != .leader }
@@ -57,7 +57,8 @@ extension Transition {
           voter == id || ever(id) { $0.tracker.progress.hasMatched(to, voter) } || message?.from == voter && message?.index ?? 0 >= to
         }
     case .committedFast(let index, let content, let holders, _, let quorum, let voters):
-      return after.commits[index]?.entry.content == content && was(id) { $0.log.frontier < index } && holders.count >= quorum
+      return isLogged(index, content) && now(id) { $0.log.frontier >= index } && was(id) { $0.log.frontier < index }
+        && holders.count >= quorum
         && ever(id) { $0.tracker.voterNodes.count == voters && $0.fastCommitQuorum(voters: voters) == quorum }
         && holders.allSatisfy { $0 == id || votes(at: index, of: id, by: decision)[$0] == content }
     case .frontiersLearned(let leader, let commit, let fast):
@@ -127,7 +128,7 @@ extension Transition {
     case .transferStarted(let to): return now(id) { $0.transferee == to }
     case .transferRefused(let to, let reason):
       return reason.rejection(of: to).map { holds(.denied(id, $0)) } ?? was(id) { $0.leader == (reason == .noLeader ? noNode : to) }
-    case .readIndexed(let index, _): return ever(id) { $0.role == .leader } && index <= after.commits.lastIndex
+    case .readIndexed(let index, _): return ever(id) { $0.role == .leader } && now(id) { index <= $0.log.frontier }
     case .readPostponed(let noop, let commit):
       return commit < noop && was(id) { $0.log.committed == commit && $0.leadership?.fast.noop == noop }
     case .messageIgnored(let kind, let from, _):

@@ -118,6 +118,8 @@ extension EventWording {
   func pollCounted(_ node: NodeID, _ voter: NodeID, _ granted: Bool, _ preVote: Bool, _ count: QuorumCount) -> Line {
     let (name, isJoint): (String, Bool) = (nodeName(node), count.outgoing != nil)
     let answer: String = granted ? preVote ? "pre-vote" : "vote" : preVote ? "pre-vote refusal" : "refusal"
+    // Only the first reply of a voter counts.
+    let verb: String = (granted ? count.agreeing : count.opposing).contains(voter) ? "counts" : "does not count"
     var ballots: String = count.words(joinedBy: "; ") { half, voter in
       "\(isJoint ? "\(voter)s: " : "")\(half.agreeing.count) for, \(half.opposing.count) against, \(half.needed) needed"
     }
@@ -138,7 +140,7 @@ extension EventWording {
       // On the fast track the candidate's own report is needed for recovery (R10).
       case nil: isElected ? "That is a quorum, so \(name) is elected." : "That is a quorum. \(name) can lead once its own vote is on disk."
       }
-    let text: String = "counts \(whose(voter, at: node)) \(answer): \(ballots)\(isLost ? "; it can no longer win" : "")"
+    let text: String = "\(verb) \(whose(voter, at: node)) \(answer): \(ballots)\(isLost ? "; it can no longer win" : "")"
     return line(node, text, .election, isJoint ? .jointQuorums : .r1)
       .because(outcome + (preVote ? " Pre-votes are not binding, and a node may grant several." : ""))
       .inGeneral(preVote ? "" : "Any two quorums share a voter, and each voter votes once per term, so at most one candidate can win.")

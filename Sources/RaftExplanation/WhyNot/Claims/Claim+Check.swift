@@ -120,7 +120,8 @@ extension Claim {
       guard let voters = cluster.pendingChange(at: leader)?.config.voters else { return false }
       return voters.incoming.voters.ids == incoming && voters.outgoing.voters.ids == outgoing
     case .explicitJoint(let leader):
-      return cluster.replica(of: leader).map { $0.tracker.config.voters.isJoint && !$0.tracker.config.autoLeave } ?? false
+      return cluster.replica(of: leader).map { $0.tracker.config.voters.isJoint && !$0.tracker.config.autoLeave } == true
+        && cluster.pendingChange(at: leader) == nil
 
     case .readAnswered(let answer): return cluster.readAnswers.contains(answer)
     case .noSuchRead(let read): return read < 1 || read > cluster.readCount

@@ -203,7 +203,7 @@ struct Wording {
           + (voters.count >= needed
             ? " \(Self.inOrder)"
             : ": that takes \(counted(needed, "vote")), and "
-              + "\(voters.isEmpty ? "none would be counted" : "only \(nodeNames(voters)) would vote")")
+              + "\(voters.isEmpty ? "none would be counted" : "only \(nodeNames(voters)) would be counted")")
       )
     case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
     case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering what is in flight is not enough")
@@ -232,8 +232,7 @@ extension Wording {
       }
     }
     let fixes: [String] = inputs.isEmpty ? [] : ["run \(commands(inputs))"]
-    let pause: String = remedy.actions.count > 1 ? "letting the cluster settle before each" : "once the cluster has settled"
-    let actions: [String] = remedy.actions.isEmpty ? [] : ["run \(commands(remedy.actions)) (\(pause))"]
+    let actions: [String] = zip(remedy.pauses, remedy.actions).map { "wait \(counted($0, "tick")), run \(commands([$1]))" }
     return (fixes + actions).joined(separator: ", ")
   }
 

@@ -213,11 +213,12 @@ extension ElectQuestion {
       guard cluster.isQuorumAlive && !cluster.isTooBusyToSearch else { return }
       for approach in approaches where best.ways.isEmpty || best.severity > 0 && approach.maySaveEntries {
         guard let script = script(for: approach), script.inputs != opening else { continue }
-        if approach.campaignCount == 0 && !goal.isReached(in: Forecast(script.state).end) { continue }
-        let other: SearchResult =
-          approach.campaignCount == 0
-          ? goal.ways(in: cluster, after: script.inputs)
-          : goal.ways(in: cluster, after: script.inputs, isBroad: false, candidates: ballotSteps)
+        // Messages other than votes are worth trying only if the node wins when everything arrives in order.
+        let wins: Bool = goal.isReached(in: Forecast(script.state).end)
+        if approach.campaignCount == 0 && !wins { continue }
+        let other: SearchResult = goal.ways(in: cluster, after: script.inputs, isBroad: wins) {
+          approach.campaignCount == 0 ? [] : ballotSteps(in: $0)
+        }
         if !other.ways.isEmpty && (best.ways.isEmpty || other.severity < best.severity) { best = leastHarmful(other) }
       }
     }

@@ -112,7 +112,7 @@ extension Question {
     }
     var later: Cluster = cluster
     if findings.search.wait == nil, let best = cluster.referenceNode, cluster.isVoter(best, at: best),
-      later.advance(idleTicksMax: 0, until: { $0.actingLeader != nil }) == nil
+      !later.advance(idleTicksMax: 0, until: { $0.actingLeader != nil }).isMet
     {
       // Time elects no leader either, so show what the best candidate lacks.
       ElectQuestion(cluster: cluster, id: best).addBallots(to: &findings)

@@ -16,6 +16,7 @@ struct ReadQuestion: Question {
       return Findings(goal: goal, status: .impossible, summary: facts(.readLost(read: number), .noSuchRead(read: number)), rule: rule)
     }
     var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: rule)
+    findings.add(facts(.fault(fault: .armedCrash(node.id))), to: node.id)
     if let index = read.index {
       findings.summary.append(.readAwaitsApply(read: number, node: node.id, index: index, applied: node.application.appliedIndex))
       findings.summary += facts(.noLeader)

@@ -47,7 +47,7 @@ struct Forecast {
   /// Whether the entry commits at its index when clocks run afterwards. Nil if the index stays undecided.
   func commits(_ entry: Entry) -> Bool? {
     var state: Cluster = end
-    guard isComplete, state.advance(idleTicksMax: 0, until: { $0.commits[entry.index] != nil }) != nil else { return nil }
+    guard isComplete, state.advance(idleTicksMax: 0, until: { $0.commits[entry.index] != nil }).isMet else { return nil }
     return state.commits[entry.index]?.entry.data == entry.data
   }
 }
@@ -82,7 +82,7 @@ struct FastProbe {
       $0.event > cluster.eventCount && $0.value == .text(Self.value) && $0.track == .fast
     }
     let explainer: Explainer = Explainer(forecast.end)
-    var voters: Set<NodeID> = cluster.node(leader)?.isDiskStalled == true ? [] : [leader]
+    var voters: Set<NodeID> = cluster.node(leader).map { $0.isDiskStalled || $0.crashPoint != nil } == true ? [] : [leader]
     for case .delivered(let item) in forecast.facts where item.message.kind == .fastVote && item.message.to == leader {
       if !item.message.reject && item.message.entries.map(explainer.value).contains(.text(Self.value)) { voters.insert(item.sender) }
     }
@@ -97,16 +97,15 @@ extension Cluster {
   /// Ticks all clocks, delivering everything between two ticks, until the condition holds.
   ///
   /// - Parameter idleTicksMax: how long to continue once the cluster has settled or has no quorum.
-  /// - Returns: the number of ticks, or nil if the condition was not met.
-  mutating func advance(idleTicksMax: Int, until condition: (Cluster) -> Bool) -> Int? {
-    var idleTicks: Int = 0
-    for tick in 0...Self.electionTimeoutsMax * settings.electionTicks {
-      if tick > 0 { apply(.tick(nil)) }
-      guard deliverEverything() else { return nil }
-      if condition(self) { return tick }
+  mutating func advance(idleTicksMax: Int, until condition: (Cluster) -> Bool) -> (ticks: Int, isMet: Bool) {
+    var (ticks, idleTicks): (Int, Int) = (0, 0)
+    while deliverEverything() {
+      if condition(self) { return (ticks, true) }
       idleTicks = isSettled || !isQuorumAlive ? idleTicks + 1 : 0
-      if idleTicks > idleTicksMax { return nil }
+      if idleTicks > idleTicksMax || ticks == Self.electionTimeoutsMax * settings.electionTicks { break }
+      apply(.tick(nil))
+      ticks += 1
     }
-    return nil
+    return (ticks, false)
   }
 }

@@ -4,8 +4,9 @@ import RaftSimulation
 /// What gets a stuck cluster moving again: faults to remove, then commands to give.
 struct Remedy: Hashable, Sendable {
   var faults: [Fault]
-  /// Each is applied once the cluster has settled.
   var actions: [Input]
+  /// How many ticks pass before each action. That is the time that the cluster takes to settle, if it does.
+  var pauses: [Int] = []
   var outcome: Outcome
 
   private static let actionCountMax: Int = 10
@@ -55,13 +56,13 @@ struct Remedy: Hashable, Sendable {
   private static func run(_ faults: [Fault], on start: Cluster, goal: Goal, cost: inout Int, next: (Cluster, [Input]) -> Input?) -> Remedy?
   {
     var state: Cluster = start.applying(faults.flatMap(\.fix))
-    var actions: [Input] = []
+    var (actions, pauses): ([Input], [Int]) = ([], [])
     defer { cost += state.eventCount - start.eventCount }
-    while state.advance(idleTicksMax: start.settings.heartbeatTicks + 1, until: goal.isDecided) == nil {
+    while case (let ticks, false) = state.advance(idleTicksMax: start.settings.heartbeatTicks + 1, until: goal.isDecided) {
       guard actions.count < actionCountMax, state.isQuorumAlive, let action = next(state, actions) else { return nil }
       state.apply(action)
-      actions.append(action)
+      (actions, pauses) = (actions + [action], pauses + [ticks])
     }
-    return goal.outcome(from: start, to: state).map { Remedy(faults: faults, actions: actions, outcome: $0) }
+    return goal.outcome(from: start, to: state).map { Remedy(faults: faults, actions: actions, pauses: pauses, outcome: $0) }
   }
 }

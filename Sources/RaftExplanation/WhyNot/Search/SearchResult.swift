@@ -60,7 +60,7 @@ extension Goal {
   func wait(in cluster: Cluster) -> WhyNot.Wait? {
     var end: Cluster = cluster
     if cluster.isTooBusyToSearch { return nil }
-    guard let ticks = end.advance(idleTicksMax: 2 * cluster.settings.electionTicks, until: isDecided) else { return nil }
+    guard case (let ticks, true) = end.advance(idleTicksMax: 2 * cluster.settings.electionTicks, until: isDecided) else { return nil }
     return outcome(from: cluster, to: end).map { WhyNot.Wait(ticks: ticks, result: $0, hasSlowDisks: cluster.settings.hasSlowDisks) }
   }
 }
