@@ -27,15 +27,12 @@ struct RecordedNodeTraits: Sendable {
     if nodes.count > countMax {
       throw .init(description: "\(nodes.count) nodes cannot be shown: the screen supports \(countMax); fastraft open --check accepts any")
     }
-    if Set(kinds.map(\.config.asyncStorageWrites)).count > 1 {
-      throw .init(
-        description: "some nodes write asynchronously and others do not; the screen cannot mix them, but fastraft open --check can")
-    }
     if Set(kinds.map(\.hashesPayloads)).count > 1 {
       throw .init(
         description: "some recordings hold payloads and others do not; the screen cannot mix them, but fastraft open --check can")
     }
-    return kinds[0].settings.showing(nodes)
+    // After an upgrade, the recordings from before it come first but the nodes now write asynchronously.
+    return (kinds.first(where: \.config.asyncStorageWrites) ?? kinds[0]).settings.showing(nodes)
   }
 
   private var settings: ClusterSettings {

@@ -17,6 +17,11 @@ extension Cluster {
   @inline(never)
   private func isFollowingRecording(_ position: Int) -> Bool { nodes[position].recorded?.isFollowing == true }
 
+  /// Recorded nodes can differ in this, because a cluster is upgraded one node at a time.
+  mutating func writesAsynchronously(_ position: Int) -> Bool {
+    settings.isRecorded ? inspect(position) { $0.replica.config.asyncStorageWrites } == true : settings.hasSlowDisks
+  }
+
   /// Runs the node's Ready loop until it has no more work, handling each Ready in the required order.
   mutating func pump(at position: Int) {
     while inspect(position, { $0.hasReady() }) == true {
@@ -25,7 +30,7 @@ extension Cluster {
       collectDecisions(at: position)
       noteCampaign(at: position)
       checkLeaderAppend(ready.entries, at: position)
-      if settings.hasSlowDisks {
+      if writesAsynchronously(position) {
         carryOutBesideDisk(ready, at: position)
         continue
       }

@@ -43,7 +43,7 @@ extension Cluster {
       let changes = nodes[position].recorded?.unappliedChanges ?? []
       nodes[position].recorded?.unappliedChanges = []
       for entry in changes { applyConfChange(entry, at: position) }
-      if settings.hasSlowDisks { applyWaiting(at: position) } else { nodes[position].raft?.raw.advance() }
+      if writesAsynchronously(position) { applyWaiting(at: position) } else { nodes[position].raft?.raw.advance() }
       pump(at: position)
     }
   }
