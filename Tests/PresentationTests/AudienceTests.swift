@@ -8,7 +8,7 @@ import Testing
     let stage = try Stage()
     stage.type(keys)
     let picture = stage.picture(100, 30)
-    #expect(picture.contains("CLASSIC by 217 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
+    #expect(picture.contains("CLASSIC by 37 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
   }
 
   @Test("A presented race shows its messages or its logs") func raceDiagrams() throws {

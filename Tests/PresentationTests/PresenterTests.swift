@@ -64,7 +64,7 @@ import Testing
     #expect(stage.application.run.cursor == count)
     let others = milliseconds - 2400 * milestones
     #expect((200 * (count + 1 - milestones)..<800 * (count + 1 - milestones)).contains(others))
-    #expect(stage.shows("the end;"))
+    #expect(stage.shows("end of the run;"))
   }
 
   @Test("Space pauses and resumes autoplay, a user action pauses it, and an overlay holds it")
@@ -120,7 +120,7 @@ import Testing
     #expect(steps.allSatisfy { (0...1).contains($0) })
     #expect(stays.count { $0 > 3000 } >= playback.stops.count)
     #expect(stage.application.run.cursor == playback.stops.last?.event)
-    #expect(stage.shows("the end of the lesson"))
+    #expect(stage.shows("end of the lesson"))
   }
 
   @Test("autoplay replays a new cluster's events, and reports an error if there are none")
@@ -132,7 +132,7 @@ import Testing
     let other = try Stage()
     other.application = empty
     other.type("A")
-    #expect(other.shows("nothing is recorded"))
+    #expect(other.shows("there are no events to play"))
   }
 
   @Test("a joint configuration shows both halves, and an ordinary one takes no line")
@@ -160,7 +160,7 @@ import Testing
     stage.command("present off")
     #expect(!stage.shows("leave presenter mode"))
     stage.command("autoplay")
-    #expect(stage.shows("plays by itself; Space pauses"))
+    #expect(stage.shows("autoplay is on; Space pauses"))
     stage.command("autoplay")
     #expect(stage.shows("autoplay is off"))
     _ = stage.application.takeEffects()

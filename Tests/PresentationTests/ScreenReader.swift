@@ -32,7 +32,8 @@ struct ScreenReader {
   var logs: [NodeID: (role: String, blocks: [LogIndex: Block])] {
     guard let header = find(" index ") else { return [:] }
     let end = rows[header.y][(header.x + 1)...].firstIndex(of: "│") ?? buffer.size.width
-    let titles = words(header.y, header.x..<end).dropFirst().prefix { $0.text != "index" }
+    var titles = words(header.y, header.x..<end).dropFirst().prefix { $0.text != "index" }
+    if titles.last?.text.hasPrefix("delay") == true { titles.removeLast(2) }
     let columns = titles.compactMap { word in LogIndex(word.text).map { (index: $0, x: word.x) } }
     var result: [NodeID: (role: String, blocks: [LogIndex: Block])] = [:]
     for y in header.y + 1..<(find("─ Messages", from: header.y)?.y ?? rows.count) {

@@ -51,7 +51,7 @@ import UserFiles
     case .first: break
     case .clients:
       try stage.application.load(scenario: try #require(BuiltInScenario.named("break-reads-unconfirmed")).text, from: "stale read")
-      stage.type("Gv")
+      stage.type("GU")
     case .votes:
       stage.type("p")
       stage.press(.enter)

@@ -69,7 +69,7 @@ struct TraceScreenTests {
 
   @Test("A file with only clients has a picture too") func onlyClients() throws {
     let text = #"{"event":"call","id":1,"client":"c","op":"get","key":"k"}"# + "\n" + #"{"event":"return","id":1,"value":"ghost"}"#
-    for keys in ["jv", "iq\tv"] { #expect(try picture(screen(text, keys: keys)).contains("[!! get k→ghost]")) }
+    for keys in ["jU", "iq\tU"] { #expect(try picture(screen(text, keys: keys)).contains("[!! get k→ghost]")) }
   }
 
   @Test("Rows scroll where nodes do not fit") func manyNodes() throws {
@@ -104,7 +104,7 @@ struct TraceScreenTests {
     let start = try screen(text)
     let theme = try ThemeLibrary(environment: { _ in nil }).theme(named: "dark")
     func isHarmless(_ text: String) -> Bool { !text.unicodeScalars.contains { ($0.value < 0x20 && $0 != "\n") || $0 == "\u{202E}" } }
-    for keys in ["", "w", "v", "Y", "B", "2gi"] { #expect(try isHarmless(picture(screen(text, keys: keys)))) }
+    for keys in ["", "w", "U", "Y", "B", "2gi"] { #expect(try isHarmless(picture(screen(text, keys: keys)))) }
     for format in ExportFormat.allCases {
       let exported = format.export(start.run, title: "<b>", to: start.step).text
       #expect(isHarmless(exported), "\(format)")

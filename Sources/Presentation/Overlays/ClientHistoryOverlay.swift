@@ -12,7 +12,7 @@ struct ClientHistoryOverlay: Component {
       KeyOffer(.start, .end, label: "ends", help: "Go to the start or the end.", place: .bar),
       KeyOffer(.choose, label: "all/highlighted", help: "Show all operations, or only those that cannot be linearized."),
     ] + KeyOffer.close(opener: .clientHistory)
-  static let opener: Opener = Opener([.character("v")], .clientHistory, .view, "clients", "Show the clients' operations as bars.") {
+  static let opener: Opener = Opener([.character("U")], .clientHistory, .view, "clients", "Show the clients' operations as bars.") {
     $0.refusal(of: .clientHistory) ?? orders($0)
   }
 
