@@ -62,7 +62,7 @@ import Testing
     #expect(shows(stage, "Z does nothing in a race"))
   }
 
-  @Test("d reruns the race with message loss, and each fallback has a reason")
+  @Test("d reruns the race with message loss, and says which lane had to retry")
   func lossyRace() throws {
     let stage = try Stage()
     stage.type("FpLPLd")
@@ -71,7 +71,7 @@ import Testing
     stage.type("ddL")
     #expect(shows(stage, "loss: 20%"))
     #expect(shows(stage, "committed: fast 3, classic 3 of 3"))
-    #expect(shows(stage, "fell back: "))
+    #expect(stage.shows("lane waited for a retry"))
     stage.type("dd")
     #expect(shows(stage, "no messages are lost"))
     stage.type("qo")

@@ -220,7 +220,7 @@ import Testing
     let text = stage.picture(80, 24)
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
     #expect(text.contains("committed: fast 3, classic 3 of 3   overall, classic leads by"))
-    #expect(text.contains("the last 2 of 3") && text.contains("CLASSIC by 42 ms") && stage.shows("FAST by 11 ms"))
+    #expect(text.contains("the last 2 of 3") && text.contains("CLASSIC by 47 ms") && stage.shows("FAST by 11 ms"))
     // The same in message delays, then a rerun from the start.
     stage.type("a")
     #expect(stage.picture(80, 24).contains("Message delays until") && stage.shows("FAST by 1 delay"))

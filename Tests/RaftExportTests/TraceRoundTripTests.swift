@@ -23,7 +23,8 @@ struct TraceRoundTripTests {
       guard own.isRunning else { continue }
       func describe(_ node: NodeView) -> [String] {
         node.cells.map { (cell: LogCell) -> String in
-          let state: LogCell.State = cell.state == .conflict ? .leaderApproved : cell.state
+          // Conflict marks are a judgement of the viewer, not a part of the log.
+          let state: LogCell.State = cell.state != .conflict ? cell.state : cell.term == nil ? .selfApproved : .leaderApproved
           return "\(state) \(cell.value) \(cell.term?.value ?? 0)"
         }
       }

@@ -104,8 +104,9 @@ struct RaceBars {
   private func reasons(for row: RaceRow, width: Int) -> [StyledText] {
     var lines: [String] = []
     if let waitText = row.waitText { lines.append(waitText) }
-    // An early decision does not prevent a fast commit.
-    let fallBacks: [FallBack] = row.fast.fallBacks.filter { $0.kind != .decidedAlone || row.fast.track != .fast }
+    // An early decision does not prevent a fast commit, and after a lost index it is only a consequence.
+    let isIncidental: Bool = row.fast.track == .fast || row.fast.fallBacks.contains { $0.kind == .lostIndex }
+    let fallBacks: [FallBack] = row.fast.fallBacks.filter { $0.kind != .decidedAlone || !isIncidental }
     if row.fastProgress.wait == nil { lines += fallBacks.map { "fell back: \($0.text)" } }
     return lines.flatMap { line in
       glyphs.show(StyledText("         \(line)", .dim)).wrapped(toColumns: max(width, 1), hangingIndent: 11)

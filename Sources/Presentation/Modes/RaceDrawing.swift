@@ -38,7 +38,7 @@ struct RaceDrawing {
     var free: Rect = area
     let nodeCount: Int = mode.race.fast.settings.nodeCount
     let (logRows, diagramRows): (Int, Int) = (nodeCount + 3, 9)
-    let hasBoth: Bool = free.height >= logRows + diagramRows + 13
+    let hasBoth: Bool = free.height >= logRows + diagramRows + 9 + 4 * min(max(mode.race.rows.count, 1), 3)
     // A lane needs three columns per node, and room for a label.
     let hasDiagrams: Bool = hasBoth || (free.width / 2 >= 3 * nodeCount + 24) != mode.isSwapped
     let reserved: Int = hasBoth ? logRows + diagramRows + 6 : hasDiagrams ? diagramRows : logRows

@@ -100,12 +100,12 @@ final class SendReport: Sendable {
   }
 }
 
-struct Membership<Node: Hashable & Sendable>: Hashable, Sendable {
-  var voters: [Node]
-  var outgoing: [Node] = []
+struct Membership<Member: Hashable & Sendable>: Hashable, Sendable {
+  var voters: [Member]
+  var outgoing: [Member] = []
 
   /// Whether the nodes include a majority of the voters, and of the outgoing voters too.
-  func hasQuorum(_ isIncluded: (Node) -> Bool) -> Bool {
+  func hasQuorum(_ isIncluded: (Member) -> Bool) -> Bool {
     [voters, outgoing].allSatisfy { $0.isEmpty || 2 * $0.count(where: isIncluded) > $0.count }
   }
 }

@@ -71,7 +71,12 @@ public struct TraceExport {
 
   private mutating func addInput(_ fact: Fact) {
     switch fact {
-    case .delivered(let item): write(item.message.to, "receive", [("id", "\(originals[item.number] ?? item.number)")])
+    case .delivered(let item):
+      // A reader assumes that a node which never reports a snapshot may have installed one, even if it ignores this one.
+      if item.message.kind == .snapshot && nodes[item.message.to]?.firstIndex == 1 {
+        write(item.message.to, "snapshot", [("index", "0"), ("term", "0")])
+      }
+      write(item.message.to, "receive", [("id", "\(originals[item.number] ?? item.number)")])
     case .duplicated(let copy): originals[copy.number] = copy.copyOf.map { originals[$0] ?? $0 }
     case .requested(let request, let value):
       waiting.insert(request)
