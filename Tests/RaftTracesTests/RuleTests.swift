@@ -13,6 +13,12 @@ struct RuleTests {
       ["2 one-leader"]
     ),
     ("0 state term:1 vote:1; 0 state term:1 vote:2", ["2 one-vote"]),
+    // The node restarts with its whole log, so only the later violation is reported.
+    (
+      "0 log from:1 entries:[{term:1},{term:1}]; 0 send id:1 to:1 success:true; 0 restart; 0 log from:1 entries:[{term:1},{term:1}]; "
+        + "0 log from:1 entries:[{term:2}]; 0 send id:2 to:2 success:true; 1 apply index:1 value:1; 2 apply index:1 value:2",
+      ["8 applied-values"]
+    ),
     (#"0 send id:1 to:1 type:"Vote" term:1 granted:true; 0 send id:2 to:2 type:"Vote" term:1 granted:true"#, ["2 one-vote"]),
     ("0 state term:3; 0 state term:2", ["2 terms-never-decrease"]),
     ("0 state term:3; 0 send id:1 to:1 term:3; 0 crash; 0 restart; 0 state term:2", ["5 terms-never-decrease"]),

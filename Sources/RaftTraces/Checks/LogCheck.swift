@@ -1,11 +1,10 @@
 import Raft
-import RaftSimulation
 
 /// Checks every change of a log: log matching, leader append-only, and that a follower truncates only on a conflict.
 struct LogCheck {
   private let replay: Replay
   private let elections: Elections
-  private var invariants: PartialInvariants = PartialInvariants()
+  private var known: KnownEntries = KnownEntries()
   /// For each node, the line that last added entries, and its latest send or apply.
   private var lastGrowth: [Int]
   private var lastOutput: [Int]
@@ -40,17 +39,16 @@ struct LogCheck {
     for cell in logs.cells(from: first, to: .max, in: history[line].log) {
       let (index, entry): (Int, TraceEntry) = (logs.index(of: cell), logs.entry(of: cell))
       guard let term = entry.term else { continue }
-      let position: EntryPosition = EntryPosition(term: Term(term), index: LogIndex(index))
       // The snapshot that comes before the entry may be printed after it.
       let previous: TraceEntry? = logs.entry(at: index - 1, in: history[line].log)
       let isFirm: Bool =
         index > first || (!window.isCutShort && (settled.snapshotIndex != index - 1 || previous == logs.entry(at: index - 1, in: settled)))
       let previousTerm: Int = isFirm ? previous?.term ?? 0 : 0
-      let id: NodeID = NodeID(node + 1)
-      if let value = entry.value, !invariants.append(at: position, value: UInt64(value.number), node: id) {
+      let seen: KnownEntries.Facts = known.add(KnownEntries.Facts(previousTerm: previousTerm, value: entry.value), index: index, term: term)
+      if let value = entry.value, let other = seen.value, value != other {
         report(node, line, index: index, term: term, differingAt: index, &findings)
       }
-      if !invariants.append(at: position, previousTerm: Term(previousTerm), node: id) {
+      if previousTerm != 0 && seen.previousTerm != 0 && previousTerm != seen.previousTerm {
         report(node, line, index: index, term: term, differingAt: index - 1, &findings)
       }
     }

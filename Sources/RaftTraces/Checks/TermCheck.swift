@@ -43,7 +43,9 @@ struct TermCheck {
       guard history.lines[line].kind == .log, let reply = acknowledged else { continue }
       acknowledged = nil
       guard history[reply].life != history[line].life, let last = replay.logs.lastIndex(of: history[reply].log),
-        replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) })
+        replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) }),
+        // The node may have come back with the entry, and then truncated it on a conflict before its first send.
+        (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: last) })
       else { continue }
       findings.add(.durableLog, .suspicion, at: history.lines[line].position, node: node, index: last) {
         "\(replay.subject(node)) has no entry \(last) after a restart. It had that entry when it accepted an append "

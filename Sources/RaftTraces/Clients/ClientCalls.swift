@@ -88,11 +88,12 @@ struct ClientCalls: Sendable {
       var history: [KeyOperation] = histories[key] ?? []
       // Keys are taken in order of appearance. Once one is wrong, only what happened before that matters.
       if let end = earliest.compactMap(\.end).max() { history = history.filter { $0.kind == .get ? $0.end ?? .max < end : $0.start < end } }
-      switch KeySearch.verdict(of: history, budget: &budget) {
+      let (verdict, time): (LinearizabilityVerdict, Int?) = KeySearch.check(history, budget: &budget)
+      switch verdict {
       case .linearizable: break
       case .undecided: undecidedCount += 1
       case .violated:
-        earliest = CulpritSearch.culprits(in: history)
+        earliest = CulpritSearch.culprits(in: history, time: time)
         budget -= 500_000
       }
       if budget < 0 && !earliest.isEmpty { break }

@@ -5,15 +5,16 @@
 struct CulpritSearch {
   private var budget: Int = 3_000_000
 
-  static func culprits(in operations: [KeyOperation]) -> [KeyOperation] {
+  /// - Parameter time: The time of the first return that no order explains, if it is already known.
+  static func culprits(in operations: [KeyOperation], time: Int? = nil) -> [KeyOperation] {
     var search: CulpritSearch = CulpritSearch()
-    return search.shrink(operations)
+    return search.shrink(operations, time: time)
   }
 
-  private mutating func shrink(_ all: [KeyOperation]) -> [KeyOperation] {
+  private mutating func shrink(_ all: [KeyOperation], time: Int?) -> [KeyOperation] {
     var sweepBudget: Int = budget + 100 * all.count
     // Nothing that starts after the first unexplained return is needed, and neither is a get that returns after it.
-    let time: Int = KeySearch.sweep(all, budget: &sweepBudget).time ?? .max
+    let time: Int = time ?? KeySearch.sweep(all, budget: &sweepBudget).time ?? .max
     var kept: [KeyOperation] = all.filter { $0.kind == .get ? $0.end ?? .max <= time : $0.start <= time }
     var size: Int = max(kept.count / 2, 1)
     while budget > 0 {

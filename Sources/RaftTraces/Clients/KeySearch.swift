@@ -24,10 +24,15 @@ struct KeySearch {
   private var results: [ArraySlice<UInt8>] = []
   private var pending: [Int] = []
 
-  /// - Parameter budget: The number of states that may still be visited.
   static func verdict(of operations: [KeyOperation], budget: inout Int) -> LinearizabilityVerdict {
+    check(operations, budget: &budget).verdict
+  }
+
+  /// - Parameter budget: The number of states that may still be visited.
+  /// - Returns: The verdict, and the time of a violation if a sweep found it.
+  static func check(_ operations: [KeyOperation], budget: inout Int) -> (verdict: LinearizabilityVerdict, time: Int?) {
     guard operations.count <= shortCount, !operations.contains(where: { $0.kind == .append }) else {
-      return sweep(operations, budget: &budget).verdict
+      return sweep(operations, budget: &budget)
     }
     budget -= operations.count
     let plain: [ClientOperation] = operations.map { (operation: KeyOperation) -> ClientOperation in
@@ -38,7 +43,7 @@ struct KeySearch {
     }
     let empty: ClientOperation = ClientOperation(key: "", action: .write(""), invoked: -2, answered: -1)
     let verdict: LinearizabilityVerdict = Linearizability.verdict(of: [empty] + plain, stepsMax: 1000 + 50 * operations.count)
-    return verdict == .undecided ? sweep(operations, budget: &budget).verdict : verdict
+    return verdict == .undecided ? sweep(operations, budget: &budget) : (verdict, nil)
   }
 
   /// - Returns: The verdict, and for a violation the time of the first return that no order explains.

@@ -1,0 +1,32 @@
+import Raft
+
+/// What has been seen of each entry, by index and term. The simulation's checker keeps whole entries, which takes too much memory for a
+/// million of them.
+struct KnownEntries {
+  struct Facts {
+    /// The term of the preceding entry, or 0 if it is unknown.
+    var previousTerm: Int = 0
+    var value: Symbol?
+
+    fileprivate func adding(_ other: Facts) -> Facts {
+      Facts(previousTerm: previousTerm == 0 ? other.previousTerm : previousTerm, value: value ?? other.value)
+    }
+  }
+
+  /// The first entry seen at each of the consecutive indexes from 1. Most indexes never have another one.
+  private var firsts: PagedArray<(term: Int, facts: Facts)> = PagedArray()
+  private var others: [EntryPosition: Facts] = [:]
+
+  /// Records facts about an entry, and returns those that were known before.
+  mutating func add(_ facts: Facts, index: Int, term: Int) -> Facts {
+    if index >= 1 && index <= firsts.count && firsts[index - 1].term == term {
+      let seen: Facts = firsts[index - 1].facts
+      firsts[index - 1] = (term, seen.adding(facts))
+      return seen
+    }
+    let position: EntryPosition = EntryPosition(term: Term(term), index: LogIndex(index))
+    let seen: Facts = others[position] ?? Facts()
+    if index == firsts.count + 1 { firsts.append((term, seen.adding(facts))) } else { others[position] = seen.adding(facts) }
+    return seen
+  }
+}
