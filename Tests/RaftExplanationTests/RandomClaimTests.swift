@@ -85,7 +85,8 @@ struct RandomRun {
         }
       }
     }
-    #expect(kinds.count > 25 || kinds["other", default: 0] > 500, "\(kinds)")
+    // Only the first seeds record the kinds of their claims.
+    if Seeds.range(usual: 6).contains(1) { #expect(kinds.keys.count { $0 != "other" } > 25, "\(kinds)") }
     print("\(kind): \(kinds.values.reduce(0, +)) claims about events")
   }
 
