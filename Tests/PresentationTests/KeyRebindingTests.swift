@@ -36,7 +36,7 @@ import Testing
     stage.type("?")
     #expect(stage.shows("Help · a race") && stage.shows("z           Propose a value") && stage.shows("d           Rerun the race"))
     stage.press(.escape)
-    #expect(stage.shows("until the leader commits"), "the race goes on below its help")
+    #expect(stage.shows("until the leader commits"), "closing the help returns to the race")
     stage.type("Z")
     #expect(stage.shows("─ Messages"))
   }

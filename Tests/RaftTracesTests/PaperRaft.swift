@@ -28,7 +28,7 @@ struct PaperRaft {
   struct Server {
     var currentTerm = 0
     var votedFor: Int?
-    /// Entries up to `snapshotIndex` are kept only to stand in for the state machine.
+    /// Entries up to `snapshotIndex` are kept only as a model of the state machine.
     var log: [Entry] = []
     var snapshotIndex = 0
     var role = "follower"

@@ -26,7 +26,7 @@ extension Canvas {
     drawKeyBar(overlay.offers.filter { $0.actions != [.help] }, last: help, in: bounds.row(bounds.height - 1))
   }
 
-  /// Draws what stands in for the panes that do not fit: one line of votes, and tabs.
+  /// Draws a one-line summary of the votes, and tabs for the panes that do not fit.
   ///
   /// - Parameter lowerPane: The pane below the logs. Nil if the messages fill the screen.
   mutating func drawPaneSummaries(_ scene: Scene, _ layout: ScreenLayout, lowerPane: Pane?) {

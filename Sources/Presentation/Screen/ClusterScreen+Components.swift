@@ -8,7 +8,7 @@ struct Panes: Sendable {
   var messages: MessagesPane = MessagesPane()
   var events: EventsPane = EventsPane()
 
-  /// The logs stand in for the lesson, which is not always there.
+  /// Without an open lesson, `.lesson` returns the logs pane.
   subscript(pane: Pane) -> any Component {
     get {
       switch pane {

@@ -8,7 +8,7 @@
   /// to Raft once the file is durable.
   struct SnapshotTransfers {
     struct Incoming {
-      /// Tells a download from an earlier one of the same file.
+      /// Distinguishes a download from an earlier one of the same file.
       let number: Int
       let file: SnapshotFile
       /// The latest `MsgSnap` for the file.

@@ -16,7 +16,7 @@ struct TraceEvent: Sendable {
     case note(Symbol?)
     /// A new run, with the name of its test.
     case reset(Symbol?)
-    /// Stands in for a damaged line. Without a node, it affects every node.
+    /// A placeholder for a damaged line. Without a node, it affects every node.
     case gap(Loss)
   }
 
@@ -59,7 +59,7 @@ struct StateReport: Hashable, Sendable {
 struct TraceEntry: Hashable, Sendable {
   @Compact var term: Int? = nil
   var value: Symbol?
-  /// Tells entries with equal values apart where their terms cannot, as in Fast Raft.
+  /// Distinguishes entries with equal values when their terms cannot, as in Fast Raft.
   var contentID: Symbol?
 
   /// Whether the known parts of two entries contradict each other.

@@ -15,7 +15,7 @@ struct Replay: Sendable {
   /// False while more events may arrive.
   let isComplete: Bool
 
-  /// Tells a node's current life from earlier ones, whose threads may still be printing.
+  /// Distinguishes a node's current incarnation from earlier ones, whose threads may still be printing.
   private struct Life {
     var incarnation: Int?
     /// Whether the incarnation began without a `restart` event, which may still follow.
