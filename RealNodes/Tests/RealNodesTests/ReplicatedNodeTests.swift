@@ -42,6 +42,18 @@ import Testing
     try await servers.end()
   }
 
+  @Test("holds a write for the next leader once the current one has been removed") func removedLeader() async throws {
+    let servers = try ServerNodes { $0.requestTimeoutTicks = 1000 }
+    for id: NodeID in 1...3 { try await servers.start(id) }
+    _ = try await servers.nodes[1]?.propose(command(1))
+    let leader = try #require(await servers.nodes[1]?.status.softState.leader)
+    let follower = try #require(await servers.nodes[leader == 1 ? 2 : 1])
+    try await follower.changeMembership([.remove(leader)])
+    try await servers.stop(leader)
+    #expect(try await follower.propose(command(2)) == 2)
+    try await servers.end()
+  }
+
   @Test("starts again from its log and its snapshot, and has its state before anybody speaks to it") func restart() async throws {
     let servers = try ServerNodes { ($0.logByteCountMax, $0.leadingEntries) = (2_000, 5) }
     var node = try await servers.start(1, members: 1...1)

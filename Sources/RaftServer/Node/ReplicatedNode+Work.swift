@@ -18,6 +18,13 @@
       } catch { fail(error) }
     }
 
+    /// Whether the last known leader is no longer a voter. Followers still regard it as the leader until their election timeout.
+    private func hasSteppedDown(_ leader: NodeID) -> Bool {
+      let members: ConfState = state.members
+      return config.raft.stepDownOnRemoval && !members.voters.isEmpty && !members.voters.contains(leader)
+        && !members.votersOutgoing.contains(leader)
+    }
+
     private func submitPending() throws {
       let status: BasicStatus = node.basicStatus
       guard let leader: NodeID = status.softState.leader else {
@@ -30,6 +37,9 @@
         proposals.lastRefusal = "the disk is busy"
       } else if isThrottled {
         proposals.lastRefusal = "a follower is catching up"
+      } else if hasSteppedDown(leader) {
+        // A proposal that is forwarded to it would be lost, and its caller could not know that.
+        proposals.lastRefusal = "the leader has been removed"
       } else if proposals.hasQueued {
         let (size, count): (Int, Int) = (Int(min(config.raft.sizePerMessageMax, 1 << 20)), proposals.count)
         try proposals.submit(in: status.hardState.term, countMax: config.proposalsMax, byteCountMax: size) { payloads throws(RaftError) in
