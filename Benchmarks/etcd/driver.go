@@ -56,16 +56,16 @@ func (d *driver) round(refill func(position int)) {
 			check(node.Step(message))
 		}
 		d.inboxes[position] = d.inboxes[position][:0]
-		d.carryOut(position)
+		d.processReady(position)
 		if refill != nil {
 			refill(position)
 		}
-		d.carryOut(position)
+		d.processReady(position)
 	}
 	d.inboxes, d.outboxes = d.outboxes, d.inboxes
 }
 
-func (d *driver) carryOut(position int) {
+func (d *driver) processReady(position int) {
 	node, storage := d.nodes[position], d.storages[position]
 	for node.HasReady() {
 		ready := node.Ready()

@@ -5,7 +5,7 @@ import TerminalUI
 /// the terminal.
 struct Painter {
   /// The ncurses attributes and colour pair for a style.
-  private struct Look {
+  private struct Rendition {
     var attributes: Int32
     var pair: Int32
     /// Whether a space in this look is indistinguishable from a plain one.
@@ -21,7 +21,7 @@ struct Painter {
   }
   private let depth: ColorDepth
   private let colors: ColorNumbers
-  private var looks: [Style: Look] = [:]
+  private var looks: [Style: Rendition] = [:]
   private var painted: CellBuffer?
 
   init(theme: Theme, depth: ColorDepth, colors: ColorNumbers) {
@@ -54,20 +54,20 @@ struct Painter {
     // A change can alter the look of the gaps on both sides of it.
     let range: Range<Int> = (first - Self.gapLength - 1..<last + Self.gapLength + 2).clamped(to: cells.indices)
     // Adjacent cells usually share a style, so cache the last lookup.
-    var cached: (style: Style, look: Look)?
-    var ink: (look: Look, end: Int)?
+    var cached: (style: Style, rendition: Rendition)?
+    var ink: (rendition: Rendition, end: Int)?
     for index in range where !cells[index].isContinuation {
       let cell: Cell = cells[index]
-      var look: Look = cached.flatMap { $0.style == cell.style ? $0.look : nil } ?? look(of: cell.style)
-      cached = (cell.style, look)
-      if cell.scalar == " " && look.isInkOnly {
-        if let ink, index < ink.end { look = ink.look } else if !isChanged(index) && index < first { continue }
+      var rendition: Rendition = cached.flatMap { $0.style == cell.style ? $0.rendition : nil } ?? rendition(of: cell.style)
+      cached = (cell.style, rendition)
+      if cell.scalar == " " && rendition.isInkOnly {
+        if let ink, index < ink.end { rendition = ink.rendition } else if !isChanged(index) && index < first { continue }
       } else {
-        let next: Int? = look.isInkOnly ? cells[(index + 1)...].prefix(Self.gapLength + 1).firstIndex { $0.scalar != " " } : nil
-        ink = next.map { (look, $0) }
+        let next: Int? = rendition.isInkOnly ? cells[(index + 1)...].prefix(Self.gapLength + 1).firstIndex { $0.scalar != " " } : nil
+        ink = next.map { (rendition, $0) }
         if !isChanged(index) { continue }
       }
-      put(cell, look, x: index - cells.startIndex, y: y, width: width)
+      put(cell, rendition, x: index - cells.startIndex, y: y, width: width)
     }
   }
 
@@ -82,17 +82,17 @@ struct Painter {
   }
 
   /// Draws one cell. A wide character clipped by the edge of the screen is drawn as a space.
-  private func put(_ cell: Cell, _ look: Look, x: Int, y: Int, width: Int) {
+  private func put(_ cell: Cell, _ rendition: Rendition, x: Int, y: Int, width: Int) {
     let isCut = x + Int(cell.width) > width
     if var scalar = isCut ? 0x20 : cell.scalar?.value {
-      terminal_put(Int32(y), Int32(x), &scalar, 1, isCut ? 1 : Int32(cell.width), look.attributes, look.pair)
+      terminal_put(Int32(y), Int32(x), &scalar, 1, isCut ? 1 : Int32(cell.width), rendition.attributes, rendition.pair)
     } else {
       let values = cell.character.unicodeScalars.map(\.value)
-      terminal_put(Int32(y), Int32(x), values, Int32(values.count), Int32(cell.width), look.attributes, look.pair)
+      terminal_put(Int32(y), Int32(x), values, Int32(values.count), Int32(cell.width), rendition.attributes, rendition.pair)
     }
   }
 
-  private mutating func look(of style: Style) -> Look {
+  private mutating func rendition(of style: Style) -> Rendition {
     if let known = looks[style] { return known }
     let resolved = theme.resolve(style, at: depth)
     let background = colors.background(resolved.background)
@@ -100,10 +100,10 @@ struct Painter {
     let attributes = resolved.attributes.union(foreground.attributes).union(background.attributes)
     // Without colour support there are no colour pairs, and requesting one would crash.
     let isPlain = depth == .monochrome || (foreground.number < 0 && background.number < 0)
-    let look = Look(
+    let rendition = Rendition(
       attributes: Int32(attributes.rawValue), pair: isPlain ? 0 : terminal_color_pair(foreground.number, background.number),
       isInkOnly: background.number < 0 && attributes.isDisjoint(with: [.reverse, .underline]))
-    looks[style] = look
-    return look
+    looks[style] = rendition
+    return rendition
   }
 }

@@ -37,15 +37,15 @@ struct TerminalInput {
     decoder.feed(piece.prefix(count))
   }
 
-  /// How long to wait for the rest of an incomplete sequence. See ``InputDecoder/patienceMilliseconds``.
-  var patienceMilliseconds: Int? { decoder.patienceMilliseconds }
+  /// How long to wait for the rest of an incomplete sequence. See ``InputDecoder/timeoutMilliseconds``.
+  var timeoutMilliseconds: Int? { decoder.timeoutMilliseconds }
 
   /// Adds to the idle time, and times out an incomplete sequence once the limit is reached.
   /// - Returns: Whether a sequence timed out.
   mutating func advanceIdleTime(milliseconds: Int) -> Bool {
-    guard let patience = decoder.patienceMilliseconds else { return false }
+    guard let timeout = decoder.timeoutMilliseconds else { return false }
     waitedMilliseconds += milliseconds
-    guard waitedMilliseconds >= patience else { return false }
+    guard waitedMilliseconds >= timeout else { return false }
     decoder.handleTimeout()
     waitedMilliseconds = 0
     return true

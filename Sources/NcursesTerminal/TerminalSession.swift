@@ -142,8 +142,8 @@ public final class TerminalSession {
       if let signal = ExitSignal(rawValue: exit_signal_received()) { return .ended(signal) }
       if !waiting.isEmpty { return .key(noticing(waiting.removeFirst())) }
       if let key = nextKey() { return .key(noticing(key)) }
-      let patience = input.patienceMilliseconds
-      let limit = [timeoutMilliseconds, patience].compactMap { $0 }.min()
+      let timeout = input.timeoutMilliseconds
+      let limit = [timeoutMilliseconds, timeout].compactMap { $0 }.min()
       switch terminal_wait(signalPipe, Int32(clamping: limit ?? -1)) {
       case terminal_wait_input: continue
       case terminal_wait_closed: return .ended(.hangup)

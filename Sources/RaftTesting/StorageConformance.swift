@@ -11,7 +11,7 @@ public enum StorageConformance {
   /// - Throws: Any unexpected storage error.
   public static func flaws<Subject: StorageUnderTest>(
     of subject: Subject.Type, seeds: ClosedRange<UInt64> = 1...50, writes: Int = 60
-  ) throws -> [StorageFlaw] {
+  ) throws -> [ConformanceFailure] {
     try seeds.compactMap { seed in
       var trial = StorageTrial<Subject>(seed: seed, storage: try Subject.create())
       return try trial.run(writes: writes)
@@ -20,7 +20,7 @@ public enum StorageConformance {
 }
 
 /// A failure found by ``StorageConformance``.
-public struct StorageFlaw: Hashable, Sendable, CustomStringConvertible {
+public struct ConformanceFailure: Hashable, Sendable, CustomStringConvertible {
   /// The kinds of failure.
   public enum Kind: String, Hashable, Sendable, CaseIterable {
     /// A read did not return what was written.
@@ -58,3 +58,7 @@ public struct StorageFlaw: Hashable, Sendable, CustomStringConvertible {
   /// A one-sentence description of the failure.
   public var description: String { "\(kind.summary) after \(writeCount) writes with seed \(seed): \(detail)" }
 }
+
+/// The former name of ``ConformanceFailure``.
+@available(*, deprecated, renamed: "ConformanceFailure")
+public typealias StorageFlaw = ConformanceFailure

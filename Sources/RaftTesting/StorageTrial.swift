@@ -18,7 +18,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
     self.storage = storage
   }
 
-  mutating func run(writes: Int) throws -> StorageFlaw? {
+  mutating func run(writes: Int) throws -> ConformanceFailure? {
     for _ in 0..<writes {
       if let flaw = try write() { return flaw }
       let flaw =
@@ -26,7 +26,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
         case 0, 1, 2: try crash()
         case 3: try crashWriting()
         case 4: try failWriting()
-        default: nil as StorageFlaw?
+        default: nil as ConformanceFailure?
         }
       if let flaw { return flaw }
     }
@@ -37,7 +37,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
 
   private mutating func draw(below bound: Int) -> Int { random.draw(below: bound) }
 
-  private mutating func write() throws -> StorageFlaw? {
+  private mutating func write() throws -> ConformanceFailure? {
     let (write, mustSync) = nextWrite()
     var next = model
     try next.write(write)
@@ -83,7 +83,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
       term: term, index: index, insertedBy: .leader, content: content, data: (0..<draw(below: 40)).map { UInt8(truncatingIfNeeded: $0) })
   }
 
-  private mutating func crash() throws -> StorageFlaw? {
+  private mutating func crash() throws -> ConformanceFailure? {
     let kind: StorageCrash = draw(below: 2) == 0 ? .process : .power
     storage = try Subject.reopen(storage, crash: kind)
     // A process crash neither loses nor syncs anything. A power failure may lose the writes since the last sync.
@@ -99,7 +99,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
   }
 
   /// Checks that a write interrupted by a process crash is applied either completely or not at all.
-  private mutating func crashWriting() throws -> StorageFlaw? {
+  private mutating func crashWriting() throws -> ConformanceFailure? {
     let write = nextWrite().0
     guard let found = try Subject.reopen(storage, killedWriting: write, permille: draw(below: 1000)) else { return nil }
     storage = found
@@ -112,7 +112,7 @@ struct StorageTrial<Subject: StorageUnderTest> {
   }
 
   /// Checks that a failed write throws and changes nothing.
-  private mutating func failWriting() throws -> StorageFlaw? {
+  private mutating func failWriting() throws -> ConformanceFailure? {
     guard Subject.breakDisk(of: &storage, true) else { return nil }
     let (write, mustSync) = nextWrite()
     do { try storage.write(write, mustSync: mustSync) } catch {
@@ -122,13 +122,13 @@ struct StorageTrial<Subject: StorageUnderTest> {
     return flaw(.hiddenFailure, "the disk was full, but the write did not throw")
   }
 
-  private func flaw(_ kind: StorageFlaw.Kind, _ detail: String) -> StorageFlaw {
-    StorageFlaw(kind: kind, seed: seed, writeCount: writeCount, detail: detail)
+  private func flaw(_ kind: ConformanceFailure.Kind, _ detail: String) -> ConformanceFailure {
+    ConformanceFailure(kind: kind, seed: seed, writeCount: writeCount, detail: detail)
   }
 }
 
 extension StorageTrial {
-  private typealias Difference = (kind: StorageFlaw.Kind, detail: String)
+  private typealias Difference = (kind: ConformanceFailure.Kind, detail: String)
 
   /// Returns the first readable difference between the storage and the model.
   private func difference(from model: MemoryStorage) -> Difference? {

@@ -89,7 +89,7 @@ struct RunScenario: ParsableCommand {
   /// With bootstrapped members the same inputs may give another run. The trace then comes from rerunning the commands.
   private func traceText(of run: Run, _ scenario: Scenario, file: String) throws(StateTraceProblem) -> String {
     do throws(StateTraceProblem) { return try StateTrace.text(of: run) } catch {
-      guard case .otherCourse = error else { throw error }
+      guard case .diverged = error else { throw error }
       Output.error("fastraft: \(file): the trace comes from a different run of the same commands: \(error)")
       return try StateTrace.text(ofCommandsIn: scenario)
     }

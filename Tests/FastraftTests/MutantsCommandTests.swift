@@ -24,12 +24,12 @@ import Testing
   func arguments() throws {
     let list = try Fastraft.run(["mutants", "--list", "--only", "slotOverwritten"]).output
     #expect(list.hasPrefix("M9            slotOverwritten\n              R2: "), "\(list)")
-    for (arguments, objection) in [
+    for (arguments, validationError) in [
       (["--only", "M99"], "--only M99: expected one of M1 "), (["--seeds", "0"], "--seeds 0: expected a number of at least 1"),
       (["--tests", "/nonexistent"], "--tests /nonexistent: expected a program that can be run"),
     ] {
       let result = try Fastraft.run(["mutants"] + arguments)
-      #expect(result.status == 64 && result.errors.contains(objection), "\(result.errors)")
+      #expect(result.status == 64 && result.errors.contains(validationError), "\(result.errors)")
     }
   }
 }

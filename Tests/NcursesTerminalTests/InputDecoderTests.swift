@@ -79,7 +79,7 @@ struct InputDecoderTests {
       if case .alt(let character)? = keys.first, !character.isASCII { continue }
       var decoder = InputDecoder()
       decoder.feed([0x1B])
-      #expect(decoder.patienceMilliseconds != nil)
+      #expect(decoder.timeoutMilliseconds != nil)
       decoder.handleTimeout()
       decoder.feed(sequence.utf8.dropFirst())
       var heard: [KeyEvent] = []
@@ -110,7 +110,7 @@ struct InputDecoderTests {
       var decoder = InputDecoder()
       decoder.feed(start.utf8)
       decoder.feed([byte])
-      if decoder.patienceMilliseconds != nil { decoder.handleTimeout() }
+      if decoder.timeoutMilliseconds != nil { decoder.handleTimeout() }
       var keys: [KeyEvent] = []
       while let key = decoder.next() { keys.append(key) }
       #expect(keys.last == key)

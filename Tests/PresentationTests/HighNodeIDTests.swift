@@ -50,9 +50,9 @@ import Testing
   @Test("They are shown under their own IDs, without rows for unused ones") func shown() throws {
     let run = try observed()
     #expect(run.cluster.nodes.map(\.id) == [3, 10, 250] && run.cluster.leader == 10 && run.cluster.violations.isEmpty)
-    let stage = Stage(ClusterScreen(run: run))
+    let driver = ScreenDriver(ClusterScreen(run: run))
     for (width, height) in [(80, 24), (120, 36)] {
-      let picture = stage.picture(width, height)
+      let picture = driver.picture(width, height)
       #expect(picture.contains("S10") && picture.contains("S250") && !picture.contains("S1 "), "\(picture)")
     }
     #expect(ShiVizExport.text(of: run).contains("\"S250\":"))
@@ -70,7 +70,7 @@ import Testing
     #expect(runner.run.stateDigest() == run.stateDigest())
     // The recorded steps would not fit in a token.
     var short = Run(settings: run.settings)
-    short.act(.cut(Link.both(3, 250) + Link.both(3, 10)))
+    short.apply(.cut(Link.both(3, 250) + Link.both(3, 10)))
     #expect(try ShareToken.open(ShareToken(short).text).run.cluster.network.cutLinks == short.cluster.network.cutLinks)
     #expect(short.cluster.network.cutLinks.count == 4)
   }

@@ -27,11 +27,11 @@ import Testing
     var map = KeyMap.standard
     try map.rebind("undo", to: ["J"])
     #expect(try map.checked().bindings.filter { $0.keyText.split(separator: " ").contains("J") }.count == 1)
-    let stage = try Stage(keys: [("undo", ["J"])])
-    let before = stage.application.run.cursor
-    stage.command("crash 3")
-    stage.type("J")
-    #expect(stage.application.run.cursor == before)
+    let driver = try ScreenDriver(keys: [("undo", ["J"])])
+    let before = driver.application.run.cursor
+    driver.command("crash 3")
+    driver.type("J")
+    #expect(driver.application.run.cursor == before)
   }
 
   @Test("unknown actions and keys are refused with a hint")

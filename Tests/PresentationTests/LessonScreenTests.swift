@@ -69,26 +69,26 @@ import Testing
 
   @Test("An open question hides the votes, W and R until the reader answers or moves on")
   func covers() throws {
-    let stage = Stage(try application("figure-8"))
-    while stage.application.lesson.pane?.stop?.question == nil { stage.type("L") }
+    let driver = ScreenDriver(try application("figure-8"))
+    while driver.application.lesson.pane?.stop?.question == nil { driver.type("L") }
     let cover = "The votes are hidden"
-    #expect(stage.picture(180, 50).contains(cover))
+    #expect(driver.picture(180, 50).contains(cover))
     for (key, name) in ["W": "WhyNotOverlay", "R": "RecoveryOverlay"] {
-      stage.type(key)
-      #expect(stage.application.nameOnTop == nil && stage.shows("That would reveal the answer"))
-      var played = Stage(stage.application)
+      driver.type(key)
+      #expect(driver.application.nameOnTop == nil && driver.shows("That would reveal the answer"))
+      var played = ScreenDriver(driver.application)
       played.type("l")
       #expect(!played.picture(180, 50).contains(cover))
       played.type(key)
       #expect(played.application.nameOnTop == name)
-      played = Stage(stage.application)
+      played = ScreenDriver(driver.application)
       played.command("tick")
       #expect(!played.picture(180, 50).contains(cover), "free play is free")
     }
-    stage.type("b")
-    #expect(stage.picture(180, 50).contains("commits only with an entry of term 4"))
-    stage.type("H")
-    #expect(!stage.picture(180, 50).contains(cover), "it was answered")
+    driver.type("b")
+    #expect(driver.picture(180, 50).contains("commits only with an entry of term 4"))
+    driver.type("H")
+    #expect(!driver.picture(180, 50).contains(cover), "it was answered")
   }
 
   @Test("The reader answers a question about a node by selecting it")
@@ -138,7 +138,7 @@ import Testing
     let gallery = picture(&application)
     #expect(gallery.contains("lesson 1   what-is-a-log") && gallery.contains("✓") && gallery.contains("1/"))
     let effects = application.takeEffects()
-    guard case .keepProgress(let text)? = effects.last else {
+    guard case .saveProgress(let text)? = effects.last else {
       Issue.record("nothing is kept: \(effects)")
       return
     }
@@ -198,39 +198,39 @@ import Testing
       try #require(BuiltInLesson.named("leader-election")).text + "| "
       + String(repeating: "This sentence makes the page long. ", count: 40)
     let playback = try LessonPlayback(try Lesson.parse(text, file: "long"), file: "long")
-    let stage = Stage(ClusterScreen(lesson: playback, themeName: "dark", themeNames: ["dark"], isMouseOn: false, keyMap: .standard))
+    let driver = ScreenDriver(ClusterScreen(lesson: playback, themeName: "dark", themeNames: ["dark"], isMouseOn: false, keyMap: .standard))
     let short = Size(width: 200, height: 60)
-    stage.type("G")
-    let position = try #require(stage.application.lesson.pane?.position)
-    #expect(stage.picture(80, 24).contains("Enter read more"))
-    stage.press(.enter)
-    #expect(stage.application.lesson.pane?.position == position && stage.application.lesson.pane?.scrolling.line != 0)
-    _ = stage.application.frame(size: short, glyphs: .unicode)
-    stage.type("EE")
-    #expect(stage.application.focus.pane == .lesson)
-    stage.press(.tab)
-    #expect(stage.shows("return to the lesson"))
+    driver.type("G")
+    let position = try #require(driver.application.lesson.pane?.position)
+    #expect(driver.picture(80, 24).contains("Enter read more"))
+    driver.press(.enter)
+    #expect(driver.application.lesson.pane?.position == position && driver.application.lesson.pane?.scrolling.line != 0)
+    _ = driver.application.frame(size: short, glyphs: .unicode)
+    driver.type("EE")
+    #expect(driver.application.focus.pane == .lesson)
+    driver.press(.tab)
+    #expect(driver.shows("return to the lesson"))
   }
 
   @Test("q in a lesson asks for confirmation and offers the other lessons")
   func leavingLesson() throws {
-    let stage = try Stage()
-    stage.command("lesson reads")
-    stage.type("q")
-    #expect(stage.shows("Your progress is saved.") && !stage.effects().contains(.quit))
-    stage.type("O")
-    #expect(stage.application.nameOnTop == "GalleryOverlay")
-    stage.press(.escape)
-    stage.type("qq")
-    #expect(stage.effects().contains(.quit))
+    let driver = try ScreenDriver()
+    driver.command("lesson reads")
+    driver.type("q")
+    #expect(driver.shows("Your progress is saved.") && !driver.effects().contains(.quit))
+    driver.type("O")
+    #expect(driver.application.nameOnTop == "GalleryOverlay")
+    driver.press(.escape)
+    driver.type("qq")
+    #expect(driver.effects().contains(.quit))
   }
 
   @Test("the tour plays by itself for about a minute") func tour() throws {
-    let stage = try Stage()
-    stage.command("tour")
+    let driver = try ScreenDriver()
+    driver.command("tour")
     var milliseconds = 0
-    while let wait = stage.application.wakeAfterMilliseconds, milliseconds < 200_000 {
-      _ = stage.application.elapse(milliseconds: wait)
+    while let wait = driver.application.wakeAfterMilliseconds, milliseconds < 200_000 {
+      _ = driver.application.elapse(milliseconds: wait)
       milliseconds += wait
     }
     #expect((50_000...75_000).contains(milliseconds))

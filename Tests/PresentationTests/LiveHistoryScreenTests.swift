@@ -5,15 +5,15 @@ import RaftSimulation
 import Testing
 
 @Suite("The live screen with a full history") struct LiveHistoryScreenTests {
-  private let stage: Stage
-  private var run: Run { stage.application.run }
+  private let driver: ScreenDriver
+  private var run: Run { driver.application.run }
 
   init() throws {
     var settings = ClusterSettings(nodeCount: 1)
     settings.isRecorded = true
     let storage = MemoryStorage(
       snapshot: Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1), hardState: HardState(term: 1, commit: 1))
-    stage = Stage(ClusterScreen(run: Run(settings: settings), scenarioTitle: "127.0.0.1:7201"))
+    driver = ScreenDriver(ClusterScreen(run: Run(settings: settings), scenarioTitle: "127.0.0.1:7201"))
     follow([.begins(RecordedNode(try RawNode(config: Config(id: 1), storage: storage)), .first)])
     follow([.takes([.campaign, .ready, .advance, .ready, .advance, .ready, .advance])])
   }
@@ -21,7 +21,7 @@ import Testing
   private func follow(_ events: [RecordedStep.Event]) {
     var state = LiveState(lagMilliseconds: 0, missingInputCount: 0)
     state.retention = LiveHistory(byteCountMax: 40 << 10)
-    _ = stage.application.follow(events.map { RecordedStep(node: 1, time: 1, event: $0) }, state)
+    _ = driver.application.follow(events.map { RecordedStep(node: 1, time: 1, event: $0) }, state)
   }
 
   private func write(_ count: Int) {
@@ -31,16 +31,16 @@ import Testing
   @Test("Old events are discarded, with a notice") func discards() {
     write(200)
     #expect(run.eventCount <= 40 && run.isAtLiveHead && run.cluster.commits.records.last?.tag == "v200")
-    #expect(stage.shows("older events were discarded"))
+    #expect(driver.shows("older events were discarded"))
   }
 
   @Test("The past, a paused view and a dialog are left alone until the user returns", arguments: ["hh", " ", "w"]) func away(keys: String) {
     write(5)
-    stage.type(keys)
+    driver.type(keys)
     write(200)
     #expect(run.eventCount <= 40 && run.record(of: 2)?.milestones.contains(.election) == true)
-    #expect(stage.picture(120, 36).split(separator: "\n").first?.contains("past") == true)
-    stage.type(keys == "w" ? "qG" : "G")
+    #expect(driver.picture(120, 36).split(separator: "\n").first?.contains("past") == true)
+    driver.type(keys == "w" ? "qG" : "G")
     follow([])
     #expect(run.isAtLiveHead && run.cluster.commits.records.last?.tag == "v200")
   }

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("The screen of a cluster that runs") struct LiveScreenTests {
   /// A cluster of one node, which leads.
-  private let stage: Stage
+  private let driver: ScreenDriver
   private let node: RecordedNode
 
   init() throws {
@@ -16,82 +16,82 @@ import Testing
     let storage = MemoryStorage(
       snapshot: Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1), hardState: HardState(term: 1, commit: 1))
     node = RecordedNode(try RawNode(config: Config(id: 1), storage: storage))
-    stage = Stage(ClusterScreen(run: Run(settings: settings), scenarioTitle: "127.0.0.1:7201"))
+    driver = ScreenDriver(ClusterScreen(run: Run(settings: settings), scenarioTitle: "127.0.0.1:7201"))
     follow([.begins(node, .first), .takes([.campaign, .ready, .advance])])
   }
 
   private func follow(_ events: [RecordedStep.Event], lag: Int = 0, missing: UInt64 = 0) {
-    let time = UInt64(stage.application.run.branches[0].eventCount + 1) * 50_000
+    let time = UInt64(driver.application.run.branches[0].eventCount + 1) * 50_000
     let steps = events.enumerated().map { RecordedStep(node: 1, time: time + UInt64($0.offset), event: $0.element) }
-    _ = stage.application.follow(steps, LiveState(lagMilliseconds: lag, missingInputCount: missing))
+    _ = driver.application.follow(steps, LiveState(lagMilliseconds: lag, missingInputCount: missing))
   }
 
   private func letPass(ticks: Int) { for _ in 0..<ticks { follow([.takes([.tick])]) } }
 
-  private var status: String { stage.picture(120, 36).split(separator: "\n").first.map(String.init) ?? "" }
+  private var status: String { driver.picture(120, 36).split(separator: "\n").first.map(String.init) ?? "" }
 
   @Test("goes with the cluster, stays where a person looks, and returns") func lookingBack() {
     letPass(ticks: 5)
     #expect(status.contains("event 7/7") && status.contains("live"), "\(status)")
-    stage.type("hh")
+    driver.type("hh")
     letPass(ticks: 3)
     #expect(status.contains("event 5/10") && status.contains("   past "), "\(status)")
-    stage.type("G")
+    driver.type("G")
     letPass(ticks: 1)
     #expect(status.contains("event 11/11") && status.contains("live"), "\(status)")
   }
 
   @Test("stands still on Space, and plays on from there up to the newest event") func held() {
-    stage.type(" ")
+    driver.type(" ")
     letPass(ticks: 4)
     #expect(status.contains("event 2/6"), "\(status)")
-    stage.type(" ")
-    _ = stage.application.elapse(milliseconds: 60_000)
-    _ = stage.application.elapse(milliseconds: 60_000)
+    driver.type(" ")
+    _ = driver.application.elapse(milliseconds: 60_000)
+    _ = driver.application.elapse(milliseconds: 60_000)
     letPass(ticks: 1)
     #expect(status.contains("event 7/7") && status.contains("live"), "\(status)")
-    #expect(stage.application.run.branches.count == 1)
+    #expect(driver.application.run.branches.count == 1)
   }
 
   @Test("does not make up what comes next", arguments: ["l", "L", "5l"]) func newest(keys: String) {
-    stage.type(keys)
-    #expect(stage.application.run.branches.count == 1)
-    #expect(stage.shows("Waiting for the cluster"))
+    driver.type(keys)
+    #expect(driver.application.run.branches.count == 1)
+    #expect(driver.shows("Waiting for the cluster"))
   }
 
   @Test("lets a person act in the simulation only, and finds back to the cluster") func acting() {
-    stage.type("t")
-    #expect(stage.application.run.branch == 1 && status.contains("simulated"), "\(status)")
-    #expect(stage.shows("simulated only; press G to return to the live cluster"))
+    driver.type("t")
+    #expect(driver.application.run.branch == 1 && status.contains("simulated"), "\(status)")
+    #expect(driver.shows("simulated only; press G to return to the live cluster"))
     letPass(ticks: 2)
-    #expect(stage.application.run.branch == 1)
-    stage.type("G")
+    #expect(driver.application.run.branch == 1)
+    driver.type("G")
     letPass(ticks: 1)
-    #expect(stage.application.run.branch == 0 && status.contains("live"), "\(status)")
+    #expect(driver.application.run.branch == 0 && status.contains("live"), "\(status)")
   }
 
   @Test("keeps what a person does, and not what the cluster does by itself") func keeping() {
-    #expect(stage.application.takeAutosaveUpdate() == .nothing)
-    stage.type("t")
-    guard case .whole(branch: 1, _) = stage.application.takeAutosaveUpdate() else {
+    #expect(driver.application.takeAutosaveUpdate() == .nothing)
+    driver.type("t")
+    guard case .whole(branch: 1, _) = driver.application.takeAutosaveUpdate() else {
       Issue.record("what was done in the simulation is not kept")
       return
     }
-    stage.type("G")
+    driver.type("G")
     letPass(ticks: 5)
-    #expect(stage.application.takeAutosaveUpdate() == .more(""))
+    #expect(driver.application.takeAutosaveUpdate() == .more(""))
   }
 
   @Test("says how late it is, and that something is missing") func trouble() {
     follow([.takes([.tick])], lag: 2340, missing: 12)
     #expect(status.contains("live, 2.3 s late"), "\(status)")
-    #expect(stage.shows("missed 12 ticks, messages and requests"))
+    #expect(driver.shows("missed 12 ticks, messages and requests"))
   }
 
   @Test("keeps what has happened in sight while clocks and heartbeats pass") func news() {
     letPass(ticks: 300)
-    stage.type("Y")
-    #expect(stage.shows("S1  is recorded from here on"))
-    #expect(!stage.shows("advances its clock"))
+    driver.type("Y")
+    #expect(driver.shows("S1  is recorded from here on"))
+    #expect(!driver.shows("advances its clock"))
   }
 }

@@ -9,15 +9,15 @@ import Testing
 
 @Suite("Message names follow the Raft paper or etcd/raft") struct MessageNamesTests {
   @Test("J switches the names on the whole screen") func key() throws {
-    let stage = try Stage(isFast: false)
-    stage.command("propose 1 x")
-    #expect(stage.shows("MsgApp ") && !stage.shows("AppendEntries"))
-    stage.type("J")
-    #expect(stage.shows("AppendEntries") && !stage.shows("MsgApp"))
-    stage.type("J")
-    #expect(stage.shows("MsgApp ") && !stage.shows("AppendEntries"))
-    stage.command("names paper")
-    #expect(stage.shows("AppendEntries"))
+    let driver = try ScreenDriver(isFast: false)
+    driver.command("propose 1 x")
+    #expect(driver.shows("MsgApp ") && !driver.shows("AppendEntries"))
+    driver.type("J")
+    #expect(driver.shows("AppendEntries") && !driver.shows("MsgApp"))
+    driver.type("J")
+    #expect(driver.shows("MsgApp ") && !driver.shows("AppendEntries"))
+    driver.command("names paper")
+    #expect(driver.shows("AppendEntries"))
   }
 
   @Test("A lesson starts with the paper's names unless the reader chose others") func lessons() throws {
@@ -34,10 +34,10 @@ import Testing
   }
 
   @Test("A value that looks like a message kind stays as it was typed") func values() throws {
-    let stage = try Stage(isFast: false)
-    stage.command("names paper")
-    stage.command("propose 1 MsgApp")
-    #expect(stage.shows("MsgApp") && stage.shows("AppendEntries"))
+    let driver = try ScreenDriver(isFast: false)
+    driver.command("names paper")
+    driver.command("propose 1 MsgApp")
+    #expect(driver.shows("MsgApp") && driver.shows("AppendEntries"))
   }
 
   @Test("Commands accept every name of every network message", arguments: MessageNames.allCases) func commands(names: MessageNames) throws {
@@ -50,9 +50,9 @@ import Testing
 
   @Test("The glossary finds a message by either name") func glossary() throws {
     for word in ["RequestVote", "MsgVote", "requestvote"] { #expect(Glossary.entry(for: word)?.word == "vote request", "\(word)") }
-    let stage = try Stage()
-    stage.type("V/AppendEntriesR")
-    #expect(stage.shows("acknowledgement  MsgAppResp") && !stage.shows("vote request"))
+    let driver = try ScreenDriver()
+    driver.type("V/AppendEntriesR")
+    #expect(driver.shows("acknowledgement  MsgAppResp") && !driver.shows("vote request"))
   }
 
   @Test("Only whole words are replaced") func words() {

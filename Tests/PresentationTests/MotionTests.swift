@@ -4,13 +4,13 @@ import Testing
 
 @Suite("Deliveries are animated without blocking input") struct MotionTests {
   /// Two screens with a proposal in flight, one with animation and one without.
-  private func stages() throws -> (moving: Stage, still: Stage) {
-    let (moving, still) = (try Stage(), try Stage())
+  private func stages() throws -> (moving: ScreenDriver, still: ScreenDriver) {
+    let (moving, still) = (try ScreenDriver(), try ScreenDriver())
     moving.application.hasMotion = true
-    for stage in [moving, still] {
-      stage.type("p")
-      stage.press(.enter)
-      _ = stage.picture(120, 36)
+    for driver in [moving, still] {
+      driver.type("p")
+      driver.press(.enter)
+      _ = driver.picture(120, 36)
     }
     return (moving, still)
   }
@@ -48,16 +48,16 @@ import Testing
 
   @Test("playback keeps its pace, and skips the animation at high speeds")
   func playing() throws {
-    let stage = try stages().moving
-    stage.type(" ")
-    let start = stage.application.run.cursor
+    let driver = try stages().moving
+    driver.type(" ")
+    let start = driver.application.run.cursor
     for _ in 0..<100 {
-      _ = stage.picture(120, 36)
-      _ = stage.application.elapse(milliseconds: 20)
+      _ = driver.picture(120, 36)
+      _ = driver.application.elapse(milliseconds: 20)
     }
-    #expect(stage.application.run.cursor == start + 10)
-    stage.type("]]]]]")
-    _ = stage.application.elapse(milliseconds: 10)
-    #expect(stage.application.wakeAfterMilliseconds.map { $0 <= 10 } == true)
+    #expect(driver.application.run.cursor == start + 10)
+    driver.type("]]]]]")
+    _ = driver.application.elapse(milliseconds: 10)
+    #expect(driver.application.wakeAfterMilliseconds.map { $0 <= 10 } == true)
   }
 }

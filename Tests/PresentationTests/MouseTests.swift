@@ -8,15 +8,15 @@ import Testing
 
 /// A stage with a mouse. Clicks are aimed at text in the last frame.
 private struct Pointer {
-  let stage: Stage
+  let driver: ScreenDriver
   var size = Size(width: 120, height: 36)
 
   private func cells() -> [[Cell]] {
-    let frame = stage.application.frame(size: size, glyphs: .unicode)
+    let frame = driver.application.frame(size: size, glyphs: .unicode)
     return (0..<size.height).map { Array(frame.row($0)) }
   }
 
-  func picture() -> String { stage.application.frame(size: size, glyphs: .unicode).picture() }
+  func picture() -> String { driver.application.frame(size: size, glyphs: .unicode).picture() }
 
   /// The position of a text's lowest occurrence, because most hints are at the bottom.
   func place(of text: String) -> Point? {
@@ -31,9 +31,9 @@ private struct Pointer {
   }
 
   func press(_ point: Point) {
-    _ = stage.application.frame(size: size, glyphs: .unicode)
-    stage.application.handle(.mouse(MouseEvent(.press(.left), at: point)))
-    stage.application.handle(.mouse(MouseEvent(.release(.left), at: point)))
+    _ = driver.application.frame(size: size, glyphs: .unicode)
+    driver.application.handle(.mouse(MouseEvent(.press(.left), at: point)))
+    driver.application.handle(.mouse(MouseEvent(.release(.left), at: point)))
   }
 
   func click(_ text: String, offset: Int = 0, sourceLocation: SourceLocation = #_sourceLocation) {
@@ -47,16 +47,16 @@ private struct Pointer {
 
 @Suite("Everything can be reached with the mouse") struct MouseTests {
   private func pointer(_ keys: String = "") throws -> Pointer {
-    let stage = try Stage()
-    stage.type(keys)
-    return Pointer(stage: stage)
+    let driver = try ScreenDriver()
+    driver.type(keys)
+    return Pointer(driver: driver)
   }
 
   @Test("every hint in the last line does what its key does", arguments: [0, 1, 2, 3])
   func hints(tabs: Int) throws {
     let tabKeys = Array(repeating: KeyEvent.tab, count: tabs)
     let model = try pointer()
-    for key in tabKeys { model.stage.press(key) }
+    for key in tabKeys { model.driver.press(key) }
     let line = try #require(model.picture().split(separator: "\n").last)
     let hints = String(line).hints
     #expect(hints.count > 8)
@@ -64,12 +64,12 @@ private struct Pointer {
       let key = try #require(hint.split(separator: " ").first.map(String.init))
       let (clicked, typed) = (try pointer(), try pointer())
       for key in tabKeys {
-        clicked.stage.press(key)
-        typed.stage.press(key)
+        clicked.driver.press(key)
+        typed.driver.press(key)
       }
       clicked.click(hint, offset: 0)
       let named: [String: KeyEvent] = ["Space": .character(" "), "Tab": .tab, "Enter": .enter, "→": .right, "←": .left]
-      typed.stage.press(named[key] ?? .character(Character(key)))
+      typed.driver.press(named[key] ?? .character(Character(key)))
       #expect(clicked.picture() == typed.picture(), "\(hint)")
       // With nothing in flight there is no other row to select.
       if key != "j" { #expect(clicked.picture() != model.picture(), "\(hint) does something") }
@@ -79,24 +79,24 @@ private struct Pointer {
   @Test("nodes, cells, messages, events and panes")
   func panes() throws {
     let pointer = try pointer("p")
-    pointer.stage.press(.enter)
+    pointer.driver.press(.enter)
     pointer.click("S4 follower")
     #expect(pointer.picture().contains("▸S4"))
     pointer.click("(    x    )", offset: 2)
     #expect(pointer.picture().contains("S2 has ‘x’ at index 2, self-approved."))
-    let number = pointer.stage.application.run.cursor
+    let number = pointer.driver.application.run.cursor
     pointer.click("S2→all propose x, index 2")
-    #expect(pointer.stage.application.run.cursor == number)
+    #expect(pointer.driver.application.run.cursor == number)
     // The row is unfolded now. A click on the selected message delivers it.
     pointer.click("S2→S1 propose x")
-    #expect(pointer.stage.application.run.cursor == number + 1)
+    #expect(pointer.driver.application.run.cursor == number + 1)
     pointer.click("client at S2 proposes")
-    #expect(pointer.stage.application.run.cursor == number)
-    pointer.stage.type("G")
+    #expect(pointer.driver.application.run.cursor == number)
+    pointer.driver.type("G")
     pointer.click("d drop")
     #expect(pointer.picture().contains(":drop"))
     pointer.click("─ Votes ")
-    pointer.stage.press(.tab)
+    pointer.driver.press(.tab)
     #expect(pointer.picture().contains("─ Events"))
   }
 
@@ -118,10 +118,10 @@ private struct Pointer {
 
   @Test("the timeline: a click on a mark goes to its event, and a drag seeks even outside the line")
   func timeline() throws {
-    let stage = try Stage()
-    try stage.application.load(scenario: try #require(BuiltInScenario.named("leader-dies-after-fast-commit")).text, from: "s")
-    let pointer = Pointer(stage: stage)
-    let milestones = stage.application.run.milestones
+    let driver = try ScreenDriver()
+    try driver.application.load(scenario: try #require(BuiltInScenario.named("leader-dies-after-fast-commit")).text, from: "s")
+    let pointer = Pointer(driver: driver)
+    let milestones = driver.application.run.milestones
     let line = Point(x: 0, y: 33)
     var markCount = 0
     for x in 1..<119 {
@@ -129,42 +129,42 @@ private struct Pointer {
       guard x < row.count, row[x] == "•" else { continue }
       pointer.press(Point(x: x, y: line.y))
       markCount += 1
-      #expect(milestones.contains { $0.event == stage.application.run.cursor }, "column \(x)")
+      #expect(milestones.contains { $0.event == driver.application.run.cursor }, "column \(x)")
     }
     #expect(markCount > 2)
     _ = pointer.picture()
-    stage.application.handle(.mouse(MouseEvent(.press(.left), at: Point(x: line.x + 1, y: line.y))))
-    #expect(stage.application.run.cursor == 0)
+    driver.application.handle(.mouse(MouseEvent(.press(.left), at: Point(x: line.x + 1, y: line.y))))
+    #expect(driver.application.run.cursor == 0)
     var cursors: [Int] = []
     for x in stride(from: line.x + 1, to: 119, by: 7) {
-      stage.application.handle(.mouse(MouseEvent(.drag, at: Point(x: x, y: x % 36))))
-      cursors.append(stage.application.run.cursor)
+      driver.application.handle(.mouse(MouseEvent(.drag, at: Point(x: x, y: x % 36))))
+      cursors.append(driver.application.run.cursor)
     }
     #expect(cursors == cursors.sorted() && Set(cursors).count > 10)
-    stage.application.handle(.mouse(MouseEvent(.drag, at: Point(x: 200, y: 0))))
-    #expect(stage.application.run.isAtHead)
-    stage.application.handle(.mouse(MouseEvent(.release(.left), at: Point(x: 0, y: 0))))
-    stage.application.handle(.mouse(MouseEvent(.drag, at: Point(x: line.x + 1, y: line.y))))
-    #expect(stage.application.run.isAtHead, "nothing is held any more")
+    driver.application.handle(.mouse(MouseEvent(.drag, at: Point(x: 200, y: 0))))
+    #expect(driver.application.run.isAtHead)
+    driver.application.handle(.mouse(MouseEvent(.release(.left), at: Point(x: 0, y: 0))))
+    driver.application.handle(.mouse(MouseEvent(.drag, at: Point(x: line.x + 1, y: line.y))))
+    #expect(driver.application.run.isAtHead, "nothing is held any more")
   }
 
   @Test("branches below the timeline and in their list")
   func branches() throws {
     let pointer = try pointer("p")
-    pointer.stage.press(.enter)
-    pointer.stage.type("4l2h")
-    pointer.stage.command("crash 4")
-    #expect(pointer.stage.application.run.branch == 1)
+    pointer.driver.press(.enter)
+    pointer.driver.type("4l2h")
+    pointer.driver.command("crash 4")
+    #expect(pointer.driver.application.run.branch == 1)
     pointer.click("branch 1 (B)")
-    pointer.stage.type("k")
-    pointer.stage.press(.enter)
-    #expect(pointer.stage.application.run.branch == 0)
-    pointer.stage.type("B")
-    let row = try #require(pointer.place(of: pointer.stage.application.run.branches[1].name))
+    pointer.driver.type("k")
+    pointer.driver.press(.enter)
+    #expect(pointer.driver.application.run.branch == 0)
+    pointer.driver.type("B")
+    let row = try #require(pointer.place(of: pointer.driver.application.run.branches[1].name))
     pointer.press(row)
-    #expect(pointer.stage.application.run.branch == 0, "the first click selects")
+    #expect(pointer.driver.application.run.branch == 0, "the first click selects")
     pointer.press(row)
-    #expect(pointer.stage.application.run.branch == 1, "the second one goes there")
+    #expect(pointer.driver.application.run.branch == 1, "the second one goes there")
   }
 
   @Test("the link matrix: a click cuts a direction, a second heals it, and the hints are clickable")
@@ -188,14 +188,14 @@ private struct Pointer {
   func lists() throws {
     let pointer = try pointer("T")
     pointer.click("│ light", offset: 2)
-    #expect(pointer.stage.effects() == [.theme("light")])
+    #expect(pointer.driver.effects() == [.theme("light")])
     pointer.click("│ light", offset: 2)
     #expect(!pointer.picture().contains("╭─ Theme"))
-    pointer.stage.type("M")
+    pointer.driver.type("M")
     pointer.click("snapshot 2")
     pointer.click("snapshot 2")
     #expect(pointer.picture().contains(":snapshot 2"))
-    pointer.stage.type("?")
+    pointer.driver.type("?")
     pointer.press(Point(x: 2, y: 2))
     #expect(!pointer.picture().contains("╭─ Help"))
     #expect(!pointer.picture().contains("▸S1"), "what lies below a text is not reached")
@@ -204,20 +204,20 @@ private struct Pointer {
   @Test("explanations: lines, causes, subjects and notes are clickable")
   func reasons() throws {
     let pointer = try pointer("p")
-    pointer.stage.press(.enter)
-    pointer.stage.type("7lw")
-    let event = pointer.stage.application.run.cursor
+    pointer.driver.press(.enter)
+    pointer.driver.type("7lw")
+    let event = pointer.driver.application.run.cursor
     let first = try #require(pointer.place(of: "\(event) "))
     _ = first
-    pointer.stage.type(" ")
+    pointer.driver.type(" ")
     pointer.click("  1 event")
-    #expect(pointer.stage.application.run.cursor < event)
+    #expect(pointer.driver.application.run.cursor < event)
     pointer.click("Esc close")
-    pointer.stage.type("GP3lW")
+    pointer.driver.type("GP3lW")
     pointer.click(" fast track ", offset: 1)
     #expect(!pointer.picture().contains("╭─ Why, event"))
-    pointer.stage.press(.escape)
-    pointer.stage.type(":de")
+    pointer.driver.press(.escape)
+    pointer.driver.type(":de")
     pointer.click("deliver")
     #expect(pointer.picture().contains(":deliver"))
   }
@@ -225,10 +225,10 @@ private struct Pointer {
   @Test("a lesson: options and hints are clickable")
   func lesson() throws {
     let playback = try LessonPlayback(try #require(BuiltInLesson.named("the-fast-track")).lesson(), file: "l")
-    let stage = try Stage()
-    stage.application = ClusterScreen(
+    let driver = try ScreenDriver()
+    driver.application = ClusterScreen(
       lesson: playback, themeName: "dark", themeNames: ["dark"], isMouseOn: true, keyMap: .standard)
-    let pointer = Pointer(stage: stage)
+    let pointer = Pointer(driver: driver)
     for _ in 0..<3 { pointer.click("Enter continue") }
     pointer.click("c  three")
     #expect(pointer.picture().contains("✓ b two   ✗ c three"))
@@ -242,7 +242,7 @@ private struct Pointer {
     pointer.click("p propose")
     #expect(pointer.picture().contains(":propose"))
     pointer.click(" S4 ", offset: 1)
-    pointer.stage.type("E")
+    pointer.driver.type("E")
     #expect(pointer.picture().contains("▸S4"))
     pointer.click("q back")
     #expect(pointer.picture().contains("─ Messages"))
@@ -252,13 +252,13 @@ private struct Pointer {
   func wheel() throws {
     let pointer = try pointer("?")
     let before = pointer.picture()
-    pointer.stage.application.handle(.mouse(MouseEvent(.wheelDown, at: Point(x: 60, y: 20))))
+    pointer.driver.application.handle(.mouse(MouseEvent(.wheelDown, at: Point(x: 60, y: 20))))
     #expect(pointer.picture() != before)
-    pointer.stage.application.handle(.mouse(MouseEvent(.wheelUp, at: Point(x: 60, y: 20))))
+    pointer.driver.application.handle(.mouse(MouseEvent(.wheelUp, at: Point(x: 60, y: 20))))
     #expect(pointer.picture() == before)
-    pointer.stage.press(.escape)
+    pointer.driver.press(.escape)
     _ = pointer.picture()
-    pointer.stage.application.handle(.mouse(MouseEvent(.wheelDown, at: Point(x: 60, y: 4))))
+    pointer.driver.application.handle(.mouse(MouseEvent(.wheelDown, at: Point(x: 60, y: 4))))
     #expect(pointer.picture().contains("▸S3"))
   }
 
@@ -266,11 +266,11 @@ private struct Pointer {
   func scrolling() throws {
     let pointer = try pointer("?")
     for _ in 0..<200 {
-      pointer.stage.type("j")
+      pointer.driver.type("j")
       _ = pointer.picture()
     }
     let end = pointer.picture()
-    pointer.stage.type("k")
+    pointer.driver.type("k")
     #expect(pointer.picture() != end)
   }
 
@@ -278,9 +278,9 @@ private struct Pointer {
   func anywhere() throws {
     for keys in ["", "?", "c", "T", "M", ":de", "F", "v", "I", "w", "B"] {
       for size in [Size(width: 80, height: 24), Size(width: 30, height: 8)] {
-        let stage = try Stage()
-        stage.type(keys)
-        let pointer = Pointer(stage: stage, size: size)
+        let driver = try ScreenDriver()
+        driver.type(keys)
+        let pointer = Pointer(driver: driver, size: size)
         for y in stride(from: 0, to: size.height, by: 5) {
           for x in stride(from: y % 7, to: size.width, by: 29) { pointer.press(Point(x: x, y: y)) }
         }

@@ -61,33 +61,33 @@ import Testing
 
   @Test("cached frames equal uncached ones for random keys, clicks, steps and sizes")
   func clusters() throws {
-    for seed in 1...Self.seedCount { expectSame(try Stage(seed: seed).application, seed: seed, stepCount: 40) }
+    for seed in 1...Self.seedCount { expectSame(try ScreenDriver(seed: seed).application, seed: seed, stepCount: 40) }
   }
 
   @Test("an animation redraws only the messages, and moving the selection does not redraw the votes or events")
   func drawings() throws {
-    let stage = try Stage()
-    stage.application.hasMotion = true
-    func drawings(_ act: () -> Void) -> Int {
-      let before = stage.application.drawingCount
-      act()
-      _ = stage.picture(120, 36)
-      return stage.application.drawingCount - before
+    let driver = try ScreenDriver()
+    driver.application.hasMotion = true
+    func drawings(_ apply: () -> Void) -> Int {
+      let before = driver.application.drawingCount
+      apply()
+      _ = driver.picture(120, 36)
+      return driver.application.drawingCount - before
     }
-    stage.type("p")
-    stage.press(.enter)
-    _ = (stage.picture(120, 36), stage.picture(120, 36))
+    driver.type("p")
+    driver.press(.enter)
+    _ = (driver.picture(120, 36), driver.picture(120, 36))
     #expect(drawings {} == 0)
-    #expect(drawings { stage.type("j") } == 3)
-    #expect(drawings { stage.type("l") } == 2)
-    for _ in 0..<3 { #expect(drawings { _ = stage.application.elapse(milliseconds: 40) } == 1) }
-    #expect(drawings { _ = stage.application.elapse(milliseconds: 400) } == 4)
+    #expect(drawings { driver.type("j") } == 3)
+    #expect(drawings { driver.type("l") } == 2)
+    for _ in 0..<3 { #expect(drawings { _ = driver.application.elapse(milliseconds: 40) } == 1) }
+    #expect(drawings { _ = driver.application.elapse(milliseconds: 400) } == 4)
   }
 
   @Test("cached frames equal uncached ones in a lesson") func lessons() throws {
-    let stage = try Stage()
-    stage.command("lesson leader-election")
-    for seed in 1...max(Self.seedCount / 3, 1) { expectSame(stage.application, seed: seed, stepCount: 40) }
+    let driver = try ScreenDriver()
+    driver.command("lesson leader-election")
+    for seed in 1...max(Self.seedCount / 3, 1) { expectSame(driver.application, seed: seed, stepCount: 40) }
   }
 }
 

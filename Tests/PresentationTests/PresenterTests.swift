@@ -7,18 +7,18 @@ import TerminalUI
 import Testing
 
 @Suite("Presenter mode") struct PresenterTests {
-  private func opened(_ scenario: String) throws -> Stage {
-    let stage = try Stage()
-    try stage.application.load(scenario: try #require(BuiltInScenario.named(scenario)).text, from: scenario)
-    return stage
+  private func opened(_ scenario: String) throws -> ScreenDriver {
+    let driver = try ScreenDriver()
+    try driver.application.load(scenario: try #require(BuiltInScenario.named(scenario)).text, from: scenario)
+    return driver
   }
 
   /// Advances time by each requested sleep until the screen is idle.
-  private func playToEnd(_ stage: Stage, stepsMax: Int = 10_000) -> Int {
+  private func playToEnd(_ driver: ScreenDriver, stepsMax: Int = 10_000) -> Int {
     var milliseconds = 0
     for _ in 0..<stepsMax {
-      guard let wait = stage.application.wakeAfterMilliseconds else { break }
-      _ = stage.application.elapse(milliseconds: wait)
+      guard let wait = driver.application.wakeAfterMilliseconds else { break }
+      _ = driver.application.elapse(milliseconds: wait)
       milliseconds += wait
     }
     return milliseconds
@@ -26,28 +26,28 @@ import Testing
 
   @Test("v toggles the banner, the simpler layout and the key display")
   func keysAreShown() throws {
-    let stage = try Stage()
-    let before = stage.picture(120, 36)
-    stage.type("v")
-    stage.type("p")
-    stage.press(.enter)
-    stage.type("lll7l")
-    let text = stage.picture(120, 36)
+    let driver = try ScreenDriver()
+    let before = driver.picture(120, 36)
+    driver.type("v")
+    driver.type("p")
+    driver.press(.enter)
+    driver.type("lll7l")
+    let text = driver.picture(120, 36)
     #expect(text.contains("keys  p propose  Enter  l step ×3  7l step"))
-    let banner = stage.application.frame(size: Size(width: 120, height: 36), glyphs: .unicode).row(2)
+    let banner = driver.application.frame(size: Size(width: 120, height: 36), glyphs: .unicode).row(2)
     #expect(banner.allSatisfy { $0.style.attributes.contains(.reverse) } && banner.contains { $0.character.isLetter })
-    stage.type("v")
-    stage.type("u")
-    #expect(stage.picture(120, 36).contains("? help"))
+    driver.type("v")
+    driver.type("u")
+    #expect(driver.picture(120, 36).contains("? help"))
     #expect(before.contains("? help"))
   }
 
   @Test("typed text is not shown in the key display")
   func typing() throws {
-    let stage = try Stage()
-    stage.type("v:crash 3")
-    stage.press(.enter)
-    let text = stage.picture(120, 36)
+    let driver = try ScreenDriver()
+    driver.type("v:crash 3")
+    driver.press(.enter)
+    let text = driver.picture(120, 36)
     #expect(text.contains("keys  : command  Enter"))
     #expect(text.contains("S3 crashed"))
   }
@@ -55,47 +55,47 @@ import Testing
   @Test(
     "autoplay goes through a scenario event by event, stays longer at milestones and shorter where nothing is told, and ends at its end")
   func scenario() throws {
-    let stage = try opened("fast-commit")
-    stage.type("A")
-    let count = stage.application.run.eventCount
-    #expect(stage.application.run.cursor == 0)
-    let milestones = Set(stage.application.run.milestones.map(\.event)).count
-    let milliseconds = playToEnd(stage)
-    #expect(stage.application.run.cursor == count)
+    let driver = try opened("fast-commit")
+    driver.type("A")
+    let count = driver.application.run.eventCount
+    #expect(driver.application.run.cursor == 0)
+    let milestones = Set(driver.application.run.milestones.map(\.event)).count
+    let milliseconds = playToEnd(driver)
+    #expect(driver.application.run.cursor == count)
     let others = milliseconds - 2400 * milestones
     #expect((200 * (count + 1 - milestones)..<800 * (count + 1 - milestones)).contains(others))
-    #expect(stage.shows("end of the run;"))
+    #expect(driver.shows("end of the run;"))
   }
 
   @Test("Space pauses and resumes autoplay, a user action pauses it, and an overlay holds it")
   func pausing() throws {
-    let stage = try opened("fast-commit")
-    stage.type("A ")
-    #expect(stage.application.wakeAfterMilliseconds == nil)
-    stage.type(" ")
-    #expect(stage.application.wakeAfterMilliseconds == 800)
-    stage.type("?")
-    #expect(stage.application.wakeAfterMilliseconds == nil)
-    stage.press(.escape)
-    #expect(stage.application.wakeAfterMilliseconds == 800)
-    stage.type("lx")
-    #expect(stage.application.wakeAfterMilliseconds == nil)
-    #expect(stage.application.run.branch != 0)
+    let driver = try opened("fast-commit")
+    driver.type("A ")
+    #expect(driver.application.wakeAfterMilliseconds == nil)
+    driver.type(" ")
+    #expect(driver.application.wakeAfterMilliseconds == 800)
+    driver.type("?")
+    #expect(driver.application.wakeAfterMilliseconds == nil)
+    driver.press(.escape)
+    #expect(driver.application.wakeAfterMilliseconds == 800)
+    driver.type("lx")
+    #expect(driver.application.wakeAfterMilliseconds == nil)
+    #expect(driver.application.run.branch != 0)
   }
 
   @Test("faster and slower change the pauses")
   func speed() throws {
-    let stage = try opened("fast-commit")
-    stage.type("]A")
-    #expect(stage.application.wakeAfterMilliseconds == 400)
+    let driver = try opened("fast-commit")
+    driver.type("]A")
+    #expect(driver.application.wakeAfterMilliseconds == 400)
   }
 
   @Test("the same times give the same screens")
   func deterministic() throws {
     let stages = try [opened("contention"), opened("contention")]
-    for stage in stages {
-      stage.type("vA")
-      for step in 0..<40 { _ = stage.application.elapse(milliseconds: 137 * (step % 7)) }
+    for driver in stages {
+      driver.type("vA")
+      for step in 0..<40 { _ = driver.application.elapse(milliseconds: 137 * (step % 7)) }
     }
     #expect(stages[0].picture(120, 36) == stages[1].picture(120, 36))
     #expect(stages[0].application.run.cursor > 0)
@@ -104,32 +104,32 @@ import Testing
   @Test("autoplay shows each text of a lesson long enough to read, and plays the events between them")
   func lesson() throws {
     let playback = try LessonPlayback(try #require(BuiltInLesson.named("the-fast-track")).lesson(), file: "l")
-    let stage = try Stage()
-    stage.application = ClusterScreen(
+    let driver = try ScreenDriver()
+    driver.application = ClusterScreen(
       lesson: playback, themeName: "dark", themeNames: ["dark"], isMouseOn: false, keyMap: .standard)
-    stage.application.autoplay(true)
+    driver.application.autoplay(true)
     var stays: [Int] = []
-    var cursors: [Int] = [stage.application.run.cursor]
-    while let wait = stage.application.wakeAfterMilliseconds, stays.count < 1000 {
-      _ = stage.application.elapse(milliseconds: wait)
+    var cursors: [Int] = [driver.application.run.cursor]
+    while let wait = driver.application.wakeAfterMilliseconds, stays.count < 1000 {
+      _ = driver.application.elapse(milliseconds: wait)
       stays.append(wait)
-      cursors.append(stage.application.run.cursor)
-      #expect(!stage.shows("back to the lesson"))
+      cursors.append(driver.application.run.cursor)
+      #expect(!driver.shows("back to the lesson"))
     }
     let steps = zip(cursors, cursors.dropFirst()).map { $1 - $0 }
     #expect(steps.allSatisfy { (0...1).contains($0) })
     #expect(stays.count { $0 > 3000 } >= playback.stops.count)
-    #expect(stage.application.run.cursor == playback.stops.last?.event)
-    #expect(stage.shows("end of the lesson"))
+    #expect(driver.application.run.cursor == playback.stops.last?.event)
+    #expect(driver.shows("end of the lesson"))
   }
 
   @Test("autoplay replays a new cluster's events, and reports an error if there are none")
   func nothingToPlay() throws {
-    let stage = try Stage()
-    stage.command("autoplay on")
-    #expect(stage.application.run.cursor == 0)
+    let driver = try ScreenDriver()
+    driver.command("autoplay on")
+    #expect(driver.application.run.cursor == 0)
     let empty = ClusterScreen(run: Run(settings: ClusterSettings(nodeCount: 3)))
-    let other = try Stage()
+    let other = try ScreenDriver()
     other.application = empty
     other.type("A")
     #expect(other.shows("there are no events to play"))
@@ -137,51 +137,51 @@ import Testing
 
   @Test("a joint configuration shows both halves, and an ordinary one takes no line")
   func membership() throws {
-    let stage = try Stage()
-    stage.command("present")
-    let plain = stage.picture(80, 24)
+    let driver = try ScreenDriver()
+    driver.command("present")
+    let plain = driver.picture(80, 24)
     #expect(!plain.contains("Voters:") && !plain.contains("Joint"))
-    stage.command("joint add 6 remove 2 explicit")
-    stage.command("settle")
+    driver.command("joint add 6 remove 2 explicit")
+    driver.command("settle")
     for (width, height) in [(80, 24), (120, 36), (200, 60)] {
-      let text = stage.picture(width, height)
+      let text = driver.picture(width, height)
       #expect(text.contains("Joint configuration: new S1,S3-S6, old S1-S5; :leave ends it"), "\(width)×\(height)")
     }
-    #expect(plain.split(separator: "\n").count == stage.picture(80, 24).split(separator: "\n").count)
+    #expect(plain.split(separator: "\n").count == driver.picture(80, 24).split(separator: "\n").count)
   }
 
   @Test(":present, :autoplay and :mouse toggle without an argument, and reject an invalid one")
   func switches() throws {
-    let stage = try opened("fast-commit")
-    stage.command("present")
-    #expect(stage.shows("leave presenter mode"))
-    stage.command("present")
-    #expect(!stage.shows("leave presenter mode"))
-    stage.command("present off")
-    #expect(!stage.shows("leave presenter mode"))
-    stage.command("autoplay")
-    #expect(stage.shows("autoplay is on; Space pauses"))
-    stage.command("autoplay")
-    #expect(stage.shows("autoplay is off"))
-    _ = stage.application.takeEffects()
-    stage.command("mouse")
-    stage.command("mouse")
-    stage.command("mouse on")
-    let mouse = stage.application.takeEffects().compactMap { if case .mouse(let isOn) = $0 { isOn } else { nil } }
+    let driver = try opened("fast-commit")
+    driver.command("present")
+    #expect(driver.shows("leave presenter mode"))
+    driver.command("present")
+    #expect(!driver.shows("leave presenter mode"))
+    driver.command("present off")
+    #expect(!driver.shows("leave presenter mode"))
+    driver.command("autoplay")
+    #expect(driver.shows("autoplay is on; Space pauses"))
+    driver.command("autoplay")
+    #expect(driver.shows("autoplay is off"))
+    _ = driver.application.takeEffects()
+    driver.command("mouse")
+    driver.command("mouse")
+    driver.command("mouse on")
+    let mouse = driver.application.takeEffects().compactMap { if case .mouse(let isOn) = $0 { isOn } else { nil } }
     #expect(mouse == [true, false, true])
-    stage.command("present perhaps")
-    #expect(stage.shows("Usage: present [on|off]"))
+    driver.command("present perhaps")
+    #expect(driver.shows("Usage: present [on|off]"))
   }
 
   @Test("presenter mode at every size and with nine nodes draws within the screen")
   func sizes() throws {
     for nodes in [1, 3, 5, 9] {
-      let stage = try Stage(nodes: nodes)
-      stage.type("v")
+      let driver = try ScreenDriver(nodes: nodes)
+      driver.type("v")
       for (width, height) in [(79, 24), (80, 23), (80, 24), (100, 30), (120, 32), (120, 36), (160, 48), (200, 60), (300, 100)] {
-        let text = stage.picture(width, height)
+        let text = driver.picture(width, height)
         #expect(text.contains("S1"))
-        let ascii = stage.picture(width, height, glyphs: .ascii)
+        let ascii = driver.picture(width, height, glyphs: .ascii)
         let isPlain = ascii.allSatisfy(\.isASCII)
         #expect(isPlain)
       }
@@ -190,26 +190,26 @@ import Testing
 
   @Test("The banner describes the latest event, not an earlier commit")
   func banner() throws {
-    let stage = try Stage()
-    stage.type("v")
-    let committed = stage.picture(100, 30).split(separator: "\n")[1...3]
-    stage.type("p")
-    stage.press(.enter)
-    let proposed = stage.picture(100, 30).split(separator: "\n")[1...3]
+    let driver = try ScreenDriver()
+    driver.type("v")
+    let committed = driver.picture(100, 30).split(separator: "\n")[1...3]
+    driver.type("p")
+    driver.press(.enter)
+    let proposed = driver.picture(100, 30).split(separator: "\n")[1...3]
     #expect(proposed != committed)
-    let stored = try Stage()
+    let stored = try ScreenDriver()
     stored.type("v")
     stored.command("put 2 colour x")
     #expect(stored.picture(100, 30).split(separator: "\n")[1].contains("A client proposes ‘colour=x’ at S2."))
-    stage.type("LL")
-    #expect(stage.picture(100, 30).split(separator: "\n")[1...3] != proposed)
+    driver.type("LL")
+    #expect(driver.picture(100, 30).split(separator: "\n")[1...3] != proposed)
   }
 
   @Test("A finished race stops playing")
   func race() throws {
-    let stage = try Stage()
-    stage.type("F ")
-    _ = playToEnd(stage)
-    #expect(stage.shows("both lanes are idle") && stage.shows("from S2"))
+    let driver = try ScreenDriver()
+    driver.type("F ")
+    _ = playToEnd(driver)
+    #expect(driver.shows("both lanes are idle") && driver.shows("from S2"))
   }
 }

@@ -16,8 +16,8 @@ import Testing
     var inputs = RandomInputs(seed: seed)
     for step in 0..<10 + Int(seed * 7 % 70) {
       if step == 8 && seed % 7 < 2 { _ = try run.perform(line: "isolate \(1 + seed % 2)") }
-      if step % 23 == 9, let message = run.cluster.network.messages.last { run.act(.hold(message.number)) }
-      run.act(inputs.next(run.cluster))
+      if step % 23 == 9, let message = run.cluster.network.messages.last { run.apply(.hold(message.number)) }
+      run.apply(inputs.next(run.cluster))
     }
     return run
   }
@@ -115,10 +115,10 @@ import Testing
   }
 
   @Test func aViolationIsMarkedInItsCell() throws {
-    let stage = try Stage()
-    stage.command("open break-m4")
-    stage.type("G")
-    let logs = ScreenReader(stage.application.frame(size: Self.sizes[1], glyphs: .unicode)).logs
+    let driver = try ScreenDriver()
+    driver.command("open break-m4")
+    driver.type("G")
+    let logs = ScreenReader(driver.application.frame(size: Self.sizes[1], glyphs: .unicode)).logs
     #expect(logs.filter { $0.value.blocks.values.contains { $0.text.contains("!!") } }.map(\.key) == [1])
   }
 

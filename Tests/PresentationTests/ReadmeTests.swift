@@ -29,38 +29,38 @@ import UserFiles
 
     /// Performs the keys that lead to the picture, and exports it.
     func svg(theme: Theme) throws -> String? {
-      let stage = try Stage()
+      let driver = try ScreenDriver()
       switch self {
       case .demo: return try Self.demo(theme: theme)
       case .fastCommit:
-        stage.type("p")
-        stage.press(.enter)
-        stage.type("7l")
+        driver.type("p")
+        driver.press(.enter)
+        driver.type("7l")
       case .lesson:
-        stage.command("lesson the-fast-track")
-        stage.press(.enter, .enter, .enter)
-      case .race: stage.type("FpLPL")
+        driver.command("lesson the-fast-track")
+        driver.press(.enter, .enter, .enter)
+      case .race: driver.type("FpLPL")
       case .recovery:
-        stage.type("p")
-        stage.press(.enter)
-        stage.type("8lKjjtLR")
+        driver.type("p")
+        driver.press(.enter)
+        driver.type("8lKjjtLR")
       case .messages:
-        stage.command("propose 1 x")
-        stage.command("settle")
-        return stage.application.picture(
+        driver.command("propose 1 x")
+        driver.command("settle")
+        return driver.application.picture(
           .svg, of: .messages, from: 26, size: Size(width: 80, height: 24), glyphs: .unicode, theme: theme)
       case .violation:
         let scenario = try #require(BuiltInScenario.named("break-m4"))
-        try stage.application.load(scenario: scenario.text, from: scenario.name)
-        stage.type("G")
+        try driver.application.load(scenario: scenario.text, from: scenario.name)
+        driver.type("G")
       }
       let size = self == .fastCommit ? Size(width: 120, height: 36) : Size(width: 100, height: 30)
-      return stage.application.picture(.svg, of: nil, size: size, glyphs: .unicode, theme: theme)
+      return driver.application.picture(.svg, of: nil, size: size, glyphs: .unicode, theme: theme)
     }
 
     /// A fast commit, one delivery per frame.
     private static func demo(theme: Theme) throws -> String {
-      var run = try Stage().application.run
+      var run = try ScreenDriver().application.run
       var frames: [(buffer: CellBuffer, milliseconds: Int)] = []
       func capture(_ milliseconds: Int) {
         var screen = ClusterScreen(run: run)

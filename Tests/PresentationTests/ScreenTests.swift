@@ -43,181 +43,181 @@ import UserFiles
     try Dictionary(uniqueKeysWithValues: Moment.allCases.map { ($0, try ScreenTests().screen(at: $0)) })
   }
 
-  func stage(at moment: Moment) throws -> Stage { Stage(try #require(try Self.screens.get()[moment])) }
+  func driver(at moment: Moment) throws -> ScreenDriver { ScreenDriver(try #require(try Self.screens.get()[moment])) }
 
   private func screen(at moment: Moment) throws -> ClusterScreen {
-    let stage = try Stage()
+    let driver = try ScreenDriver()
     switch moment {
     case .first: break
     case .clients:
-      try stage.application.load(scenario: try #require(BuiltInScenario.named("break-reads-unconfirmed")).text, from: "stale read")
-      stage.type("GU")
+      try driver.application.load(scenario: try #require(BuiltInScenario.named("break-reads-unconfirmed")).text, from: "stale read")
+      driver.type("GU")
     case .votes:
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("6l")
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("6l")
     case .diagram:
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("7lE")
-    case .diagramInTime: diagramInTime(stage)
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("7lE")
+    case .diagramInTime: diagramInTime(driver)
     case .fastCommit:
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("7l")
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("7l")
     case .contention:
-      stage.type("P9l")
+      driver.type("P9l")
     case .leaderKilled:
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("7lKt")
-      stage.command("settle")
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("7lKt")
+      driver.command("settle")
     case .partition:
-      stage.command("partition 1 2 | 3 4 5")
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("3l")
-    case .help: stage.type("?")
+      driver.command("partition 1 2 | 3 4 5")
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("3l")
+    case .help: driver.type("?")
     case .links:
-      stage.command("cut 1>3")
-      stage.command("cut 2 4")
-      stage.type("c")
-    case .palette: stage.type(":de")
+      driver.command("cut 1>3")
+      driver.command("cut 2 4")
+      driver.type("c")
+    case .palette: driver.type(":de")
     case .inspector:
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("i")
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("i")
     case .recovery:
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("7lKt")
-      stage.command("settle")
-      stage.type("R")
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("7lKt")
+      driver.command("settle")
+      driver.type("R")
     case .why:
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("7lw")
-    case .whyNot: stage.type("P5lW")
-    case .race: stage.type("FpLPL")
-    case .split: stage.type("|")
-    case .legend: stage.type("I")
-    case .gallery: stage.type("O")
-    case .start: try stage.application.load(scenario: try #require(BuiltInScenario.named("fast-commit")).text, from: "fast-commit")
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("7lw")
+    case .whyNot: driver.type("P5lW")
+    case .race: driver.type("FpLPL")
+    case .split: driver.type("|")
+    case .legend: driver.type("I")
+    case .gallery: driver.type("O")
+    case .start: try driver.application.load(scenario: try #require(BuiltInScenario.named("fast-commit")).text, from: "fast-commit")
     case .tally:
-      stage.type("P5l")
-      stage.press(.tab, .tab)
-    case .read: stage.type("o")
+      driver.type("P5l")
+      driver.press(.tab, .tab)
+    case .read: driver.type("o")
     case .classic:
-      stage.application = try Stage(isFast: false).application
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("4l")
+      driver.application = try ScreenDriver(isFast: false).application
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("4l")
     case .violated:
-      try stage.application.load(scenario: try #require(BuiltInScenario.named("break-m4")).text, from: "break-m4")
-      stage.type("G")
-    case .leaving: stage.type("Kq")
+      try driver.application.load(scenario: try #require(BuiltInScenario.named("break-m4")).text, from: "break-m4")
+      driver.type("G")
+    case .leaving: driver.type("Kq")
     case .opening:
-      stage.type("KO")
-      stage.press(.enter)
+      driver.type("KO")
+      driver.press(.enter)
     case .explore:
-      try stage.application.load(scenario: try #require(BuiltInScenario.named("break-m2")).text, from: "break-m2")
-      stage.type("G4h")
-      stage.command("explore steps=4 crashes=0")
-      while stage.application.wakeAfterMilliseconds == 1 { _ = stage.application.elapse(milliseconds: 1) }
+      try driver.application.load(scenario: try #require(BuiltInScenario.named("break-m2")).text, from: "break-m2")
+      driver.type("G4h")
+      driver.command("explore steps=4 crashes=0")
+      while driver.application.wakeAfterMilliseconds == 1 { _ = driver.application.elapse(milliseconds: 1) }
     case .noLeader:
-      stage.type("K")
-      stage.command("drop all")
-    case .themes: stage.type("T")
-    case .members: stage.type("M")
+      driver.type("K")
+      driver.command("drop all")
+    case .themes: driver.type("T")
+    case .members: driver.type("M")
     case .pasted:
-      stage.type(":")
-      stage.press(.paste("crash 4\nsettle\n"))
-    case .glossary: stage.command("explain fast track")
-    case .propose: stage.type("p")
-    case .search: stage.type("/COMMITS")
-    case .share: stage.type("y")
-    case .rule: stage.command("explain R5")
+      driver.type(":")
+      driver.press(.paste("crash 4\nsettle\n"))
+    case .glossary: driver.command("explain fast track")
+    case .propose: driver.type("p")
+    case .search: driver.type("/COMMITS")
+    case .share: driver.type("y")
+    case .rule: driver.command("explain R5")
     case .events:
-      stage.type("P9l")
-      stage.press(.tab, .tab, .tab)
+      driver.type("P9l")
+      driver.press(.tab, .tab, .tab)
     case .presenter:
-      stage.type("vp")
-      stage.press(.enter)
-      stage.type("7l")
+      driver.type("vp")
+      driver.press(.enter)
+      driver.type("7l")
     case .lesson, .lessonPresented:
-      stage.command("lesson the-fast-track")
-      if moment == .lessonPresented { stage.type("v") }
-      stage.press(.enter, .enter, .enter)
+      driver.command("lesson the-fast-track")
+      if moment == .lessonPresented { driver.type("v") }
+      driver.press(.enter, .enter, .enter)
     case .comparison:
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("4l2h")
-      stage.command("crash 4")
-      stage.type("B=")
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("4l2h")
+      driver.command("crash 4")
+      driver.type("B=")
     case .joint:
-      stage.command("joint add 6 remove 2 explicit")
-      stage.command("settle")
+      driver.command("joint add 6 remove 2 explicit")
+      driver.command("settle")
     case .barrier:
-      stage.command("learner 6")
-      stage.command("deliver all MsgApp")
-      stage.command("deliver all MsgAppResp")
-      stage.command("deliver all to 6")
+      driver.command("learner 6")
+      driver.command("deliver all MsgApp")
+      driver.command("deliver all MsgAppResp")
+      driver.command("deliver all to 6")
     case .wideValues:
-      stage.application = try Stage(nodes: 9).application
-      stage.command("propose 2 日本語")
-      stage.command("propose 3 a-very-long-value-that-goes-on")
-      for _ in 0..<10 { stage.command("campaign 2") }
-      stage.command("settle")
-    case .nineNodes: try nineNodes(stage)
-    case .longValues: longValues(stage)
+      driver.application = try ScreenDriver(nodes: 9).application
+      driver.command("propose 2 日本語")
+      driver.command("propose 3 a-very-long-value-that-goes-on")
+      for _ in 0..<10 { driver.command("campaign 2") }
+      driver.command("settle")
+    case .nineNodes: try nineNodes(driver)
+    case .longValues: longValues(driver)
     case .branches:
-      stage.type("p")
-      stage.press(.enter)
-      stage.type("4l2h")
-      stage.command("crash 4")
-      stage.type("B")
+      driver.type("p")
+      driver.press(.enter)
+      driver.type("4l2h")
+      driver.command("crash 4")
+      driver.type("B")
     }
-    return stage.application
+    return driver.application
   }
 
   private static let library = ThemeLibrary { _ in nil }
 
   /// Nine nodes, one of them down, another one cut off, terms of two digits.
-  private func nineNodes(_ stage: Stage) throws {
-    stage.application = try Stage(nodes: 9).application
-    stage.command("crash 7")
-    stage.command("isolate 9")
-    for _ in 0..<10 { stage.command("campaign 2") }
-    stage.command("settle")
-    stage.command("contend 3 first 4 second")
-    stage.type("12l")
+  private func nineNodes(_ driver: ScreenDriver) throws {
+    driver.application = try ScreenDriver(nodes: 9).application
+    driver.command("crash 7")
+    driver.command("isolate 9")
+    for _ in 0..<10 { driver.command("campaign 2") }
+    driver.command("settle")
+    driver.command("contend 3 first 4 second")
+    driver.type("12l")
   }
 
   /// A message in each state: received, in flight, held, lost, and blocked by a cut link or a crashed node.
-  private func diagramInTime(_ stage: Stage) {
-    stage.type("P3l")
-    stage.command("hold 2>1")
-    stage.command("drop 3>4")
-    stage.command("cut 3 1")
-    stage.command("crash 5")
-    stage.type("2lEa")
+  private func diagramInTime(_ driver: ScreenDriver) {
+    driver.type("P3l")
+    driver.command("hold 2>1")
+    driver.command("drop 3>4")
+    driver.command("cut 3 1")
+    driver.command("crash 5")
+    driver.type("2lEa")
   }
 
   /// Values that are wide, long, combining or unprintable.
-  private func longValues(_ stage: Stage) {
+  private func longValues(_ driver: ScreenDriver) {
     for value in ["界界界界", "e\u{301}e\u{301}", String(repeating: "long", count: 40), "a\u{7}\u{1B}[31mb", "👩‍👩‍👧"] {
-      stage.type("p\(value)")
-      stage.press(.enter)
+      driver.type("p\(value)")
+      driver.press(.enter)
     }
   }
 
   /// Each screen that is recorded, by its name.
   private func screens(of moment: Moment) throws -> [(name: String, record: ScreenRecord)] {
-    let stage = try stage(at: moment)
+    let driver = try driver(at: moment)
     return try moment.recordedSizes.map { width, height in
       let size = Size(width: width, height: height)
       let record = ScreenRecord(
-        unicode: stage.application.frame(size: size, glyphs: .unicode), ascii: stage.application.frame(size: size, glyphs: .ascii),
+        unicode: driver.application.frame(size: size, glyphs: .unicode), ascii: driver.application.frame(size: size, glyphs: .ascii),
         dark: try Self.library.theme(named: "dark"), mono: try Self.library.theme(named: "mono"), rows: 1..<height - 1)
       return ("\(moment.rawValue)-\(width)x\(height)", record)
     }
@@ -233,7 +233,7 @@ import UserFiles
 
   @Test("every pane, overlay and mode has a recorded screen")
   func complete() throws {
-    let stages = try Moment.allCases.map { try stage(at: $0) }
+    let stages = try Moment.allCases.map { try driver(at: $0) }
     #expect(Set(stages.compactMap(\.application.nameOnTop)) == Components.names)
     // The logs are never hidden, and a small screen shows one other pane below them.
     let panes = Set(stages.filter { $0.application.nameOnTop == nil }.map(\.application.visiblePane)).union([.logs, .cluster])
@@ -243,8 +243,8 @@ import UserFiles
   @Test("in ASCII nothing but ASCII is drawn", arguments: Moment.allCases)
   func ascii(_ moment: Moment) throws {
     for (width, height) in Self.sizes {
-      let stage = try stage(at: moment)
-      let text = stage.picture(width, height, glyphs: .ascii)
+      let driver = try driver(at: moment)
+      let text = driver.picture(width, height, glyphs: .ascii)
       let foreign = text.filter { !$0.isASCII }
       #expect(foreign == "")
     }
@@ -253,10 +253,10 @@ import UserFiles
   @Test("every size from zero to huge is drawn without a crash")
   func sizes() throws {
     for moment in [Moment.contention, .help, .links, .palette] {
-      let stage = try stage(at: moment)
+      let driver = try driver(at: moment)
       for width in [0, 1, 2, 5, 19, 20, 21, 40, 79, 80, 109, 110, 179, 180, 300] {
         for height in [0, 1, 2, 3, 5, 10, 23, 24, 31, 32, 49, 50, 80] {
-          let buffer = stage.application.frame(size: Size(width: width, height: height), glyphs: GlyphSet.unicode)
+          let buffer = driver.application.frame(size: Size(width: width, height: height), glyphs: GlyphSet.unicode)
           #expect(buffer.size == Size(width: width, height: height))
         }
       }
@@ -265,40 +265,40 @@ import UserFiles
 
   @Test("every overlay survives a resize to zero and back", arguments: Moment.allCases)
   func resizing(_ moment: Moment) throws {
-    let stage = try stage(at: moment)
-    let before = stage.picture(80, 24)
+    let driver = try driver(at: moment)
+    let before = driver.picture(80, 24)
     for (width, height) in [(20, 5), (79, 23), (0, 0), (1, 1), (40, 10)] {
-      stage.press(.resize(Size(width: width, height: height)))
-      _ = stage.picture(width, height)
+      driver.press(.resize(Size(width: width, height: height)))
+      _ = driver.picture(width, height)
     }
-    #expect(stage.picture(80, 24) == before)
+    #expect(driver.picture(80, 24) == before)
   }
 
   @Test("values are shown in full while there is room, and shortened as the log grows") func room() throws {
-    let stage = try Stage()
-    for line in ["propose 2 a-value-that-is-rather-long", "settle"] { stage.command(line) }
-    #expect(stage.block(1, 2) == "a-value-that-is-rather-longt1✓" && stage.picture(80, 24).contains("a-value-that-is-rather-long t1 ✓"))
-    for _ in 0..<9 { stage.command("propose leader another-long-value") }
-    stage.command("settle")
-    #expect(stage.block(1, 11) == "anoth…t1✓")
+    let driver = try ScreenDriver()
+    for line in ["propose 2 a-value-that-is-rather-long", "settle"] { driver.command(line) }
+    #expect(driver.block(1, 2) == "a-value-that-is-rather-longt1✓" && driver.picture(80, 24).contains("a-value-that-is-rather-long t1 ✓"))
+    for _ in 0..<9 { driver.command("propose leader another-long-value") }
+    driver.command("settle")
+    #expect(driver.block(1, 11) == "anoth…t1✓")
   }
 
   @Test("the recovery view names the reports that arrived too late to count") func lateReport() throws {
-    let stage = try Stage()
-    try stage.application.load(
+    let driver = try ScreenDriver()
+    try driver.application.load(
       scenario: try #require(BuiltInScenario.named("leader-dies-after-fast-commit")).text, from: "leader-dies-after-fast-commit")
-    stage.type("GR")
-    let rows = stage.picture(120, 60).split(separator: "\n")
+    driver.type("GR")
+    let rows = driver.picture(120, 60).split(separator: "\n")
     #expect(rows.contains { $0.contains("S2  ( x )  self-approved") && $0.contains("too late to count") })
   }
 
   @Test("a tiny terminal shows the nodes and the required size")
   func small() throws {
-    let stage = try Stage()
-    let text = stage.picture(40, 10)
+    let driver = try ScreenDriver()
+    let text = driver.picture(40, 10)
     #expect(text.contains("80x24"))
     #expect(text.contains("S5"))
-    #expect(stage.picture(20, 5).contains("needs 80x24; q quits"))
-    #expect(stage.picture(5, 3).contains("80x24"))
+    #expect(driver.picture(20, 5).contains("needs 80x24; q quits"))
+    #expect(driver.picture(5, 3).contains("80x24"))
   }
 }

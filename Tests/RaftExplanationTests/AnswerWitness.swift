@@ -22,7 +22,7 @@ struct AnswerWitness {
     for way in answer.ways.prefix(3) {
       counts["sets", default: 0] += 1
       var after = run
-      for input in answer.opening { after.act(input) }
+      for input in answer.opening { after.apply(input) }
       after.carryOut(way)
       if !Self.hasHappened(answer.subject, in: after.cluster) { return "\(answer.opening) and \(way.text) is not enough" }
       if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) { return "\(way.text) commits \(other) instead" }
@@ -43,7 +43,7 @@ struct AnswerWitness {
     }
     counts["waits", default: 0] += 1
     for _ in 0..<ticks {
-      after.act(.tick(nil))
+      after.apply(.tick(nil))
       Self.deliverAll(&after)
     }
     if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) { return "\(ticks) ticks commit \(other) instead" }
@@ -59,7 +59,7 @@ struct AnswerWitness {
     ]
     for (name, inputs) in attempts {
       var after = run
-      for input in inputs { after.act(input) }
+      for input in inputs { after.apply(input) }
       deliverAll(&after)
       if hasHappened(subject, in: after.cluster) { return "\(name) does it, and nothing is named" }
     }
@@ -90,7 +90,7 @@ struct AnswerWitness {
     guard answer.subject == .fastTrack, answer.headline.contains("would not commit on it") else { return nil }
     for node in run.cluster.nodes where node.isAlive {
       var after = run
-      after.act(.propose(node: node.id, value: "new"))
+      after.apply(.propose(node: node.id, value: "new"))
       deliverAll(&after)
       let record = after.cluster.commits.records.first { $0.tag == "new" }
       if record?.track == .fast { return "a value of \(nodeName(node.id)) is committed fast" }
@@ -122,7 +122,7 @@ struct AnswerWitness {
     for _ in 0..<2000 {
       let next = run.nextStepInput()
       if next == .tick(nil) { return }
-      run.act(next)
+      run.apply(next)
     }
   }
 
@@ -146,7 +146,7 @@ struct AnswerWitness {
     switch subject {
     case .commit(let index, let content): return cluster.commits[index].map { content == nil || $0.entry.content == content } ?? false
     case .elect(let node): return cluster.node(node)?.raft?.basicStatus.softState.role == .leader
-    case .fastTrack: return leader?.raft.map { $0.fastStatus.closure == nil } ?? false
+    case .fastTrack: return leader?.raft.map { $0.fastStatus.closedReason == nil } ?? false
     case .read(let number): return cluster.readAnswers.contains { $0.request.number == number }
     case .lag(let node):
       guard let leader, let follower = cluster.node(node) else { return false }

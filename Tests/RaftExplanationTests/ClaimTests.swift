@@ -103,12 +103,12 @@ import Testing
     }
     if let fault = remedy.faults.first(where: { !answer.claims.contains(.fault(fault: $0)) }) { return "\(fault) is not named" }
     var run = start
-    for input in remedy.faults.flatMap(\.fix) { run.act(input) }
+    for input in remedy.faults.flatMap(\.fix) { run.apply(input) }
     let steps = zip(remedy.pauses, remedy.actions).flatMap { Array(repeating: Input.tick(nil), count: $0) + [$1] }
     for input in steps + Array(repeating: .tick(nil), count: 70) {
       AnswerWitness.deliverAll(&run)
       if AnswerWitness.hasHappened(answer.subject, in: run.cluster) { return nil }
-      run.act(input)
+      run.apply(input)
     }
     return "the remedy does not help"
   }

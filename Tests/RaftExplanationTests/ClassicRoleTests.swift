@@ -118,7 +118,7 @@ import Testing
       var run = Run(settings: settings)
       var inputs = RandomInputs(seed: seed)
       for _ in 0..<120 {
-        run.act(inputs.next(run.cluster))
+        run.apply(inputs.next(run.cluster))
         let lines = run.lines(of: run.cursor)
         let whys = lines.compactMap { run.explainWhy(event: $0.event, part: $0.part) }
         let answers = [run.whyNot(.commit(index: run.cluster.commits.lastIndex + 1, content: nil)), run.whyNot(.elect(1))]
@@ -165,18 +165,18 @@ import Testing
     do { try run.perform(line: "expect messages 3 MsgVote") } catch { #expect(error.message.hasSuffix("but 1 such message is in flight")) }
   }
 
-  @Test("A cluster that has not settled reports which nodes are busy and why") func unrest() throws {
+  @Test("A cluster that has not settled reports which nodes are busy and why") func unsettledReasons() throws {
     var story = try Story("nodes=3 classic learners=1", "campaign 1\nsettle")
-    #expect(story.run.cluster.unrest.isEmpty && story.run.cluster.isSettled)
+    #expect(story.run.cluster.unsettledReasons.isEmpty && story.run.cluster.isSettled)
     try story.perform("propose 1 x\ndeliver 1>2 MsgApp")
     #expect(
-      story.run.cluster.unrest == [
+      story.run.cluster.unsettledReasons == [
         "S1 has committed 1 of 2", "S2 has committed 1 of 2", "S3 holds the log up to 1, the leader up to 2",
         "S4 holds the log up to 1, the leader up to 2",
       ])
     try story.perform("crash 1\ncampaign 2")
-    #expect(story.run.cluster.unrest == ["term 2 has no leader; S2 campaigned"])
+    #expect(story.run.cluster.unsettledReasons == ["term 2 has no leader; S2 campaigned"])
     let slow = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle\npropose 1 x\npropose 1 y")
-    #expect(slow.run.cluster.unrest == ["S1 has 2 writes waiting for its disk"])
+    #expect(slow.run.cluster.unsettledReasons == ["S1 has 2 writes waiting for its disk"])
   }
 }

@@ -65,14 +65,14 @@ import Testing
     let fork = run.cursor - 3
     run.seek(to: fork)
     // The message is not in flight, so the event has no effect.
-    run.act(.drop(9_999))
+    run.apply(.drop(9_999))
     try run.perform(line: "tick")
     let parting = try #require(run.compare(branch: 0)?.parting)
     #expect(parting.event == fork + 1, "a tick against nothing")
     run.seek(to: fork)
-    run.act(.drop(9_998))
+    run.apply(.drop(9_998))
     let ticked = run.branch
-    run.act(.tick(nil))
+    run.apply(.tick(nil))
     run.checkout(1)
     #expect(try #require(run.compare(branch: ticked)).parting == nil, "both did nothing, then ticked")
     #expect(try #require(run.compare(branch: ticked)).differences.isEmpty)
@@ -81,10 +81,10 @@ import Testing
   @Test("Nested branches diverge where their histories do") func nested() throws {
     var run = try run("propose 2 a", "tick 5")
     run.seek(to: 30)
-    run.act(.crash(4, .now))
-    run.act(.tick(nil))
+    run.apply(.crash(4, .now))
+    run.apply(.tick(nil))
     run.seek(to: 31)
-    run.act(.crash(5, .now))
+    run.apply(.crash(5, .now))
     #expect(run.branches[2].parent == 1)
     #expect(try #require(run.compare(branch: 1)?.parting).event == 32)
     #expect(try #require(run.compare(branch: 0)?.parting).event == 31)
@@ -97,7 +97,7 @@ import Testing
     for seed in UInt64(1)...6 {
       var run = Run(settings: RandomInputs.settings(seed: seed))
       var inputs = RandomInputs(seed: seed)
-      for _ in 0..<60 { run.act(inputs.next(run.cluster)) }
+      for _ in 0..<60 { run.apply(inputs.next(run.cluster)) }
       for pair in 0..<12 {
         let (one, other) = (pair * 5, (pair * 7 + Int(seed)) % 61)
         var (left, right) = (run, run)
@@ -116,12 +116,12 @@ import Testing
     for event in [20, 10, 20] {
       run.checkout(0)
       run.seek(to: event)
-      run.act(.crash(NodeID(run.branches.count), .now))
+      run.apply(.crash(NodeID(run.branches.count), .now))
     }
     run.checkout(1)
-    run.act(.tick(nil))
+    run.apply(.tick(nil))
     run.seek(to: 21)
-    run.act(.crash(5, .now))
+    run.apply(.crash(5, .now))
     let rows = BranchTree(run.branches).rows
     #expect(rows.map(\.branch.name) == ["main", "branch 2", "branch 1", "branch 4", "branch 3"])
     #expect(rows.map(\.follows) == [[], [true], [true], [true, false], [false]])

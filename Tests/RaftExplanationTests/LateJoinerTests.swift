@@ -61,7 +61,7 @@ import Testing
   /// Follows the first way, and checks that the new member catches up from a snapshot.
   private func expectSnapshot(_ answer: WhyNot, in start: Run) throws {
     var run = start
-    for input in answer.opening { run.act(input) }
+    for input in answer.opening { run.apply(input) }
     run.carryOut(try #require(answer.ways.first))
     #expect(run.whyNot(.lag(4)).hasHappened && run.cluster.node(4)?.raft?.replica.log.firstIndex ?? 0 > 1)
   }

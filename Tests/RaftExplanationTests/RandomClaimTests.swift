@@ -32,7 +32,7 @@ struct RandomRun {
   mutating func step() {
     let (event, seed) = (run.cursor + 1, run.settings.seed)
     let isCalm = seed % 4 != 0 && event < 30 && run.cluster.commits.lastIndex == 0
-    run.act(event == 1 ? .campaign(1) : isCalm ? run.nextStepInput() : disturbance(event, seed) ?? inputs.next(run.cluster))
+    run.apply(event == 1 ? .campaign(1) : isCalm ? run.nextStepInput() : disturbance(event, seed) ?? inputs.next(run.cluster))
   }
 
   /// What the kind is about, and the faults that ``RandomInputs`` does not inject.

@@ -77,7 +77,7 @@ import Testing
       var inputs = RandomInputs(seed: seed)
       var witness = ElectionWitness()
       for _ in 0..<160 {
-        let record = run.act(inputs.next(run.cluster))
+        let record = run.apply(inputs.next(run.cluster))
         witness.see(record)
         guard let report = run.recovery() else { continue }
         let problem = witness.objection(to: report, in: run.cluster)

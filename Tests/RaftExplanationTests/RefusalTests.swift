@@ -121,7 +121,7 @@ import Testing
       var run = Run(settings: settings)
       var inputs = RandomInputs(seed: seed)
       for event in 1...150 {
-        run.act(
+        run.apply(
           event % 13 == 0 ? Self.order(event, run) : settings.hasSlowDisks && event % 3 > 0 ? run.nextStepInput() : inputs.next(run.cluster)
         )
         let lines = run.lines(of: run.cursor)

@@ -107,7 +107,7 @@ import Testing
       var run = Run(settings: settings)
       var inputs = RandomInputs(seed: UInt64(position + 1))
       try run.perform(line: "campaign 1")
-      for _ in 1...30 { run.act(inputs.next(run.cluster)) }
+      for _ in 1...30 { run.apply(inputs.next(run.cluster)) }
       for line in run.lines(of: 1...run.cursor) where line.kind != .neutral {
         let why = try #require(run.explainWhy(event: line.event, part: line.part))
         told += why.arithmetic.count

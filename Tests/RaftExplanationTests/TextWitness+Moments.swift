@@ -18,7 +18,7 @@ extension TextWitness {
     let (index, votes) = (LogIndex(match.1) ?? 0, Int(match.2) ?? 0)
     // Where no vote has arrived, the last one is the leader's own, whose slot was written in this very event.
     let hasVoteArrived = before.network.messages.contains {
-      $0.message.kind == .fastVote && before.network.passage(of: $0) == .inFlight && after.network.message($0.number) == nil
+      $0.message.kind == .fastVote && before.network.linkStatus(of: $0) == .inFlight && after.network.message($0.number) == nil
     }
     let disks = before.nodes.compactMap { $0.id == why.node && !hasVoteArrived ? after.node($0.id)?.disk : $0.disk }
     let holders = disks.count { disk in disk.lastIndex() >= index || disk.slots.contains { $0.index == index } }

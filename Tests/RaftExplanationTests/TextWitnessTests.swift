@@ -29,7 +29,7 @@ import Testing
       var inputs = RandomInputs(seed: seed)
       for event in 1...160 {
         let before = run.cluster
-        run.act(Self.input(event, kind, run, &inputs))
+        run.apply(Self.input(event, kind, run, &inputs))
         for line in run.lines(of: run.cursor) {
           let why = run.explainWhy(event: line.event, part: line.part)
           guard
@@ -96,7 +96,7 @@ import Testing
     for way in answer.ways.prefix(4) {
       answers.ways += 1
       var after = run
-      for input in answer.opening { after.act(input) }
+      for input in answer.opening { after.apply(input) }
       after.carryOut(way)
       if after.cluster.commits[index] == nil { return "\(way.text) does not commit \(index)" }
     }

@@ -67,7 +67,7 @@ import Testing
     let command = Command(for: input)
     #expect(try Command.parse("\(command)") == command)
     var run = Run(settings: ClusterSettings(nodeCount: 3))
-    run.act(input)
+    run.apply(input)
     #expect(try ShareToken.open(ShareToken(run).text).run.input(of: 1) == input)
   }
 

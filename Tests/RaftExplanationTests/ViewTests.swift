@@ -103,7 +103,7 @@ import Testing
     #expect(lost.delayText == "1st delay")
     #expect(lost.text == "‘e’ at index 2")
     #expect(view.links.downNodes == [4])
-    run.act(.tick(nil))
+    run.apply(.tick(nil))
     #expect(run.view().flow.contains { $0.isHeartbeat })
   }
 

@@ -45,7 +45,7 @@ import Testing
     let answer = story.run.whyNot(.elect(2))
     #expect(answer.opening == [.campaign(2), .persist(2)] && answer.ways.count == 2)
     var run = story.run
-    for input in answer.opening { run.act(input) }
+    for input in answer.opening { run.apply(input) }
     run.carryOut(try #require(answer.ways.first))
     #expect(run.cluster.leader == 2)
   }
@@ -61,14 +61,14 @@ import Testing
       var inputs = RandomInputs(seed: seed)
       for event in 1...120 {
         let writing = run.cluster.nodes.first { !$0.waitingWrites.isEmpty }
-        run.act(event % 3 != 0 ? inputs.next(run.cluster) : writing.map { .persist($0.id) } ?? inputs.next(run.cluster))
+        run.apply(event % 3 != 0 ? inputs.next(run.cluster) : writing.map { .persist($0.id) } ?? inputs.next(run.cluster))
         guard event % 8 == 0 else { continue }
         let index = run.cluster.commits.lastIndex + 1
         let answer = run.whyNot(.commit(index: index, content: nil))
         for way in answer.ways {
           wayCount += 1
           var after = run
-          for input in answer.opening { after.act(input) }
+          for input in answer.opening { after.apply(input) }
           after.carryOut(way)
           #expect(after.cluster.commits[index] != nil, "seed \(seed), event \(run.cursor): \(way.text)")
         }

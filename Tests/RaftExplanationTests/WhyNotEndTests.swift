@@ -121,7 +121,7 @@ import Testing
       var run = Run(settings: settings)
       var inputs = RandomInputs(seed: seed)
       for event in 1...120 {
-        run.act(event % 17 == 0 ? .read(node: NodeID(1 + event % 3), key: "k") : inputs.next(run.cluster))
+        run.apply(event % 17 == 0 ? .read(node: NodeID(1 + event % 3), key: "k") : inputs.next(run.cluster))
         guard event % 12 == 0 else { continue }
         let subject = Self.subject(event / 12, in: run.cluster)
         guard let problem = witness.objection(to: run.whyNot(subject), in: run) else { continue }

@@ -17,7 +17,7 @@ import Testing
   private func works(_ setup: String, _ lines: String, _ subject: WhyNot.Subject) throws -> Bool {
     var run = try Story(setup, lines.replacingOccurrences(of: "; ", with: "\n")).run
     let answer = run.whyNot(subject)
-    for input in answer.opening { run.act(input) }
+    for input in answer.opening { run.apply(input) }
     run.carryOut(try #require(answer.ways.first, "\(answer.lines)"))
     return run.whyNot(subject).hasHappened
   }
@@ -150,11 +150,11 @@ import Testing
     #expect(try answer("nodes=3 classic", lines + "; settle", .elect(2)).rule == .jointQuorums)
   }
 
-  @Test("settle reports stalled disks and blocked links") func unrest() throws {
+  @Test("settle reports stalled disks and blocked links") func unsettledReasons() throws {
     var story = try Story("nodes=3 classic slow-disks", "campaign 1\nsettle\nstall 2 on\nstall 3 on\npropose 1 a\nsettle")
     #expect(story.run.cluster.noQuorumReason == "no quorum is up, connected and able to write: the disks of S2 and S3 are stalled")
     story = try Story("nodes=3 classic", "campaign 1\nsettle\ncut 2>1\npropose 1 x")
-    #expect(story.run.cluster.unrest.contains("the link from S2 to S1 is cut"), "\(story.run.cluster.unrest)")
+    #expect(story.run.cluster.unsettledReasons.contains("the link from S2 to S1 is cut"), "\(story.run.cluster.unsettledReasons)")
   }
 
   // MARK: - What time or a command does

@@ -128,7 +128,7 @@ import Testing
       var run = Run(settings: RandomInputs.settings(seed: seed))
       var inputs = RandomInputs(seed: seed)
       for event in 0..<140 {
-        run.act(inputs.next(run.cluster))
+        run.apply(inputs.next(run.cluster))
         guard event % 7 == 6 else { continue }
         for subject in subjects(run) {
           let answer = run.whyNot(subject)
@@ -160,7 +160,7 @@ import Testing
 
   private func check(_ way: WhyNot.Way, of answer: WhyNot, in start: Run) -> String? {
     var run = start
-    for input in answer.opening { run.act(input) }
+    for input in answer.opening { run.apply(input) }
     let prepared = run
     run.carryOut(way)
     if !hasHappened(answer.subject, in: run) { return "it does not happen" }

@@ -29,8 +29,8 @@ import Testing
     ]
     for value in values {
       var run = Run(settings: ClusterSettings(nodeCount: 1))
-      run.act(.campaign(1))
-      run.act(.propose(node: 1, value: value))
+      run.apply(.campaign(1))
+      run.apply(.propose(node: 1, value: value))
       let text = MermaidExport.export(run).text
       #expect(MermaidChecker.problem(in: text) == nil, "\(value)")
     }

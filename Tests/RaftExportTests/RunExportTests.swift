@@ -38,8 +38,8 @@ import Testing
   @Test("Text that JSON must escape comes back as it was") func escapes() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 1))
     let value = "quote \" back \\ line \n tab \t bell \u{7} sep \u{2028} ∎ 🙂"
-    run.act(.campaign(1))
-    run.act(.propose(node: 1, value: value))
+    run.apply(.campaign(1))
+    run.apply(.propose(node: 1, value: value))
     let last = try #require(JSONLinesExport.text(of: run).split(separator: "\n").last)
     let object = try #require(JSONSerialization.jsonObject(with: Data(last.utf8)) as? [String: Any])
     let lines = try #require(object["lines"] as? [[String: Any]])

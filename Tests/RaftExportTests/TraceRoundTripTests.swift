@@ -66,7 +66,7 @@ struct TraceRoundTripTests {
       var schedule = RandomSchedule(seed: seed, fastPath: isFast)
       var run = Run(settings: schedule.cluster.settings)
       schedule.run(eventCount: 400)
-      for input in schedule.inputs { run.act(input) }
+      for input in schedule.inputs { run.apply(input) }
       let trace = try reopen(run, "seed \(seed)")
       #expect(trace.findings.map { TraceReport.details(of: $0, in: trace)[0] } == [], "seed \(seed)")
     }

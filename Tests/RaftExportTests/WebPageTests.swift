@@ -89,7 +89,7 @@ extension Trait where Self == ConditionTrait {
     var schedule = RandomSchedule(seed: seed, fastPath: seed % 4 > 0)
     schedule.run(eventCount: 400)
     var run = Run(settings: schedule.cluster.settings)
-    for input in schedule.inputs.prefix(600) { run.act(input) }
+    for input in schedule.inputs.prefix(600) { run.apply(input) }
     try expectWholeLogs(of: run, checksRivals: false)
   }
 
@@ -139,7 +139,7 @@ extension Trait where Self == ConditionTrait {
     let value = "\u{600}</script><b id=marker>x</b><!--<script>"
     let title = "\u{600}</title>{{data}} {{script}} <\u{338}"
     var run = try elected(then: [])
-    run.act(.propose(node: 2, value: value))
+    run.apply(.propose(node: 2, value: value))
     let page = WebPageExport.text(of: run, title: title).replacing("</head>", with: "<script>window.injected = true</script></head>")
     let script = #"report([document.querySelector("b#marker"), window.injected, text("h1"), text("li[aria-current]")]);"#
     let seen = try Browser.report(from: page, script: script)

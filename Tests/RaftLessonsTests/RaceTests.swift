@@ -138,7 +138,7 @@ import Testing
           for (result, progress, witness) in [
             (row.fast, row.fastProgress, random.fast), (row.classic, row.classicProgress, random.classic),
           ] {
-            if let problem = witness.objection(to: result, isRetried: progress.retryCount > 0) {
+            if let problem = witness.violation(to: result, isRetried: progress.retryCount > 0) {
               Issue.record("seed \(seed), step \(random.stepCount), \(row.tag): \(problem); shown is \(result.text)")
               return
             }

@@ -116,7 +116,7 @@ struct RaceWitness {
   }
 
   /// Returns a description of what is wrong with a displayed result, if anything.
-  func objection(to result: ProposalResult, isRetried: Bool) -> String? {
+  func violation(to result: ProposalResult, isRetried: Bool) -> String? {
     guard let fate = fates.values.first(where: { $0.proposedByEvent == result.proposedByEvent }) else { return "it was never proposed" }
     if isRetried {
       guard let index = result.index else { return fate.index == nil ? nil : "its first attempt committed" }

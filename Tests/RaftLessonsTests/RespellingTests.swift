@@ -139,7 +139,7 @@ private struct Respeller {
       var dice = Respeller(seed: seed)
       let value = (0..<4).map { _ in dice.one(of: dice.one(of: [Self.awkward, delimiters])) }.joined()
       var run = Run(settings: ClusterSettings(nodeCount: 1))
-      run.act(.put(node: 1, key: value, value: value))
+      run.apply(.put(node: 1, key: value, value: value))
       var runner = ScenarioRunner(
         scenario: try Scenario.parse(try SourceText.decode(Array(run.journalText(title: value).utf8)), file: "f"), file: "f")
       runner.runToEnd()

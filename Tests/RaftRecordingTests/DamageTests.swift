@@ -53,7 +53,7 @@ import Testing
     var items: [RecordedItem] = []
     while let item = try recording.next() { items.append(item) }
     // Inject an extra tick so that the replay diverges from the recording.
-    var replay = NodeReplay(recording.heading)
+    var replay = NodeReplay(recording.header)
     var difference: String?
     for (position, item) in items.enumerated() where difference == nil {
       if position == items.count / 3 { _ = try replay.take(.tick) }
@@ -110,13 +110,13 @@ import Testing
   func headings() throws {
     let bytes = try recording()
     let length = (0..<4).reduce(0) { $0 | Int(bytes[8 + $1]) << (8 * $1) }
-    let heading = Array(bytes[16..<16 + length])
+    let header = Array(bytes[16..<16 + length])
     var refusedCount = 0
-    for position in 0..<heading.count {
-      var other = heading
+    for position in 0..<header.count {
+      var other = header
       other[position] = UInt8(truncatingIfNeeded: position &* 37 &+ 11)
       do { _ = try Recording(Self.file(record: other), name: "made up") } catch { refusedCount += 1 }
     }
-    #expect(refusedCount > heading.count / 4)
+    #expect(refusedCount > header.count / 4)
   }
 }

@@ -56,7 +56,7 @@ import Testing
     let node = RecordedNode(try RawNode(config: Config(id: 1), storage: storage))
     let proposals = [800_000, 2_000_000, 10].map { RecordedStep.Event.takes([.propose([[UInt8](repeating: 1, count: $0)])]) }
     var discardCount = 0
-    let cut = try #require(ClusterOrder("cut 1>2"))
+    let cut = try #require(FaultCommand("cut 1>2"))
     let opening: [RecordedStep.Event] = [.begins(node, .first), cut.event]
     for event in opening + proposals {
       history.follow(RecordedStep(node: 1, time: 1, event: event), in: &run)

@@ -40,7 +40,7 @@ import Testing
 
   @Test("Messages from an unrecorded node are not errors")
   func missingNode() throws {
-    let recordings = try Self.recordings(RecordedRun(seed: 4)).filter { $0.heading.config.id != 2 }
+    let recordings = try Self.recordings(RecordedRun(seed: 4)).filter { $0.header.config.id != 2 }
     let report = try Self.merge(recordings)
     #expect(report.agrees)
     #expect(report.strangerCount > 0)
@@ -53,7 +53,7 @@ import Testing
     let classic = try RecordedRun(seed: 1, fastPath: false)
     #expect(throws: MergeError.self) { try RecordingMerge(Self.recordings(one) + Self.recordings(classic)) }
     #expect(throws: MergeError.nothing) { try RecordingMerge([]) }
-    let mixed = try Self.recordings(one).filter { $0.heading.config.id == 1 } + Self.recordings(other).filter { $0.heading.config.id != 1 }
+    let mixed = try Self.recordings(one).filter { $0.header.config.id == 1 } + Self.recordings(other).filter { $0.header.config.id != 1 }
     let report = try Self.merge(mixed)
     #expect(!report.agrees || report.matchedCount < report.strangerCount)
   }

@@ -11,7 +11,7 @@ import Testing
       var settings = ClusterSettings(nodeCount: 3, seed: 1)
       settings.hasSlowDisks = isAsync
       let recorded = try RecordedRun(settings: settings, inputs: [.tick(nil)])
-      recordings += try recorded.files.map { try Recording(path: $0) }.filter { ($0.heading.config.id == 1) != isAsync }
+      recordings += try recorded.files.map { try Recording(path: $0) }.filter { ($0.header.config.id == 1) != isAsync }
     }
     var run = try RecordedSession(recordings).run
     #expect(run.cluster.nodes.map { $0.raft?.replica.config.asyncStorageWrites } == [false, true, true])

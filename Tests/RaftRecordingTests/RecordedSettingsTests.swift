@@ -21,7 +21,7 @@ import Testing
       var last: [NodeID: Replayed] = [:]
       for file in try run.files {
         let recording = try Recording(path: file)
-        let config = recording.heading.config
+        let config = recording.header.config
         #expect(config.appendsEagerly == options.appendsEagerly && config.avoidsStalls == options.avoidsStalls)
         #expect(config.votesByContentID == options.votesByContentID && config.mergesMessages == options.mergesMessages)
         let replayed = try Replayed([recording])
@@ -39,19 +39,19 @@ import Testing
   @Test("A setting from a newer version is refused, not ignored") func unknownSetting() throws {
     var config = Config(id: 1)
     var plain = NumberArchive(isReading: false)
-    plain.pass(&config)
+    plain.serialize(&config)
     config.avoidsStalls = true
     var flagged = NumberArchive(isReading: false)
-    flagged.pass(&config)
+    flagged.serialize(&config)
     let field = try #require(plain.numbers.indices.first { plain.numbers[$0] != flagged.numbers[$0] })
 
     var known = NumberArchive(isReading: true, numbers: flagged.numbers)
-    known.pass(&config)
+    known.serialize(&config)
     #expect(known.problem == nil)
 
     var newer = NumberArchive(isReading: true, numbers: flagged.numbers)
     newer.numbers[field] |= 1 << 63
-    newer.pass(&config)
+    newer.serialize(&config)
     #expect(newer.problem == "it uses a setting that this version does not know")
   }
 }
@@ -62,14 +62,14 @@ private struct NumberArchive: StateArchive {
   var numbers: [UInt64] = []
   var problem: String?
 
-  mutating func pass(_ number: inout UInt64) {
+  mutating func serialize(_ number: inout UInt64) {
     if isReading { number = numbers.removeFirst() } else { numbers.append(number) }
   }
 
-  mutating func pass(_ bytes: inout [UInt8]) { refuse("unexpected bytes") }
-  mutating func pass(_ entry: inout Entry) { refuse("unexpected entry") }
-  mutating func pass(_ message: inout Message) { refuse("unexpected message") }
-  mutating func pass(_ snapshot: inout Snapshot) { refuse("unexpected snapshot") }
-  mutating func pass(count: inout Int) { refuse("unexpected count") }
+  mutating func serialize(_ bytes: inout [UInt8]) { refuse("unexpected bytes") }
+  mutating func serialize(_ entry: inout Entry) { refuse("unexpected entry") }
+  mutating func serialize(_ message: inout Message) { refuse("unexpected message") }
+  mutating func serialize(_ snapshot: inout Snapshot) { refuse("unexpected snapshot") }
+  mutating func serialize(count: inout Int) { refuse("unexpected count") }
   mutating func refuse(_ reason: String) { problem = reason }
 }

@@ -11,16 +11,16 @@ import Testing
       storage: MemoryStorage(
         snapshot: Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1), hardState: HardState(term: 1, commit: 1)))
     try node.campaign()
-    carryOut(&node)
+    processReady(&node)
     return node
   }
 
   private func work(_ node: inout RawNode<MemoryStorage>, _ payload: String) throws {
     try node.propose(Array(payload.utf8))
-    carryOut(&node)
+    processReady(&node)
   }
 
-  private func carryOut(_ node: inout RawNode<MemoryStorage>) {
+  private func processReady(_ node: inout RawNode<MemoryStorage>) {
     while node.hasReady() {
       let ready = node.ready()
       try? node.storage.write(ready.storageWrite)

@@ -34,15 +34,15 @@ import Testing
     let recordings = try run.files.map { try Recording(path: $0) }
     #expect(!run.directory.path.isEmpty)
     for node in run.cluster.nodes {
-      let own = recordings.filter { $0.heading.config.id == node.id }
+      let own = recordings.filter { $0.header.config.id == node.id }
       #expect(own.reduce(0) { $0 + $1.byteCount } <= bytesMax)
-      let life = own.filter { $0.heading.recorderStart == own.last?.heading.recorderStart }
+      let life = own.filter { $0.header.recorderStart == own.last?.header.recorderStart }
       if life.isEmpty { continue }
       let replayed = try Replayed(life)
       #expect(replayed.difference == nil, "node \(node.id)")
       if let raft = node.raft?.raw { #expect(replayed.replay.isSame(as: raft), "node \(node.id)") }
     }
-    #expect(recordings.contains { $0.heading.inputCount > 0 })
+    #expect(recordings.contains { $0.header.inputCount > 0 })
   }
 
   @Test("Without payloads the states are the same, and no payload is in the files")

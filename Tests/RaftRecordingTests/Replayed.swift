@@ -14,9 +14,9 @@ struct Replayed {
 
   /// Replays consecutive recordings from a single run of a node's process.
   init(_ recordings: [Recording]) throws {
-    replay = NodeReplay(recordings[0].heading)
+    replay = NodeReplay(recordings[0].header)
     for (position, recording) in recordings.enumerated() where difference == nil {
-      if position > 0 { difference = replay.difference(from: recording.heading) }
+      if position > 0 { difference = replay.difference(from: recording.header) }
       try follow(recording)
     }
   }

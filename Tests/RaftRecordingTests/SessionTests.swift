@@ -73,11 +73,11 @@ import Testing
   @Test("A node without a recording is unknown and cannot be started")
   func unknownNode() throws {
     let recorded = try RecordedRun(settings: ClusterSettings(nodeCount: 3), inputs: [.campaign(1)] + (1...60).map { .deliver($0) })
-    let files = try recorded.files.map { try Recording(path: $0) }.filter { $0.heading.config.id != 3 }
+    let files = try recorded.files.map { try Recording(path: $0) }.filter { $0.header.config.id != 3 }
     var run = try RecordedSession(files).run
     #expect(run.cluster.node(3)?.isUnknown == true)
     #expect(run.cluster.node(1)?.isUnknown == false)
-    run.act(.restart(3))
+    run.apply(.restart(3))
     #expect(run.cluster.node(3)?.isAlive == false)
   }
 }

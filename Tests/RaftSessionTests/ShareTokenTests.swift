@@ -31,13 +31,13 @@ import Testing
     for seed in 1...Seeds.count(usual: 12) {
       var run = Run(settings: RandomInputs.settings(seed: seed))
       var inputs = RandomInputs(seed: seed)
-      for _ in 0..<250 { run.act(inputs.next(run.cluster)) }
+      for _ in 0..<250 { run.apply(inputs.next(run.cluster)) }
       for input: Input in [
         .put(node: 1, key: "k", value: "naïve ≠ \"x\""), .read(node: 2, key: "k"), .hold(run.cluster.network.sentCount),
         .deliver(1_000_000),
         .snapshot(1), .compact(1, nil), .compact(2, 3), .member(MemberChange(kind: .learner, node: 6)), .tick(2), .transfer(to: 2),
         .forgetLeader(3), .fastProposals(false), .fastProposals(true), .mend(Link.both(1, 2)), .tick(nil),
-      ] { run.act(input) }
+      ] { run.apply(input) }
       let opened = try ShareToken.open(ShareToken(run).text)
       #expect(opened.difference == nil, "seed \(seed)")
       for event in 1...run.eventCount { #expect(opened.run.input(of: event) == run.input(of: event), "seed \(seed), event \(event)") }
@@ -74,8 +74,8 @@ import Testing
     for _ in 0..<10_000 { run.playForward() }
     #expect(try ShareToken(run).text.utf8.count < 200)
     for number in 0..<500 {
-      run.act(.propose(node: 2, value: "value \(number)"))
-      run.act(.tick(3))
+      run.apply(.propose(node: 2, value: "value \(number)"))
+      run.apply(.tick(3))
     }
     let error = #expect(throws: ShareTokenError.self) { try ShareToken(run) }
     guard case .tooLarge(let count)? = error else { return }

@@ -19,7 +19,7 @@ import Testing
     var invariants = Invariants()
     var names: [String] = []
     for (event, observation) in observations.enumerated() {
-      for violation in invariants.judge(observation, event: event) {
+      for violation in invariants.check(observation, event: event) {
         names.append(violation.checker)
         #expect(!violation.explanation.isEmpty)
         #expect(violation.event == event)

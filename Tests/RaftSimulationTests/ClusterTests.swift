@@ -55,7 +55,7 @@ import Testing
       crash 3
       """)
     var restarted = run
-    restarted.act(.restart(3))
+    restarted.apply(.restart(3))
     let applied = restarted.cluster.node(3)?.application.appliedIndex
     // A volatile application restarts from the snapshot at index 2 and reapplies entries up to the durable commit index.
     #expect(applied == 3)
@@ -104,7 +104,7 @@ import Testing
     func snapshot() -> InFlightMessage? { run.cluster.network.messages.first { $0.message.kind == .snapshot } }
     while snapshot() == nil && run.cursor < 500 { run.stepForward() }
     let lost = try #require(snapshot())
-    let record = run.act(.drop(lost.number))
+    let record = run.apply(.drop(lost.number))
     #expect(record.facts.contains(.snapshotReported(1, to: 3, succeeded: false)))
     try run.perform(line: "settle")
     #expect(run.check(.value(.id(3), key: "k", value: "a")) == .holds("it stores a"))
@@ -145,7 +145,7 @@ import Testing
       deliver all MsgFastProp
       deliver all MsgFastVote
       """)
-    let record = run.act(.compact(1, 2))
+    let record = run.apply(.compact(1, 2))
     #expect(record.facts == [.impossible(reason: "S1 can only compact its log up to 1: it has applied 2, and commit is 1")])
     #expect(run.view().rows[0].logFirst == 1)
   }
@@ -254,7 +254,7 @@ import Testing
       .member(MemberChange(kind: .add, node: 4)),
     ] {
       let digest = run.stateDigest()
-      let record = run.act(input)
+      let record = run.apply(input)
       #expect(record.facts.count == 1)
       guard case .impossible(let reason)? = record.facts.first else {
         Issue.record("\(input) was possible")

@@ -9,8 +9,8 @@ import Testing
     for line in ["campaign 1", "settle", "propose 2 x", "drop 2>1 MsgFastProp"] { try run.perform(line: line) }
     var cluster = run.cluster
     var counted: [CountedIndex] = []
-    while let item = cluster.network.nextDeliverable { counted += cluster.apply(.deliver(item.number)).circumstances.counted }
-    #expect(counted.count { $0.placed == nil } == 2 && counted.allSatisfy { $0.hindrance == nil })
+    while let item = cluster.network.nextDeliverable { counted += cluster.apply(.deliver(item.number)).context.counted }
+    #expect(counted.count { $0.placed == nil } == 2 && counted.allSatisfy { $0.blocker == nil })
     #expect(cluster.commits[2]?.tag == "x" && cluster.commits[2]?.track == .fast)
   }
 }

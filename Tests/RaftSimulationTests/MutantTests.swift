@@ -52,7 +52,7 @@ import Testing
   }
 
   /// Returns nil for `notLeader`, which is not a rule: only a leader has vote tallies.
-  private func lifting(_ closure: FastTrackClosure) -> BrokenRule? {
+  private func lifting(_ closure: FastTrackClosedReason) -> BrokenRule? {
     switch closure {
     case .notLeader: nil
     case .noopUncommitted: .leaderGateAlwaysOpen
@@ -71,7 +71,7 @@ import Testing
       ]
       + [lifting(.staleTerm), lifting(SlotRefusal.covered(1, by: .none)), lifting(.gateClosed(lastLeaderTerm: 1, term: 2))]
       + [lifting(.beyondWindow(last: 1)), lifting(FastVoteRefusal.notVoter), lifting(.repeated), lifting(.outOfRange)]
-      + [lifting(FastTrackClosure.jointConfiguration), lifting(.confChangePending(1))].compactMap(\.self)
+      + [lifting(FastTrackClosedReason.jointConfiguration), lifting(.confChangePending(1))].compactMap(\.self)
     let known = Set(Mutant.all.flatMap(\.rules))
     #expect(lifted.allSatisfy(known.contains))
   }

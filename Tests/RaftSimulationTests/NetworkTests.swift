@@ -26,7 +26,7 @@ import Testing
 
   @Test("A link keeps the order of its messages, and time moves to the moment of arrival") func order() throws {
     var run = try run()
-    for number in 1...30 { run.act(.propose(node: 2, value: "v\(number)")) }
+    for number in 1...30 { run.apply(.propose(node: 2, value: "v\(number)")) }
     let times = run.cluster.network.messages.filter { $0.link == Link(from: 2, to: 1) }
     #expect(times.map(\.number) == times.map(\.number).sorted())
     let next = try #require(run.cluster.network.nextDeliverable)
@@ -62,7 +62,7 @@ import Testing
     try mended.perform(line: "mend 2>1")
     try mended.perform(line: "deliver \(cutOff.number)")
     // Otherwise it is lost at the next tick, and the event records the loss.
-    let record = run.act(.tick(nil))
+    let record = run.apply(.tick(nil))
     #expect(record.facts.contains { if case .lost(let item, .cutOff) = $0 { item.number == cutOff.number } else { false } })
     #expect(run.cluster.network.message(cutOff.number) == nil)
     // The other direction was never cut.
@@ -91,8 +91,8 @@ import Testing
   @Test("An extra message on one link does not affect the random draws of another") func independentDraws() throws {
     var one = try run("propose 2 x", nodes: 5)
     var other = try run("propose 3 y", "propose 2 x", nodes: 5)
-    one.act(.tick(nil))
-    other.act(.tick(nil))
+    one.apply(.tick(nil))
+    other.apply(.tick(nil))
     func travel(_ run: Run, _ link: Link) -> UInt64? {
       run.cluster.network.messages.first { $0.link == link && $0.message.kind == .heartbeat }.map { $0.dueAt - $0.sentAt }
     }

@@ -21,19 +21,19 @@ import Testing
   }
 
   /// Settles the cluster as at the end of a random schedule. Returns whether it settled, and the operator's interventions.
-  private func bringToRest(_ run: inout Run, withHelp: Bool) -> (isSettled: Bool, orders: [Input]) {
+  private func settle(_ run: inout Run, withHelp: Bool) -> (isSettled: Bool, interventions: [Input]) {
     var settling = Settling()
     var supervisor = Operator()
-    var orders: [Input] = []
-    for event in 1...run.cursor { if let record = run.record(of: event) { supervisor.see(record) } }
+    var interventions: [Input] = []
+    for event in 1...run.cursor { if let record = run.record(of: event) { supervisor.observe(record) } }
     while true {
-      if withHelp, run.cluster.network.nextDeliverable == nil, let order = supervisor.order(run.cluster, settling) {
-        orders.append(order)
-        supervisor.see(run.act(order))
+      if withHelp, run.cluster.network.nextDeliverable == nil, let intervention = supervisor.nextIntervention(run.cluster, settling) {
+        interventions.append(intervention)
+        supervisor.observe(run.apply(intervention))
       }
       switch settling.next(run.cluster) {
-      case .act(let input): supervisor.see(run.act(input))
-      case .end(let end): return (end == .settled, orders)
+      case .apply(let input): supervisor.observe(run.apply(input))
+      case .end(let end): return (end == .settled, interventions)
       }
     }
   }
@@ -45,12 +45,13 @@ import Testing
     let term = try #require(alone.cluster.node(5)?.raft?.basicStatus.hardState.term)
     #expect(term > 2 && alone.cluster.node(5)?.confState.voters.contains(5) == false)
     var helped = alone
-    #expect(!bringToRest(&alone, withHelp: false).isSettled)
+    #expect(!settle(&alone, withHelp: false).isSettled)
     #expect(alone.cluster.node(5)?.disk.lastIndex() == 0)
 
-    let end = bringToRest(&helped, withHelp: true)
+    let end = settle(&helped, withHelp: true)
     #expect(end.isSettled && helped.cluster.violations.isEmpty)
-    #expect(!end.orders.isEmpty && end.orders.allSatisfy { if case .campaign = $0 { true } else { false } }, "\(end.orders)")
+    #expect(
+      !end.interventions.isEmpty && end.interventions.allSatisfy { if case .campaign = $0 { true } else { false } }, "\(end.interventions)")
     #expect(helped.cluster.node(5)?.confState.voters == [1, 3, 4, 5])
   }
 
@@ -58,22 +59,22 @@ import Testing
     var run = try ahead {
       if checkQuorum { $0.checkQuorum = true } else { $0.preVote = true }
     }
-    let end = bringToRest(&run, withHelp: true)
-    #expect(end.isSettled && end.orders.isEmpty, "\(end.orders)")
+    let end = settle(&run, withHelp: true)
+    #expect(end.isSettled && end.interventions.isEmpty, "\(end.interventions)")
   }
 
   @Test("The operator intervenes only after a long stall that follows a membership change") func patience() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: 3))
     for line in ["campaign 1", "settle", "propose 2 a", "crash all", "restart all"] { try run.perform(line: line) }
-    let end = bringToRest(&run, withHelp: true)
-    #expect(end.isSettled && end.orders.isEmpty)
+    let end = settle(&run, withHelp: true)
+    #expect(end.isSettled && end.interventions.isEmpty)
   }
 
   @Test("The operator stops removed nodes and leaves explicit joint configurations") func retires() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: 3))
     for line in ["campaign 1", "settle", "joint add 5 remove 4 explicit"] { try run.perform(line: line) }
-    let end = bringToRest(&run, withHelp: true)
-    #expect(end.isSettled && end.orders == [.leaveJoint, .crash(4, .now)], "\(end.orders)")
+    let end = settle(&run, withHelp: true)
+    #expect(end.isSettled && end.interventions == [.leaveJoint, .crash(4, .now)], "\(end.interventions)")
   }
 
   @Test("A leader that missed leaving a joint configuration during a transfer is told to leave it") func missedEnd() throws {
@@ -87,9 +88,9 @@ import Testing
     let config = try #require(run.cluster.node(1)?.confState)
     #expect(config.autoLeave && !config.votersOutgoing.isEmpty)
     var alone = run
-    #expect(!bringToRest(&alone, withHelp: false).isSettled)
-    let end = bringToRest(&run, withHelp: true)
-    #expect(end.isSettled && end.orders == [.leaveJoint], "\(end.orders)")
+    #expect(!settle(&alone, withHelp: false).isSettled)
+    let end = settle(&run, withHelp: true)
+    #expect(end.isSettled && end.interventions == [.leaveJoint], "\(end.interventions)")
   }
 
   /// Regression seeds from soak runs. In the first, S1 has an outdated configuration and campaigns in vain until its term exceeds that of

@@ -100,9 +100,9 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
     var (own, shorter) = (SlotDeadlineChecker(ticksMax: 6), SlotDeadlineChecker(ticksMax: 2))
     var complaints: [ScheduleFailure?] = []
     for _ in 1...8 {
-      let record = run.act(.tick(nil))
-      #expect(own.see(record, in: run.cluster) == nil)
-      complaints.append(shorter.see(record, in: run.cluster))
+      let record = run.apply(.tick(nil))
+      #expect(own.observe(record, in: run.cluster) == nil)
+      complaints.append(shorter.observe(record, in: run.cluster))
     }
     #expect(complaints[..<3] == [nil, nil, nil] && complaints[3] == .overdue(node: 1, index: 2, ticks: 4))
     #expect(complaints[6...] == [nil, nil], "it is decided then")

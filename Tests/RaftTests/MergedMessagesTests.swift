@@ -2,9 +2,10 @@ import Raft
 import Testing
 
 @Suite("Merged messages") struct MergedMessagesTests {
-  private func cluster(_ count: Int, fast: Bool, mutants: BrokenRules = [], configure: (inout Config) -> Void = { _ in }) throws -> Ensemble
+  private func cluster(_ count: Int, fast: Bool, mutants: BrokenRules = [], configure: (inout Config) -> Void = { _ in }) throws
+    -> TestCluster
   {
-    var cluster = try Ensemble(count, fast: fast, mutants: mutants) { config in
+    var cluster = try TestCluster(count, fast: fast, mutants: mutants) { config in
       config.mergesMessages = true
       configure(&config)
     }
@@ -70,12 +71,12 @@ import Testing
   }
 
   @Test("Votes that were cast out of order are merged in index order, without repeats") func voteOrder() throws {
-    var stage = try Stage(3) { $0.mergesMessages = true }
+    var script = try ScriptedCluster(3) { $0.mergesMessages = true }
     for name in ["5x", "3x", "7x", "2x", "3y"] {
-      try stage[.b].step(Message(kind: .fastProposal, to: .b, from: .client, entries: [Stage.entry(name)], fastPath: true))
+      try script[.b].step(Message(kind: .fastProposal, to: .b, from: .client, entries: [ScriptedCluster.entry(name)], fastPath: true))
     }
-    try stage.observe()
-    #expect(stage.sent.filter { $0.kind == .fastVote }.map { Stage.text($0.entries) } == ["2x 3x 5x 7x"])
+    try script.observe()
+    #expect(script.sent.filter { $0.kind == .fastVote }.map { ScriptedCluster.text($0.entries) } == ["2x 3x 5x 7x"])
   }
 
   @Test("Rejections and messages of different terms are not merged", arguments: [false, true])

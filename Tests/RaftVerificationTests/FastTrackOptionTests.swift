@@ -28,7 +28,7 @@ import Testing
     let start = run.cluster.time
     while run.cluster.time - start < 1_000_000 {
       if run.cluster.commits.records.contains(where: { $0.tag == "x" }) { return (run.cluster.time - start) / 1000 }
-      run.act(run.cluster.nextDueInput)
+      run.apply(run.cluster.nextDueInput)
     }
     return nil
   }

@@ -15,7 +15,7 @@ struct OnwardTests {
     var settings = scenario.settings
     if !isBroken { settings.mutants = [] }
     var result = Run(settings: settings)
-    for number in 1...(event - count) { result.act(try #require(run.input(of: number))) }
+    for number in 1...(event - count) { result.apply(try #require(run.input(of: number))) }
     #expect(result.cluster.violations.isEmpty)
     return result
   }
@@ -39,7 +39,7 @@ struct OnwardTests {
     #expect(found.steps.count <= 3)
     for input in found.inputs {
       #expect(run.cluster.violations.isEmpty)
-      run.act(input)
+      run.apply(input)
     }
     #expect(run.cluster.violations.first?.checker == found.violation.checker)
   }
@@ -190,9 +190,9 @@ struct OnwardTests {
   func objections() {
     var bounds = OnwardBounds()
     bounds.stepsMax = 0
-    #expect(bounds.objection == "steps=0: expected a number from 1 to 64")
+    #expect(bounds.validationError == "steps=0: expected a number from 1 to 64")
     bounds.stepsMax = 3
     bounds.crashesMax = 99
-    #expect(bounds.objection == "crashes=99: expected a number from 0 to 15")
+    #expect(bounds.validationError == "crashes=99: expected a number from 0 to 15")
   }
 }

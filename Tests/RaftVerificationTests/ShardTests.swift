@@ -55,11 +55,11 @@ import Testing
     #expect(files.contents.withLock { $0.keys.allSatisfy { $0.hasPrefix("hashes") || $0.hasPrefix("shard") } })
   }
 
-  @Test("They find the same counterexample", arguments: [("M9", Grain.macroSteps), ("M10", .macroSteps), ("M12", .singleMessages)])
-  func sameCounterexample(name: String, grain: Grain) throws {
+  @Test("They find the same counterexample", arguments: [("M9", Granularity.macroSteps), ("M10", .macroSteps), ("M12", .singleMessages)])
+  func sameCounterexample(name: String, granularity: Granularity) throws {
     var bounds = bounds
-    if grain == .singleMessages { bounds.crashesMax = 0 }
-    var explorer = Explorer(bounds: bounds, mutants: [try #require(Mutant.named(name))], grain: grain)
+    if granularity == .singleMessages { bounds.crashesMax = 0 }
+    var explorer = Explorer(bounds: bounds, mutants: [try #require(Mutant.named(name))], granularity: granularity)
     let shared = try search(count: 3, explorer.shard)
     explorer.explore(states: .max)
     #expect(shared.counterexample != nil && shared.counterexample == explorer.report.counterexample)

@@ -9,7 +9,7 @@ struct SingleMessageTests {
     _ bounds: ExplorationBounds, _ mutants: [Mutant] = [], order: Explorer.Order = .breadthFirst, coreCount: Int = 1,
     statesMax: Int = 20_000
   ) -> ExplorationReport {
-    var explorer = Explorer(bounds: bounds, order: order, mutants: mutants, grain: .singleMessages, coreCount: coreCount)
+    var explorer = Explorer(bounds: bounds, order: order, mutants: mutants, granularity: .singleMessages, coreCount: coreCount)
     explorer.explore(states: .max, statesMax: statesMax)
     return explorer.report
   }
@@ -44,8 +44,9 @@ struct SingleMessageTests {
       nodeCount: nodeCount, userIndexMax: 2, indexMax: 4, termMax: 2, valuesPerIndex: values, crashesMax: 0, compactionsMax: 0)
     let found = try #require(explore(bounds, [mutant]).counterexample)
     #expect(found.schedule.contains { if case .deliver = $0.step { true } else { false } })
-    #expect(Explorer(bounds: bounds, mutants: [mutant], grain: .singleMessages, prefix: found.schedule).report.counterexample == found)
-    #expect(Explorer(bounds: bounds, grain: .singleMessages, prefix: found.schedule).report.counterexample == nil)
+    #expect(
+      Explorer(bounds: bounds, mutants: [mutant], granularity: .singleMessages, prefix: found.schedule).report.counterexample == found)
+    #expect(Explorer(bounds: bounds, granularity: .singleMessages, prefix: found.schedule).report.counterexample == nil)
     let scenario = try #require(found.messageScenario(bounds: bounds, mutants: [mutant], title: name, searchingStates: 20_000))
     let reread = try Scenario.parse(scenario.text, file: name)
     var runner = ScenarioRunner(scenario: reread, file: name)

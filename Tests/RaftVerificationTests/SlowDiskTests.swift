@@ -21,9 +21,9 @@ struct SlowDiskTests {
   private func explore(
     _ bounds: ExplorationBounds, _ mutants: [Mutant],
     _ properties: Set<ExplorationViolation.Property> = Set(ExplorationViolation.Property.allCases), jobs: Int = 1,
-    grain: Grain = .macroSteps, statesMax: Int = 60_000
+    granularity: Granularity = .macroSteps, statesMax: Int = 60_000
   ) -> ExplorationReport {
-    var explorer = Explorer(bounds: bounds, mutants: mutants, properties: properties, grain: grain, coreCount: jobs)
+    var explorer = Explorer(bounds: bounds, mutants: mutants, properties: properties, granularity: granularity, coreCount: jobs)
     explorer.explore(states: .max, statesMax: statesMax)
     return explorer.report
   }
@@ -108,7 +108,7 @@ struct SlowDiskTests {
     bounds.userIndexMax = 2
     bounds.indexMax = 3
     let found = try #require(
-      explore(bounds, Self.withoutRule, [.leaderCompleteness], grain: .singleMessages, statesMax: 2_000_000).counterexample)
+      explore(bounds, Self.withoutRule, [.leaderCompleteness], granularity: .singleMessages, statesMax: 2_000_000).counterexample)
     #expect(found.schedule.contains { $0.description == "crash S2" })
   }
 }

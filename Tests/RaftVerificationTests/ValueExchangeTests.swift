@@ -7,9 +7,9 @@ struct ValueExchangeTests {
   private let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 4, termMax: 3, crashesMax: 0, compactionsMax: 0)
 
   private func explore(
-    _ bounds: ExplorationBounds, _ names: [String] = [], tradesValues: Bool = true, prefix: [ScheduleStep] = []
+    _ bounds: ExplorationBounds, _ names: [String] = [], swapsValues: Bool = true, prefix: [ScheduleStep] = []
   ) -> ExplorationReport {
-    var explorer = Explorer(bounds: bounds, mutants: names.compactMap(Mutant.named), tradesValues: tradesValues, prefix: prefix)
+    var explorer = Explorer(bounds: bounds, mutants: names.compactMap(Mutant.named), swapsValues: swapsValues, prefix: prefix)
     explorer.explore(states: .max, statesMax: 20_000)
     var report = explorer.report
     // This count depends on node IDs, so exclude it from comparisons.
@@ -20,7 +20,7 @@ struct ValueExchangeTests {
   @Test("fewer states remain, with the same verdict")
   func safe() {
     let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, crashesMax: 0, compactionsMax: 0)
-    let (traded, whole) = (explore(bounds), explore(bounds, tradesValues: false))
+    let (traded, whole) = (explore(bounds), explore(bounds, swapsValues: false))
     #expect(traded.isExhausted && whole.isExhausted)
     #expect(traded.counterexample == nil && whole.counterexample == nil)
     // Clients propose at only one index, so the reduction merges at most two states into one.
@@ -31,7 +31,7 @@ struct ValueExchangeTests {
     "what breaks with them breaks without, in as many steps, and breaks the same",
     arguments: ["M2", "M6", "M9", "M12", "M22c"])
   func sameViolations(name: String) {
-    let (traded, whole) = (explore(bounds, [name]), explore(bounds, [name], tradesValues: false))
+    let (traded, whole) = (explore(bounds, [name]), explore(bounds, [name], swapsValues: false))
     #expect(traded.counterexample?.violation.property == whole.counterexample?.violation.property)
     #expect(traded.counterexample?.schedule.count == whole.counterexample?.schedule.count)
     #expect(traded.isExhausted == whole.isExhausted)
@@ -70,6 +70,6 @@ struct ValueExchangeTests {
   @Test("a search with three values keeps their names apart")
   func threeValues() {
     let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 2, termMax: 1, valuesPerIndex: 3, crashesMax: 0, compactionsMax: 0)
-    #expect(explore(bounds).states == explore(bounds, tradesValues: false).states)
+    #expect(explore(bounds).states == explore(bounds, swapsValues: false).states)
   }
 }

@@ -10,10 +10,12 @@ import Testing
       change: change)
   }
 
-  private func explore(_ bounds: ExplorationBounds, _ mutants: [Mutant] = [], grain: Grain = .macroSteps, behind steps: String = "") throws
+  private func explore(
+    _ bounds: ExplorationBounds, _ mutants: [Mutant] = [], granularity: Granularity = .macroSteps, behind steps: String = ""
+  ) throws
     -> ExplorationReport
   {
-    var explorer = Explorer(bounds: bounds, mutants: mutants, grain: grain, prefix: try #require(ScheduleStep.schedule(steps)))
+    var explorer = Explorer(bounds: bounds, mutants: mutants, granularity: granularity, prefix: try #require(ScheduleStep.schedule(steps)))
     explorer.explore(states: 50_000)
     return explorer.report
   }
@@ -65,9 +67,9 @@ import Testing
   func partialOrder(hasSlowDisks: Bool) throws {
     var bounds = bounds(log: 3)
     (bounds.stepsMax, bounds.crashesMax, bounds.hasSlowDisks) = (6, 1, hasSlowDisks)
-    let reduced = try explore(bounds, grain: .singleMessages)
+    let reduced = try explore(bounds, granularity: .singleMessages)
     bounds.triesEveryOrder = true
-    let whole = try explore(bounds, grain: .singleMessages)
+    let whole = try explore(bounds, granularity: .singleMessages)
     #expect(reduced.isExhausted && reduced.states == whole.states && reduced.transitions < whole.transitions)
   }
 

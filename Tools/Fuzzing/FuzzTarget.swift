@@ -33,7 +33,7 @@ enum FuzzTarget: String, CaseIterable {
     case .theme: _ = try? ThemeLibrary.read(text, file: "input.toml")
     case .configuration: _ = try? Configuration.read(text, file: "input.toml")
     case .trace: Self.takeTrace(text)
-    case .order: if let order = ClusterOrder(text) { precondition(ClusterOrder("\(order)") == order, "passed on, it is another order") }
+    case .order: if let order = FaultCommand(text) { precondition(FaultCommand("\(order)") == order, "passed on, it is another order") }
     case .message, .token, .events: break
     }
   }

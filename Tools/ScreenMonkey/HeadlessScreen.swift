@@ -21,7 +21,7 @@ struct HeadlessScreen<Model: ScreenModel> {
       for piece in pieces {
         decoder.feed(piece)
         takeKeys()
-        if decoder.patienceMilliseconds != nil { decoder.handleTimeout() }
+        if decoder.timeoutMilliseconds != nil { decoder.handleTimeout() }
         takeKeys()
       }
       // Recover from any unterminated sequence as a user would, by pressing Escape and waiting.
@@ -66,7 +66,7 @@ struct HeadlessScreen<Model: ScreenModel> {
   private mutating func answer(_ effect: ScreenEffect) {
     answers += 1
     switch effect {
-    case .quit, .mouse, .keepProgress, .copy, .order: break
+    case .quit, .mouse, .saveProgress, .copy, .fault: break
     case .theme(let name): if answers % 5 == 0 { model.report(problem: "no theme \(name)") } else { model.adopted(theme: name) }
     case .save(let path, let text):
       switch answers % 3 {

@@ -57,11 +57,11 @@ struct FrameBenchmark: ParsableCommand {
     var holds = true
     var all: [[FrameResult]] = []
     for size in Self.sizes {
-      let results = try FrameStage.play(FrameScript.all(rounds: rounds), on: run, size: size)
+      let results = try FrameRunner.play(FrameScript.all(rounds: rounds), on: run, size: size)
       print("\n" + "\(size.width)×\(size.height)".padding(24) + FrameResult.heading)
       for result in results { print(result.line) }
-      holds = (nodes <= 5 ? judge(results, size) : judgeLong(results)) && holds
-      let motion = try FrameStage.move(on: run, stepCount: 10 * rounds, size: size)
+      holds = (nodes <= 5 ? checkLimits(results, size) : checkLongRunLimits(results)) && holds
+      let motion = try FrameRunner.move(on: run, stepCount: 10 * rounds, size: size)
       print(motion.line)
       holds = verdict("animation, share of one core", motion.percentOfCore, Self.motionPercentMax, "%") && holds
       all.append(results)
@@ -115,7 +115,7 @@ struct FrameBenchmark: ParsableCommand {
 
   /// Checks the limits for a large cluster. Scrolling must be smooth, and a jump must paint as fast as any other key, apart from the time
   /// that the journal needs to recompute the state.
-  private func judgeLong(_ results: [FrameResult]) -> Bool {
+  private func checkLongRunLimits(_ results: [FrameResult]) -> Bool {
     let scrolling = sum("scrolling", of: results, FrameScript.scrollingNames)
     let jumps = sum("jumps", of: results, FrameScript.jumpNames)
     print(scrolling.line)
@@ -135,7 +135,7 @@ struct FrameBenchmark: ParsableCommand {
     return sum
   }
 
-  private func judge(_ results: [FrameResult], _ size: Size) -> Bool {
+  private func checkLimits(_ results: [FrameResult], _ size: Size) -> Bool {
     let all = sum("all keys", of: results, results.map(\.name))
     print(all.line)
     let limit: Double = size == Size(width: 120, height: 36) ? 5 : Self.millisecondsMax

@@ -53,8 +53,8 @@ struct JournalCase {
   private mutating func act() {
     if run.cursor / 1000 > thousand {
       thousand = run.cursor / 1000
-      if thousand % 20 == 9 { run.act(.crash(3, .now)) }
-      if thousand % 20 == 10 { run.act(.restart(3)) }
+      if thousand % 20 == 9 { run.apply(.crash(3, .now)) }
+      if thousand % 20 == 10 { run.apply(.restart(3)) }
     }
     // Spread the proposals evenly over the run.
     let isDue = logLength < entryCount && logLength * eventCount <= run.cursor * entryCount
@@ -66,7 +66,7 @@ struct JournalCase {
       proposalCount += 1
       // Propose mostly at the leader, which batches entries, and occasionally at a follower to use the fast track.
       let node = proposalCount % 20 == 0 ? NodeID(leader.value % 2 + 1) : leader
-      run.act(.put(node: node, key: "key\(proposalCount % 100)", value: "value\(proposalCount)"))
+      run.apply(.put(node: node, key: "key\(proposalCount % 100)", value: "value\(proposalCount)"))
     }
   }
 
@@ -90,7 +90,7 @@ struct JournalCase {
     run.seek(to: run.eventCount)
     let (end, digest) = (run.eventCount, run.stateDigest())
     run.seek(to: end / 2)
-    run.act(.crash(5, .now))
+    run.apply(.crash(5, .now))
     for _ in 0..<1000 { run.playForward() }
     let isBranch = run.branches.count == 2 && run.branch == 1 && run.eventCount == end / 2 + 1001
     run.checkout(0)

@@ -13,7 +13,7 @@ struct FaultInjectableNode {
   let disk: DiskFaults
 
   /// Executes this node's part of a command. It does not wait for requests, whose results appear in the recording.
-  func execute(_ command: ClusterOrder) throws {
+  func execute(_ command: FaultCommand) throws {
     switch command {
     case .links(let directions, let change): for link in directions where link.from == id { links.change(linkTo: link.to, change) }
     case .heal: links.heal()
@@ -21,7 +21,7 @@ struct FaultInjectableNode {
     }
   }
 
-  private func execute(_ act: ClusterOrder.Act) throws {
+  private func execute(_ act: FaultCommand.Act) throws {
     switch act {
     case .crash, .restart, .pause, .resume: throw NodeError("only fastraft serve --nodes can kill, start and pause processes")
     case .stall(let isStalled): disk.isStalled = isStalled

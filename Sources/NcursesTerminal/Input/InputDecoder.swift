@@ -60,7 +60,7 @@ package struct InputDecoder: Sendable {
   }
 
   /// How long the caller should wait for more input before calling ``handleTimeout()``, or nil to wait indefinitely.
-  package var patienceMilliseconds: Int? {
+  package var timeoutMilliseconds: Int? {
     switch state {
     case .escape: 25
     // Without a timeout, an unterminated paste or string would swallow all further input.

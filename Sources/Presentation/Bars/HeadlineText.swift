@@ -30,22 +30,22 @@ struct HeadlineText {
 }
 
 extension HeadlineText {
-  init(_ scene: Scene) {
+  init(_ context: RenderContext) {
     let start: Headline = Headline(
-      .neutral, scene.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
+      .neutral, context.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
     // In a live cluster the last event is nearly always a tick or a heartbeat.
-    headline = scene.liveLines?.last.map(Headline.init) ?? scene.headline ?? start
-    advice = scene.run.isLive ? "" : Self.advice(scene)
+    headline = context.liveLines?.last.map(Headline.init) ?? context.headline ?? start
+    advice = context.run.isLive ? "" : Self.advice(context)
   }
 
-  private static func advice(_ scene: Scene) -> String {
-    let (view, keys): (ClusterView, KeyMap) = (scene.cluster, scene.keys)
-    let selected: String = view.name(of: scene.selectedNode)
-    let milestones: [MilestoneKind] = scene.run.record(of: scene.run.cursor)?.milestones ?? []
+  private static func advice(_ context: RenderContext) -> String {
+    let (view, keys): (ClusterView, KeyMap) = (context.cluster, context.keys)
+    let selected: String = view.name(of: context.selectedNode)
+    let milestones: [MilestoneKind] = context.run.record(of: context.run.cursor)?.milestones ?? []
     if view.violatedProperty != nil || milestones.contains(.commitFast) { return "Press \(keys.name(of: .why)) to see why." }
     if milestones.contains(.recovery) { return "Press \(keys.name(of: .recovery)) to see the reports." }
-    if scene.isPlayingByItself { return "" }
-    if !scene.run.isAtHead { return scene.run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step through it." : "" }
+    if context.isPlayingByItself { return "" }
+    if !context.run.isAtHead { return context.run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step through it." : "" }
     if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {
       return "Press \(keys.name(of: .forward)) to deliver the next message."
     }

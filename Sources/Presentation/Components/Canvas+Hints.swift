@@ -5,17 +5,17 @@ extension Canvas {
   private static let keyBarLimit: Int = 10
 
   /// The hints that are shown on the component's own frame.
-  func hints(_ offers: [KeyOffer]) -> [KeyActionHint] {
-    offers.filter { $0.place == .everywhere || $0.place == .frame }.compactMap { keys.hint(for: $0, among: offers) }
+  func hints(_ keyHints: [KeyHintSpec]) -> [KeyActionHint] {
+    keyHints.filter { $0.place == .everywhere || $0.place == .frame }.compactMap { keys.hint(for: $0, among: keyHints) }
   }
 
   /// The hints as one line: `j k scroll, Esc close`.
-  func hintText(_ offers: [KeyOffer]) -> String { hints(offers).map(\.text).joined(separator: ", ") }
+  func hintText(_ keyHints: [KeyHintSpec]) -> String { hints(keyHints).map(\.text).joined(separator: ", ") }
 
   /// Makes a line of hints that starts at `origin` clickable.
-  mutating func hitHints(_ offers: [KeyOffer], separator: String, at origin: Point) {
+  mutating func hitHints(_ keyHints: [KeyHintSpec], separator: String, at origin: Point) {
     var column = origin.x
-    for hint in hints(offers) {
+    for hint in hints(keyHints) {
       let width = glyphs.show(hint.text).columns
       for hit in hint.hits(in: Rect(x: column, y: origin.y, width: width, height: 1)) { self.hit(hit.rect, hit.target) }
       column += width + separator.columns
@@ -23,29 +23,29 @@ extension Canvas {
   }
 
   /// Draws a line of clickable, widely spaced hints inside a pane, truncated to fit.
-  mutating func writeHints(_ offers: [KeyOffer], keyStyle: Style = Style(.dim), row: Int, in rect: Rect) {
+  mutating func writeHints(_ keyHints: [KeyHintSpec], keyStyle: Style = Style(.dim), row: Int, in rect: Rect) {
     var line = StyledText()
-    for hint in hints(offers) {
+    for hint in hints(keyHints) {
       if !line.isEmpty { line.append("   ", .dim) }
       line.append(hint.keyText, keyStyle)
       line.append(" " + hint.label, .dim)
     }
     write(line, row: row, in: rect)
     guard row >= 0 && row < rect.height else { return }
-    hitHints(offers, separator: "   ", at: Point(x: rect.x, y: rect.y + row))
+    hitHints(keyHints, separator: "   ", at: Point(x: rect.x, y: rect.y + row))
   }
 
   /// Draws the footer, which lists the keys of the focused component.
   ///
   /// - Parameter last: A hint that is always shown, even if others have to be omitted.
-  mutating func drawKeyBar(_ offers: [KeyOffer], last: KeyOffer? = nil, in rect: Rect) {
+  mutating func drawKeyBar(_ keyHints: [KeyHintSpec], last: KeyHintSpec? = nil, in rect: Rect) {
     guard !rect.isEmpty else { return }
-    let all = offers + (last.map { [$0] } ?? [])
+    let all = keyHints + (last.map { [$0] } ?? [])
     let end = last.flatMap { keys.hint(for: $0, among: all) }
     var room = rect.width - 1 - (end.map { glyphs.show($0.text).columns + 2 } ?? 0)
     var chosen: [KeyActionHint] = []
-    for offer in offers where offer.place == .everywhere || offer.place == .bar {
-      guard let hint = keys.hint(for: offer, among: all) else { continue }
+    for spec in keyHints where spec.place == .everywhere || spec.place == .bar {
+      guard let hint = keys.hint(for: spec, among: all) else { continue }
       room -= glyphs.show(hint.text).columns + 2
       if room < 0 || chosen.count == Self.keyBarLimit - 1 { break }
       chosen.append(hint)

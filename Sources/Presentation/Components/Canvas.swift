@@ -4,9 +4,9 @@ import TerminalUI
 struct Canvas: Sendable {
   var buffer: CellBuffer
   /// The clickable areas in drawing order, so later ones cover earlier ones.
-  var hits: [Hit] = []
+  var hits: [HitArea] = []
   /// The component that is currently drawing.
-  var owner = Hit.Owner.main
+  var owner = HitArea.Owner.main
   /// The area that a dialog fills instead of being centred.
   var dock: Rect?
   let glyphs: GlyphSet
@@ -44,7 +44,7 @@ struct Canvas: Sendable {
   }
 
   /// Registers a clickable area.
-  mutating func hit(_ rect: Rect, _ target: Hit.Target) { hits.append(Hit(rect: rect, target: target, owner: owner)) }
+  mutating func hit(_ rect: Rect, _ target: HitArea.Target) { hits.append(HitArea(rect: rect, target: target, owner: owner)) }
 
   /// Draws a pane's frame and returns its interior. Clicking the pane focuses it.
   mutating func panel(_ pane: Pane, _ title: StyledText, note: StyledText = StyledText(), isFocused: Bool, in rect: Rect) -> Rect {
@@ -53,15 +53,15 @@ struct Canvas: Sendable {
   }
 
   /// Draws an empty dialog with key hints on its bottom edge, and returns its interior.
-  mutating func box(_ title: String, note: String? = nil, _ offers: [KeyOffer] = [], width: Int, height: Int) -> Rect {
+  mutating func box(_ title: String, note: String? = nil, _ keyHints: [KeyHintSpec] = [], width: Int, height: Int) -> Rect {
     let rect = dock ?? bounds.centered(Size(width: min(width, buffer.size.width), height: min(height, buffer.size.height)))
     buffer.fill(rect)
     hit(rect, .nothing)
-    let text = note ?? hintText(offers)
+    let text = note ?? hintText(keyHints)
     let room = Panel(StyledText(title, .title, .bold), note: StyledText(text, .dim), isFocused: true).draw(
       in: rect, glyphs: glyphs, on: &buffer)
     if note == nil && glyphs.show(text).columns + 6 <= rect.width {
-      hitHints(offers, separator: ", ", at: Point(x: rect.maxX - 3 - glyphs.show(text).columns, y: rect.maxY - 1))
+      hitHints(keyHints, separator: ", ", at: Point(x: rect.maxX - 3 - glyphs.show(text).columns, y: rect.maxY - 1))
     }
     return room
   }
@@ -69,9 +69,9 @@ struct Canvas: Sendable {
   /// Draws scrollable text in a dialog, starting at line `first`, which is clamped to the text's length.
   /// - Parameter targets: The click target of each line, if it has one.
   mutating func text(
-    _ title: String, _ lines: [StyledText], from first: inout Int, width: Int, _ offers: [KeyOffer], targets: [Hit.Target?] = []
+    _ title: String, _ lines: [StyledText], from first: inout Int, width: Int, _ keyHints: [KeyHintSpec], targets: [HitArea.Target?] = []
   ) {
-    let room = box(title, offers, width: width, height: min(lines.count + 2, buffer.size.height - 2))
+    let room = box(title, keyHints, width: width, height: min(lines.count + 2, buffer.size.height - 2))
     first = min(first, max(lines.count - room.height, 0))
     for (row, line) in lines.dropFirst(first).prefix(room.height).enumerated() {
       write(line, row: row, in: room)
@@ -95,8 +95,8 @@ struct Canvas: Sendable {
   }
 
   /// Draws a list in a dialog.
-  mutating func choice(_ title: String, _ rows: [StyledText], _ cursor: ListCursor, _ offers: [KeyOffer]) {
-    let width = max(rows.map(\.columns).max() ?? 0, title.columns + hintText(offers).columns + 4) + 4
-    list(rows, cursor, in: box(title, offers, width: width, height: rows.count + 2))
+  mutating func choice(_ title: String, _ rows: [StyledText], _ cursor: ListCursor, _ keyHints: [KeyHintSpec]) {
+    let width = max(rows.map(\.columns).max() ?? 0, title.columns + hintText(keyHints).columns + 4) + 4
+    list(rows, cursor, in: box(title, keyHints, width: width, height: rows.count + 2))
   }
 }

@@ -2,18 +2,18 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// A pane, overlay or full-screen mode. It owns its state, handles its keys and draws itself from a ``Scene``. It mutates only itself, and
-/// requests other changes by returning ``Order``s.
+/// A pane, overlay or full-screen mode. It owns its state, handles its keys and draws itself from a ``RenderContext``. It mutates only itself, and
+/// requests other changes by returning ``ScreenAction``s.
 protocol Component: Sendable {
   /// The component's name in messages, such as `the link matrix`.
   static var place: String { get }
   /// The key bindings that only this component uses.
   static var bindings: [KeyBinding] { get }
-  /// Every action that the component can offer, in any state. Their keys must not conflict.
-  static var allOffers: [KeyOffer] { get }
+  /// Every action that the component can handle, in any state. Their keys must not conflict.
+  static var allKeyHints: [KeyHintSpec] { get }
 
   /// The actions that are available now, most useful first.
-  var offers: [KeyOffer] { get }
+  var keyHints: [KeyHintSpec] { get }
   /// Whether key presses are treated as text input.
   var isTyping: Bool { get }
   /// Whether digits before a key are treated as a repeat count.
@@ -23,33 +23,33 @@ protocol Component: Sendable {
   /// What stays readable of the main screen while this overlay is open.
   var backdrop: Backdrop { get }
   /// The frequently changing parts of the scene that the component depends on. Changes to the others don't redraw it.
-  static var sees: Scene.Aspects { get }
+  static var sees: RenderContext.Aspects { get }
   /// The time until the component next needs to update, in milliseconds, or nil if it is idle.
   var wakeAfterMilliseconds: Int? { get }
 
   /// Handles a key press.
   ///
   /// - Returns: The actions to perform, or nil if the key was not handled.
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]?
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]?
   /// Handles a click on one of the component's targets.
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order]
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction]
   /// Advances time. See ``ScreenModel/elapse(milliseconds:)``.
   mutating func elapse(milliseconds: Int) -> Bool
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene)
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext)
   /// Whether `other` is in the same state, and so would draw the same output for the same scene.
   func isSame(as other: any Component) -> Bool
 }
 
 extension Component {
   static var bindings: [KeyBinding] { [] }
-  static var sees: Scene.Aspects { .all }
-  var offers: [KeyOffer] { Self.allOffers }
+  static var sees: RenderContext.Aspects { .all }
+  var keyHints: [KeyHintSpec] { Self.allKeyHints }
   var isTyping: Bool { false }
   var takesCounts: Bool { false }
   var isWhole: Bool { false }
   var backdrop: Backdrop { .dimmed }
   var wakeAfterMilliseconds: Int? { nil }
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] { [] }
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { [] }
   mutating func elapse(milliseconds: Int) -> Bool { false }
   func isSame(as other: any Component) -> Bool { false }
 }
@@ -68,7 +68,7 @@ enum Backdrop: Hashable, Sendable {
 }
 
 /// A key press as it is delivered to a component.
-struct Press: Sendable {
+struct KeyPress: Sendable {
   var key: KeyEvent
   /// The action that the key is bound to in this component.
   var action: Action?
@@ -76,7 +76,7 @@ struct Press: Sendable {
   var count: Int?
 
   /// The default handling in read-only dialogs: any bound key closes the dialog, except for help, which the screen handles.
-  var closing: [Order]? { action == nil || action == .help ? nil : [.close] }
+  var closing: [ScreenAction]? { action == nil || action == .help ? nil : [.close] }
 
   /// The repeat count with this key appended, if the key is a digit that can extend it.
   var longerCount: Int? {

@@ -4,13 +4,13 @@ import TerminalUI
 struct Opener: Sendable {
   let binding: KeyBinding
   /// Returns the actions that open the component, or a notice that explains why it can't be opened.
-  let orders: @Sendable (Scene) -> [Order]
+  let screenActions: @Sendable (RenderContext) -> [ScreenAction]
 
   init(
     _ keys: [KeyEvent], _ action: Action, _ group: KeyBinding.Group, _ hint: String, _ help: String,
-    orders: @escaping @Sendable (Scene) -> [Order]
+    screenActions: @escaping @Sendable (RenderContext) -> [ScreenAction]
   ) {
     binding = KeyBinding(keys, action, group, hint, help)
-    self.orders = orders
+    self.screenActions = screenActions
   }
 }

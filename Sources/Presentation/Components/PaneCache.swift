@@ -10,20 +10,20 @@ struct PaneCache: Sendable {
     /// The pane, including state such as its scroll position.
     var component: any Component
     var rect: Rect
-    var sight: CachedViewModel.Source
+    var viewModel: CachedViewModel.Source
     /// The rest of the scene.
-    var circumstances: Scene.Circumstances
+    var uiState: RenderContext.UIState
 
     /// Whether both keys produce the same output.
     func isSame(as other: Source) -> Bool {
-      rect == other.rect && sight == other.sight && circumstances == other.circumstances && component.isSame(as: other.component)
+      rect == other.rect && viewModel == other.viewModel && uiState == other.uiState && component.isSame(as: other.component)
     }
   }
 
   private struct Picture: Sendable {
     var source: Source
     var cells: CellBuffer
-    var hits: [Hit]
+    var hits: [HitArea]
   }
 
   private var pictures: [Pane: Picture] = [:]
@@ -43,13 +43,13 @@ struct PaneCache: Sendable {
   }
 
   /// Caches a pane's cells and clickable areas.
-  mutating func keep(_ pane: Pane, from source: Source, on canvas: Canvas, hits: ArraySlice<Hit>) {
+  mutating func keep(_ pane: Pane, from source: Source, on canvas: Canvas, hits: ArraySlice<HitArea>) {
     pictures[pane] = Picture(source: source, cells: canvas.buffer.part(source.rect), hits: Array(hits))
   }
 }
 
 /// What one frame can reuse from the previous one.
 struct FrameCache: Sendable {
-  var sight: CachedViewModel?
+  var viewModel: CachedViewModel?
   var panes: PaneCache = PaneCache()
 }

@@ -4,7 +4,7 @@ import TextFormats
 /// Writes screens as SVG 1.1.
 public enum SVGExport {
   /// The default colours, which themes leave to the terminal.
-  public struct Ground: Hashable, Sendable {
+  public struct DefaultColors: Hashable, Sendable {
     public var foreground: RGB
     public var background: RGB
 
@@ -13,13 +13,13 @@ public enum SVGExport {
       self.background = background
     }
 
-    public static let dark: Ground = Ground(
+    public static let dark: DefaultColors = DefaultColors(
       foreground: RGB(red: 0xD4, green: 0xD8, blue: 0xDC), background: RGB(red: 0x10, green: 0x14, blue: 0x18))
-    public static let light: Ground = Ground(
+    public static let light: DefaultColors = DefaultColors(
       foreground: RGB(red: 0x20, green: 0x24, blue: 0x28), background: RGB(red: 0xFF, green: 0xFF, blue: 0xFF))
   }
 
-  public static func text(of buffer: CellBuffer, theme: Theme, ground: Ground, title: String) -> String {
+  public static func text(of buffer: CellBuffer, theme: Theme, ground: DefaultColors, title: String) -> String {
     let frame: SVGFrame = SVGFrame(buffer, theme: theme, ground: ground)
     return document(frame.backgrounds + frame.foregrounds, cells: buffer.size, ground: ground, title: title)
   }
@@ -27,7 +27,8 @@ public enum SVGExport {
   /// Shows frames of equal size in a loop. It uses SMIL and no script, so it also plays as an image in a README.
   ///
   /// An element that several frames share is written once. A viewer without animation shows the last frame.
-  public static func animation(of frames: [(buffer: CellBuffer, milliseconds: Int)], theme: Theme, ground: Ground, title: String) -> String
+  public static func animation(of frames: [(buffer: CellBuffer, milliseconds: Int)], theme: Theme, ground: DefaultColors, title: String)
+    -> String
   {
     let drawn: [SVGFrame] = frames.map { SVGFrame($0.buffer, theme: theme, ground: ground) }
     let durations: [Int] = frames.map(\.milliseconds)
@@ -61,13 +62,13 @@ public enum SVGExport {
     }
   }
 
-  private static func document(_ elements: [String], cells: Size, ground: Ground, title: String) -> String {
+  private static func document(_ elements: [String], cells: Size, ground: DefaultColors, title: String) -> String {
     document(
       elements, width: cells.width * SVGGlyph.cellWidth, height: cells.height * SVGGlyph.cellHeight, fontSize: "13.29", ground: ground,
       title: title)
   }
 
-  static func document(_ elements: [String], width: Int, height: Int, fontSize: String, ground: Ground, title: String) -> String {
+  static func document(_ elements: [String], width: Int, height: Int, fontSize: String, ground: DefaultColors, title: String) -> String {
     let head: [String] = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width)\" height=\"\(height)\" viewBox=\"0 0 \(width) \(height)\">",
       "<title>\(MarkupText.escaped(title))</title>",

@@ -18,7 +18,7 @@ struct SVGFrame {
 
   private static let baseline: Int = 13
 
-  init(_ buffer: CellBuffer, theme: Theme, ground: SVGExport.Ground) {
+  init(_ buffer: CellBuffer, theme: Theme, ground: SVGExport.DefaultColors) {
     for row in 0..<buffer.size.height {
       var fills: [(column: Int, width: Int, color: RGB)] = []
       var spans: [Span] = []

@@ -1,19 +1,19 @@
 /// A character that is drawn as a path, because fonts leave gaps between it and its neighbours.
 enum SVGGlyph: Hashable {
   /// The edges that a line reaches from the centre of the cell.
-  struct Arms: OptionSet, Hashable {
+  struct Edges: OptionSet, Hashable {
     let rawValue: Int
-    static let left: Arms = Arms(rawValue: 1)
-    static let right: Arms = Arms(rawValue: 2)
-    static let up: Arms = Arms(rawValue: 4)
-    static let down: Arms = Arms(rawValue: 8)
-    static let across: Arms = [.left, .right]
-    static let upright: Arms = [.up, .down]
+    static let left: Edges = Edges(rawValue: 1)
+    static let right: Edges = Edges(rawValue: 2)
+    static let up: Edges = Edges(rawValue: 4)
+    static let down: Edges = Edges(rawValue: 8)
+    static let across: Edges = [.left, .right]
+    static let upright: Edges = [.up, .down]
   }
 
-  case line(Arms, width: Int = 1, dashes: String? = nil)
-  case double(Arms)
-  case roundCorner(Arms)
+  case line(Edges, width: Int = 1, dashes: String? = nil)
+  case double(Edges)
+  case roundCorner(Edges)
   /// The top, the height and the width are in eighths of the cell.
   case block(top: Int = 0, height: Int = 8, width: Int = 8, opacity: Double = 1)
   /// An outline that starts in the middle of the cell's left edge and spans the cell, so that lines meet it on both sides.
@@ -75,22 +75,22 @@ enum SVGGlyph: Hashable {
     switch self {
     case .line(.across, _, _): return "M\(x) \(centerY)H\(right)"
     case .line(.upright, _, _): return "M\(centerX) \(y)V\(bottom)"
-    case .line(let arms, _, _):
-      let parts: [(arm: Arms, move: String)] = [(.left, "H\(x)"), (.right, "H\(right)"), (.up, "V\(y)"), (.down, "V\(bottom)")]
-      return parts.filter { arms.contains($0.arm) }.map { "M\(centerX) \(centerY)\($0.move)" }.joined()
+    case .line(let edges, _, _):
+      let parts: [(arm: Edges, move: String)] = [(.left, "H\(x)"), (.right, "H\(right)"), (.up, "V\(y)"), (.down, "V\(bottom)")]
+      return parts.filter { edges.contains($0.arm) }.map { "M\(centerX) \(centerY)\($0.move)" }.joined()
     case .double(.across): return "M\(x) \(centerY - 2)H\(right)M\(x) \(centerY + 2)H\(right)"
-    case .double(let arms):
+    case .double(let edges):
       // Each quadrant has one angle. Its legs go out along an arm, or in to close a side that has none.
       var path: String = ""
-      for (side, edgeX, cornerX) in [(Arms.left, x, centerX - 2), (Arms.right, right, centerX + 2)] {
-        for (end, edgeY, cornerY) in [(Arms.up, y, centerY - 2), (Arms.down, bottom, centerY + 2)] {
-          path += arms.contains(side) ? "M\(edgeX) \(cornerY)" : "M\(cornerX) \(centerY)"
-          path += "L\(cornerX) \(cornerY)" + (arms.contains(end) ? "V\(edgeY)" : "H\(centerX)")
+      for (side, edgeX, cornerX) in [(Edges.left, x, centerX - 2), (Edges.right, right, centerX + 2)] {
+        for (end, edgeY, cornerY) in [(Edges.up, y, centerY - 2), (Edges.down, bottom, centerY + 2)] {
+          path += edges.contains(side) ? "M\(edgeX) \(cornerY)" : "M\(cornerX) \(centerY)"
+          path += "L\(cornerX) \(cornerY)" + (edges.contains(end) ? "V\(edgeY)" : "H\(centerX)")
         }
       }
       return path
-    case .roundCorner(let arms):
-      return "M\(arms.contains(.left) ? x : right) \(centerY)Q\(centerX) \(centerY) \(centerX) \(arms.contains(.up) ? y : bottom)"
+    case .roundCorner(let edges):
+      return "M\(edges.contains(.left) ? x : right) \(centerY)Q\(centerX) \(centerY) \(centerX) \(edges.contains(.up) ? y : bottom)"
     case .block(let top, let height, let eighths, _):
       let unit: Double = Double(Self.cellHeight) / 8
       return "M\(x) \(Double(y) + Double(top) * unit)h\(width * eighths / 8)v\(Double(height) * unit)H\(x)z"

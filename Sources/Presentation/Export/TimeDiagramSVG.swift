@@ -7,7 +7,7 @@ import TextFormats
 struct TimeDiagramSVG {
   let diagram: TimeDiagram
   let theme: Theme
-  let ground: SVGExport.Ground
+  let ground: SVGExport.DefaultColors
 
   private static let headerHeight: Int = 30
   private static let keyHeight: Int = 24

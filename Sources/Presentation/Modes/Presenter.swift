@@ -27,7 +27,7 @@ struct Presenter: Hashable, Sendable {
   /// Records a key before it is dispatched.
   ///
   /// - Parameter pane: The focused pane, or nil if an overlay is open or the screen is waiting for a mark's letter.
-  mutating func handle(_ press: Press, in pane: Pane?, isTyping: Bool, _ keyMap: KeyMap) {
+  mutating func handle(_ press: KeyPress, in pane: Pane?, isTyping: Bool, _ keyMap: KeyMap) {
     guard isOn else { return }
     // A repeat count is shown together with its key, as in 7l.
     if let pane, pane != .lesson, press.digit != nil { return }
@@ -39,9 +39,9 @@ struct Presenter: Hashable, Sendable {
 
   /// The label of a key on the main screen.
   private static func label(of key: KeyEvent, in pane: Pane, _ keyMap: KeyMap) -> String {
-    let offers = LessonPane.allOffers
-    if pane == .lesson, let action = keyMap.action(for: key, among: offers),
-      let label = offers.first(where: { $0.actions.contains(action) })?.label
+    let keyHints = LessonPane.allKeyHints
+    if pane == .lesson, let action = keyMap.action(for: key, among: keyHints),
+      let label = keyHints.first(where: { $0.actions.contains(action) })?.label
     {
       return label
     }

@@ -8,27 +8,27 @@ import TerminalUI
 /// Race mode: the same seed, network and proposals on both tracks, side by side.
 struct RaceMode: Component {
   static let place = "a race"
-  static let allOffers = [
-    KeyOffer(.leave, label: "back", help: "Return to the run, which is unchanged."),
-    KeyOffer(.forward, label: "step", help: "Apply the next event in either lane."),
-    KeyOffer(.playPause, label: "play", help: "Play or pause both lanes."),
-    KeyOffer(.nextMilestone, label: "finish", help: "Run until both lanes are idle."),
-    KeyOffer(.propose, label: "propose", help: "Propose a value at the selected node in both lanes."),
-    KeyOffer(.contend, label: "two at once", help: "Two followers propose at once, in both lanes."),
-    KeyOffer(.killLeader, label: "crash leader", help: "Crash the leader of each lane."),
-    KeyOffer(.nextNetwork, label: "network", help: "Rerun the race on another network.", place: .help),
-    KeyOffer(.loseMore, label: "loss", help: "Rerun the race with more message loss.", place: .help),
-    KeyOffer(.eagerAppend, label: "eager", help: "Rerun the race with eager append switched on or off.", place: .help),
-    KeyOffer(.crash, label: "crash", help: "Crash the selected node in both lanes."),
-    KeyOffer(.restart, label: "restart", help: "Restart the selected node."),
-    KeyOffer(.campaign, label: "elect", help: "Start an election at the selected node."), KeyOffer.rows("proposer", place: .help),
-    KeyOffer(.changeLook, label: "ms/delays", help: "Count milliseconds or message delays."),
-    KeyOffer(.enlarge, label: "logs/messages", help: "Show the logs or the messages, when there is no room for both."),
-    KeyOffer(.start, label: "again", help: "Rerun the race from the start."),
-    KeyOffer(.heal, label: "heal", help: "Heal all links."),
-    KeyOffer(.slower, .faster, label: "speed", help: "Play slower or faster."),
-    KeyOffer(.export, label: "export", help: "Export the race as a web page, an image or text."),
-    KeyOffer(.race, label: "back", help: "Return to the run.", place: .help), KeyOffer(.help, label: "help"),
+  static let allKeyHints = [
+    KeyHintSpec(.leave, label: "back", help: "Return to the run, which is unchanged."),
+    KeyHintSpec(.forward, label: "step", help: "Apply the next event in either lane."),
+    KeyHintSpec(.playPause, label: "play", help: "Play or pause both lanes."),
+    KeyHintSpec(.nextMilestone, label: "finish", help: "Run until both lanes are idle."),
+    KeyHintSpec(.propose, label: "propose", help: "Propose a value at the selected node in both lanes."),
+    KeyHintSpec(.contend, label: "two at once", help: "Two followers propose at once, in both lanes."),
+    KeyHintSpec(.killLeader, label: "crash leader", help: "Crash the leader of each lane."),
+    KeyHintSpec(.nextNetwork, label: "network", help: "Rerun the race on another network.", place: .help),
+    KeyHintSpec(.loseMore, label: "loss", help: "Rerun the race with more message loss.", place: .help),
+    KeyHintSpec(.eagerAppend, label: "eager", help: "Rerun the race with eager append switched on or off.", place: .help),
+    KeyHintSpec(.crash, label: "crash", help: "Crash the selected node in both lanes."),
+    KeyHintSpec(.restart, label: "restart", help: "Restart the selected node."),
+    KeyHintSpec(.campaign, label: "elect", help: "Start an election at the selected node."), KeyHintSpec.rows("proposer", place: .help),
+    KeyHintSpec(.changeLook, label: "ms/delays", help: "Count milliseconds or message delays."),
+    KeyHintSpec(.enlarge, label: "logs/messages", help: "Show the logs or the messages, when there is no room for both."),
+    KeyHintSpec(.start, label: "again", help: "Rerun the race from the start."),
+    KeyHintSpec(.heal, label: "heal", help: "Heal all links."),
+    KeyHintSpec(.slower, .faster, label: "speed", help: "Play slower or faster."),
+    KeyHintSpec(.export, label: "export", help: "Export the race as a web page, an image or text."),
+    KeyHintSpec(.race, label: "back", help: "Return to the run.", place: .help), KeyHintSpec(.help, label: "help"),
   ]
   static let bindings = [
     KeyBinding(onTop: [.character("d")], .loseMore, "In a race: rerun with more message loss."),
@@ -37,10 +37,10 @@ struct RaceMode: Component {
   ]
   static let opener = Opener(
     [.character("F")], .race, .cluster, "race", "Race the fast track against classic Raft with the same seed, network and proposals."
-  ) { scene in
-    guard scene.run.settings.fastPath else { return [.problem("a race needs the fast track; start without --classic")] }
-    if scene.run.settings.isRecorded { return [.problem("a race needs a simulated cluster, not a recording")] }
-    return [.pause, .open(RaceMode(scene))]
+  ) { context in
+    guard context.run.settings.fastPath else { return [.problem("a race needs the fast track; start without --classic")] }
+    if context.run.settings.isRecorded { return [.problem("a race needs a simulated cluster, not a recording")] }
+    return [.pause, .open(RaceMode(context))]
   }
 
   private(set) var script: RepeatableRace
@@ -65,24 +65,24 @@ struct RaceMode: Component {
   private static let losses = [0, 50, 100, 200, 300]
   private static let networks: [NetworkPlan?] = [nil, .regions, .farProposer]
 
-  init(_ scene: Scene) {
-    script = RepeatableRace(replaying: scene.run)
-    selectedNode = scene.selectedNode
-    let keys = scene.keys
+  init(_ context: RenderContext) {
+    script = RepeatableRace(replaying: context.run)
+    selectedNode = context.selectedNode
+    let keys = context.keys
     let (propose, step, playPause) = (keys.name(of: .propose), keys.name(of: .forward), keys.name(of: .playPause))
     (proposeKey, againKey) = (propose, keys.name(of: .start))
     let count = script.race.omissions.count
     notice =
       count == 0
-      ? (scene.run.hasFaults ? "your run's faults apply here too   " : "")
+      ? (context.run.hasFaults ? "your run's faults apply here too   " : "")
         + "\(playPause) plays   \(step) steps   \(propose) proposes at the selected node in both lanes"
       : "\(count) action\(count == 1 ? "" : "s") on single messages skipped; "
         + "\(propose) proposes, \(step) steps, \(playPause) plays"
   }
 
   /// Creates a race and runs it to the end.
-  init(settled scene: Scene) {
-    self.init(scene)
+  init(settled context: RenderContext) {
+    self.init(context)
     proposeFirst()
     script.settle()
   }
@@ -105,7 +105,7 @@ struct RaceMode: Component {
     notice = "both lanes are idle; \(proposeKey) proposes the next value, \(againKey) reruns the race"
   }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let node = NodeSelector.id(selectedNode)
     switch press.action {
     case .leave, .race: return [.close]
@@ -119,7 +119,7 @@ struct RaceMode: Component {
     case .enlarge: isSwapped.toggle()
     case .start:
       script.rewind()
-      notice = "race restarted; \(scene.keys.name(of: .forward)) steps, \(scene.keys.name(of: .playPause)) plays"
+      notice = "race restarted; \(context.keys.name(of: .forward)) steps, \(context.keys.name(of: .playPause)) plays"
     case .playPause:
       proposeFirst()
       play.isPlaying.toggle()
@@ -148,12 +148,12 @@ struct RaceMode: Component {
     case .help: return nil
     // Ignore Enter, which users press out of habit after proposing.
     case nil where press.key == .enter: break
-    default: notice = "\(KeyName.text(press.key)) does nothing in a race; \(scene.keys.name(of: .help)) lists the keys"
+    default: notice = "\(KeyName.text(press.key)) does nothing in a race; \(context.keys.name(of: .help)) lists the keys"
     }
     return []
   }
 
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     if case .node(let node) = target { selectedNode = node }
     return []
   }
@@ -189,8 +189,8 @@ struct RaceMode: Component {
     choices[((choices.firstIndex(of: current) ?? 0) + 1) % choices.count]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    isPresented = scene.isPresented
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    isPresented = context.isPresented
     var drawing = RaceDrawing(self, on: canvas)
     drawing.draw(in: rect)
     canvas = drawing.canvas

@@ -5,49 +5,49 @@ import TerminalUI
 /// Shows the run's branches as a tree, with the event at which each one forked.
 struct BranchesOverlay: ListComponent {
   static let place = "the branch list"
-  static let allOffers =
-    [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "go there"), KeyOffer(.compareBranch, label: "compare")]
-    + KeyOffer.close(opener: .branches)
+  static let allKeyHints =
+    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "go there"), KeyHintSpec(.compareBranch, label: "compare")]
+    + KeyHintSpec.close(opener: .branches)
   static let bindings = [
     KeyBinding(onTop: [.character("=")], .compareBranch, "In the branch list: compare the current branch with the selected one.")
   ]
   static let opener = Opener(
     [.character("B")], .branches, .time, "branches", "List the branches. Acting in the past starts a new branch and keeps the old one."
-  ) { scene in
-    let current = BranchTree(scene.run.branches).rows.firstIndex { $0.branch.id == scene.run.branch }
+  ) { context in
+    let current = BranchTree(context.run.branches).rows.firstIndex { $0.branch.id == context.run.branch }
     return [.open(BranchesOverlay(cursor: ListCursor(selected: current ?? 0)))]
   }
 
   var cursor: ListCursor
 
-  private func branch(_ row: Int, _ scene: Scene) -> Branch { BranchTree(scene.run.branches).rows[row].branch }
+  private func branch(_ row: Int, _ context: RenderContext) -> Branch { BranchTree(context.run.branches).rows[row].branch }
 
-  func count(_ scene: Scene) -> Int { scene.run.branches.count }
-  func take(_ row: Int, _ scene: Scene) -> [Order] { [.checkout(branch(row, scene).id)] }
+  func count(_ context: RenderContext) -> Int { context.run.branches.count }
+  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [.checkout(branch(row, context).id)] }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
-    if press.action == .compareBranch { return compare(branch(cursor.selected, scene), scene) }
-    return handleRow(press, scene)
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    if press.action == .compareBranch { return compare(branch(cursor.selected, context), context) }
+    return handleRow(press, context)
   }
 
-  private func compare(_ branch: Branch, _ scene: Scene) -> [Order] {
-    if branch.id != scene.run.branch { return [.close, .compare(branch.id)] }
+  private func compare(_ branch: Branch, _ context: RenderContext) -> [ScreenAction] {
+    if branch.id != context.run.branch { return [.close, .compare(branch.id)] }
     // If the current branch is selected, compare it with its parent.
     if let parent = branch.parent { return [.close, .compare(parent)] }
-    let key = scene.keys.name(of: .compareBranch)
+    let key = context.keys.name(of: .compareBranch)
     return [.problem("This is the current branch. Select another one and press \(key) to compare.")]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let glyphs = canvas.glyphs
-    let lines = BranchTree(scene.run.branches).rows.map { row in
-      let isCurrent = row.branch.id == scene.run.branch
+    let lines = BranchTree(context.run.branches).rows.map { row in
+      let isCurrent = row.branch.id == context.run.branch
       let origin = row.branch.parent == nil ? "from the start" : "from event \(row.branch.forkEvent)"
       return StyledText(isCurrent ? "\(glyphs.pointer) " : "  ", .borderFocused, .bold)
         + StyledText(Self.stem(row.follows, glyphs), .dim) + StyledText(row.branch.name, .branch, isCurrent ? .bold : [])
         + StyledText("   \(origin) to \(row.branch.eventCount)", .dim)
     }
-    canvas.choice("Branches", lines, cursor, offers)
+    canvas.choice("Branches", lines, cursor, keyHints)
   }
 
   private static func stem(_ follows: [Bool], _ glyphs: GlyphSet) -> String {

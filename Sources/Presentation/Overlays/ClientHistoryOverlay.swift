@@ -6,14 +6,14 @@ import TerminalUI
 /// Shows the clients' operations as bars, and which of them cannot be linearized.
 struct ClientHistoryOverlay: Component {
   static let place: String = "the client history"
-  static let allOffers: [KeyOffer] =
+  static let allKeyHints: [KeyHintSpec] =
     [
-      KeyOffer(.columnLeft, .columnRight, label: "scroll", help: "Scroll through time."), KeyOffer.rows("clients", place: .bar),
-      KeyOffer(.start, .end, label: "ends", help: "Go to the start or the end.", place: .bar),
-      KeyOffer(.choose, label: "all/highlighted", help: "Show all operations, or only those that cannot be linearized."),
-    ] + KeyOffer.close(opener: .clientHistory)
+      KeyHintSpec(.columnLeft, .columnRight, label: "scroll", help: "Scroll through time."), KeyHintSpec.rows("clients", place: .bar),
+      KeyHintSpec(.start, .end, label: "ends", help: "Go to the start or the end.", place: .bar),
+      KeyHintSpec(.choose, label: "all/highlighted", help: "Show all operations, or only those that cannot be linearized."),
+    ] + KeyHintSpec.close(opener: .clientHistory)
   static let opener: Opener = Opener([.character("U")], .clientHistory, .view, "clients", "Show the clients' operations as bars.") {
-    $0.refusal(of: .clientHistory) ?? orders($0)
+    $0.refusal(of: .clientHistory) ?? screenActions($0)
   }
 
   private let view: ClientHistoryView
@@ -23,13 +23,13 @@ struct ClientHistoryOverlay: Component {
   private var end: Int
   private var firstRow: Int = 0
 
-  private static func orders(_ scene: Scene) -> [Order] {
+  private static func screenActions(_ context: RenderContext) -> [ScreenAction] {
     // A simulated run goes through the trace format, so that both kinds of run share one picture and one search.
-    let run: TraceRun? = scene.trace?.run ?? (try? TraceReader.runs(in: TraceExport.text(of: scene.run, to: scene.cursor)))?.first
+    let run: TraceRun? = context.trace?.run ?? (try? TraceReader.runs(in: TraceExport.text(of: context.run, to: context.cursor)))?.first
     guard let view = run?.clientHistory, !view.operations.isEmpty else {
-      return [.problem(scene.trace == nil ? "No client has proposed or read anything yet." : "The trace has no call events.")]
+      return [.problem(context.trace == nil ? "No client has proposed or read anything yet." : "The trace has no call events.")]
     }
-    return [.open(ClientHistoryOverlay(view, time: scene.trace?.step ?? .max))]
+    return [.open(ClientHistoryOverlay(view, time: context.trace?.step ?? .max))]
   }
 
   init(_ view: ClientHistoryView, time: Int) {
@@ -49,7 +49,7 @@ struct ClientHistoryOverlay: Component {
 
   var takesCounts: Bool { true }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let steps: Int = press.count ?? 1
     switch press.action {
     case .columnLeft: end -= 20 * steps
@@ -64,13 +64,13 @@ struct ClientHistoryOverlay: Component {
     return []
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let width: Int = max(rect.width - 4, 1)
     let span: Int = max(width - drawing.gutter, 1)
     end = max(min(end, drawing.width), span)
     let lines: [StyledText] = drawing.lines(from: end - span, width: width, canvas.glyphs)
     let hasCulprits: Bool = drawing.culpritColumns != nil
-    let hints: [KeyOffer] = offers.filter { hasCulprits || $0.actions != [.choose] }
+    let hints: [KeyHintSpec] = keyHints.filter { hasCulprits || $0.actions != [.choose] }
     let room: Rect = canvas.box("Client history", hints, width: rect.width, height: min(max(lines.count + 6, 12), rect.height - 2))
     let scope: String = onlyCulprits ? " The other \(view.operations.count { !$0.isCulprit }) are hidden." : ""
     canvas.write(StyledText(view.verdict, hasCulprits ? .error : .text, .bold) + StyledText(scope, .dim), row: 0, in: room)

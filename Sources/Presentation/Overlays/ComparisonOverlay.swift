@@ -5,26 +5,26 @@ import TerminalUI
 /// Compares two states. Shows where their branches diverge and lists every difference, highlighting the first.
 struct ComparisonOverlay: Component {
   static let place = "a comparison"
-  static let allOffers =
-    [KeyOffer.rows("scroll"), KeyOffer(.choose, label: "go to the divergence")] + KeyOffer.close() + KeyOffer.pages()
+  static let allKeyHints =
+    [KeyHintSpec.rows("scroll"), KeyHintSpec(.choose, label: "go to the divergence")] + KeyHintSpec.close() + KeyHintSpec.pages()
 
   let comparison: StateComparison
   var scrolling = Scrolling()
 
   init(_ comparison: StateComparison) { self.comparison = comparison }
 
-  var offers: [KeyOffer] {
-    var offers = Self.allOffers
-    if comparison.parting == nil { offers[1].label = "go to the first" }
-    return offers
+  var keyHints: [KeyHintSpec] {
+    var keyHints = Self.allKeyHints
+    if comparison.parting == nil { keyHints[1].label = "go to the first" }
+    return keyHints
   }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if scrolling.handle(press.action) { return [] }
     return press.action == .choose ? [.close, .seek(comparison.parting?.event ?? comparison.one.event)] : press.closing
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let width = min(110, rect.width)
     var lines = [
       StyledText(comparison.one.text, .heading, .bold) + StyledText("  versus  ", .dim)
@@ -44,6 +44,6 @@ struct ComparisonOverlay: Component {
       lines += comparison.differences.dropFirst().map { StyledText("  \($0.text)", .text) }
     }
     let wrapped = lines.flatMap { $0.isEmpty ? [$0] : canvas.glyphs.show($0).wrapped(toColumns: width - 4, hangingIndent: 6) }
-    canvas.text("Compare", wrapped, from: &scrolling.line, width: width, offers)
+    canvas.text("Compare", wrapped, from: &scrolling.line, width: width, keyHints)
   }
 }

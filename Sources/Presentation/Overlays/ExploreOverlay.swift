@@ -6,7 +6,7 @@ import TerminalUI
 /// Searches for a violation from the state at the cursor, and shows the progress and the result.
 struct ExploreOverlay: Component {
   static let place = "a search"
-  static let allOffers = [KeyOffer.rows("scroll"), KeyOffer(.choose, label: "go there")] + KeyOffer.close()
+  static let allKeyHints = [KeyHintSpec.rows("scroll"), KeyHintSpec(.choose, label: "go there")] + KeyHintSpec.close()
 
   /// The number of transitions to try per frame, which takes a few tens of milliseconds.
   private static let transitionsPerFrame = 300
@@ -21,16 +21,16 @@ struct ExploreOverlay: Component {
   private var schedule: [OnwardReport.Counterexample.StepText] = []
   private var scrolling = Scrolling()
 
-  init(from run: Run, _ order: ExploreOptions) {
-    search = OnwardSearch(from: run, bounds: order.bounds)
-    statesMax = order.statesMax
+  init(from run: Run, _ options: ExploreOptions) {
+    search = OnwardSearch(from: run, bounds: options.bounds)
+    statesMax = options.statesMax
     self.run = run
   }
 
-  var offers: [KeyOffer] {
-    if isRunning { return KeyOffer.close("stop") }
-    if canGoOn { return [KeyOffer(.choose, label: "continue to \(statesNext) states")] + KeyOffer.close() }
-    return schedule.isEmpty ? KeyOffer.close() : Self.allOffers
+  var keyHints: [KeyHintSpec] {
+    if isRunning { return KeyHintSpec.close("stop") }
+    if canGoOn { return [KeyHintSpec(.choose, label: "continue to \(statesNext) states")] + KeyHintSpec.close() }
+    return schedule.isEmpty ? KeyHintSpec.close() : Self.allKeyHints
   }
 
   /// Whether the search stopped only because it reached the state limit.
@@ -50,7 +50,7 @@ struct ExploreOverlay: Component {
     return true
   }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if scrolling.handle(press.action) { return [] }
     if press.action == .choose, canGoOn {
       statesMax = statesNext
@@ -61,16 +61,16 @@ struct ExploreOverlay: Component {
     guard press.action == .close else { return nil }
     if !isRunning { return [.close] }
     let text = "Search stopped after \(search.report.states) states. No violation found."
-    return [.close, .say(Notice(text: text, kind: .information))]
+    return [.close, .showNotice(Notice(text: text, kind: .information))]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let width = min(92, rect.width)
     var lines = self.lines.flatMap { line in
       line.isEmpty ? [line] : canvas.glyphs.show(line).wrapped(toColumns: width - 4, hangingIndent: 7)
     }
     lines += [StyledText()] + StyledText(Self.rules, .explanation).wrapped(toColumns: width - 4)
-    canvas.text("Explore \(canvas.glyphs.middleDot) from event \(run.cursor)", lines, from: &scrolling.line, width: width, offers)
+    canvas.text("Explore \(canvas.glyphs.middleDot) from event \(run.cursor)", lines, from: &scrolling.line, width: width, keyHints)
   }
 
   private static let rules =

@@ -26,8 +26,9 @@ struct GalleryItem: Hashable, Sendable {
 /// Lists the built-in scenarios and lessons, with the selected one's full description below.
 struct GalleryOverlay: ListComponent {
   static let place = "the gallery"
-  static let allOffers =
-    [KeyOffer.rows("select"), KeyOffer(.choose, label: "open"), KeyOffer(.search, label: "search")] + KeyOffer.close(opener: .gallery)
+  static let allKeyHints =
+    [KeyHintSpec.rows("select"), KeyHintSpec(.choose, label: "open"), KeyHintSpec(.search, label: "search")]
+    + KeyHintSpec.close(opener: .gallery)
   static let opener = Opener(
     [.character("O")], .gallery, .program, "gallery",
     "Browse the built-in scenarios and lessons."
@@ -40,19 +41,19 @@ struct GalleryOverlay: ListComponent {
   private var filter = ListFilter()
 
   var isTyping: Bool { filter.isTyping }
-  var offers: [KeyOffer] { filter.offers(enter: "open") ?? Self.allOffers }
+  var keyHints: [KeyHintSpec] { filter.keyHints(enter: "open") ?? Self.allKeyHints }
 
   private var items: [GalleryItem] { GalleryItem.all.filter { filter.accepts("\($0.kind) \($0.name) \($0.summary)") } }
 
-  func count(_ scene: Scene) -> Int { items.count }
+  func count(_ context: RenderContext) -> Int { items.count }
 
-  func take(_ row: Int, _ scene: Scene) -> [Order] {
+  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] {
     guard items.indices.contains(row) else { return [.problem("Nothing in the gallery matches “\(filter.text ?? "")”.")] }
     let item = items[row]
     return [.replaceRun(item.kind == .lesson ? .lesson(item.name) : .scenario(item.name))]
   }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if filter.handle(press.key) {
       cursor = ListCursor()
       return []
@@ -61,15 +62,15 @@ struct GalleryOverlay: ListComponent {
       filter.begin()
       return []
     }
-    return handleRow(filter.forList(press), scene)
+    return handleRow(filter.forList(press), context)
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let rows = min(GalleryItem.all.count, max(rect.height - Self.detailRows - 5, 1))
-    let room = canvas.box("Gallery" + filter.title, offers, width: min(110, rect.width), height: rows + Self.detailRows + 3)
+    let room = canvas.box("Gallery" + filter.title, keyHints, width: min(110, rect.width), height: rows + Self.detailRows + 3)
     let list = room.rows(0, count: rows)
     let items = items
-    canvas.list(Self.lines(items, width: list.width, scene.lessonProgress, canvas.glyphs), cursor, in: list)
+    canvas.list(Self.lines(items, width: list.width, context.lessonProgress, canvas.glyphs), cursor, in: list)
     canvas.write(StyledText(String(repeating: canvas.glyphs.timelineLine, count: room.width), .border), row: rows, in: room)
     guard items.indices.contains(cursor.selected) else { return }
     let detail = canvas.glyphs.show(StyledText(items[cursor.selected].summary, .text)).wrapped(toColumns: max(room.width, 1))
@@ -90,7 +91,7 @@ struct GalleryOverlay: ListComponent {
   }
 
   /// Formats the progress in a lesson as `✓` or `3/9`.
-  private static func mark(_ mark: LessonProgress.Mark?, _ glyphs: GlyphSet) -> StyledText {
+  private static func mark(_ mark: LessonProgress.Position?, _ glyphs: GlyphSet) -> StyledText {
     guard let mark else { return StyledText("".padded(toColumns: 7)) }
     return mark.isWhole
       ? StyledText(glyphs.check.padded(toColumns: 7), .success, .bold)

@@ -5,11 +5,11 @@ import TerminalUI
 /// Lists the glossary terms, with the selected term's definition and links to related terms below.
 struct GlossaryOverlay: ListComponent {
   static let place = "the glossary"
-  static let allOffers =
+  static let allKeyHints =
     [
-      KeyOffer.rows("select"), KeyOffer(fixed: "1-9", label: "related term"), KeyOffer(.search, label: "search"),
-      KeyOffer(.choose, label: "close", place: .help),
-    ] + KeyOffer.close(opener: .glossary)
+      KeyHintSpec.rows("select"), KeyHintSpec(fixed: "1-9", label: "related term"), KeyHintSpec(.search, label: "search"),
+      KeyHintSpec(.choose, label: "close", place: .help),
+    ] + KeyHintSpec.close(opener: .glossary)
   static let opener = Opener(
     [.character("V")], .glossary, .view, "glossary", "Open the glossary of terms."
   ) { _ in [.open(GlossaryOverlay())] }
@@ -25,7 +25,7 @@ struct GlossaryOverlay: ListComponent {
   }
 
   var isTyping: Bool { filter.isTyping }
-  var offers: [KeyOffer] { filter.offers(enter: "close") ?? Self.allOffers }
+  var keyHints: [KeyHintSpec] { filter.keyHints(enter: "close") ?? Self.allKeyHints }
 
   private var entries: [Glossary.Entry] {
     Glossary.entries.filter { entry in
@@ -46,11 +46,11 @@ struct GlossaryOverlay: ListComponent {
     cursor.move(to: row, count: Glossary.entries.count)
   }
 
-  func count(_ scene: Scene) -> Int { entries.count }
+  func count(_ context: RenderContext) -> Int { entries.count }
 
-  func take(_ row: Int, _ scene: Scene) -> [Order] { [] }
+  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [] }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if filter.handle(press.key) {
       cursor = ListCursor()
       return []
@@ -63,18 +63,18 @@ struct GlossaryOverlay: ListComponent {
       filter.begin()
       return []
     }
-    return handleRow(filter.forList(press), scene)
+    return handleRow(filter.forList(press), context)
   }
 
   /// Clicking a row selects the term without closing the list. Links to related terms are handled as digit keys.
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     if case .choice(let row) = target { cursor.move(to: row, count: entries.count) }
     return []
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let height = min(rect.height - 2, 30)
-    let room = canvas.box("Glossary" + filter.title, offers, width: min(96, rect.width), height: height)
+    let room = canvas.box("Glossary" + filter.title, keyHints, width: min(96, rect.width), height: height)
     let rows = min(Self.listRows, max(room.height / 3, 1))
     let entries = entries
     canvas.list(entries.map { Self.line($0, width: room.width, canvas.glyphs) }, cursor, in: room.rows(0, count: rows))
@@ -82,7 +82,7 @@ struct GlossaryOverlay: ListComponent {
     guard entries.indices.contains(cursor.selected) else { return }
     let text = room.rows(rows + 1)
     var row = 0
-    for line in Self.text(entries[cursor.selected], isFast: scene.run.settings.fastPath) {
+    for line in Self.text(entries[cursor.selected], isFast: context.run.settings.fastPath) {
       for part in canvas.glyphs.show(line).wrapped(toColumns: max(text.width, 1)) {
         canvas.write(part, row: row, in: text)
         row += 1

@@ -3,14 +3,14 @@ import TerminalUI
 /// Lists the keys of the focused pane or overlay.
 struct HelpOverlay: ReadingComponent {
   static let place = "the help"
-  static let allOffers = KeyOffer.reading(opener: .help)
+  static let allKeyHints = KeyHintSpec.reading(opener: .help)
   static let width = 76
 
   enum Subject: Sendable {
     /// The main screen, with the focused pane and its actions.
-    case main(Pane, [KeyOffer])
+    case main(Pane, [KeyHintSpec])
     /// The overlay from which the help was opened.
-    case component(place: String, [KeyOffer])
+    case component(place: String, [KeyHintSpec])
   }
 
   let subject: Subject
@@ -23,27 +23,27 @@ struct HelpOverlay: ReadingComponent {
     }
   }
 
-  func lines(width: Int, _ scene: Scene) -> [StyledText] {
+  func lines(width: Int, _ context: RenderContext) -> [StyledText] {
     switch subject {
-    case .main(let pane, let offers): Self.lines(pane, offers, scene)
-    case .component(_, let offers): Self.lines(offers, scene.keys, scene.glyphs)
+    case .main(let pane, let keyHints): Self.lines(pane, keyHints, context)
+    case .component(_, let keyHints): Self.lines(keyHints, context.keys, context.glyphs)
     }
   }
 
-  private static func lines(_ pane: Pane, _ offers: [KeyOffer], _ scene: Scene) -> [StyledText] {
+  private static func lines(_ pane: Pane, _ keyHints: [KeyHintSpec], _ context: RenderContext) -> [StyledText] {
     var lines: [StyledText] = section(
-      "A demo needs eight keys", demoKeys.flatMap { line(scene.keys.keys(of: $0.action), $0.text, scene.glyphs) })
-    let own = offers.filter { !$0.isAsInTable }
-    lines += section("In this pane", Self.lines(own, scene.keys, scene.glyphs))
+      "A demo needs eight keys", demoKeys.flatMap { line(context.keys.keys(of: $0.action), $0.text, context.glyphs) })
+    let own = keyHints.filter { !$0.isAsInTable }
+    lines += section("In this pane", Self.lines(own, context.keys, context.glyphs))
     for group in KeyBinding.Group.allCases {
-      let told = scene.keys.bindings(in: pane).filter { $0.group == group }.flatMap { binding -> [StyledText] in
+      let entries = context.keys.bindings(in: pane).filter { $0.group == group }.flatMap { binding -> [StyledText] in
         // List each key once, with its meaning in this pane.
         let keys = binding.keys.filter {
-          scene.keys.action(for: $0, among: own) == nil && scene.keys.action(for: $0, in: pane) == binding.action
+          context.keys.action(for: $0, among: own) == nil && context.keys.action(for: $0, in: pane) == binding.action
         }
-        return line(keys, binding.help, scene.glyphs)
+        return line(keys, binding.help, context.glyphs)
       }
-      lines += section(group.rawValue, told)
+      lines += section(group.rawValue, entries)
     }
     return lines
   }
@@ -59,11 +59,11 @@ struct HelpOverlay: ReadingComponent {
   }
 
   /// Formats the help entries for a list of actions.
-  static func lines(_ offers: [KeyOffer], _ map: KeyMap, _ glyphs: GlyphSet) -> [StyledText] {
-    offers.flatMap { offer -> [StyledText] in
-      if !offer.fixedKeys.isEmpty { return line(offer.fixedKeys, offer.help, glyphs) }
-      let keys = offer.actions.flatMap { action in map.keys(of: action).filter { map.action(for: $0, among: offers) == action } }
-      return line(keys, offer.help, glyphs)
+  static func lines(_ keyHints: [KeyHintSpec], _ map: KeyMap, _ glyphs: GlyphSet) -> [StyledText] {
+    keyHints.flatMap { spec -> [StyledText] in
+      if !spec.fixedKeys.isEmpty { return line(spec.fixedKeys, spec.help, glyphs) }
+      let keys = spec.actions.flatMap { action in map.keys(of: action).filter { map.action(for: $0, among: keyHints) == action } }
+      return line(keys, spec.help, glyphs)
     }
   }
 

@@ -4,7 +4,7 @@ import TerminalUI
 struct InspectorOverlay: ReadingComponent {
   static let place = "the inspector"
   let backdrop: Backdrop = .logs
-  static let allOffers = KeyOffer.reading(opener: .inspect)
+  static let allKeyHints = KeyHintSpec.reading(opener: .inspect)
   static let opener = Opener(
     [.character("i"), .enter], .inspect, .view, "inspect", "Inspect the selected node and message."
   ) { _ in [.open(InspectorOverlay())] }
@@ -14,7 +14,7 @@ struct InspectorOverlay: ReadingComponent {
   var scrolling = Scrolling()
 
   func title(_ glyphs: GlyphSet) -> String { "Inspector" }
-  func lines(width: Int, _ scene: Scene) -> [StyledText] {
-    InspectorDrawing(view: scene.inspector(isBrief: false)).lines(width: width, scene.glyphs)
+  func lines(width: Int, _ context: RenderContext) -> [StyledText] {
+    InspectorDrawing(view: context.inspector(isBrief: false)).lines(width: width, context.glyphs)
   }
 }

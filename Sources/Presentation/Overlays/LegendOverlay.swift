@@ -3,22 +3,24 @@ import TerminalUI
 /// Explains the symbols that are on the screen now.
 struct LegendOverlay: Component {
   static let place: String = "the legend"
-  static let allOffers: [KeyOffer] = KeyOffer.reading(opener: .legend)
+  static let allKeyHints: [KeyHintSpec] = KeyHintSpec.reading(opener: .legend)
   static let opener: Opener = Opener([.character("I")], .legend, .view, "legend", "Explain the symbols that are on the screen.") { _ in
     [.open(LegendOverlay())]
   }
 
   private var scrolling: Scrolling = Scrolling()
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? { scrolling.handle(press.action) ? [] : press.closing }
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    scrolling.handle(press.action) ? [] : press.closing
+  }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let (glyphs, screen): (GlyphSet, String) = (canvas.glyphs, canvas.buffer.picture())
     let lines: [StyledText] = Legend.groups.flatMap { group -> [StyledText] in
       let entries: [LegendEntry] = group.entries.filter { screen.contains(glyphs.show($0.sign)) }
       return (entries.isEmpty ? [] : [StyledText(group.title, .heading, .bold)])
         + entries.map { (StyledText("  ") + StyledText(glyphs.show($0.mark), $0.style)).padded(toColumns: 14) + StyledText($0.meaning) }
     }
-    canvas.text("Legend", lines, from: &scrolling.line, width: 76, offers)
+    canvas.text("Legend", lines, from: &scrolling.line, width: 76, keyHints)
   }
 }

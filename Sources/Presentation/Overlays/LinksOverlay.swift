@@ -9,21 +9,21 @@ import TerminalUI
 struct LinksOverlay: Component {
   static let place = "the link matrix"
   private static let cutting = [
-    KeyOffer(.cutBothWays, label: "cut or heal", help: "Cut or heal the link in both directions."),
-    KeyOffer(.cutOneWay, label: "one way only", help: "Cut or heal this direction only."),
+    KeyHintSpec(.cutBothWays, label: "cut or heal", help: "Cut or heal the link in both directions."),
+    KeyHintSpec(.cutOneWay, label: "one way only", help: "Cut or heal this direction only."),
   ]
-  private static let moving = [KeyOffer.rows("row", place: .bar), KeyOffer(.columnLeft, .columnRight, label: "column", place: .bar)]
+  private static let moving = [KeyHintSpec.rows("row", place: .bar), KeyHintSpec(.columnLeft, .columnRight, label: "column", place: .bar)]
   private static let healing = [
-    KeyOffer(.isolate, label: "isolate the row's node", help: "Isolate this row's node from all others."),
-    KeyOffer(.heal, label: "heal all", help: "Heal all links."),
+    KeyHintSpec(.isolate, label: "isolate the row's node", help: "Isolate this row's node from all others."),
+    KeyHintSpec(.heal, label: "heal all", help: "Heal all links."),
   ]
   private static let messages = [
-    KeyOffer(.deliverLink, label: "deliver", help: "Deliver all messages in flight on this link."),
-    KeyOffer(.drop, label: "drop", help: "Drop all messages on this link."),
-    KeyOffer(.hold, label: "hold", help: "Hold all messages on this link."),
-    KeyOffer(.releaseLink, label: "release", help: "Release the held messages on this link."),
+    KeyHintSpec(.deliverLink, label: "deliver", help: "Deliver all messages in flight on this link."),
+    KeyHintSpec(.drop, label: "drop", help: "Drop all messages on this link."),
+    KeyHintSpec(.hold, label: "hold", help: "Hold all messages on this link."),
+    KeyHintSpec(.releaseLink, label: "release", help: "Release the held messages on this link."),
   ]
-  static let allOffers = cutting + moving + healing + messages + KeyOffer.close("close", opener: .links)
+  static let allKeyHints = cutting + moving + healing + messages + KeyHintSpec.close("close", opener: .links)
   static let bindings = [
     KeyBinding(onTop: [.enter, .character("b")], .cutBothWays, "In the link matrix: cut or heal both directions."),
     KeyBinding(onTop: [.character(" ")], .cutOneWay, "In the link matrix: cut or heal one direction."),
@@ -34,7 +34,7 @@ struct LinksOverlay: Component {
   static let opener = Opener(
     [.character("c")], .links, .network, "cut",
     "Open the link matrix to cut or heal links, or to deliver all messages on a link."
-  ) { scene in [.open(LinksOverlay(isAlone: scene.run.nodeIDs.count < 2))] }
+  ) { context in [.open(LinksOverlay(isAlone: context.run.nodeIDs.count < 2))] }
 
   /// Whether the cluster has a single node, and therefore no links.
   let isAlone: Bool
@@ -43,10 +43,10 @@ struct LinksOverlay: Component {
 
   init(isAlone: Bool) { self.isAlone = isAlone }
 
-  var offers: [KeyOffer] { isAlone ? KeyOffer.close(opener: .links) : Self.allOffers }
+  var keyHints: [KeyHintSpec] { isAlone ? KeyHintSpec.close(opener: .links) : Self.allKeyHints }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
-    let ids = scene.run.nodeIDs
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    let ids = context.run.nodeIDs
     guard !isAlone, ids.indices.contains(row), ids.indices.contains(column) else { return press.closing }
     let (from, to) = (ids[row], ids[column])
     let messages = MessageSelector.all(MessagePattern(from: .id(from), to: .id(to)))
@@ -55,8 +55,8 @@ struct LinksOverlay: Component {
     case .rowUp: row = max(row - 1, 0)
     case .columnRight: column = min(column + 1, ids.count - 1)
     case .columnLeft: column = max(column - 1, 0)
-    case .cutOneWay: return toggle([Link(from: from, to: to)], scene)
-    case .cutBothWays: return toggle([Link(from: from, to: to), Link(from: to, to: from)], scene)
+    case .cutOneWay: return toggle([Link(from: from, to: to)], context)
+    case .cutBothWays: return toggle([Link(from: from, to: to), Link(from: to, to: from)], context)
     case .isolate: return [.perform(.isolate(.id(from)))]
     case .heal: return [.perform(.heal())]
     case .deliverLink: return [.perform(.deliver(messages))]
@@ -68,24 +68,24 @@ struct LinksOverlay: Component {
     return []
   }
 
-  private func toggle(_ links: [Link], _ scene: Scene) -> [Order] {
+  private func toggle(_ links: [Link], _ context: RenderContext) -> [ScreenAction] {
     guard links[0].from != links[0].to else { return [.problem("A node can always reach itself.")] }
-    return [.act(scene.view.links.isCut(from: links[0].from, to: links[0].to) ? .mend(links) : .cut(links))]
+    return [.apply(context.view.links.isCut(from: links[0].from, to: links[0].to) ? .mend(links) : .cut(links))]
   }
 
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
-    guard case .link(let row, let column) = target, scene.run.nodeIDs.indices.contains(max(row, column)) else { return [] }
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    guard case .link(let row, let column) = target, context.run.nodeIDs.indices.contains(max(row, column)) else { return [] }
     (self.row, self.column) = (row, column)
-    return toggle([Link(from: scene.run.nodeIDs[row], to: scene.run.nodeIDs[column])], scene)
+    return toggle([Link(from: context.run.nodeIDs[row], to: context.run.nodeIDs[column])], context)
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     if isAlone {
-      let room = canvas.box("Links", offers, width: 64, height: 3)
+      let room = canvas.box("Links", keyHints, width: 64, height: 3)
       canvas.write(StyledText("A single-node cluster has no links.", .explanation), row: 0, in: room)
       return
     }
-    let view = scene.view
+    let view = context.view
     let ids = view.rows.map(\.id)
     let room = canvas.box("Links", note: "from row to column", width: max(ids.count * 5 + 12, 64), height: ids.count + 7)
     for (column, id) in ids.enumerated() {
@@ -102,7 +102,7 @@ struct LinksOverlay: Component {
     }
     writeImpairment(from: ids, row: ids.count + 1, in: room, on: &canvas, view)
     for (row, hints) in [
-      Self.cutting, Self.healing + KeyOffer.close("close"), Self.messages + [KeyOffer(fixed: "all messages", label: "on it")],
+      Self.cutting, Self.healing + KeyHintSpec.close("close"), Self.messages + [KeyHintSpec(fixed: "all messages", label: "on it")],
     ].enumerated() {
       canvas.writeHints(hints, row: ids.count + 2 + row, in: room)
     }

@@ -3,33 +3,33 @@ import TerminalUI
 /// An overlay in which the user chooses one row of a list.
 protocol ListComponent: Component {
   var cursor: ListCursor { get set }
-  func count(_ scene: Scene) -> Int
+  func count(_ context: RenderContext) -> Int
   /// Returns the actions to perform when the cursor moves to a row.
-  func point(at row: Int) -> [Order]
+  func point(at row: Int) -> [ScreenAction]
   /// Returns the actions to perform when a row is chosen, after the list closes.
-  func take(_ row: Int, _ scene: Scene) -> [Order]
+  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction]
 }
 
 extension ListComponent {
-  func point(at row: Int) -> [Order] { [] }
+  func point(at row: Int) -> [ScreenAction] { [] }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? { handleRow(press, scene) }
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { handleRow(press, context) }
 
   /// The default key handling: move the cursor, choose a row or close the list.
-  mutating func handleRow(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handleRow(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     switch press.action {
-    case .rowDown: cursor.move(by: 1, count: count(scene))
-    case .rowUp: cursor.move(by: -1, count: count(scene))
-    case .choose: return [.close] + take(cursor.selected, scene)
+    case .rowDown: cursor.move(by: 1, count: count(context))
+    case .rowUp: cursor.move(by: -1, count: count(context))
+    case .choose: return [.close] + take(cursor.selected, context)
     default: return press.closing
     }
     return point(at: cursor.selected)
   }
 
   /// The first click selects a row, and a second click chooses it.
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
-    guard case .choice(let row) = target, row < count(scene) else { return [] }
-    if row == cursor.selected { return [.close] + take(row, scene) }
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    guard case .choice(let row) = target, row < count(context) else { return [] }
+    if row == cursor.selected { return [.close] + take(row, context) }
     cursor = ListCursor(selected: row)
     return point(at: row)
   }

@@ -31,16 +31,16 @@ struct ListFilter: Hashable, Sendable {
   }
 
   /// The fixed key hints to show while the user is typing, or nil otherwise.
-  func offers(enter label: String) -> [KeyOffer]? {
+  func keyHints(enter label: String) -> [KeyHintSpec]? {
     guard isTyping else { return nil }
     return [
-      KeyOffer(fixed: "↑ ↓", label: "select"), KeyOffer(fixed: "Enter", label: label), KeyOffer(fixed: "Esc", label: "end search"),
+      KeyHintSpec(fixed: "↑ ↓", label: "select"), KeyHintSpec(fixed: "Enter", label: label), KeyHintSpec(fixed: "Esc", label: "end search"),
     ]
   }
 
   /// Maps a key that the filter didn't handle to its list action.
-  func forList(_ press: Press) -> Press {
-    isTyping ? Press(key: press.key, action: [.up: .rowUp, .down: .rowDown, .enter: .choose][press.key]) : press
+  func forList(_ press: KeyPress) -> KeyPress {
+    isTyping ? KeyPress(key: press.key, action: [.up: .rowUp, .down: .rowDown, .enter: .choose][press.key]) : press
   }
 
   /// The suffix for the list's title, such as ` /snap`.

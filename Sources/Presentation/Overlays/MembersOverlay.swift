@@ -6,17 +6,18 @@ import TerminalUI
 /// A menu of membership changes, leadership transfer, snapshots and log compaction.
 struct MembersOverlay: ListComponent {
   static let place = "the membership menu"
-  static let allOffers = [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "run")] + KeyOffer.close(opener: .members)
+  static let allKeyHints =
+    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "run")] + KeyHintSpec.close(opener: .members)
   static let opener = Opener(
     [.character("M")], .members, .cluster, "members",
     "Change the membership, transfer leadership, take a snapshot or compact a log."
-  ) { scene in [.open(MembersOverlay(scene))] }
+  ) { context in [.open(MembersOverlay(context))] }
 
   private var choices: [(command: Command, help: String)]
   var cursor = ListCursor()
 
-  init(_ scene: Scene) {
-    let (node, ids) = (scene.selectedNode, scene.run.nodeIDs)
+  init(_ context: RenderContext) {
+    let (node, ids) = (context.selectedNode, context.run.nodeIDs)
     // Nil if the cluster already has the maximum number of nodes.
     let next = (1...NodeID(ClusterSettings.nodeCountMax)).first { !ids.contains($0) }
     choices = [(.transfer(.id(node), nil), "transfer leadership to S\(node)")]
@@ -36,12 +37,12 @@ struct MembersOverlay: ListComponent {
     ]
   }
 
-  func count(_ scene: Scene) -> Int { choices.count }
-  func take(_ row: Int, _ scene: Scene) -> [Order] { [.perform(choices[row].command)] }
+  func count(_ context: RenderContext) -> Int { choices.count }
+  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [.perform(choices[row].command)] }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let columns = choices.map { "\($0.command)".columns }.max() ?? 0
     let lines = choices.map { StyledText("\($0.command)".padded(toColumns: columns), .text, .bold) + StyledText("  " + $0.help, .dim) }
-    canvas.choice("Members", lines, cursor, offers)
+    canvas.choice("Members", lines, cursor, keyHints)
   }
 }

@@ -8,25 +8,27 @@ import TerminalUI
 /// Asks for the sides of a partition on the notice line. It proposes to cut off the leader with a minority.
 struct PartitionOverlay: Component {
   static let place: String = "the partition prompt"
-  static let allOffers: [KeyOffer] = [
-    KeyOffer(fixed: "Enter", label: "split"), KeyOffer(fixed: "1-9", label: "choose a side's nodes"),
-    KeyOffer(fixed: "|", label: "next side"),
-    KeyOffer(fixed: "Esc", label: "cancel"),
+  static let allKeyHints: [KeyHintSpec] = [
+    KeyHintSpec(fixed: "Enter", label: "split"), KeyHintSpec(fixed: "1-9", label: "choose a side's nodes"),
+    KeyHintSpec(fixed: "|", label: "next side"),
+    KeyHintSpec(fixed: "Esc", label: "cancel"),
   ]
   static let opener: Opener = Opener(
     [.character("|")], .partition, .network, "partition",
     "Partition the network. Enter cuts off the leader with a minority; node numbers choose the sides."
-  ) { scene in scene.run.nodeIDs.count < 2 ? [.problem("A cluster of one node cannot be partitioned.")] : [.open(PartitionOverlay(scene))] }
+  ) { context in
+    context.run.nodeIDs.count < 2 ? [.problem("A cluster of one node cannot be partitioned.")] : [.open(PartitionOverlay(context))]
+  }
 
   private let nodes: [NodeID]
   private let proposal: [NodeID]
   /// The sides that were typed. The nodes that are in none of them form the last side.
   private var typed: [[NodeID]] = [[]]
 
-  private init(_ scene: Scene) {
-    nodes = scene.run.nodeIDs
-    let first: NodeID = scene.cluster.leader ?? scene.selectedNode
-    let voters: [NodeID] = scene.run.membership.voters
+  private init(_ context: RenderContext) {
+    nodes = context.run.nodeIDs
+    let first: NodeID = context.cluster.leader ?? context.selectedNode
+    let voters: [NodeID] = context.run.membership.voters
     proposal = ([first] + voters.filter { $0 != first }).prefix(max((voters.count - 1) / 2, 1)).sorted()
   }
 
@@ -38,10 +40,10 @@ struct PartitionOverlay: Component {
     return (chosen + [nodes.filter { !chosen.joined().contains($0) }]).filter { !$0.isEmpty }
   }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     switch press.key {
     case .escape: return [.close]
-    case .enter: return [.close] + orders(scene)
+    case .enter: return [.close] + screenActions(context)
     case .backspace: if typed[typed.count - 1].popLast() == nil && typed.count > 1 { typed.removeLast() }
     case .character("|"): if typed.last?.isEmpty == false { typed.append([]) }
     default:
@@ -53,20 +55,20 @@ struct PartitionOverlay: Component {
     return []
   }
 
-  private func orders(_ scene: Scene) -> [Order] {
+  private func screenActions(_ context: RenderContext) -> [ScreenAction] {
     let sides: [[NodeID]] = sides
     guard sides.count > 1 else { return [.problem("A partition needs at least two sides.")] }
     // The new partition replaces an earlier one, so links inside a side are healed first.
-    let inside: [Link] = scene.run.cluster.network.cutLinks.filter { link in
+    let inside: [Link] = context.run.cluster.network.cutLinks.filter { link in
       sides.contains { $0.contains(link.from) && $0.contains(link.to) }
     }
     let line: String = "partition " + sides.map { $0.map(\.description).joined(separator: " ") }.joined(separator: " | ")
-    return (inside.isEmpty ? [] : [.act(.mend(inside))]) + [.line(line)]
+    return (inside.isEmpty ? [] : [.apply(.mend(inside))]) + [.line(line)]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    let line: Rect = scene.layout?.notice ?? rect.row(rect.height - 2)
-    let text: String = sides.map { $0.map(scene.cluster.name).joined(separator: " ") }.joined(separator: " | ")
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let line: Rect = context.layout?.notice ?? rect.row(rect.height - 2)
+    let text: String = sides.map { $0.map(context.cluster.name).joined(separator: " ") }.joined(separator: " | ")
     canvas.buffer.fill(line)
     canvas.write(StyledText(" Partition into ", .prompt) + StyledText(" \(text) ", .linkCut, [.bold, .reverse]), row: 0, in: line)
   }

@@ -6,7 +6,7 @@ import TerminalUI
 /// A text prompt at the bottom of the screen. Command completions appear above it.
 struct PromptOverlay: Component {
   static let place = "a question"
-  static let allOffers: [KeyOffer] = []
+  static let allKeyHints: [KeyHintSpec] = []
 
   enum Kind: Hashable, Sendable {
     /// A value to propose at a node.
@@ -41,9 +41,10 @@ struct PromptOverlay: Component {
   var isTyping: Bool { true }
   var backdrop: Backdrop { kind == .command ? .dimmed : .visible }
 
-  var offers: [KeyOffer] {
-    let ends = [KeyOffer(fixed: "Enter", label: submitLabel), KeyOffer(fixed: "Esc", label: "close")]
-    return kind == .command ? [ends[0], KeyOffer(fixed: "Tab", label: "complete"), KeyOffer(fixed: "↑", label: "history"), ends[1]] : ends
+  var keyHints: [KeyHintSpec] {
+    let ends = [KeyHintSpec(fixed: "Enter", label: submitLabel), KeyHintSpec(fixed: "Esc", label: "close")]
+    return kind == .command
+      ? [ends[0], KeyHintSpec(fixed: "Tab", label: "complete"), KeyHintSpec(fixed: "↑", label: "history"), ends[1]] : ends
   }
 
   private var submitLabel: String {
@@ -69,9 +70,9 @@ struct PromptOverlay: Component {
     kind == .command ? completer(editor.textBeforeCursor, run) : []
   }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if press.key == .tab {
-      if let best = completions(in: scene.run).first { editor.replace(with: best.text) }
+      if let best = completions(in: context.run).first { editor.replace(with: best.text) }
       return []
     }
     if case .paste(let text) = press.key, kind == .command, let question = question(pasted: text) { return [.close, .open(question)] }
@@ -94,27 +95,27 @@ struct PromptOverlay: Component {
     return ConfirmationOverlay("Run \(lines.count) pasted lines?", shown + more, yes: "run", [.lines(lines)])
   }
 
-  private func submit() -> [Order] {
+  private func submit() -> [ScreenAction] {
     let answer = editor.text.isEmpty ? suggestion : editor.text
     switch kind {
-    case .propose(let node): return [.act(.propose(node: node, value: answer))]
-    case .read(let node): return [.act(.read(node: node, key: answer))]
+    case .propose(let node): return [.apply(.propose(node: node, value: answer))]
+    case .read(let node): return [.apply(.read(node: node, key: answer))]
     case .search: return [.search(answer)]
     case .command: return answer.isEmpty ? [] : [.remember(answer), .line(answer)]
     }
   }
 
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
-    let completions = completions(in: scene.run)
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    let completions = completions(in: context.run)
     if case .choice(let number) = target, completions.indices.contains(number) { editor.replace(with: completions[number].text) }
     return []
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    let line = scene.layout?.notice ?? rect.row(rect.height - 2)
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let line = context.layout?.notice ?? rect.row(rect.height - 2)
     canvas.buffer.fill(line)
     editor.draw(prompt: " " + label, suggestion: suggestion, in: line, glyphs: canvas.glyphs, on: &canvas.buffer)
-    let completions = completions(in: scene.run).prefix(Self.completionCountMax)
+    let completions = completions(in: context.run).prefix(Self.completionCountMax)
     guard !completions.isEmpty else { return }
     let height = min(completions.count, max(line.y - 2, 0))
     let room = Rect(x: 0, y: line.y - height - 1, width: min(rect.width, 90), height: height + 1)
@@ -125,6 +126,6 @@ struct PromptOverlay: Component {
       canvas.write(text, row: row, in: room)
       canvas.hit(room.row(row), .choice(row))
     }
-    canvas.writeHints([KeyOffer(fixed: "Tab", label: "complete")], row: height, in: room.columns(1))
+    canvas.writeHints([KeyHintSpec(fixed: "Tab", label: "complete")], row: height, in: room.columns(1))
   }
 }

@@ -7,14 +7,16 @@ protocol ReadingComponent: Component {
   var scrolling: Scrolling { get set }
   func title(_ glyphs: GlyphSet) -> String
   /// The text, wrapped to `width`.
-  func lines(width: Int, _ scene: Scene) -> [StyledText]
+  func lines(width: Int, _ context: RenderContext) -> [StyledText]
 }
 
 extension ReadingComponent {
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? { scrolling.handle(press.action) ? [] : press.closing }
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    scrolling.handle(press.action) ? [] : press.closing
+  }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let width = min(Self.width, rect.width)
-    canvas.text(title(canvas.glyphs), lines(width: max(width - 4, 1), scene), from: &scrolling.line, width: width, offers)
+    canvas.text(title(canvas.glyphs), lines(width: max(width - 4, 1), context), from: &scrolling.line, width: width, keyHints)
   }
 }

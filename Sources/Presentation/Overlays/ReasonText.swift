@@ -13,8 +13,8 @@ struct ReasonText {
   }
 
   /// Wraps lines, giving each resulting row the click target of its original line.
-  func wrap(_ lines: [StyledText], _ targets: [Hit.Target?]) -> (lines: [StyledText], targets: [Hit.Target?]) {
-    var result: (lines: [StyledText], targets: [Hit.Target?]) = ([], [])
+  func wrap(_ lines: [StyledText], _ targets: [HitArea.Target?]) -> (lines: [StyledText], targets: [HitArea.Target?]) {
+    var result: (lines: [StyledText], targets: [HitArea.Target?]) = ([], [])
     for (position, line) in lines.enumerated() {
       let parts = wrap(line)
       result.lines += parts

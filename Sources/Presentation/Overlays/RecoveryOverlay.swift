@@ -7,18 +7,19 @@ import TerminalUI
 struct RecoveryOverlay: Component {
   static let place = "the recovery view"
   let backdrop: Backdrop = .logs
-  static let allOffers =
+  static let allKeyHints =
     [
-      KeyOffer(.columnLeft, .columnRight, label: "elections"), KeyOffer.rows("scroll"), KeyOffer(fixed: "1-9", label: "go to a vote"),
-      KeyOffer(.choose, label: "go to the end"),
-    ] + KeyOffer.close(opener: .recovery)
+      KeyHintSpec(.columnLeft, .columnRight, label: "elections"), KeyHintSpec.rows("scroll"),
+      KeyHintSpec(fixed: "1-9", label: "go to a vote"),
+      KeyHintSpec(.choose, label: "go to the end"),
+    ] + KeyHintSpec.close(opener: .recovery)
   static let opener = Opener(
     [.character("R")], .recovery, .view, "recovery", "Show recovery: what the voters in an election reported for each index."
-  ) { scene in
-    if let refusal = scene.refusal(of: .recovery) { return refusal }
-    let count = scene.run.recoveries.count
+  ) { context in
+    if let refusal = context.refusal(of: .recovery) { return refusal }
+    let count = context.run.recoveries.count
     guard count > 0 else {
-      return [.problem("No election yet. Press \(scene.keys.name(of: .campaign)) to start one at the selected node.")]
+      return [.problem("No election yet. Press \(context.keys.name(of: .campaign)) to start one at the selected node.")]
     }
     return [.open(RecoveryOverlay(election: count - 1))]
   }
@@ -29,11 +30,11 @@ struct RecoveryOverlay: Component {
   /// - Parameter election: The election's zero-based position in the run.
   private init(election: Int) { self.election = election }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
-    let recoveries = scene.run.recoveries
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    let recoveries = context.run.recoveries
     guard recoveries.indices.contains(election) else { return press.closing }
     if scrolling.handle(press.action) { return [] }
-    if let digit = press.digit { return Self.go(toAnswerOf: NodeID(digit), in: recoveries[election], scene.keys) }
+    if let digit = press.digit { return Self.go(toAnswerOf: NodeID(digit), in: recoveries[election], context.keys) }
     switch press.action {
     case .columnLeft: self = RecoveryOverlay(election: max(election - 1, 0))
     case .columnRight: self = RecoveryOverlay(election: min(election + 1, recoveries.count - 1))
@@ -44,27 +45,27 @@ struct RecoveryOverlay: Component {
   }
 
   /// Goes to the event in which a voter's response reached the candidate.
-  private static func go(toAnswerOf voter: NodeID, in report: RecoveryReport, _ keys: KeyMap) -> [Order] {
+  private static func go(toAnswerOf voter: NodeID, in report: RecoveryReport, _ keys: KeyMap) -> [ScreenAction] {
     let event = report.grants.first { $0.voter == voter }?.event ?? report.refusals.first { $0.voter == voter }?.event
     guard let event else { return [.problem("S\(voter) did not respond in this election.")] }
     let answer = "This is S\(voter)'s response in term \(report.term)."
     let next = "Press \(keys.name(of: .why)) to see why, or \(keys.name(of: .recovery)) to go back."
-    return [.close, .seek(event), .say(Notice(text: "\(answer) \(next)", kind: .information))]
+    return [.close, .seek(event), .showNotice(Notice(text: "\(answer) \(next)", kind: .information))]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let width = min(92, rect.width)
-    let recoveries = scene.run.recoveries
+    let recoveries = context.run.recoveries
     canvas.text(
       "Recovery \(canvas.glyphs.middleDot) election \(election + 1) of \(max(recoveries.count, election + 1))",
-      lines(recoveries, scene, canvas.glyphs).flatMap {
+      lines(recoveries, context, canvas.glyphs).flatMap {
         $0.isEmpty ? [$0] : canvas.glyphs.show($0).wrapped(toColumns: max(width - 4, 1), hangingIndent: 4)
-      }, from: &scrolling.line, width: width, offers)
+      }, from: &scrolling.line, width: width, keyHints)
   }
 
-  private func lines(_ recoveries: [RecoveryReport], _ scene: Scene, _ glyphs: GlyphSet) -> [StyledText] {
+  private func lines(_ recoveries: [RecoveryReport], _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
     guard !recoveries.isEmpty else {
-      return [StyledText("No election yet. Press \(scene.keys.name(of: .campaign)) to start one at the selected node.", .dim)]
+      return [StyledText("No election yet. Press \(context.keys.name(of: .campaign)) to start one at the selected node.", .dim)]
     }
     let report = recoveries[min(max(election, 0), recoveries.count - 1)]
     var lines = [StyledText(report.headline, .title, .bold), StyledText()]
@@ -78,7 +79,7 @@ struct RecoveryOverlay: Component {
         StyledText(),
         StyledText(
           "To see a recovery, crash the leader right after a fast commit, :drop all its messages, and start an election. "
-            + "The scenario leader-dies-after-fast-commit shows this. Press \(scene.keys.name(of: .gallery)) to find it in the gallery.",
+            + "The scenario leader-dies-after-fast-commit shows this. Press \(context.keys.name(of: .gallery)) to find it in the gallery.",
           .explanation),
       ]
     }

@@ -3,7 +3,7 @@ import TerminalUI
 /// Shows a token that opens the same state in another terminal. It spans the full width, so that a mouse selection includes no borders.
 struct ShareOverlay: Component {
   static let place = "the share dialog"
-  static let allOffers = KeyOffer.reading()
+  static let allKeyHints = KeyHintSpec.reading()
 
   private static let help =
     "This command opens the same state in another terminal. It has been copied to the clipboard, if your terminal allows that. "
@@ -12,13 +12,15 @@ struct ShareOverlay: Component {
   let line: String
   var scrolling = Scrolling()
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? { scrolling.handle(press.action) ? [] : press.closing }
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    scrolling.handle(press.action) ? [] : press.closing
+  }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let (width, bytes) = (max(rect.width, 1), Array(line.utf8))
     let token = stride(from: 0, to: bytes.count, by: width).map { StyledText(String(decoding: bytes[$0...].prefix(width), as: UTF8.self)) }
     let lines = StyledText(Self.help, .explanation).wrapped(toColumns: width) + [StyledText()] + token
-    let inside = canvas.box("Share", offers, width: rect.width, height: min(lines.count + 2, rect.height - 2))
+    let inside = canvas.box("Share", keyHints, width: rect.width, height: min(lines.count + 2, rect.height - 2))
     let room = Rect(x: rect.x, y: inside.y, width: rect.width, height: inside.height)
     canvas.buffer.fill(room)
     scrolling.line = min(scrolling.line, max(lines.count - room.height, 0))

@@ -3,7 +3,7 @@ import TerminalUI
 /// Shows plain text, such as the description of a rule.
 struct TextOverlay: ReadingComponent {
   static let place = "a text dialog"
-  static let allOffers = KeyOffer.reading()
+  static let allKeyHints = KeyHintSpec.reading()
   static let width = 80
 
   let title: String
@@ -17,9 +17,9 @@ struct TextOverlay: ReadingComponent {
 
   func title(_ glyphs: GlyphSet) -> String { title }
 
-  func lines(width: Int, _ scene: Scene) -> [StyledText] {
+  func lines(width: Int, _ context: RenderContext) -> [StyledText] {
     text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { part in
-      part.isEmpty ? [StyledText()] : scene.glyphs.show(StyledText(String(part))).wrapped(toColumns: width)
+      part.isEmpty ? [StyledText()] : context.glyphs.show(StyledText(String(part))).wrapped(toColumns: width)
     }
   }
 }

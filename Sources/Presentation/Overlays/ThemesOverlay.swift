@@ -3,7 +3,8 @@ import TerminalUI
 /// Lists the themes and applies each one as the cursor moves to it.
 struct ThemesOverlay: ListComponent {
   static let place = "the list of themes"
-  static let allOffers = [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "select")] + KeyOffer.close(opener: .theme)
+  static let allKeyHints =
+    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "select")] + KeyHintSpec.close(opener: .theme)
 
   let names: [String]
   var cursor: ListCursor
@@ -13,11 +14,11 @@ struct ThemesOverlay: ListComponent {
     cursor = ListCursor(selected: names.firstIndex(of: current) ?? 0)
   }
 
-  func count(_ scene: Scene) -> Int { names.count }
-  func point(at row: Int) -> [Order] { [.ask(.theme(names[row]))] }
-  func take(_ row: Int, _ scene: Scene) -> [Order] { [] }
+  func count(_ context: RenderContext) -> Int { names.count }
+  func point(at row: Int) -> [ScreenAction] { [.ask(.theme(names[row]))] }
+  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [] }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    canvas.choice("Theme", names.map { StyledText($0) }, cursor, offers)
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    canvas.choice("Theme", names.map { StyledText($0) }, cursor, keyHints)
   }
 }

@@ -7,43 +7,43 @@ import TerminalUI
 struct WhyNotOverlay: Component {
   static let place = "what is missing"
   let backdrop: Backdrop = .logs
-  static let allOffers =
-    [KeyOffer(.nextPane, label: "subjects"), KeyOffer(.choose, label: "do it"), KeyOffer(.pageDown, label: "scroll")]
-    + KeyOffer.close(opener: .whyNot)
+  static let allKeyHints =
+    [KeyHintSpec(.nextPane, label: "subjects"), KeyHintSpec(.choose, label: "do it"), KeyHintSpec(.pageDown, label: "scroll")]
+    + KeyHintSpec.close(opener: .whyNot)
     + [
-      KeyOffer(.rowDown, .rowUp, .columnLeft, .columnRight, .previousPane, label: "subjects", place: .help),
-      KeyOffer(.pageUp, label: "scroll up", place: .help),
+      KeyHintSpec(.rowDown, .rowUp, .columnLeft, .columnRight, .previousPane, label: "subjects", place: .help),
+      KeyHintSpec(.pageUp, label: "scroll up", place: .help),
     ]
   static let opener = Opener(
     [.character("W")], .whyNot, .view, "why not", "What is missing: for an index to commit, a node to be elected, the fast track to open."
-  ) { scene in scene.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(scene))] }
+  ) { context in context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(context))] }
 
   private let subjects: [WhyNot]
   private var selected = 0
   private var scrolling = Scrolling()
 
-  private init(_ scene: Scene) { subjects = scene.run.openQuestions(about: scene.selectedNode).map(scene.run.whyNot) }
+  private init(_ context: RenderContext) { subjects = context.run.openQuestions(about: context.selectedNode).map(context.run.whyNot) }
 
-  var offers: [KeyOffer] { Self.allOffers.filter { $0.actions != [.choose] || !subjects[selected].ways.isEmpty } }
+  var keyHints: [KeyHintSpec] { Self.allKeyHints.filter { $0.actions != [.choose] || !subjects[selected].ways.isEmpty } }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if scrolling.turnPage(press.action) { return [] }
     scrolling = Scrolling()
     switch press.action {
     case .nextPane, .columnRight, .rowDown: selected = (selected + 1) % subjects.count
     case .previousPane, .columnLeft, .rowUp: selected = (selected + subjects.count - 1) % subjects.count
-    case .choose: return subjects[selected].ways.first.map { [.close, .carryOut($0, opening: subjects[selected].opening)] }
-    default: return scene.keys.keys(of: .choose).contains(press.key) ? [.problem(subjects[selected].noWay)] : press.closing
+    case .choose: return subjects[selected].ways.first.map { [.close, .applySolution($0, opening: subjects[selected].opening)] }
+    default: return context.keys.keys(of: .choose).contains(press.key) ? [.problem(subjects[selected].noWay)] : press.closing
     }
     return []
   }
 
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     if case .choice(let row) = target { selected = min(row, subjects.count - 1) }
     return []
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let width = min(92, rect.width)
     let subject = subjects[selected]
     var tabs = StyledText()
@@ -53,10 +53,10 @@ struct WhyNotOverlay: Component {
     var lines = [tabs, StyledText(), StyledText(subject.headline, .title, .bold)]
     lines += subject.needs.map { StyledText("  \($0.text)", $0.short == 0 ? .reached : .shortfall) }
     lines += subject.obstacles.map { StyledText("  \(nodeName($0.node))  ", .text, .bold) + StyledText($0.text, .text) }
-    if !subject.hasHappened && !subject.isOutOfQuestion { lines += [StyledText()] + Self.wayLines(subject, canvas.glyphs) }
+    if !subject.hasHappened && !subject.isOutOfQuestion { lines += [StyledText()] + Self.solutionLines(subject, canvas.glyphs) }
     if let rule = subject.rule { lines += [StyledText(), StyledText(rule.citation, .explanation)] }
     let wrapped = lines.flatMap(ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap)
-    canvas.text(subject.hasHappened ? "It has happened" : "Why not yet", wrapped, from: &scrolling.line, width: width, offers)
+    canvas.text(subject.hasHappened ? "It has happened" : "Why not yet", wrapped, from: &scrolling.line, width: width, keyHints)
     // The tabs are clicked only while they are in sight.
     if scrolling.line > 0 { return }
     hitTabs(in: canvas.dock ?? rect.centered(Size(width: width, height: min(wrapped.count + 2, rect.height - 2))), on: &canvas)
@@ -72,7 +72,7 @@ struct WhyNotOverlay: Component {
     }
   }
 
-  private static func wayLines(_ subject: WhyNot, _ glyphs: GlyphSet) -> [StyledText] {
+  private static func solutionLines(_ subject: WhyNot, _ glyphs: GlyphSet) -> [StyledText] {
     if subject.ways.isEmpty { return [StyledText(subject.noWay, .warning)] }
     var lines = [StyledText(subject.waysTitle, .dim)]
     let texts = subject.wayTexts

@@ -7,13 +7,13 @@ import TerminalUI
 struct WhyOverlay: Component {
   static let place = "the explanation"
   let backdrop: Backdrop = .logs
-  static let allOffers =
+  static let allKeyHints =
     [
-      KeyOffer.rows("lines"), KeyOffer(.pageDown, label: "scroll"), KeyOffer(.choose, label: "or 1-9 go to cause"),
-    ] + KeyOffer.close(opener: .why) + [KeyOffer(.pageUp, label: "scroll up", place: .help)]
+      KeyHintSpec.rows("lines"), KeyHintSpec(.pageDown, label: "scroll"), KeyHintSpec(.choose, label: "or 1-9 go to cause"),
+    ] + KeyHintSpec.close(opener: .why) + [KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
   static let opener = Opener(
     [.character("w")], .why, .view, "why", "Explain this event: its rule, the numbers behind it and its causes."
-  ) { scene in open(at: scene.run.cursor, scene.run, scene.keys) }
+  ) { context in open(at: context.run.cursor, context.run, context.keys) }
 
   private let whys: [Why]
   private var selected: Int
@@ -23,53 +23,53 @@ struct WhyOverlay: Component {
   private init?(event: Int, of run: Run) {
     whys = run.lines(of: event).compactMap { run.explainWhy(event: $0.event, part: $0.part) }
     if whys.isEmpty { return nil }
-    let telling = run.mainLine(of: event)?.part
-    selected = whys.firstIndex { $0.part == telling } ?? whys.count - 1
+    let mainLine = run.mainLine(of: event)?.part
+    selected = whys.firstIndex { $0.part == mainLine } ?? whys.count - 1
   }
 
-  static func open(at event: Int, _ run: Run, _ keys: KeyMap) -> [Order] {
+  static func open(at event: Int, _ run: Run, _ keys: KeyMap) -> [ScreenAction] {
     guard let overlay = WhyOverlay(event: event, of: run) else {
       return [.problem("This is the start of the run. Press \(keys.name(of: .forward)) to step forward.")]
     }
     return [.open(overlay)]
   }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if scrolling.turnPage(press.action) { return [] }
     scrolling = Scrolling()
-    if let digit = press.digit { return jump(toCause: digit, scene) }
+    if let digit = press.digit { return jump(toCause: digit, context) }
     switch press.action {
     case .rowDown: selected = min(selected + 1, whys.count - 1)
     case .rowUp: selected = max(selected - 1, 0)
-    case .choose: return jump(toCause: whys[selected].causes.count, scene)
+    case .choose: return jump(toCause: whys[selected].causes.count, context)
     default: return press.closing
     }
     return []
   }
 
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     if case .choice(let row) = target { selected = min(row, whys.count - 1) }
     return []
   }
 
   /// Goes to a cause and explains it, so that pressing Enter repeatedly leads back to the root cause.
-  private func jump(toCause number: Int, _ scene: Scene) -> [Order] {
+  private func jump(toCause number: Int, _ context: RenderContext) -> [ScreenAction] {
     guard number > 0, number <= whys[selected].causes.count else { return [] }
     let event = whys[selected].causes[number - 1].event
-    return [.seek(event), .close] + Self.open(at: event, scene.run, scene.keys)
+    return [.seek(event), .close] + Self.open(at: event, context.run, context.keys)
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let width = min(92, rect.width)
     let why = whys[selected]
     var lines = whys.indices.map { heading($0, canvas.glyphs) } + [StyledText()] + Self.lines(why)
     // The causes come last, followed only by the citation.
     let firstCause = lines.count - why.causes.count - (why.citation == nil ? 0 : 2)
-    var targets: [Hit.Target?] = whys.indices.map { .choice($0) }
-    targets += [Hit.Target?](repeating: nil, count: max(firstCause - targets.count, 0))
+    var targets: [HitArea.Target?] = whys.indices.map { .choice($0) }
+    targets += [HitArea.Target?](repeating: nil, count: max(firstCause - targets.count, 0))
     targets += why.causes.indices.map { $0 < 9 ? .key(.character(Character("\($0 + 1)"))) : nil }
     (lines, targets) = ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap(lines, targets)
-    canvas.text("Why, event \(why.event)", lines, from: &scrolling.line, width: width, offers, targets: targets)
+    canvas.text("Why, event \(why.event)", lines, from: &scrolling.line, width: width, keyHints, targets: targets)
   }
 
   private func heading(_ position: Int, _ glyphs: GlyphSet) -> StyledText {

@@ -31,10 +31,10 @@ struct EventText {
   }
 
   /// The event's most important line.
-  var telling: EventLine? { run.mainLine(of: event) }
+  var mainLine: EventLine? { run.mainLine(of: event) }
 
   /// The protocol rule that explains the event, if any.
-  var rule: Rule? { telling?.rule ?? run.lines(of: event).last { $0.rule != nil }?.rule }
+  var rule: Rule? { mainLine?.rule ?? run.lines(of: event).last { $0.rule != nil }?.rule }
 
   /// The rule's full citation, or just its name if the citation needs more than `linesMax` lines.
   func citationLines(width: Int, linesMax: Int = 2) -> [StyledText] {

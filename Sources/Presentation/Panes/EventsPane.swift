@@ -7,49 +7,49 @@ import TerminalUI
 /// Lists the events and their reasons, newest last, with the rule for the newest one below.
 struct EventsPane: Component, Hashable {
   static let place = "the Events pane"
-  static let sees: Scene.Aspects = []
-  static let allOffers = [KeyOffer.rows("events", place: .help).asInTable]
+  static let sees: RenderContext.Aspects = []
+  static let allKeyHints = [KeyHintSpec.rows("events", place: .help).asInTable]
 
   /// How many events the list is scrolled back.
   private var back = 0
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let steps = press.count ?? 1
     switch press.action {
     case .rowDown: back -= steps
     case .rowUp: back += steps
     default: return nil
     }
-    back = min(max(back, 0), max(scene.cursor - 1, 0))
+    back = min(max(back, 0), max(context.cursor - 1, 0))
     return []
   }
 
   mutating func showNewest() { back = 0 }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    let room = canvas.panel(.events, StyledText("Events", .title, .bold), isFocused: scene.isFocused, in: rect)
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let room = canvas.panel(.events, StyledText("Events", .title, .bold), isFocused: context.isFocused, in: rect)
     guard room.height > 0 else { return }
-    if let trace = scene.trace { return draw(lines(of: trace, count: room.height), isFocused: scene.isFocused, in: room, on: &canvas) }
+    if let trace = context.trace { return draw(lines(of: trace, count: room.height), isFocused: context.isFocused, in: room, on: &canvas) }
     let text = EventText(
-      run: scene.run, event: max(scene.run.cursor - back, 0), title: scene.title, keys: scene.keys, glyphs: canvas.glyphs)
-    let hasRule = scene.layout?.kind != .compact && room.height >= 6
+      run: context.run, event: max(context.run.cursor - back, 0), title: context.title, keys: context.keys, glyphs: canvas.glyphs)
+    let hasRule = context.layout?.kind != .compact && room.height >= 6
     let citation = hasRule ? text.citationLines(width: room.width, linesMax: room.height < 9 ? 1 : 2) : []
     let listRoom = room.rows(0, count: room.height - (citation.isEmpty ? 0 : citation.count + 1))
-    drawLines(text, in: listRoom, on: &canvas, scene)
+    drawLines(text, in: listRoom, on: &canvas, context)
     for (position, line) in citation.enumerated() { canvas.write(line, row: room.height - citation.count + position, in: room) }
   }
 
-  private func drawLines(_ text: EventText, in room: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    let live = back == 0 ? scene.liveLines?.suffix(room.height) : nil
-    let lines = live.map { Array($0) } ?? scene.run.lines(endingAt: text.event, countMax: room.height)
+  private func drawLines(_ text: EventText, in room: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let live = back == 0 ? context.liveLines?.suffix(room.height) : nil
+    let lines = live.map { Array($0) } ?? context.run.lines(endingAt: text.event, countMax: room.height)
     if lines.isEmpty {
       for (row, line) in text.startLines(width: room.width).enumerated() { canvas.write(line, row: row, in: room) }
       return
     }
-    draw(lines.map { ($0.event, text.text(of: $0)) }, isFocused: scene.isFocused, in: room, on: &canvas)
+    draw(lines.map { ($0.event, text.text(of: $0)) }, isFocused: context.isFocused, in: room, on: &canvas)
   }
 
-  private func lines(of trace: Scene.Trace, count: Int) -> [(event: Int, text: StyledText)] {
+  private func lines(of trace: RenderContext.Trace, count: Int) -> [(event: Int, text: StyledText)] {
     let last: Int = trace.step - back
     let nameWidth: Int = trace.view.nodes.map(\.name.columns).max() ?? 0
     return stride(from: max(last - count + 1, 1), through: last, by: 1).map { (step: Int) -> (Int, StyledText) in

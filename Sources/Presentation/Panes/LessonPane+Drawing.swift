@@ -4,44 +4,46 @@ import RaftSimulation
 import TerminalUI
 
 extension LessonPane {
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     guard let stop else { return }
-    isAway = isAway(scene.run)
+    isAway = isAway(context.run)
     let note = StyledText("\(position + 1) of \(stops.count)", .dim)
     let title = StyledText("\(title) \(canvas.glyphs.middleDot) \(stop.title)", .title, .bold)
-    let room = canvas.panel(.lesson, title, note: note, isFocused: scene.isFocused, in: rect)
+    let room = canvas.panel(.lesson, title, note: note, isFocused: context.isFocused, in: rect)
     guard room.height > 1 else { return }
-    let lines = lines(stop, width: max(room.width, 1), scene, canvas.glyphs)
+    let lines = lines(stop, width: max(room.width, 1), context, canvas.glyphs)
     // The footer has the same keys, so a small terminal gives the row to the text.
-    let hasHints: Bool = scene.layout?.kind != .compact
+    let hasHints: Bool = context.layout?.kind != .compact
     let textRoom = room.rows(0, count: room.height - (hasHints ? 1 : 0))
     let first = min(scrolling.line, max(lines.count - textRoom.height, 0))
     for (row, line) in lines.dropFirst(first).prefix(textRoom.height).enumerated() { canvas.write(line, row: row, in: textRoom) }
     // The text describes a moment that has passed.
-    if scene.isReadingOn { canvas.buffer.restyle(textRoom) { $0 = Style(.dim, on: $0.surface) } }
+    if context.isReadingOn { canvas.buffer.restyle(textRoom) { $0 = Style(.dim, on: $0.surface) } }
     canvas.drawMore(first: first, count: lines.count, beside: textRoom)
     let end = first + textRoom.height
     nextPage = end < lines.count ? max(end - 1, first + 1) : nil
-    if hasHints { drawHints(in: room.row(room.height - 1), scene, on: &canvas) }
+    if hasHints { drawHints(in: room.row(room.height - 1), context, on: &canvas) }
     hitOptions(stop, lineCount: lines.count, first: first, in: textRoom, on: &canvas)
   }
 
   /// The rows that the whole page needs in a frame of this width.
-  func height(width: Int, _ scene: Scene) -> Int { stop.map { lines($0, width: max(width - 4, 1), scene, scene.glyphs).count + 2 } ?? 0 }
+  func height(width: Int, _ context: RenderContext) -> Int {
+    stop.map { lines($0, width: max(width - 4, 1), context, context.glyphs).count + 2 } ?? 0
+  }
 
-  private func drawHints(in rect: Rect, _ scene: Scene, on canvas: inout Canvas) {
-    guard scene.isFocused else {
-      canvas.writeHints([KeyOffer(.nextPane, label: "return to the lesson")], row: 0, in: rect)
+  private func drawHints(in rect: Rect, _ context: RenderContext, on canvas: inout Canvas) {
+    guard context.isFocused else {
+      canvas.writeHints([KeyHintSpec(.nextPane, label: "return to the lesson")], row: 0, in: rect)
       return
     }
-    if scene.isReadingOn {
-      canvas.writeHints([KeyOffer(.choose, label: "skip ahead")], row: 0, in: rect)
+    if context.isReadingOn {
+      canvas.writeHints([KeyHintSpec(.choose, label: "skip ahead")], row: 0, in: rect)
       return
     }
-    canvas.writeHints(offers, keyStyle: Style(.text, .bold), row: 0, in: rect)
+    canvas.writeHints(keyHints, keyStyle: Style(.text, .bold), row: 0, in: rect)
     if isAway { return }
     let more = StyledText("   other keys: free play", .dim)
-    let columns = canvas.hints(offers).map(\.text).joined(separator: "   ").columns
+    let columns = canvas.hints(keyHints).map(\.text).joined(separator: "   ").columns
     if columns + more.columns <= rect.width { canvas.write(more, row: 0, column: columns, in: rect) }
   }
 
@@ -54,14 +56,14 @@ extension LessonPane {
     }
   }
 
-  private func lines(_ stop: LessonStop, width: Int, _ scene: Scene, _ glyphs: GlyphSet) -> [StyledText] {
+  private func lines(_ stop: LessonStop, width: Int, _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
     var lines = revealed.map { Self.verdict($0.question, $0.chosen, glyphs) } ?? []
     lines += stop.paragraphs.flatMap { $0.sets.map(Self.picture) ?? [Self.text(of: $0)] }
     if let question = stop.question {
       lines.append(StyledText(question.text, .title, .bold))
       if question.isPointedAt {
         lines.append(
-          StyledText("  \(glyphs.pointer) ", .title, .bold) + StyledText("your answer: \(nodeName(scene.selectedNode))", .text)
+          StyledText("  \(glyphs.pointer) ", .title, .bold) + StyledText("your answer: \(nodeName(context.selectedNode))", .text)
             + StyledText("   (select a node to change it)", .dim))
       } else {
         for (number, option) in question.options.enumerated() {

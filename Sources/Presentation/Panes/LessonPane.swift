@@ -7,13 +7,13 @@ import TerminalUI
 /// A lesson's text, shown beside its cluster. Checked claims are highlighted.
 struct LessonPane: Component, Hashable {
   static let place = "a lesson"
-  static let allOffers = [
-    KeyOffer(.choose, label: "continue", help: "Play the events up to the next page. Press it again to skip them."),
-    KeyOffer(.forward, label: "one event"), KeyOffer(.back, label: "back"), KeyOffer.rows("scroll", place: .bar),
-    KeyOffer(.nextMilestone, label: "next page", place: .help),
-    KeyOffer(.previousMilestone, label: "previous page", place: .help),
-    KeyOffer(.playPause, label: "play or pause", place: .help), KeyOffer(.start, label: "first page", place: .help),
-    KeyOffer(.end, label: "last page", place: .help),
+  static let allKeyHints = [
+    KeyHintSpec(.choose, label: "continue", help: "Play the events up to the next page. Press it again to skip them."),
+    KeyHintSpec(.forward, label: "one event"), KeyHintSpec(.back, label: "back"), KeyHintSpec.rows("scroll", place: .bar),
+    KeyHintSpec(.nextMilestone, label: "next page", place: .help),
+    KeyHintSpec(.previousMilestone, label: "previous page", place: .help),
+    KeyHintSpec(.playPause, label: "play or pause", place: .help), KeyHintSpec(.start, label: "first page", place: .help),
+    KeyHintSpec(.end, label: "last page", place: .help),
   ]
 
   let title: String
@@ -69,26 +69,26 @@ struct LessonPane: Component, Hashable {
     stop?.question != nil && answers[position] == nil && run.branch == 0 && run.cursor == stop?.event
   }
 
-  var offers: [KeyOffer] {
-    if isAway { return [KeyOffer(.choose, label: "back to the lesson; your changes are kept as a branch")] }
-    var offers = Self.allOffers
-    if !scrolls, let rows = offers.firstIndex(where: { $0.actions.contains(.rowDown) }) {
-      offers[rows].label = "node"
-      offers[rows].help = "select a node"
+  var keyHints: [KeyHintSpec] {
+    if isAway { return [KeyHintSpec(.choose, label: "back to the lesson; your changes are kept as a branch")] }
+    var keyHints = Self.allKeyHints
+    if !scrolls, let rows = keyHints.firstIndex(where: { $0.actions.contains(.rowDown) }) {
+      keyHints[rows].label = "node"
+      keyHints[rows].help = "select a node"
     }
     if let question = stop?.question {
-      let way = question.isPointedAt ? KeyOffer.rows("select a node") : KeyOffer(fixed: Self.letters(of: question), label: "answer")
+      let way = question.isPointedAt ? KeyHintSpec.rows("select a node") : KeyHintSpec(fixed: Self.letters(of: question), label: "answer")
       if question.isPointedAt {
-        offers.removeAll { $0.actions.contains(.rowDown) }
-        offers[0].label = "answer"
+        keyHints.removeAll { $0.actions.contains(.rowDown) }
+        keyHints[0].label = "answer"
       }
-      offers.insert(way, at: 0)
+      keyHints.insert(way, at: 0)
     } else if nextPage != nil {
-      offers[0].label = "read more"
+      keyHints[0].label = "read more"
     } else if nextStop == nil {
-      offers[0].label = nextLesson == nil ? "end of the lesson" : "next lesson"
+      keyHints[0].label = nextLesson == nil ? "end of the lesson" : "next lesson"
     }
-    return offers
+    return keyHints
   }
 
   /// `a-c`
@@ -99,22 +99,24 @@ struct LessonPane: Component, Hashable {
   static func letter(of option: Int) -> Character { Character(Unicode.Scalar(UInt8(97 + min(option, 25)))) }
 
   /// Handles navigation and answers. Other keys act on the cluster.
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     // Backspace goes back unless the user has bound it.
-    let isBackspace = press.key == .backspace && press.action == nil && scene.keys.action(for: press.key, in: .lesson) == nil
-    if isAway(scene.run) { return press.action == .choose || isBackspace ? [.turn(toStop: position)] : nil }
-    if let question = stop?.question, let option = Self.option(press, question, scene) {
+    let isBackspace = press.key == .backspace && press.action == nil && context.keys.action(for: press.key, in: .lesson) == nil
+    if isAway(context.run) { return press.action == .choose || isBackspace ? [.turn(toStop: position)] : nil }
+    if let question = stop?.question, let option = Self.option(press, question, context) {
       answers[position] = option
       return [.read(.playOn)]
     }
     if isBackspace { return [.turn(toStop: position - 1)] }
-    if press.action == nil, let revealed, press.digit == nil, Self.option(press, revealed.question, scene) != nil,
-      scene.keys.action(for: press.key, in: .lesson) == nil
+    if press.action == nil, let revealed, press.digit == nil, Self.option(press, revealed.question, context) != nil,
+      context.keys.action(for: press.key, in: .lesson) == nil
     {
-      return [.say(Notice(text: "The answer is already shown. Press \(scene.keys.name(of: .choose)) to continue.", kind: .information))]
+      return [
+        .showNotice(Notice(text: "The answer is already shown. Press \(context.keys.name(of: .choose)) to continue.", kind: .information))
+      ]
     }
     switch press.action {
-    case .playPause where scene.isPlayingByItself: return nil
+    case .playPause where context.isPlayingByItself: return nil
     case .choose where nextPage != nil:
       // Show the rest of the text before moving on.
       scrolling.line = nextPage ?? 0
@@ -136,8 +138,8 @@ struct LessonPane: Component, Hashable {
   }
 
   /// The answer that a key gives: a letter, a number, or Enter for the selected node.
-  private static func option(_ press: Press, _ question: LessonQuestion, _ scene: Scene) -> Int? {
-    if question.isPointedAt, press.action == .choose { return question.options.firstIndex { $0.text == nodeName(scene.selectedNode) } }
+  private static func option(_ press: KeyPress, _ question: LessonQuestion, _ context: RenderContext) -> Int? {
+    if question.isPointedAt, press.action == .choose { return question.options.firstIndex { $0.text == nodeName(context.selectedNode) } }
     var option = press.digit.map { $0 - 1 }
     if !question.isPointedAt, case .character(let key) = press.key {
       option = question.options.indices.first { letter(of: $0) == key } ?? option

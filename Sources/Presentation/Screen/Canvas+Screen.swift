@@ -5,34 +5,34 @@ extension Canvas {
   /// Draws an overlay over what is already there.
   ///
   /// - Parameter position: Its place in the stack of overlays.
-  mutating func draw(overlay: inout any Component, at position: Int, _ scene: Scene) {
+  mutating func draw(overlay: inout any Component, at position: Int, _ context: RenderContext) {
     owner = .top(position)
     if !overlay.isWhole {
       hit(bounds, .beside)
-      if overlay.backdrop == .logs, let lower = scene.layout?.lower, lower.height >= 5 {
+      if overlay.backdrop == .logs, let lower = context.layout?.lower, lower.height >= 5 {
         dock = lower
       } else if overlay.backdrop != .visible {
         buffer.restyle(bounds) { $0 = Style(.dim, on: $0.surface) }
       }
     }
-    overlay.draw(in: bounds, on: &self, scene)
+    overlay.draw(in: bounds, on: &self, context)
     (owner, dock) = (.main, nil)
   }
 
   /// Draws the keys of an overlay on the last line.
   mutating func drawKeyBar(of overlay: any Component) {
     guard bounds.width >= 40, bounds.height >= 12 else { return }
-    let help: KeyOffer? = overlay.offers.contains { $0.actions == [.help] } ? KeyOffer(.help, label: "help") : nil
-    drawKeyBar(overlay.offers.filter { $0.actions != [.help] }, last: help, in: bounds.row(bounds.height - 1))
+    let help: KeyHintSpec? = overlay.keyHints.contains { $0.actions == [.help] } ? KeyHintSpec(.help, label: "help") : nil
+    drawKeyBar(overlay.keyHints.filter { $0.actions != [.help] }, last: help, in: bounds.row(bounds.height - 1))
   }
 
   /// Draws a one-line summary of the votes, and tabs for the panes that do not fit.
   ///
   /// - Parameter lowerPane: The pane below the logs. Nil if the messages fill the screen.
-  mutating func drawPaneSummaries(_ scene: Scene, _ layout: ScreenLayout, lowerPane: Pane?) {
-    if !layout.votesLine.isEmpty && !scene.isQuestionOpen {
+  mutating func drawPaneSummaries(_ context: RenderContext, _ layout: ScreenLayout, lowerPane: Pane?) {
+    if !layout.votesLine.isEmpty && !context.isQuestionOpen {
       write(
-        VotesDrawing(view: scene.cluster, glyphs: glyphs).summary(width: layout.votesLine.width - 2), row: 0, column: 1,
+        VotesDrawing(view: context.cluster, glyphs: glyphs).summary(width: layout.votesLine.width - 2), row: 0, column: 1,
         in: layout.votesLine)
       hit(layout.votesLine, .pane(.votes))
     }

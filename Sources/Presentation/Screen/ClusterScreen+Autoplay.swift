@@ -95,7 +95,7 @@ extension ClusterScreen {
   /// Pauses long enough to read what is on the screen.
   private mutating func waitForAutoplay() { playback.autoplay.wait(stay, eventsPerSecond: playback.play.eventsPerSecond) }
 
-  private var stay: Autoplay.Stay {
+  private var stay: Autoplay.StepKind {
     if let stop = lesson.pane?.stop, !isAwayFromLesson, run.cursor == stop.event {
       let texts = stop.paragraphs.map(\.text) + (stop.question.map { [$0.text] + $0.options.map(\.text) } ?? [])
       let words = texts.reduce(0) { $0 + $1.split(separator: " ").count }

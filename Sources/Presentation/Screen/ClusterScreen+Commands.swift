@@ -17,7 +17,7 @@ extension ClusterScreen {
   /// - Parameter asksBeforeLosing: Whether to ask for confirmation if there are unsaved changes.
   mutating func replaceRun(from source: RunSource, asksBeforeLosing: Bool = true) {
     if asksBeforeLosing && hasUnsaved {
-      return open(LeavingOverlay(opening: .replaceRun(source, asksBeforeLosing: false), unsavedCount: autosave.unsavedCount))
+      return open(ConfirmLeaveOverlay(opening: .replaceRun(source, asksBeforeLosing: false), unsavedCount: autosave.unsavedCount))
     }
     switch source {
     case .lesson(let name): openLesson(name)
@@ -30,8 +30,8 @@ extension ClusterScreen {
   /// - Returns: Whether `node` names a node.
   mutating func sendToRealNode(_ node: String, to verb: String) -> Bool {
     let line = "\(verb) \(node)"
-    if ClusterOrder(line) == nil && (node != "leader" || run.leaderID == nil) { return false }
-    if !order({ try $0.orders(for: line) }) {
+    if FaultCommand(line) == nil && (node != "leader" || run.leaderID == nil) { return false }
+    if !sendFaults({ try $0.faultCommands(for: line) }) {
       problem(":\(verb) needs a live cluster: fastraft serve --nodes 3 --allow-faults")
     }
     return true

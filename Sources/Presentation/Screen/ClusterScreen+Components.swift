@@ -37,30 +37,30 @@ extension ClusterScreen {
   }
 
   /// The read-only state that components get.
-  func scene(_ sight: CachedViewModel? = nil, repeats: Int? = nil) -> Scene {
-    let cached: CachedViewModel? = cache.sight.flatMap { $0.source.position == run.position ? $0 : nil }
-    var scene: Scene = Scene(run: run, sight: sight ?? cached, selectedNode: focus.node, keys: keyMap)
-    scene.selectedMessage = panes.messages.selectedMessage
-    scene.names = names
-    scene.prefersNames = preferences.messageNames != nil
-    scene.title = scenarioTitle
-    scene.liveLines = run.isAtLiveHead ? live?.lines : nil
-    scene.isPlayingByItself = playback.autoplay.isOn
-    scene.isReadingOn = lesson.passage != nil
-    scene.isQuestionOpen = lesson.passage == nil && lesson.pane?.isAsking(run) == true
+  func context(_ viewModel: CachedViewModel? = nil, repeats: Int? = nil) -> RenderContext {
+    let cached: CachedViewModel? = cache.viewModel.flatMap { $0.source.position == run.position ? $0 : nil }
+    var context: RenderContext = RenderContext(run: run, viewModel: viewModel ?? cached, selectedNode: focus.node, keys: keyMap)
+    context.selectedMessage = panes.messages.selectedMessage
+    context.names = names
+    context.prefersNames = preferences.messageNames != nil
+    context.title = scenarioTitle
+    context.liveLines = run.isAtLiveHead ? live?.lines : nil
+    context.isPlayingByItself = playback.autoplay.isOn
+    context.isReadingOn = lesson.playhead != nil
+    context.isQuestionOpen = lesson.playhead == nil && lesson.pane?.isAsking(run) == true
     if let stop = lesson.pane?.stop, run.branch == 0, run.cursor == stop.event, playback.motion == nil {
-      scene.highlights = stop.highlights
+      context.highlights = stop.highlights
     }
-    scene.lessonProgress = lesson.progress
-    scene.repeats = repeats
-    scene.isPresented = presenter.isOn
-    return scene
+    context.lessonProgress = lesson.progress
+    context.repeats = repeats
+    context.isPresented = presenter.isOn
+    return context
   }
 
-  func scene(of pane: Pane) -> Scene {
-    var scene: Scene = scene()
-    scene.isFocused = pane == focus.pane
-    return scene
+  func context(of pane: Pane) -> RenderContext {
+    var context: RenderContext = context()
+    context.isFocused = pane == focus.pane
+    return context
   }
 
   /// Keeps the selections valid after the run has changed.
@@ -88,14 +88,14 @@ extension ClusterScreen {
   }
 
   /// Performs the actions that a component requested, in order.
-  mutating func carryOut(_ orders: [Order]) {
-    for order in orders { carryOut(order) }
+  mutating func perform(_ screenActions: [ScreenAction]) {
+    for screenAction in screenActions { dispatch(screenAction) }
   }
 
-  private mutating func carryOut(_ order: Order) {
-    switch order {
-    case .act(let input, let times): act(input, times: times)
-    case .perform(let command, let closest): if !self.order({ _ in closest.map { [$0] } }) { perform(command) }
+  private mutating func dispatch(_ screenAction: ScreenAction) {
+    switch screenAction {
+    case .apply(let input, let times): apply(input, times: times)
+    case .perform(let command, let closest): if !self.sendFaults({ _ in closest.map { [$0] } }) { perform(command) }
     case .line(let line): performCommand(line)
     case .replaceRun(let source, let asks): replaceRun(from: source, asksBeforeLosing: asks)
     case .lines(let lines): performCommands(lines)
@@ -107,7 +107,7 @@ extension ClusterScreen {
       run.checkout(branch)
       settle()
     case .compare(let branch): compare(branch: branch)
-    case .carryOut(let way, let opening): carryOut(way, opening: opening)
+    case .applySolution(let way, let opening): applySolution(way, opening: opening)
     case .follow(let found): follow(found)
     case .select(let node): focus.node = node
     case .selectMessage(let number):
@@ -123,7 +123,7 @@ extension ClusterScreen {
       search(forward: true)
     case .open(let component): open(component)
     case .close: _ = stack.popLast()
-    case .say(let notice): self.notice = notice
+    case .showNotice(let notice): self.notice = notice
     case .ask(let effect): effects.append(effect)
     }
   }

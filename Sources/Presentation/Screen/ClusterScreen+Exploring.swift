@@ -6,8 +6,8 @@ import RaftVerification
 extension ClusterScreen {
   /// Starts a search from the state at the cursor.
   mutating func explore(_ words: String) {
-    let order: ExploreOptions
-    do { order = try ExploreOptions(words: words) } catch {
+    let options: ExploreOptions
+    do { options = try ExploreOptions(words: words) } catch {
       problem("explore \(error.text)")
       return
     }
@@ -17,13 +17,13 @@ extension ClusterScreen {
     }
     playback.play.isPlaying = false
     if playback.autoplay.isOn { playback.autoplay.isPaused = true }
-    open(ExploreOverlay(from: run, order))
+    open(ExploreOverlay(from: run, options))
   }
 
   /// Replays a counterexample up to the violation.
   mutating func follow(_ found: OnwardReport.Counterexample) {
     let leavesFuture = !run.isAtHead
-    for input in found.inputs { run.act(input) }
+    for input in found.inputs { run.apply(input) }
     autosave.unsavedCount += 1
     bookmarks.undone = []
     showNewest()
@@ -34,8 +34,8 @@ extension ClusterScreen {
   /// Goes to the first event that violated an invariant and explains it.
   public mutating func explainViolation() {
     guard let event = run.cluster.violations.first?.event else { return }
-    carryOut([.seek(event)])
-    carryOut(WhyOverlay.open(at: event, run, keyMap))
+    perform([.seek(event)])
+    perform(WhyOverlay.open(at: event, run, keyMap))
   }
 
   /// Compares two events on this branch, or this branch with another one given by number or name.
@@ -71,8 +71,8 @@ extension ClusterScreen {
   }
 
   /// Applies the `opening` inputs, then delivers the minimal set of messages that "why not" found.
-  mutating func carryOut(_ way: WhyNot.Way, opening: [Input]) {
-    for input in opening { act(input) }
+  mutating func applySolution(_ way: WhyNot.Way, opening: [Input]) {
+    for input in opening { apply(input) }
     run.carryOut(way)
     notice = Notice(text: way.text, kind: .information)
     settle()

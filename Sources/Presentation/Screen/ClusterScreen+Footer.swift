@@ -4,35 +4,35 @@ import TerminalUI
 
 extension ClusterScreen {
   /// Draws the last line: the keys of the topmost overlay, or of the main screen.
-  func drawFooter(_ scene: Scene, on canvas: inout Canvas) {
-    let help: KeyOffer = KeyOffer(.help, label: "help")
+  func drawFooter(_ context: RenderContext, on canvas: inout Canvas) {
+    let help: KeyHintSpec = KeyHintSpec(.help, label: "help")
     if let top = stack.last { return canvas.drawKeyBar(of: top) }
-    guard let rect = scene.layout?.hints else { return }
+    guard let rect = context.layout?.hints else { return }
     if presenter.isOn {
       presenter.draw(in: rect, on: &canvas, playback.autoplay)
     } else if let letter = input.pendingLetter {
-      canvas.drawKeyBar(letter.offers, in: rect)
+      canvas.drawKeyBar(letter.keyHints, in: rect)
     } else {
-      canvas.drawKeyBar(mainOffers(scene), last: help, in: rect)
+      canvas.drawKeyBar(mainKeyHints(context), last: help, in: rect)
     }
   }
 
   /// The focused pane's keys, then the keys that apply to the cluster as it is now.
-  private func mainOffers(_ scene: Scene) -> [KeyOffer] {
-    let view: ClusterView = scene.cluster
+  private func mainKeyHints(_ context: RenderContext) -> [KeyHintSpec] {
+    let view: ClusterView = context.cluster
     let hasFaultyLinks: Bool = view.network != NetworkView()
     var actions: [Action] = [.forward, .back, .propose, view.leader == nil ? .campaign : .killLeader, hasFaultyLinks ? .heal : .partition]
     if view.nodes.contains(where: { $0.role == .crashed }) { actions.append(.restart) }
     actions += [.playPause, .why] + (view.fastTrack == .unsupported || run.settings.isRecorded ? [] : [.race]) + [.command, .nextPane]
     if focus.pane != .logs && focus.pane != .lesson { actions.insert(.nextPane, at: 0) }
 
-    var offers: [KeyOffer] = self[focus.pane].offers
-    for action in actions where !offers.contains(where: { $0.actions.contains(action) }) {
+    var keyHints: [KeyHintSpec] = self[focus.pane].keyHints
+    for action in actions where !keyHints.contains(where: { $0.actions.contains(action) }) {
       guard let binding = keyMap.bindings.first(where: { $0.action == action }) else { continue }
       // An arrow needs no explanation, but its ASCII stand-in is a different key.
-      let arrow: KeyEvent? = scene.glyphs.isASCII ? nil : binding.keys.first { $0 == .left || $0 == .right }
-      offers.append(arrow.map { KeyOffer(fixed: KeyName.text($0), label: binding.hint) } ?? KeyOffer(action, label: binding.hint))
+      let arrow: KeyEvent? = context.glyphs.isASCII ? nil : binding.keys.first { $0 == .left || $0 == .right }
+      keyHints.append(arrow.map { KeyHintSpec(fixed: KeyName.text($0), label: binding.hint) } ?? KeyHintSpec(action, label: binding.hint))
     }
-    return offers
+    return keyHints
   }
 }

@@ -25,71 +25,71 @@ extension ClusterScreen {
   private mutating func picture(size: Size, glyphs: GlyphSet) -> CellBuffer {
     var canvas: Canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
     let lowest: Int? = stack.lastIndex { $0.isWhole }
-    var scene: Scene = lowest == nil ? drawMain(on: &canvas) : scene()
-    scene.glyphs = glyphs
-    for position in stack.indices.dropFirst(lowest ?? 0) { canvas.draw(overlay: &stack[position], at: position, scene) }
+    var context: RenderContext = lowest == nil ? drawMain(on: &canvas) : context()
+    context.glyphs = glyphs
+    for position in stack.indices.dropFirst(lowest ?? 0) { canvas.draw(overlay: &stack[position], at: position, context) }
     if stack.last?.isWhole == true, let notice {
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: size.width), row: size.height - 2, in: canvas.bounds)
     }
-    drawFooter(scene, on: &canvas)
+    drawFooter(context, on: &canvas)
     input.hits = canvas.hits
     return canvas.buffer
   }
 
   /// - Returns: The scene that was drawn.
-  private mutating func drawMain(on canvas: inout Canvas) -> Scene {
-    let sight: CachedViewModel = sight(width: ScreenLayout.logsWidth(in: canvas.buffer.size))
-    cache.sight = sight
-    var scene: Scene = scene(sight)
-    scene.glyphs = canvas.glyphs
-    let needs: ScreenLayout.Needs = ScreenLayout.Needs(
-      nodeCount: sight.cluster.nodes.count, logRows: LogsDrawing.height(for: sight.cluster), lowerPane: focus.lowerPane,
-      lessonRows: lesson.pane?.height(width: canvas.bounds.width, scene), isPresenting: presenter.isOn,
+  private mutating func drawMain(on canvas: inout Canvas) -> RenderContext {
+    let viewModel: CachedViewModel = viewModel(width: ScreenLayout.logsWidth(in: canvas.buffer.size))
+    cache.viewModel = viewModel
+    var context: RenderContext = context(viewModel)
+    context.glyphs = canvas.glyphs
+    let needs: ScreenLayout.Requirements = ScreenLayout.Requirements(
+      nodeCount: viewModel.cluster.nodes.count, logRows: LogsDrawing.height(for: viewModel.cluster), lowerPane: focus.lowerPane,
+      lessonRows: lesson.pane?.height(width: canvas.bounds.width, context), isPresenting: presenter.isOn,
       enlargesMessages: focus.enlargesMessages)
     let layout: ScreenLayout = ScreenLayout(size: canvas.buffer.size, needs)
-    scene.layout = layout
-    scene.travel = playback.motion.map { Travel(message: $0.message, part: $0.part) }
+    context.layout = layout
+    context.travel = playback.motion.map { MessagePosition(message: $0.message, part: $0.part) }
     playback.hasAnimatedPane = !layout[.cluster].isEmpty || !layout[.messages].isEmpty
 
     StatusLine(
-      view: sight.cluster, event: run.cursor, eventCount: run.eventCount, mode: modeText, isLive: run.isLive, count: input.count,
+      view: viewModel.cluster, event: run.cursor, eventCount: run.eventCount, mode: modeText, isLive: run.isLive, count: input.count,
       seed: run.settings.isRecorded ? nil : run.settings.seed
     ).draw(in: layout.status, on: &canvas)
     for pane in Pane.allCases where !focus.showsWelcome || pane == .logs || pane == .cluster {
-      draw(pane, in: layout[pane], scene, on: &canvas)
+      draw(pane, in: layout[pane], context, on: &canvas)
     }
-    if !layout.inspector.isEmpty { InspectorDrawing(view: scene.inspector(isBrief: true)).drawPane(in: layout.inspector, on: &canvas) }
+    if !layout.inspector.isEmpty { InspectorDrawing(view: context.inspector(isBrief: true)).drawPane(in: layout.inspector, on: &canvas) }
     if layout.kind == .tiny {
       canvas.drawSizeNotice(in: layout.notice)
-      return scene
+      return context
     }
-    if focus.showsWelcome { WelcomePanel.draw(in: layout.lower, on: &canvas) } else { drawLines(layout, scene, on: &canvas) }
+    if focus.showsWelcome { WelcomePanel.draw(in: layout.lower, on: &canvas) } else { drawLines(layout, context, on: &canvas) }
     if let notice { canvas.write(StyledText(" " + notice.text, notice.role), row: 0, in: layout.notice) }
-    return scene
+    return context
   }
 
   private var modeText: String {
     if playback.play.isPlaying { return "playing \(playback.play.text)" }
     if playback.autoplay.isOn { return playback.autoplay.isPaused ? "paused" : "autoplay" }
-    return lesson.passage == nil ? liveText ?? "paused" : "playing"
+    return lesson.playhead == nil ? liveText ?? "paused" : "playing"
   }
 
-  private mutating func draw(_ pane: Pane, in rect: Rect, _ scene: Scene, on canvas: inout Canvas) {
+  private mutating func draw(_ pane: Pane, in rect: Rect, _ context: RenderContext, on canvas: inout Canvas) {
     guard !rect.isEmpty else { return }
     var component: any Component = self[pane]
-    var scene: Scene = scene
-    scene.isFocused = pane == focus.pane
-    scene.circumstances.hideAll(but: type(of: component).sees)
+    var context: RenderContext = context
+    context.isFocused = pane == focus.pane
+    context.uiState.hideAll(but: type(of: component).sees)
     // A message moves in one pane only, which keeps animation cheap.
-    if pane != .cluster && scene.layout?[.cluster].isEmpty == false { scene.travel = nil }
-    let source: PaneCache.Source? = cache.sight.map {
-      PaneCache.Source(component: component, rect: rect, sight: $0.source, circumstances: scene.circumstances)
+    if pane != .cluster && context.layout?[.cluster].isEmpty == false { context.travel = nil }
+    let source: PaneCache.Source? = cache.viewModel.map {
+      PaneCache.Source(component: component, rect: rect, viewModel: $0.source, uiState: context.uiState)
     }
     if let source, cache.panes.put(pane, from: source, on: &canvas) { return }
     cache.panes.drawingCount += 1
     let hitCount: Int = canvas.hits.count
     canvas.owner = .pane(pane)
-    component.draw(in: rect, on: &canvas, scene)
+    component.draw(in: rect, on: &canvas, context)
     canvas.owner = .main
     self[pane] = component
     // A pane that changed its state while drawing would look different the next time.
@@ -101,10 +101,10 @@ extension ClusterScreen {
   /// The view model at the cursor, from the cache if nothing has changed.
   ///
   /// - Parameter width: The width of the logs.
-  func sight(width: Int) -> CachedViewModel {
+  func viewModel(width: Int) -> CachedViewModel {
     let source: CachedViewModel.Source = CachedViewModel.Source(
       position: run.position, indexes: panes.logs.window(width: width, lastIndex: run.indexLast))
-    if let cached = cache.sight, cached.source == source { return cached }
+    if let cached = cache.viewModel, cached.source == source { return cached }
     return CachedViewModel(run, source, history: run.isAtLiveHead ? live?.history : nil)
   }
 
@@ -115,9 +115,9 @@ extension ClusterScreen {
   package mutating func forgetPictures() { cache = FrameCache() }
 
   /// Draws the lines between and below the panes.
-  private func drawLines(_ layout: ScreenLayout, _ scene: Scene, on canvas: inout Canvas) {
-    canvas.drawPaneSummaries(scene, layout, lowerPane: focus.enlargesMessages ? nil : focus.lowerPane)
-    let text: HeadlineText = HeadlineText(scene)
+  private func drawLines(_ layout: ScreenLayout, _ context: RenderContext, on canvas: inout Canvas) {
+    canvas.drawPaneSummaries(context, layout, lowerPane: focus.enlargesMessages ? nil : focus.lowerPane)
+    let text: HeadlineText = HeadlineText(context)
     Banner(text: text.headline.lead, role: text.headline.tone.role).draw(in: layout.banner, on: &canvas)
     text.draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &canvas)
     guard !layout.timeline.isEmpty else { return }

@@ -21,9 +21,9 @@ extension ClusterScreen {
     case .paste(let text): take(pasted: text)
     default:
       // Stop lesson playback, unless the key itself started or changed it.
-      let before = lesson.passage
+      let before = lesson.playhead
       press(keyMap.meant(key))
-      if lesson.passage == before { lesson.passage = nil }
+      if lesson.playhead == before { lesson.playhead = nil }
     }
   }
 
@@ -44,7 +44,7 @@ extension ClusterScreen {
       return
     }
     let pane = stack.isEmpty && input.pendingLetter == nil ? focus.pane : nil
-    presenter.handle(Press(key: key, count: stack.isEmpty ? input.count : nil), in: pane, isTyping: isTyping, keyMap)
+    presenter.handle(KeyPress(key: key, count: stack.isEmpty ? input.count : nil), in: pane, isTyping: isTyping, keyMap)
     if input.pendingLetter == nil && !isTyping && keyMap.action(for: key, in: focus.pane) == .quit {
       effects.append(.quit)
       return
@@ -74,12 +74,12 @@ extension ClusterScreen {
     let top = stack.count - 1
     if stack[top].isWhole { notice = nil }
     if stack[top].takesCounts && addDigit(key) { return }
-    let action = meant ?? keyMap.action(for: key, among: stack[top].offers)
-    let press = Press(key: key, action: action, count: input.count)
+    let action = meant ?? keyMap.action(for: key, among: stack[top].keyHints)
+    let press = KeyPress(key: key, action: action, count: input.count)
     input.count = nil
     // Release the scene before the run changes, or the second reference would force a copy of the run.
-    if let orders = stack[top].handle(press, scene()) {
-      carryOut(orders)
+    if let screenActions = stack[top].handle(press, context()) {
+      perform(screenActions)
     } else if action == .help {
       openHelp()
     }
@@ -89,19 +89,20 @@ extension ClusterScreen {
   ///
   /// - Returns: Whether the pane handled it.
   private mutating func handleInPane(_ key: KeyEvent) -> Bool {
-    let action = keyMap.action(for: key, among: self[focus.pane].offers)
-    guard let orders = self[focus.pane].handle(Press(key: key, action: action, count: input.count), scene(of: focus.pane)) else {
+    let action = keyMap.action(for: key, among: self[focus.pane].keyHints)
+    guard let screenActions = self[focus.pane].handle(KeyPress(key: key, action: action, count: input.count), context(of: focus.pane))
+    else {
       return false
     }
     if let action { pauseAutoplay(for: action) }
     input.count = nil
-    carryOut(orders)
+    perform(screenActions)
     return true
   }
 
   /// Appends a digit to the repeat count, and returns false for any other key.
   private mutating func addDigit(_ key: KeyEvent) -> Bool {
-    guard let longer = Press(key: key, count: input.count).longerCount else { return false }
+    guard let longer = KeyPress(key: key, count: input.count).longerCount else { return false }
     input.count = longer
     return true
   }
@@ -109,11 +110,11 @@ extension ClusterScreen {
   /// Opens the help for the topmost overlay or the focused pane.
   mutating func openHelp() {
     guard let top = stack.last else {
-      open(HelpOverlay(subject: .main(focus.pane, self[focus.pane].offers)))
+      open(HelpOverlay(subject: .main(focus.pane, self[focus.pane].keyHints)))
       return
     }
     if top is HelpOverlay { return }
-    open(HelpOverlay(subject: .component(place: type(of: top).place, top.offers)))
+    open(HelpOverlay(subject: .component(place: type(of: top).place, top.keyHints)))
   }
 
   /// Reports an unbound key. If the key belongs to the Messages pane, focuses that pane without acting, so that the user can see which
@@ -156,19 +157,19 @@ extension ClusterScreen {
   /// Performs an action triggered by a key or a click.
   mutating func perform(_ action: Action, repeats: Int? = nil, key: KeyEvent? = nil) {
     pauseAutoplay(for: action)
-    let press = Press(key: key ?? .enter, action: action, count: repeats)
+    let press = KeyPress(key: key ?? .enter, action: action, count: repeats)
     if performInPane(press, isKey: key != nil) { return }
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
   /// Offers mouse actions, such as scrolling, to the focused pane, which has already seen key presses. The lesson pane gets only scrolling,
   /// so that a click elsewhere doesn't advance the lesson.
-  private mutating func performInPane(_ press: Press, isKey: Bool) -> Bool {
+  private mutating func performInPane(_ press: KeyPress, isKey: Bool) -> Bool {
     let isForPane = !isKey && (focus.pane != .lesson || press.action == .rowDown || press.action == .rowUp)
-    let orders = isForPane ? self[focus.pane].handle(press, scene(of: focus.pane)) : nil
+    let screenActions = isForPane ? self[focus.pane].handle(press, context(of: focus.pane)) : nil
     // The logs scroll horizontally regardless of which pane has the focus.
-    guard let orders = orders ?? panes.logs.handle(press, scene()) else { return false }
-    carryOut(orders)
+    guard let screenActions = screenActions ?? panes.logs.handle(press, context()) else { return false }
+    perform(screenActions)
     return true
   }
 
@@ -179,7 +180,7 @@ extension ClusterScreen {
 
   /// Moves the selection through the nodes in the order of the log rows.
   mutating func selectNode(by steps: Int) {
-    let ids: [NodeID] = run.cluster.network.cutLinks.isEmpty ? run.nodeIDs : scene().cluster.nodesBySide.map(\.id)
+    let ids: [NodeID] = run.cluster.network.cutLinks.isEmpty ? run.nodeIDs : context().cluster.nodesBySide.map(\.id)
     let position: Int = (ids.firstIndex(of: focus.node) ?? 0) + steps
     if !ids.isEmpty { focus.node = ids[min(max(position, 0), ids.count - 1)] }
   }
@@ -194,19 +195,19 @@ extension ClusterScreen {
     } else if key == .escape {
       notice = nil
     } else if hasUnsaved || lesson.pane != nil {
-      open(LeavingOverlay(opening: nil, unsavedCount: autosave.unsavedCount, lesson: lesson.pane?.title))
+      open(ConfirmLeaveOverlay(opening: nil, unsavedCount: autosave.unsavedCount, lesson: lesson.pane?.title))
     } else {
       effects.append(.quit)
     }
   }
 
   /// Applies an input to the simulation `times` times, and shows the equivalent command.
-  mutating func act(_ input: Input, times: Int = 1) {
+  mutating func apply(_ input: Input, times: Int = 1) {
     let command = Command(for: input)
-    if order({ try $0.orders(for: input) }) { return }
+    if sendFaults({ try $0.faultCommands(for: input) }) { return }
     let (wasAtHead, wasLive) = (run.isAtHead, run.isAtLiveHead)
-    var record = times > 1 ? run.act(input) : showing { $0.act(input) }
-    for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.act(input) }
+    var record = times > 1 ? run.apply(input) : showing { $0.apply(input) }
+    for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.apply(input) }
     let branching = wasLive ? liveBranching : "   started a new branch (press \(keyName(of: .branches)) to list them)"
     notice = Notice(text: ":\(command)" + (wasAtHead && !wasLive ? "" : branching), kind: .command)
     if input.isIntervention { autosave.unsavedCount += 1 }
@@ -230,21 +231,21 @@ extension ClusterScreen {
 
   /// Runs a command and echoes it in the notice line.
   mutating func perform(_ command: Command) {
-    if order({ try $0.orders(for: command) }) { return }
+    if sendFaults({ try $0.faultCommands(for: command) }) { return }
     perform("\(command)") { run throws(CommandFailure) in try run.perform(command) }
   }
 
   /// Parses and runs a line of the command language.
   mutating func perform(line: String) {
-    if order({ try $0.orders(for: line) }) { return }
+    if sendFaults({ try $0.faultCommands(for: line) }) { return }
     perform(line) { run throws(CommandFailure) in try run.perform(line: line) }
   }
 
-  private mutating func perform(_ text: String, _ act: (inout Run) throws(CommandFailure) -> PerformResult) {
+  private mutating func perform(_ text: String, _ apply: (inout Run) throws(CommandFailure) -> PerformResult) {
     let before = run.cursor
     do {
       let (branch, end) = (run.branch, run.eventCount)
-      let result = try act(&run)
+      let result = try apply(&run)
       if (run.branch, run.eventCount) != (branch, end) { autosave.unsavedCount += 1 }
       notice = Notice(text: ":\(text)" + (result.note.map { "   \($0)" } ?? ""), kind: .command)
     } catch {

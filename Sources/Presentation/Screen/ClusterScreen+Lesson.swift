@@ -12,7 +12,7 @@ extension ClusterScreen {
       run: playback.run, themeName: themeName, themeNames: themeNames, isMouseOn: isMouseOn, keyMap: keyMap,
       scenarioTitle: playback.lesson.title)
     lesson.pane = LessonPane(playback)
-    carryOut([.focus(.lesson)])
+    perform([.focus(.lesson)])
     showStop()
   }
 
@@ -34,7 +34,7 @@ extension ClusterScreen {
       run.seek(to: run.cursor - 1)
       showNewest()
     case .back: turn(toStop: page.position - 1)
-    case .playOrPause where lesson.passage != nil: return
+    case .playOrPause where lesson.playhead != nil: return
     case .oneEvent where run.cursor < page.nextStop?.event ?? 0: showNextEvent(milliseconds: Motion.usualMilliseconds)
     default: playOn(to: page.nextStop)
     }
@@ -45,24 +45,24 @@ extension ClusterScreen {
       if let name = lesson.pane?.nextLesson?.name { openLesson(name) }
       return
     }
-    if !hasMotion || lesson.passage != nil || run.cursor >= next.event {
+    if !hasMotion || lesson.playhead != nil || run.cursor >= next.event {
       turn(toStop: page.position + 1)
       return
     }
-    let passage = LessonPlayhead(eventCount: next.event - run.cursor)
-    lesson.passage = passage
-    showNextEvent(milliseconds: passage.interval * 7 / 10)
+    let playhead = LessonPlayhead(eventCount: next.event - run.cursor)
+    lesson.playhead = playhead
+    showNextEvent(milliseconds: playhead.interval * 7 / 10)
   }
 
   /// Plays the next event on the way to the next stop.
-  mutating func stepPassage() {
+  mutating func advancePlayhead() {
     guard let page = lesson.pane, let next = page.nextStop, run.cursor < next.event, !isAwayFromLesson else {
-      lesson.passage = nil
+      lesson.playhead = nil
       if let page = lesson.pane, !isAwayFromLesson { turn(toStop: page.position + 1) }
       return
     }
-    lesson.passage?.wait()
-    showNextEvent(milliseconds: (lesson.passage?.interval ?? 0) * 7 / 10)
+    lesson.playhead?.wait()
+    showNextEvent(milliseconds: (lesson.playhead?.interval ?? 0) * 7 / 10)
   }
 
   private mutating func showNextEvent(milliseconds: Int) {
@@ -99,7 +99,7 @@ extension ClusterScreen {
 
   mutating func showStop() {
     guard let page = lesson.pane, let stop = page.stop else { return }
-    keepProgress(in: page)
+    saveProgress(in: page)
     run.checkout(0, at: stop.event)
     playback.play.isPlaying = false
     focus.lowerPane =

@@ -70,21 +70,21 @@ extension ClusterScreen {
   /// Sends commands to the real nodes, if they accept commands and the view is following them.
   ///
   /// - Returns: Whether the request was handled here, and so must not be simulated.
-  mutating func order(_ meant: (Run) throws -> [ClusterOrder]?) -> Bool {
-    guard run.isAtLiveHead, let live, live.takesOrders, !live.isHeld else { return false }
+  mutating func sendFaults(_ meant: (Run) throws -> [FaultCommand]?) -> Bool {
+    guard run.isAtLiveHead, let live, live.acceptsFaults, !live.isHeld else { return false }
     do {
-      guard let orders = try meant(run) else { return false }
-      effects += orders.map(ScreenEffect.order)
+      guard let faults = try meant(run) else { return false }
+      effects += faults.map(ScreenEffect.fault)
     } catch { problem("\(error)") }
     return true
   }
 
   /// Records that the real nodes have accepted a command.
-  public mutating func obeyed(_ order: ClusterOrder) {
-    live?.orders.note(order)
+  public mutating func faultApplied(_ fault: FaultCommand) {
+    live?.faults.note(fault)
     guard let live else { return }
-    _ = follow([RecordedStep(node: order.nodes.first ?? focus.node, time: 0, event: order.event)], live)
-    notice = Notice(text: ":\(order)   applied to the live cluster", kind: .command)
+    _ = follow([RecordedStep(node: fault.nodes.first ?? focus.node, time: 0, event: fault.event)], live)
+    notice = Notice(text: ":\(fault)   applied to the live cluster", kind: .command)
   }
 
   /// Refuses to replace a live run, because the cluster's events would go to the new run and keys meant for the new run would reach real

@@ -16,13 +16,13 @@ extension ClusterScreen {
   }
 
   /// The topmost clickable area at a position, which is the one drawn last.
-  private func target(at position: Point) -> Hit? { input.hits.last { $0.rect.contains(position) } }
+  private func target(at position: Point) -> HitArea? { input.hits.last { $0.rect.contains(position) } }
 
   /// Scrolls the topmost overlay, or else the pane under the pointer.
   private mutating func turnWheel(_ key: KeyEvent, at position: Point) {
     let action = key == .down ? Action.rowDown : .rowUp
     if let top = stack.last {
-      if top.offers.contains(where: { $0.actions.contains(action) }) { handleInOverlay(key, as: action) }
+      if top.keyHints.contains(where: { $0.actions.contains(action) }) { handleInOverlay(key, as: action) }
       return
     }
     if let pane = input.pane(at: position) { focus.pane = pane }
@@ -33,7 +33,7 @@ extension ClusterScreen {
     guard let hit = target(at: position) else { return }
     if case .key = hit.target {} else { focus.showsWelcome = false }
     switch hit.target {
-    case .event(let number): travel(to: number)
+    case .event(let number): navigate(to: number)
     case .timeline:
       input.dragged = hit
       drag(to: position)
@@ -49,25 +49,25 @@ extension ClusterScreen {
   /// Clicking outside an overlay closes it. In a confirmation, that answers no.
   private mutating func closeByClick() {
     guard let top = stack.last else { return }
-    handleInOverlay(.escape, as: top.offers.flatMap(\.actions).first { $0 == .close || $0 == .stay })
+    handleInOverlay(.escape, as: top.keyHints.flatMap(\.actions).first { $0 == .close || $0 == .stay })
   }
 
   /// Sends a click to the component that drew the target.
-  private mutating func click(_ hit: Hit) {
+  private mutating func click(_ hit: HitArea) {
     switch hit.owner {
     case .main: break
-    case .pane(let pane): carryOut(self[pane].click(hit.target, scene(of: pane)))
+    case .pane(let pane): perform(self[pane].click(hit.target, context(of: pane)))
     case .top(let position):
-      if stack.indices.contains(position) { carryOut(stack[position].click(hit.target, scene())) }
+      if stack.indices.contains(position) { perform(stack[position].click(hit.target, context())) }
     }
   }
 
   /// Scrubs along the timeline, even if the pointer has moved off it.
   private mutating func drag(to position: Point) {
-    if let event = input.draggedEvent(at: position) { travel(to: event) }
+    if let event = input.draggedEvent(at: position) { navigate(to: event) }
   }
 
-  private mutating func travel(to event: Int) {
+  private mutating func navigate(to event: Int) {
     if event != run.cursor { pauseAutoplay(for: .start) }
     playback.play.isPlaying = false
     run.seek(to: event)

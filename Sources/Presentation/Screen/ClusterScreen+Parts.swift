@@ -22,17 +22,17 @@ extension ClusterScreen {
     let title: String = "\(scenarioTitle ?? "fastraft"): \(part.rawValue)"
     if format == .svg && part == .messages {
       let diagram: TimeDiagram = TimeDiagram(run, from: first ?? run.cursor - Self.diagramEventCount + 1, names: names)
-      return TimeDiagramSVG(diagram: diagram, theme: theme, ground: .suiting(theme)).text(title: title)
+      return TimeDiagramSVG(diagram: diagram, theme: theme, ground: .matching(theme)).text(title: title)
     }
     let buffer: CellBuffer = names.render { self.buffer(of: part, from: first, size: size, glyphs: glyphs) }
     return format.text(of: buffer, theme: theme, title: title)
   }
 
   private func buffer(of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet) -> CellBuffer {
-    let source: CachedViewModel.Source = sight(width: size.width).source
-    var scene: Scene = scene(CachedViewModel(run, source, history: first.map(run.messageHistory)))
-    scene.glyphs = glyphs
-    guard part == .race else { return part.buffer(scene, size: size, growsToFit: first != nil) }
+    let source: CachedViewModel.Source = viewModel(width: size.width).source
+    var context: RenderContext = context(CachedViewModel(run, source, history: first.map(run.messageHistory)))
+    context.glyphs = glyphs
+    guard part == .race else { return part.buffer(context, size: size, growsToFit: first != nil) }
     var drawing: RaceDrawing = RaceDrawing(race, on: Canvas(size: size, glyphs: glyphs, keys: keyMap))
     drawing.drawRace(in: Rect(size))
     return drawing.canvas.buffer.trimmed()
@@ -43,20 +43,20 @@ extension ScreenPart {
   /// Draws a part that needs only the scene, cropped to its contents. The race is not one of them.
   ///
   /// - Parameter growsToFit: Whether the messages may be taller than `size`.
-  func buffer(_ scene: Scene, size: Size, growsToFit: Bool) -> CellBuffer {
-    let view: ClusterView = scene.cluster
+  func buffer(_ context: RenderContext, size: Size, growsToFit: Bool) -> CellBuffer {
+    let view: ClusterView = context.cluster
     let height: Int =
       switch self {
       case .logs: LogsDrawing.height(for: view) + view.nodes.count + 3
       case .messages: min(SequenceLines(view).lines.count + 1, growsToFit ? .max : size.height)
       case .votes, .race: size.height
       }
-    var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: scene.glyphs, keys: scene.keys)
+    var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: context.glyphs, keys: context.keys)
     switch self {
     case .logs: LogsDrawing(view: view).draw(in: canvas.bounds, on: &canvas)
-    case .votes: for (row, line) in VotesPane.lines(scene, size: size).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
+    case .votes: for (row, line) in VotesPane.lines(context, size: size).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
     case .messages:
-      var drawing: SequenceDrawing = SequenceDrawing(scene)
+      var drawing: SequenceDrawing = SequenceDrawing(context)
       (drawing.allowsSpacers, drawing.dimsOldRows) = (false, false)
       drawing.draw(in: canvas.bounds, on: &canvas)
     case .race: break
@@ -68,6 +68,6 @@ extension ScreenPart {
 extension PictureFormat {
   /// A still picture in this format.
   func text(of buffer: CellBuffer, theme: Theme, title: String) -> String {
-    self == .svg ? SVGExport.text(of: buffer, theme: theme, ground: .suiting(theme), title: title) : buffer.picture() + "\n"
+    self == .svg ? SVGExport.text(of: buffer, theme: theme, ground: .matching(theme), title: title) : buffer.picture() + "\n"
   }
 }

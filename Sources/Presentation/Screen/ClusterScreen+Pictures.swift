@@ -15,7 +15,7 @@ extension ClusterScreen {
     let title: String = scenarioTitle ?? "fastraft"
     switch format {
     case .asciicast: return recording(of: 0...run.eventCount, size: size, theme: theme, glyphs: glyphs).text
-    case .svg: return SVGExport.text(of: frame(size: size, glyphs: glyphs), theme: theme, ground: .suiting(theme), title: title)
+    case .svg: return SVGExport.text(of: frame(size: size, glyphs: glyphs), theme: theme, ground: .matching(theme), title: title)
     case .text: return frame(size: size, glyphs: glyphs).picture() + "\n"
     }
   }

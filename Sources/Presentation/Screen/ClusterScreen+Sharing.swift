@@ -35,12 +35,12 @@ extension ClusterScreen {
   }
 
   /// A finished race of the run's proposals, as a web page.
-  public func racePage() -> String { page(of: RaceMode(settled: scene()).race) }
+  public func racePage() -> String { page(of: RaceMode(settled: context()).race) }
 
   private var openRace: RaceMode? { stack.lazy.compactMap { $0 as? RaceMode }.last }
 
   /// The open race, or else a finished race of the run's proposals.
-  var race: RaceMode { openRace ?? RaceMode(settled: scene()) }
+  var race: RaceMode { openRace ?? RaceMode(settled: context()) }
 
   private func page(of race: Race) -> String {
     RacePageExport.text(of: race, title: "Fast track or classic Raft?" + (scenarioTitle.map { " \($0)" } ?? ""), names: names)

@@ -66,7 +66,7 @@ public struct ClusterScreen: Sendable {
       effects = []
       lesson.hasNewProgress = false
     }
-    return effects + (lesson.hasNewProgress ? [.keepProgress(lesson.progress.text)] : [])
+    return effects + (lesson.hasNewProgress ? [.saveProgress(lesson.progress.text)] : [])
   }
 
   /// The time until the next automatic update, in milliseconds, or nil if the screen is idle.
@@ -74,7 +74,7 @@ public struct ClusterScreen: Sendable {
     if let moving { return stack[moving].wakeAfterMilliseconds }
     let next =
       playback.autoplay.isRunning && stack.isEmpty
-      ? autoplayPause : lesson.passage?.wakeAfterMilliseconds ?? (playback.play.isPlaying ? playback.play.wakeAfterMilliseconds : nil)
+      ? autoplayPause : lesson.playhead?.wakeAfterMilliseconds ?? (playback.play.isPlaying ? playback.play.wakeAfterMilliseconds : nil)
     return playback.motion == nil ? next : min(next ?? .max, Motion.frameMilliseconds)
   }
 
@@ -103,9 +103,9 @@ public struct ClusterScreen: Sendable {
       stepAutoplay()
       return true
     }
-    if lesson.passage != nil {
-      guard lesson.passage?.elapse(milliseconds: milliseconds) == true else { return false }
-      stepPassage()
+    if lesson.playhead != nil {
+      guard lesson.playhead?.elapse(milliseconds: milliseconds) == true else { return false }
+      advancePlayhead()
       return true
     }
     let due = playback.play.elapse(milliseconds: milliseconds)

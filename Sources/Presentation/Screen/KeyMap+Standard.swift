@@ -28,7 +28,7 @@ extension KeyMap {
     }
     for component in Components.all {
       var owners: [KeyEvent: Action] = [:]
-      for action in component.allOffers.flatMap(\.actions) {
+      for action in component.allKeyHints.flatMap(\.actions) {
         for key in keys(of: action) {
           if let owner = owners[key], owner != action, !isBuiltIn(key, owner, action) {
             return try resolving(key, owner, action, place: " in \(component.place)")

@@ -8,7 +8,7 @@ struct Palette: Sendable {
   func completions(of text: String, in run: Run) -> [Completion] {
     let words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     if words.count > 1, let verb = ScreenVerb.named(words[0]) {
-      let typing = ScreenVerb.Typing(words: Array(words.dropFirst()), run: run, themeNames: themeNames)
+      let typing = ScreenVerb.CompletionContext(words: Array(words.dropFirst()), run: run, themeNames: themeNames)
       return verb.completions(typing).map { ("\(verb.name) \($0.text)", $0.help) }
     }
     let screen = words.count == 1 ? ScreenVerb.all.filter { $0.name.hasPrefix(text) }.map { ($0.name, $0.help) } : []

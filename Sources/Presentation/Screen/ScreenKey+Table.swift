@@ -15,22 +15,22 @@ extension ScreenKey {
       [.character("l"), .right], .forward, .time, "step",
       "Step forward one event. At the end of the run, deliver the oldest message or tick all clocks."
     )
-    .travelling { $0.stepForward($1 ?? 1) },
+    .navigating { $0.stepForward($1 ?? 1) },
     KeyBinding([.character("h"), .left], .back, .time, "back", "Step back one event. Type a number first to repeat.")
-      .travelling { $0.run.seek(to: $0.run.cursor - ($1 ?? 1)) },
+      .navigating { $0.run.seek(to: $0.run.cursor - ($1 ?? 1)) },
     KeyBinding(
       [.character("L")], .nextMilestone, .time, "next milestone",
       "Jump to the next election, decision, commit or fault. At the end of the run, simulate until one occurs."
     )
-    .travelling { $0.goForward(milestones: $1 ?? 1) },
+    .navigating { $0.goForward(milestones: $1 ?? 1) },
     KeyBinding(
       [.character("H")], .previousMilestone, .time, "previous milestone", "Jump to the previous election, decision, commit or fault."
     )
-    .travelling { $0.goBack(milestones: $1 ?? 1) },
+    .navigating { $0.goBack(milestones: $1 ?? 1) },
     KeyBinding([.character("g"), .home], .start, .time, "start", "Go to the start of the run. Type a number first to go to that event.")
-      .travelling { $0.run.seek(to: $1 ?? 0) },
+      .navigating { $0.run.seek(to: $1 ?? 0) },
     KeyBinding([.character("G"), .end], .end, .time, "end", "Go to the end of the run.")
-      .travelling { $0.goToEnd(or: $1) },
+      .navigating { $0.goToEnd(or: $1) },
     KeyBinding([.character(" ")], .playPause, .time, "play", "Play or pause. While playing, time passes and messages are delivered.")
       .once { $0.playOrPause() },
     KeyBinding([.character("[")], .slower, .time, "slower", "Play more slowly.")
@@ -38,51 +38,51 @@ extension ScreenKey {
     KeyBinding([.character("]")], .faster, .time, "faster", "Play faster.")
       .once { $0.changeSpeed(by: 1) },
     KeyBinding([.character("u")], .undo, .time, "undo", "Undo your last action. Its events are kept.")
-      .travelling { screen, _ in screen.undo() },
+      .navigating { screen, _ in screen.undo() },
     KeyBinding([.control("r")], .redo, .time, "redo", "Redo.")
-      .travelling { screen, _ in screen.redo() },
+      .navigating { screen, _ in screen.redo() },
     KeyBinding([.character("m")], .mark, .time, "mark", "Mark this event with a letter.")
-      .travelling { screen, _ in screen.ask(.mark, "Press a letter to mark event \(screen.run.cursor).") },
+      .navigating { screen, _ in screen.ask(.mark, "Press a letter to mark event \(screen.run.cursor).") },
     KeyBinding([.character("'")], .jump, .time, "jump", "Jump to a mark.")
-      .travelling { screen, _ in screen.ask(.jump, "Press the letter of the mark to jump to.") },
+      .navigating { screen, _ in screen.ask(.jump, "Press the letter of the mark to jump to.") },
     .opening(BranchesOverlay.opener),
   ]
 
   private static let cluster: [ScreenKey] = [
     KeyBinding([.character("p")], .propose, .cluster, "propose", "Propose a value at the selected node.")
-      .asking {
+      .requesting {
         $0.valuePrompt
       },
     KeyBinding([.character("P")], .contend, .cluster, "contend", "Propose at two nodes at once, competing for the same index.")
-      .asking {
+      .requesting {
         $0.contention
       },
     KeyBinding([.character("o")], .read, .cluster, "read", "Do a linearizable read at the selected node.")
-      .asking { $0.readKeyPrompt },
+      .requesting { $0.readKeyPrompt },
     KeyBinding(
       [.character("K")], .killLeader, .cluster, "crash leader", "Crash the leader. It loses its memory but keeps its disk."
     )
-    .asking { $0.crashOfLeader },
+    .requesting { $0.crashOfLeader },
     KeyBinding([.character("x")], .crash, .cluster, "crash", "Crash the selected node.")
-      .asking { $0.crash },
+      .requesting { $0.crash },
     KeyBinding([.character("X")], .restart, .cluster, "restart", "Restart the selected node from its disk.")
-      .asking { $0.restart },
+      .requesting { $0.restart },
     KeyBinding([.character("t")], .campaign, .cluster, "elect", "Start an election at the selected node.")
-      .asking {
+      .requesting {
         $0.campaign
       },
     KeyBinding([.character(".")], .tick, .cluster, "tick", "Tick all nodes once. Ticks drive heartbeats, timeouts and retries.")
-      .asking {
-        [.act(.tick(nil), times: $0.repeatsAtOnce)]
+      .requesting {
+        [.apply(.tick(nil), times: $0.repeatsAtOnce)]
       },
     KeyBinding(
       [.character("S")], .stepNode, .cluster, "step node", "Step only the selected node: deliver its oldest message or tick its clock."
     )
-    .asking { [.perform(.step($0.repeatsAtOnce, .id($0.selectedNode)))] },
+    .requesting { [.perform(.step($0.repeatsAtOnce, .id($0.selectedNode)))] },
     KeyBinding(
       [.character("f")], .fastSwitch, .cluster, "fast/classic", "Switch new proposals between the fast and the classic track."
     )
-    .asking { $0.trackSwitch },
+    .requesting { $0.trackSwitch },
     .opening(RaceMode.opener),
     .opening(MembersOverlay.opener),
   ]
@@ -91,7 +91,7 @@ extension ScreenKey {
     .opening(PartitionOverlay.opener),
     .opening(LinksOverlay.opener),
     KeyBinding([.character("C")], .heal, .network, "heal", "Heal all links.")
-      .asking { _ in [.perform(.heal())] },
+      .requesting { _ in [.perform(.heal())] },
     KeyBinding([.enter], .deliver, .network, "deliver", "Deliver the selected message now.", panes: [.messages]).handledByPane,
     KeyBinding([.character("d")], .drop, .network, "drop", "Drop the selected message.", panes: [.messages]).handledByPane,
     KeyBinding([.character("D")], .duplicate, .network, "duplicate", "Duplicate the selected message.", panes: [.messages])
@@ -121,9 +121,9 @@ extension ScreenKey {
     KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Show more detail.", panes: [.messages]).handledByPane,
     KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Show more history.", panes: [.messages]).handledByPane,
     KeyBinding([.character("j"), .down], .rowDown, .view, "down", "Select the next node, message, event or index.")
-      .doing { $0.selectNode(by: $1.count ?? 1) },
+      .performing { $0.selectNode(by: $1.count ?? 1) },
     KeyBinding([.character("k"), .up], .rowUp, .view, "up", "Select the previous row.")
-      .doing { $0.selectNode(by: -($1.count ?? 1)) },
+      .performing { $0.selectNode(by: -($1.count ?? 1)) },
     KeyBinding([.tab], .nextPane, .view, "pane", "Next pane.")
       .once { $0.moveFocus(by: 1) },
     KeyBinding([.backTab], .previousPane, .view, "pane", "Previous pane.")
@@ -174,7 +174,7 @@ extension ScreenKey {
       [.character("q"), .escape], .leave, .program, "quit",
       "Close the current view, or quit from the main screen (Esc never quits). Asks first if there are unsaved changes."
     )
-    .doing { $0.leave(by: $1.key) },
+    .performing { $0.leave(by: $1.key) },
     KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit without asking.")
       .once { $0.effects.append(.quit) },
   ]
@@ -185,7 +185,7 @@ package enum Components {
   static let all: [any Component.Type] = [
     BranchesOverlay.self, ComparisonOverlay.self, ExploreOverlay.self, GalleryOverlay.self, GlossaryOverlay.self, HelpOverlay.self,
     InspectorOverlay.self, ClientHistoryOverlay.self,
-    LeavingOverlay.self, LegendOverlay.self, LinksOverlay.self, MembersOverlay.self, PartitionOverlay.self, PromptOverlay.self,
+    ConfirmLeaveOverlay.self, LegendOverlay.self, LinksOverlay.self, MembersOverlay.self, PartitionOverlay.self, PromptOverlay.self,
     ConfirmationOverlay.self,
     RaceMode.self,
     RecoveryOverlay.self, ShareOverlay.self, TextOverlay.self, ThemesOverlay.self, WhyNotOverlay.self, WhyOverlay.self,

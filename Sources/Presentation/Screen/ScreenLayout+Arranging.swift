@@ -2,7 +2,7 @@ import TerminalUI
 
 extension ScreenLayout {
   /// What the layout depends on besides the size of the terminal.
-  struct Needs {
+  struct Requirements {
     var nodeCount: Int
     /// The fewest rows that the logs need.
     var logRows: Int
@@ -19,7 +19,7 @@ extension ScreenLayout {
   /// A frame, a header and six rows of messages.
   private static let lowerPaneRows: Int = 9
 
-  init(size: Size, _ needs: Needs) {
+  init(size: Size, _ needs: Requirements) {
     self.init()
     kind = Kind(size)
     var free: Rect = Rect(size)
@@ -39,7 +39,7 @@ extension ScreenLayout {
       return
     }
     // In a very large cluster the logs scroll, so that the messages keep some rows.
-    var needs: Needs = needs
+    var needs: Requirements = needs
     needs.logRows = min(needs.logRows, free.height - (kind == .compact ? 7 : 13))
     if kind == .compact { arrangeCompact(free, needs) } else { arrangeWide(free, needs) }
   }
@@ -55,7 +55,7 @@ extension ScreenLayout {
     return area.splitColumns([.exactly(clusterWidth), .share(1), .exactly(kind == .wide && area.width >= 200 ? 44 : 0)])
   }
 
-  private mutating func arrangeCompact(_ area: Rect, _ needs: Needs) {
+  private mutating func arrangeCompact(_ area: Rect, _ needs: Requirements) {
     var free: Rect = area
     // The optional lines, the most useful first: the key of the logs, the headline's second line, the votes, the timeline.
     let spare: Int = free.height - needs.logRows - Self.lowerPaneRows - (needs.hasLesson ? 7 : 1)
@@ -73,7 +73,7 @@ extension ScreenLayout {
     self[needs.lowerPane] = free
   }
 
-  private mutating func arrangeWide(_ area: Rect, _ needs: Needs) {
+  private mutating func arrangeWide(_ area: Rect, _ needs: Requirements) {
     var free: Rect = area
     let topHeight: Int = max(min((free.height - 3) * 16 / 30, 16 + (free.height - 33) / 3), 13, needs.logRows + 3)
     let top: [Rect] = Self.splitTop(free.takeTop(topHeight), kind)

@@ -7,10 +7,10 @@ public enum ScreenTexts {
   public static let all: [ShownText] =
     KeyBinding.table.map { ShownText("key \($0.keyText)", $0.help) } + Verbs.all.map { ShownText("command \($0.name)", $0.help) }
     + ScreenVerb.all.map { ShownText("command \($0.name)", $0.help) }
-    + offers
+    + keyHints
     + Legend.groups.flatMap { group in group.entries.map { ShownText("legend: \($0.mark)", $0.meaning) } }
 
-  private static var offers: [ShownText] {
-    Components.all.flatMap { component in component.allOffers.map { ShownText("key in \(component.place)", $0.help) } }
+  private static var keyHints: [ShownText] {
+    Components.all.flatMap { component in component.allKeyHints.map { ShownText("key in \(component.place)", $0.help) } }
   }
 }

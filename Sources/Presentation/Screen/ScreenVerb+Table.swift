@@ -18,16 +18,16 @@ extension ScreenVerb {
     ScreenVerb(usage: "explain WORD", help: "Explain a term or a rule: explain joint configuration, explain R10.") { $0.explain($1) }
       .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, "") } },
     explore, export,
-    ordering("fail", help: "Make a real node's next disk write fail, which stops the node."),
-    doing("gallery", help: "Browse the built-in scenarios and lessons.") { $0.open(GalleryOverlay()) },
+    faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
+    performing("gallery", help: "Browse the built-in scenarios and lessons.") { $0.open(GalleryOverlay()) },
     ScreenVerb(usage: "goto EVENT", help: "Go to an event.") { screen, word in
       guard let event = Int(word) else { return false }
       screen.run.seek(to: event)
       screen.settle()
       return true
     },
-    doing("help", help: "List the keys for the focused pane.") { $0.openHelp() },
-    doing("legend", help: "Explain the symbols on the screen.") { $0.open(LegendOverlay()) },
+    performing("help", help: "List the keys for the focused pane.") { $0.openHelp() },
+    performing("legend", help: "Explain the symbols on the screen.") { $0.open(LegendOverlay()) },
     naming("lesson NAME", help: "Open a built-in lesson.") { $0.replaceRun(from: .lesson($1)) }
       .completing { $0.one(of: BuiltInLesson.all.map { ($0.name, $0.teaches) }) },
     switching("mouse", help: "Turn mouse support on or off.") {
@@ -41,16 +41,16 @@ extension ScreenVerb {
     }.completing { $0.one(of: MessageNames.allCases.map { ($0.rawValue, "") }) },
     naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.replaceRun(from: .scenario($1)) }
       .completing { $0.one(of: BuiltInScenario.all.map { ($0.name, $0.title) }) },
-    ordering("pause", help: "Suspend a real node's process. It keeps its memory."),
+    faultVerb("pause", help: "Suspend a real node's process. It keeps its memory."),
     switching("present", help: "Presenter mode shows large text, fewer panes and the keys you press.") {
       $0.present($1 ?? !$0.presenter.isOn)
     },
-    doing("quit", help: "Quit.") { $0.effects.append(.quit) },
-    ordering("resume", help: "Resume a paused real node."),
+    performing("quit", help: "Quit.") { $0.effects.append(.quit) },
+    faultVerb("resume", help: "Resume a paused real node."),
     naming("save FILE", help: "Save this branch as a scenario file.") { $0.save(to: $1) },
     naming("theme NAME", help: "Switch to another theme.") { $0.effects.append(.theme($1)) }
       .completing { $0.one(of: $0.themeNames.map { ($0, "") }) },
-    doing("tour", help: "Watch a 60-second tour.") { $0.startTour() },
+    performing("tour", help: "Watch a 60-second tour.") { $0.startTour() },
   ]
 
   private static let explore = ScreenVerb(

@@ -3,7 +3,7 @@ import RaftSession
 /// A palette command that the screen handles instead of the simulation, with its syntax, completions and handler.
 package struct ScreenVerb: Sendable {
   /// The context for completing a command's arguments.
-  struct Typing {
+  struct CompletionContext {
     /// The arguments typed so far. The last one is incomplete and may be empty.
     let words: [String]
     let run: Run
@@ -23,7 +23,7 @@ package struct ScreenVerb: Sendable {
   /// A one-line description.
   package let help: String
   /// Returns the completions of the arguments, best first.
-  var completions: @Sendable (Typing) -> [Completion] = { _ in [] }
+  var completions: @Sendable (CompletionContext) -> [Completion] = { _ in [] }
   /// Runs the command with its argument string, and returns false if the arguments don't match the usage.
   let perform: @Sendable (inout ClusterScreen, String) -> Bool
 
@@ -34,7 +34,7 @@ package struct ScreenVerb: Sendable {
 
 extension ScreenVerb {
   /// Creates a command without arguments.
-  static func doing(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen) -> Void) -> ScreenVerb {
+  static func performing(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen) -> Void) -> ScreenVerb {
     ScreenVerb(usage: usage, help: help) { screen, _ in
       act(&screen)
       return true
@@ -59,11 +59,11 @@ extension ScreenVerb {
   }
 
   /// Creates a command that only real nodes support.
-  static func ordering(_ name: String, help: String) -> ScreenVerb {
+  static func faultVerb(_ name: String, help: String) -> ScreenVerb {
     ScreenVerb(usage: "\(name) NODE", help: help) { $0.sendToRealNode($1, to: name) }
   }
 
-  func completing(_ completions: @escaping @Sendable (Typing) -> [Completion]) -> ScreenVerb {
+  func completing(_ completions: @escaping @Sendable (CompletionContext) -> [Completion]) -> ScreenVerb {
     var verb = self
     verb.completions = completions
     return verb

@@ -10,8 +10,8 @@ struct ActiveFaults: Hashable, Sendable {
   private var held: Set<Link> = []
 
   /// Records a command that the nodes have accepted.
-  mutating func note(_ order: ClusterOrder) {
-    switch order {
+  mutating func note(_ fault: FaultCommand) {
+    switch fault {
     case .node(let node, .pause): paused.insert(node)
     case .node(let node, .resume): paused.remove(node)
     case .node(let node, .stall(true)): stalled.insert(node)

@@ -21,7 +21,7 @@ struct Autoplay: Hashable, Sendable {
   private static let usualSpeed = 5.0
 
   /// The kind of step on the screen, which determines the length of the pause.
-  enum Stay: Hashable, Sendable {
+  enum StepKind: Hashable, Sendable {
     /// An event that shows nothing new.
     case brief
     case event
@@ -47,7 +47,7 @@ struct Autoplay: Hashable, Sendable {
   }
 
   /// Starts the pause for the current step.
-  mutating func wait(_ stay: Stay, eventsPerSecond: Double) {
+  mutating func wait(_ stay: StepKind, eventsPerSecond: Double) {
     let usual =
       switch stay {
       case .brief: Self.millisecondsABriefEvent

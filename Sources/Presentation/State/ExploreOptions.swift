@@ -17,30 +17,30 @@ struct ExploreOptions: Hashable, Sendable {
 
   /// Parses arguments such as `steps=6 crashes=0`.
   ///
-  /// - Throws: ``Objection`` for the first invalid argument.
-  init(words: String) throws(Objection) {
+  /// - Throws: ``ArgumentError`` for the first invalid argument.
+  init(words: String) throws(ArgumentError) {
     for word in words.split(separator: " ") {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
-      guard parts.count == 2, let number = Int(parts[1]) else { throw Self.objection(to: word) }
+      guard parts.count == 2, let number = Int(parts[1]) else { throw Self.validationError(to: word) }
       if parts[0] == "states" {
         guard Self.statesRange.contains(number) else {
-          throw Objection(text: "\(word): expected a number from 1 to \(Self.statesRange.upperBound)")
+          throw ArgumentError(text: "\(word): expected a number from 1 to \(Self.statesRange.upperBound)")
         }
         statesMax = number
       } else {
-        guard let setting = OnwardBounds.Setting(rawValue: parts[0]) else { throw Self.objection(to: word) }
+        guard let setting = OnwardBounds.Setting(rawValue: parts[0]) else { throw Self.validationError(to: word) }
         bounds[setting] = number
       }
     }
-    if let text = bounds.objection { throw Objection(text: text) }
+    if let text = bounds.validationError { throw ArgumentError(text: text) }
   }
 
-  private static func objection(to word: Substring) -> Objection {
-    Objection(text: "\"\(word)\": expected \(settings.map { "\($0.name)=N" }.joined(separator: " "))")
+  private static func validationError(to word: Substring) -> ArgumentError {
+    ArgumentError(text: "\"\(word)\": expected \(settings.map { "\($0.name)=N" }.joined(separator: " "))")
   }
 
   /// An error in the arguments.
-  struct Objection: Error, Hashable, Sendable {
+  struct ArgumentError: Error, Hashable, Sendable {
     /// The invalid argument and what was expected.
     var text: String
   }

@@ -1,7 +1,7 @@
 /// The user's progress in each lesson, stored as lines such as `leader-election 4/9`.
 public struct LessonProgress: Hashable, Sendable {
   /// The furthest page that was read, and the total number of pages.
-  struct Mark: Hashable, Sendable {
+  struct Position: Hashable, Sendable {
     var stop: Int
     var count: Int
 
@@ -9,7 +9,7 @@ public struct LessonProgress: Hashable, Sendable {
     var isWhole: Bool { stop >= count }
   }
 
-  private var marks: [String: Mark] = [:]
+  private var marks: [String: Position] = [:]
 
   /// Creates a record with no lessons started.
   public init() {}
@@ -20,7 +20,7 @@ public struct LessonProgress: Hashable, Sendable {
       let words = line.split(separator: " ")
       let numbers = words.last?.split(separator: "/").compactMap { Int($0) } ?? []
       if words.count == 2, numbers.count == 2, numbers.allSatisfy({ $0 > 0 }) {
-        marks[String(words[0])] = Mark(stop: numbers[0], count: numbers[1])
+        marks[String(words[0])] = Position(stop: numbers[0], count: numbers[1])
       }
     }
   }
@@ -29,7 +29,7 @@ public struct LessonProgress: Hashable, Sendable {
   public var text: String { marks.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value.stop)/\($0.value.count)\n" }.joined() }
 
   /// The progress in a lesson, or nil if it was never opened.
-  subscript(name: String) -> Mark? { marks[name] }
+  subscript(name: String) -> Position? { marks[name] }
 
   /// Merges in another record, keeping the furthest page of each lesson.
   public mutating func add(_ other: LessonProgress) {
@@ -41,7 +41,7 @@ public struct LessonProgress: Hashable, Sendable {
   /// - Returns: Whether the stored progress changed.
   mutating func reach(_ stop: Int, of count: Int, in name: String) -> Bool {
     if let mark = marks[name], mark.count == count, mark.stop >= stop { return false }
-    marks[name] = Mark(stop: stop, count: count)
+    marks[name] = Position(stop: stop, count: count)
     return true
   }
 }

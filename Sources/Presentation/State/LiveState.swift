@@ -8,9 +8,9 @@ public struct LiveState: Sendable {
   /// The number of node inputs that could not be observed.
   public var missingInputCount: UInt64
   /// Whether the nodes accept fault commands from this screen.
-  public var takesOrders: Bool
+  public var acceptsFaults: Bool
   /// The faults injected from this screen that are still active.
-  var orders = ActiveFaults()
+  var faults = ActiveFaults()
   /// Whether the user has paused the view.
   var isHeld = false
   /// Descriptions of the latest events. Ticks and heartbeats are omitted, because hundreds occur in the time it takes to read one line.
@@ -24,8 +24,8 @@ public struct LiveState: Sendable {
   /// Whether the user knows that old events are discarded.
   var hasAnnouncedDiscarding: Bool = false
 
-  public init(lagMilliseconds: Int, missingInputCount: UInt64, takesOrders: Bool = false) {
-    (self.lagMilliseconds, self.missingInputCount, self.takesOrders) = (lagMilliseconds, missingInputCount, takesOrders)
+  public init(lagMilliseconds: Int, missingInputCount: UInt64, acceptsFaults: Bool = false) {
+    (self.lagMilliseconds, self.missingInputCount, self.acceptsFaults) = (lagMilliseconds, missingInputCount, acceptsFaults)
   }
 
   /// The maximum number of events to scan per update, and of lines to keep.
@@ -34,7 +34,7 @@ public struct LiveState: Sendable {
   /// Carries the screen's own state over from the previous value.
   mutating func keep(_ before: LiveState?, isAtHead: Bool) {
     guard let before else { return }
-    (isHeld, lines, lastEvent, orders) = (before.isHeld && isAtHead, before.lines, before.lastEvent, before.orders)
+    (isHeld, lines, lastEvent, faults) = (before.isHeld && isAtHead, before.lines, before.lastEvent, before.faults)
     (history, retention, hasAnnouncedDiscarding) = (before.history, before.retention, before.hasAnnouncedDiscarding)
   }
 
@@ -58,9 +58,9 @@ public struct LiveState: Sendable {
   func text(isAtHead: Bool, isSimulated: Bool) -> String {
     if isSimulated { return "simulated" }
     if !isAtHead || retention.isFull { return "past" }
-    let words = orders.words
+    let words = faults.words
     if let first = words.first { return "live, \(first)" + (words.count > 1 ? " +\(words.count - 1)" : "") }
-    if lagMilliseconds < Self.lagShownMilliseconds { return takesOrders ? "live, faults on" : "live" }
+    if lagMilliseconds < Self.lagShownMilliseconds { return acceptsFaults ? "live, faults on" : "live" }
     return lagMilliseconds < 10_000 ? "live, \(Double(lagMilliseconds / 100) / 10) s late" : "live, \(lagMilliseconds / 1000) s late"
   }
 }

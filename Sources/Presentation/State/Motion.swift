@@ -41,7 +41,7 @@ struct Motion: Sendable {
 }
 
 /// The position of an animated message.
-struct Travel: Hashable, Sendable {
+struct MessagePosition: Hashable, Sendable {
   var message: MessageNumber
   /// The progress, from 0 to 1.
   var part: Double

@@ -15,11 +15,11 @@ public enum ScreenEffect: Hashable, Sendable {
   /// ``ScreenModel/picture(_:of:size:glyphs:theme:)``.
   case picture(path: String, PictureFormat, of: ScreenPart?)
   /// Save the lesson progress.
-  case keepProgress(String)
+  case saveProgress(String)
   /// Copy a line to the clipboard, and also print it when the program exits.
   case copy(String)
   /// Send a command to real nodes. The executable then calls ``ClusterScreen/obeyed(_:)`` or reports an error.
-  case order(ClusterOrder)
+  case fault(FaultCommand)
   /// Read a scenario file and pass it to ``ClusterScreen/load(scenario:from:)``.
   case open(path: String)
 }

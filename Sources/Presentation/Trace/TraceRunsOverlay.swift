@@ -4,8 +4,8 @@ import TerminalUI
 /// Lists the runs of a trace, such as one per test, with the verdict on each.
 struct TraceRunsOverlay: ListComponent {
   static let place: String = "the list of runs"
-  static let allOffers: [KeyOffer] =
-    [KeyOffer.rows("select", place: .bar), KeyOffer(.choose, label: "open")] + KeyOffer.close(opener: .branches)
+  static let allKeyHints: [KeyHintSpec] =
+    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "open")] + KeyHintSpec.close(opener: .branches)
 
   private let rows: [StyledText]
   var cursor: ListCursor
@@ -19,8 +19,8 @@ struct TraceRunsOverlay: ListComponent {
     cursor = ListCursor(selected: selected)
   }
 
-  func count(_ scene: Scene) -> Int { rows.count }
-  func take(_ row: Int, _ scene: Scene) -> [Order] { [.line("run \(row + 1)")] }
+  func count(_ context: RenderContext) -> Int { rows.count }
+  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [.line("run \(row + 1)")] }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) { canvas.choice("Runs", rows, cursor, offers) }
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) { canvas.choice("Runs", rows, cursor, keyHints) }
 }

@@ -6,40 +6,40 @@ import TerminalUI
 extension TraceScreen {
   public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     var canvas: Canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
-    var scene: Scene = scene(width: ScreenLayout.logsWidth(in: size))
-    let needs: ScreenLayout.Needs = ScreenLayout.Needs(
-      nodeCount: run.nodeCount, logRows: LogsDrawing.height(for: scene.cluster), lowerPane: focus.lowerPane, isPresenting: isPresenting,
+    var context: RenderContext = context(width: ScreenLayout.logsWidth(in: size))
+    let needs: ScreenLayout.Requirements = ScreenLayout.Requirements(
+      nodeCount: run.nodeCount, logRows: LogsDrawing.height(for: context.cluster), lowerPane: focus.lowerPane, isPresenting: isPresenting,
       enlargesMessages: focus.enlargesMessages)
     let layout: ScreenLayout = ScreenLayout(size: size, needs)
-    (scene.glyphs, scene.layout) = (glyphs, layout)
+    (context.glyphs, context.layout) = (glyphs, layout)
 
     let file: String = title.split(separator: "/").last.map(String.init) ?? title
     let source: String =
       (runs.count > 1 ? "run \(runNumber + 1)/\(runs.count) " : "") + (run.title ?? file).cut(toColumns: 28, ellipsis: "…")
     StatusLine(
-      view: scene.cluster, event: step, eventCount: run.stepCount,
+      view: context.cluster, event: step, eventCount: run.stepCount,
       mode: play.isPlaying ? "playing \(play.text)" : isLive ? "live" : "paused",
       isLive: isLive, count: input.count, seed: nil, source: source
     ).draw(in: layout.status, on: &canvas)
     for pane in Pane.allCases where !layout[pane].isEmpty {
-      (canvas.owner, scene.isFocused) = (.pane(pane), pane == focus.pane)
-      panes[pane].draw(in: layout[pane], on: &canvas, scene)
+      (canvas.owner, context.isFocused) = (.pane(pane), pane == focus.pane)
+      panes[pane].draw(in: layout[pane], on: &canvas, context)
     }
     canvas.owner = .main
-    if !layout.inspector.isEmpty { InspectorDrawing(view: scene.inspector(isBrief: true)).drawPane(in: layout.inspector, on: &canvas) }
-    if layout.kind == .tiny { canvas.drawSizeNotice(in: layout.notice) } else { drawLines(layout, scene, on: &canvas) }
-    for position in stack.indices { canvas.draw(overlay: &stack[position], at: position, scene) }
+    if !layout.inspector.isEmpty { InspectorDrawing(view: context.inspector(isBrief: true)).drawPane(in: layout.inspector, on: &canvas) }
+    if layout.kind == .tiny { canvas.drawSizeNotice(in: layout.notice) } else { drawLines(layout, context, on: &canvas) }
+    for position in stack.indices { canvas.draw(overlay: &stack[position], at: position, context) }
     if let top = stack.last {
       canvas.drawKeyBar(of: top)
     } else {
-      canvas.drawKeyBar(input.pendingLetter?.offers ?? footerOffers, last: KeyOffer(.help, label: "help"), in: layout.hints)
+      canvas.drawKeyBar(input.pendingLetter?.keyHints ?? footerKeyHints, last: KeyHintSpec(.help, label: "help"), in: layout.hints)
     }
     input.hits = canvas.hits
     return canvas.buffer
   }
 
-  private func drawLines(_ layout: ScreenLayout, _ scene: Scene, on canvas: inout Canvas) {
-    canvas.drawPaneSummaries(scene, layout, lowerPane: focus.enlargesMessages ? nil : focus.lowerPane)
+  private func drawLines(_ layout: ScreenLayout, _ context: RenderContext, on canvas: inout Canvas) {
+    canvas.drawPaneSummaries(context, layout, lowerPane: focus.enlargesMessages ? nil : focus.lowerPane)
     let headline: Headline = run.headline(at: step)
     Banner(text: headline.lead, role: headline.tone.role).draw(in: layout.banner, on: &canvas)
     HeadlineText(headline: headline, advice: "").draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &canvas)
@@ -53,14 +53,14 @@ extension TraceScreen {
     canvas.write(line, row: 0, in: layout.notice)
   }
 
-  private var footerOffers: [KeyOffer] {
-    var offers: [KeyOffer] = [
-      KeyOffer(.back, .forward, label: "step"), KeyOffer(.previousMilestone, .nextMilestone, label: "milestone"),
-      KeyOffer(.why, label: "report"), KeyOffer(.inspect, label: "inspect"), KeyOffer(.search, label: "search"),
-      KeyOffer(.nextPane, label: "pane"), KeyOffer(.clientHistory, label: "clients"), KeyOffer(.export, label: "export"),
-      KeyOffer(.leave, label: "quit"),
+  private var footerKeyHints: [KeyHintSpec] {
+    var keyHints: [KeyHintSpec] = [
+      KeyHintSpec(.back, .forward, label: "step"), KeyHintSpec(.previousMilestone, .nextMilestone, label: "milestone"),
+      KeyHintSpec(.why, label: "report"), KeyHintSpec(.inspect, label: "inspect"), KeyHintSpec(.search, label: "search"),
+      KeyHintSpec(.nextPane, label: "pane"), KeyHintSpec(.clientHistory, label: "clients"), KeyHintSpec(.export, label: "export"),
+      KeyHintSpec(.leave, label: "quit"),
     ]
-    if runs.count > 1 { offers.insert(KeyOffer(.branches, label: "runs"), at: 3) }
-    return offers
+    if runs.count > 1 { keyHints.insert(KeyHintSpec(.branches, label: "runs"), at: 3) }
+    return keyHints
   }
 }

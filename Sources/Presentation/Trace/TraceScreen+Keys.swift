@@ -33,7 +33,7 @@ extension TraceScreen {
     let isTyping: Bool = stack.last?.isTyping == true || input.pendingLetter != nil
     if key == .control("c") || (action == .quit && !isTyping) { return effects.append(.quit) }
     if let pending = input.pendingLetter { return finish(pending, key) }
-    if stack.last?.takesCounts ?? true, let count = Press(key: key, count: input.count).longerCount {
+    if stack.last?.takesCounts ?? true, let count = KeyPress(key: key, count: input.count).longerCount {
       input.count = count
       return
     }
@@ -47,11 +47,11 @@ extension TraceScreen {
   }
 
   mutating func handleInOverlay(_ key: KeyEvent, as meant: Action? = nil) {
-    let (top, scene): (Int, Scene) = (stack.count - 1, scene())
-    let press: Press = Press(key: key, action: meant ?? keyMap.action(for: key, among: stack[top].offers), count: input.count)
+    let (top, context): (Int, RenderContext) = (stack.count - 1, context())
+    let press: KeyPress = KeyPress(key: key, action: meant ?? keyMap.action(for: key, among: stack[top].keyHints), count: input.count)
     input.count = nil
-    if let orders = stack[top].handle(press, scene) { return perform(orders) }
-    if press.action == .help { stack.append(HelpOverlay(subject: .component(place: type(of: stack[top]).place, stack[top].offers))) }
+    if let screenActions = stack[top].handle(press, context) { return perform(screenActions) }
+    if press.action == .help { stack.append(HelpOverlay(subject: .component(place: type(of: stack[top]).place, stack[top].keyHints))) }
   }
 
   private mutating func finish(_ pending: InputState.PendingLetter, _ key: KeyEvent) {
@@ -59,7 +59,7 @@ extension TraceScreen {
     guard case .character(let letter) = key else { return }
     if pending == .mark {
       marks[letter] = (runNumber, step)
-      say("Set mark \(letter) at event \(step).")
+      showNotice("Set mark \(letter) at event \(step).")
     } else if let mark = marks[letter] {
       seek(to: mark.step, run: mark.run)
     } else {
@@ -69,11 +69,11 @@ extension TraceScreen {
 
   mutating func perform(_ action: Action, count: Int? = nil) {
     if Self.paneActions.contains(action) {
-      let (press, scene): (Press, Scene) = (Press(key: .enter, action: action, count: count), scene())
+      let (press, context): (KeyPress, RenderContext) = (KeyPress(key: .enter, action: action, count: count), context())
       let owner: Pane = [.changeLook, .zoomIn, .zoomOut].contains(action) ? .messages : focus.pane
-      if let orders = panes[owner].handle(press, scene) ?? panes.logs.handle(press, scene) { return perform(orders) }
+      if let screenActions = panes[owner].handle(press, context) ?? panes.logs.handle(press, context) { return perform(screenActions) }
     }
-    if travel(action, count: count) {
+    if navigate(action, count: count) {
       play.isPlaying = false
       return
     }
@@ -81,7 +81,7 @@ extension TraceScreen {
     case .playPause, .autoplay: play.isPlaying = !play.isPlaying && step < run.stepCount
     case .slower, .faster:
       play.changeSpeed(by: action == .slower ? -1 : 1)
-      say("Playing speed: \(play.text)")
+      showNotice("Playing speed: \(play.text)")
     case .mark, .jump: input.pendingLetter = action == .mark ? .mark : .jump
     case .rowDown, .rowUp:
       focus.node = NodeID(max(min(Int(focus.node) + (count ?? 1) * (action == .rowDown ? 1 : -1), run.nodeCount), 1))
@@ -97,7 +97,7 @@ extension TraceScreen {
     }
   }
 
-  private mutating func travel(_ action: Action, count: Int?) -> Bool {
+  private mutating func navigate(_ action: Action, count: Int?) -> Bool {
     let steps: Int = count ?? 1
     switch action {
     case .forward: seek(to: step + steps)
@@ -134,8 +134,8 @@ extension TraceScreen {
     switch action {
     case .inspect: stack.append(InspectorOverlay())
     case .legend: stack.append(LegendOverlay())
-    case .glossary: perform(GlossaryOverlay.opener.orders(scene()))
-    case .clientHistory: perform(ClientHistoryOverlay.opener.orders(scene()))
+    case .glossary: perform(GlossaryOverlay.opener.screenActions(context()))
+    case .clientHistory: perform(ClientHistoryOverlay.opener.screenActions(context()))
     case .why, .whyNot:
       stack.append(TextOverlay(title: "Report", text: TraceReport.lines(of: run, leadingWith: step).joined(separator: "\n")))
     case .branches: stack.append(TraceRunsOverlay(runs, selected: runNumber))
@@ -143,10 +143,10 @@ extension TraceScreen {
     case .search: stack.append(PromptOverlay(.search, suggestion: input.searchText))
     case .command, .export: openPalette(text: action == .export ? "export " : "")
     case .help:
-      let offers: [KeyOffer] = keyMap.bindings(in: focus.pane).compactMap { binding in
-        Self.actions[binding.action].map { KeyOffer(binding.action, label: binding.hint, help: $0.isEmpty ? binding.help : $0) }
+      let keyHints: [KeyHintSpec] = keyMap.bindings(in: focus.pane).compactMap { binding in
+        Self.actions[binding.action].map { KeyHintSpec(binding.action, label: binding.hint, help: $0.isEmpty ? binding.help : $0) }
       }
-      stack.append(HelpOverlay(subject: .component(place: "a trace", offers)))
+      stack.append(HelpOverlay(subject: .component(place: "a trace", keyHints)))
     default: return false
     }
     return true
@@ -165,9 +165,9 @@ extension TraceScreen {
 
   static let cannotAct: String = "This is another program's trace. Its nodes do not run here, so nothing can act on them."
 
-  mutating func perform(_ orders: [Order]) {
-    for order in orders {
-      switch order {
+  mutating func perform(_ screenActions: [ScreenAction]) {
+    for screenAction in screenActions {
+      switch screenAction {
       case .select(let node): focus.node = node
       case .selectMessage(let number):
         panes.messages.select(number)
@@ -183,7 +183,7 @@ extension TraceScreen {
       case .remember(let line): input.commandHistory.append(line)
       case .open(let component): stack.append(component)
       case .close: _ = stack.popLast()
-      case .say(let text): notice = text
+      case .showNotice(let text): notice = text
       case .ask(let effect): effects.append(effect)
       default: report(problem: Self.cannotAct)
       }

@@ -7,7 +7,7 @@ extension TraceScreen {
     case .wheelDown, .wheelUp:
       let action: Action = event.action == .wheelDown ? .rowDown : .rowUp
       if let top = stack.last {
-        if top.offers.contains(where: { $0.actions.contains(action) }) { handleInOverlay(action == .rowDown ? .down : .up, as: action) }
+        if top.keyHints.contains(where: { $0.actions.contains(action) }) { handleInOverlay(action == .rowDown ? .down : .up, as: action) }
         return
       }
       focus.pane = input.pane(at: event.position) ?? focus.pane
@@ -19,8 +19,8 @@ extension TraceScreen {
     }
   }
 
-  private mutating func click(_ hit: Hit, at position: Point) {
-    let scene: Scene = scene(width: 400)
+  private mutating func click(_ hit: HitArea, at position: Point) {
+    let context: RenderContext = context(width: 400)
     switch (hit.target, hit.owner) {
     case (.event(let number), _): seek(to: number)
     case (.timeline, _):
@@ -30,14 +30,14 @@ extension TraceScreen {
     case (.action(let action), _): perform(action)
     case (.key(let key), _): handle(key)
     case (.beside, _):
-      if let top = stack.last { handleInOverlay(.escape, as: top.offers.flatMap(\.actions).first { $0 == .close || $0 == .stay }) }
+      if let top = stack.last { handleInOverlay(.escape, as: top.keyHints.flatMap(\.actions).first { $0 == .close || $0 == .stay }) }
     case (.nothing, _), (_, .main): break
     case (_, .pane(let pane)):
-      let orders: [Order] = panes[pane].click(hit.target, scene)
-      perform(orders)
+      let screenActions: [ScreenAction] = panes[pane].click(hit.target, context)
+      perform(screenActions)
     case (_, .top(let position)):
-      let orders: [Order] = stack.indices.contains(position) ? stack[position].click(hit.target, scene) : []
-      perform(orders)
+      let screenActions: [ScreenAction] = stack.indices.contains(position) ? stack[position].click(hit.target, context) : []
+      perform(screenActions)
     }
   }
 }

@@ -32,11 +32,13 @@ extension TraceScreen {
     guard let part else { return format.text(of: screen.frame(size: size, glyphs: glyphs), theme: theme, title: title) }
     let title: String = "\(title): \(part.rawValue)"
     if format == .svg, part == .messages, let diagram = TimeDiagram(run, from: first ?? max(step - Self.diagramStepCount, 1), to: step) {
-      return TimeDiagramSVG(diagram: diagram, theme: theme, ground: .suiting(theme)).text(title: title)
+      return TimeDiagramSVG(diagram: diagram, theme: theme, ground: .matching(theme)).text(title: title)
     }
-    var scene: Scene = scene(width: size.width)
-    if let first { scene.trace = Scene.Trace(run: run, step: step, view: run.view(at: step, indexes: 1...1, messagesFrom: first)) }
-    (scene.glyphs, scene.highlights) = (glyphs, [])
-    return format.text(of: part.buffer(scene, size: size, growsToFit: first != nil), theme: theme, title: title)
+    var context: RenderContext = context(width: size.width)
+    if let first {
+      context.trace = RenderContext.Trace(run: run, step: step, view: run.view(at: step, indexes: 1...1, messagesFrom: first))
+    }
+    (context.glyphs, context.highlights) = (glyphs, [])
+    return format.text(of: part.buffer(context, size: size, growsToFit: first != nil), theme: theme, title: title)
   }
 }

@@ -62,10 +62,10 @@ public struct TraceScreen: ScreenModel {
     runNumber = failed ?? runs.count - 1
     show(run.firstViolation?.step ?? run.stepCount)
     if run.nodeCount == 0 || run.firstViolation?.rule == .linearizable {
-      return say("Press \(keyMap.name(of: .clientHistory)) to see the clients' operations.")
+      return showNotice("Press \(keyMap.name(of: .clientHistory)) to see the clients' operations.")
     }
     guard failed != nil else { return }
-    say("This is the first step that breaks a rule. Press \(keyMap.name(of: .why)) for the rule and its lesson.")
+    showNotice("This is the first step that breaks a rule. Press \(keyMap.name(of: .why)) for the rule and its lesson.")
   }
 
   /// Goes to a step on the user's request. Going to the very end resumes following.
@@ -84,17 +84,17 @@ public struct TraceScreen: ScreenModel {
     panes.logs.show(run.findings.first { $0.step == step }?.index.map { LogIndex($0) })
   }
 
-  mutating func say(_ text: String) { notice = Notice(text: text, kind: .information) }
+  mutating func showNotice(_ text: String) { notice = Notice(text: text, kind: .information) }
 
   /// - Parameter width: The width of the logs.
-  func scene(width: Int = 0) -> Scene {
+  func context(width: Int = 0) -> RenderContext {
     let indexes: ClosedRange<LogIndex> = panes.logs.window(width: width, lastIndex: run.lastIndex(at: step))
-    var scene: Scene = Scene(run: Self.emptyRun, selectedNode: focus.node, keys: keyMap)
-    scene.trace = Scene.Trace(run: run, step: step, view: run.view(at: step, indexes: indexes))
-    scene.selectedMessage = panes.messages.selectedMessage
-    if let message = run.currentMessage(at: step) { scene.highlights = [.message(message)] }
-    scene.title = title
-    return scene
+    var context: RenderContext = RenderContext(run: Self.emptyRun, selectedNode: focus.node, keys: keyMap)
+    context.trace = RenderContext.Trace(run: run, step: step, view: run.view(at: step, indexes: indexes))
+    context.selectedMessage = panes.messages.selectedMessage
+    if let message = run.currentMessage(at: step) { context.highlights = [.message(message)] }
+    context.title = title
+    return context
   }
 
   public var wakeAfterMilliseconds: Int? { play.isPlaying ? play.wakeAfterMilliseconds : nil }

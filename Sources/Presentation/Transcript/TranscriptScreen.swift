@@ -8,7 +8,7 @@ public struct TranscriptScreen: ScreenModel, Sendable {
   var helpLine: Int?
   let keyMap: KeyMap
   /// The clickable hints of the last frame.
-  var hits: [Hit] = []
+  var hits: [HitArea] = []
   private var count: Int?
   private var effects: [ScreenEffect] = []
 
@@ -60,7 +60,7 @@ public struct TranscriptScreen: ScreenModel, Sendable {
       helpLine = nil
       return
     }
-    let press = Press(key: key, action: keyMap.action(for: key, among: TranscriptViewer.offers), count: count)
+    let press = KeyPress(key: key, action: keyMap.action(for: key, among: TranscriptViewer.keyHints), count: count)
     count = press.longerCount
     if count != nil || viewer.handle(press) { return }
     switch press.action {
@@ -91,10 +91,10 @@ public struct TranscriptScreen: ScreenModel, Sendable {
     var canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
     viewer.draw(in: canvas.bounds, on: &canvas)
     if size.height > 8 && size.width > 30 {
-      canvas.drawKeyBar(TranscriptViewer.offers, in: canvas.bounds.row(size.height - 1))
+      canvas.drawKeyBar(TranscriptViewer.keyHints, in: canvas.bounds.row(size.height - 1))
       if var line = helpLine {
-        let lines = HelpOverlay.lines(TranscriptViewer.offers, keyMap, glyphs)
-        canvas.text("Help", lines, from: &line, width: 64, [KeyOffer(fixed: "any key", label: "close")])
+        let lines = HelpOverlay.lines(TranscriptViewer.keyHints, keyMap, glyphs)
+        canvas.text("Help", lines, from: &line, width: 64, [KeyHintSpec(fixed: "any key", label: "close")])
       }
     }
     hits = canvas.hits

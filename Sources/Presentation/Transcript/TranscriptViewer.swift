@@ -2,12 +2,12 @@ import TerminalUI
 
 /// Steps through the directives of an interaction file. It works like a ``Component``, but has no run to draw from.
 struct TranscriptViewer: Sendable {
-  static let offers = [
-    KeyOffer(.forward, label: "next"), KeyOffer(.back, label: "back"), KeyOffer(.start, .end, label: "start, end"),
-    KeyOffer(.searchNext, .searchPrevious, label: "differences"), KeyOffer.rows("scroll"), KeyOffer(.help, label: "help"),
-    KeyOffer(.leave, label: "quit"), KeyOffer(.quit, label: "quit", place: .help),
-    KeyOffer(.nextMilestone, .previousMilestone, label: "differences", place: .help),
-    KeyOffer(.playPause, .choose, label: "next", place: .help), KeyOffer(.pageDown, .pageUp, label: "scroll", place: .help),
+  static let keyHints = [
+    KeyHintSpec(.forward, label: "next"), KeyHintSpec(.back, label: "back"), KeyHintSpec(.start, .end, label: "start, end"),
+    KeyHintSpec(.searchNext, .searchPrevious, label: "differences"), KeyHintSpec.rows("scroll"), KeyHintSpec(.help, label: "help"),
+    KeyHintSpec(.leave, label: "quit"), KeyHintSpec(.quit, label: "quit", place: .help),
+    KeyHintSpec(.nextMilestone, .previousMilestone, label: "differences", place: .help),
+    KeyHintSpec(.playPause, .choose, label: "next", place: .help), KeyHintSpec(.pageDown, .pageUp, label: "scroll", place: .help),
   ]
 
   let name: String
@@ -20,7 +20,7 @@ struct TranscriptViewer: Sendable {
   /// Handles a key press.
   ///
   /// - Returns: Whether the key was handled.
-  mutating func handle(_ press: Press) -> Bool {
+  mutating func handle(_ press: KeyPress) -> Bool {
     let repeats = press.count
     switch press.action {
     case .forward, .playPause, .choose: go(to: cursor + (repeats ?? 1))

@@ -11,12 +11,13 @@ public struct FastStatus: Hashable, Sendable {
   }
 
   /// Why the fast track is closed, or nil if it is open. It is only ever open on the leader.
-  public var closedReason: FastTrackClosedReason? {
-    get { closure }
-    set { closure = newValue }
+  public var closedReason: FastTrackClosedReason?
+  /// The former name of ``closedReason``.
+  @available(*, deprecated, renamed: "closedReason")
+  public var closure: FastTrackClosedReason? {
+    get { closedReason }
+    set { closedReason = newValue }
   }
-  /// The original name of ``closedReason``.
-  public var closure: FastTrackClosure?
   /// The fast frontier: the highest index known to be committed by a fast quorum (rule R15).
   public var fast: LogIndex
   /// The self-approved entries, in index order.

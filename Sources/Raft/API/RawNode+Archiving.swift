@@ -20,17 +20,17 @@ extension RawNode where Store == MemoryStorage {
     // A nonzero applied index would be invalid for empty storage.
     blank.applied = 0
     try self.init(config: blank, storage: MemoryStorage())
-    pass(through: &archive)
+    serialize(with: &archive)
   }
 }
 
 extension RawNode: StateArchivable where Store == MemoryStorage {
   /// Archives the node's state and storage, but not its configuration.
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&storage)
-    archive.pass(&replica)
-    archive.pass(&previousSoftState)
-    archive.pass(&previousHardState)
-    archive.pass(&stepsOnAdvance)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&storage)
+    archive.serialize(&replica)
+    archive.serialize(&previousSoftState)
+    archive.serialize(&previousHardState)
+    archive.serialize(&stepsOnAdvance)
   }
 }

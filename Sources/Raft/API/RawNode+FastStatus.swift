@@ -2,7 +2,7 @@ extension RawNode {
   /// The node's fast-track status.
   public var fastStatus: FastStatus {
     var status = FastStatus(
-      closure: replica.fastTrackClosure, fast: replica.log.fast, slots: replica.slots.entries, tallies: replica.fastTallies,
+      closedReason: replica.fastTrackClosedReason, fast: replica.log.fast, slots: replica.slots.entries, tallies: replica.fastTallies,
       pending: replica.proposer.inFlight.map {
         FastStatus.Pending(content: $0.entry.content, index: $0.entry.index, attempt: $0.attempt)
       },

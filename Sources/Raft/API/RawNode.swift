@@ -136,7 +136,7 @@ extension RawNode {
 
   /// Proposes a payload. It is broadcast on the fast track when possible, and otherwise goes through the leader.
   ///
-  /// - Returns: A receipt for tracking the outcome with ``ProposalFollower``.
+  /// - Returns: A receipt for tracking the outcome with ``ProposalTracker``.
   /// - Throws: ``RaftError/proposalDropped(_:)``, with the reason.
   @discardableResult
   public mutating func propose(_ data: [UInt8]) throws(RaftError) -> ProposalReceipt {
@@ -178,8 +178,8 @@ extension RawNode {
     try replica.step(Message(kind: .propose, entries: [Entry(kind: encoded.kind, data: encoded.data)]))
     guard let leadership = replica.leadership else { return .forwarded(leader: replica.leader) }
     // The leader may have appended a no-op instead. That doesn't affect the reason for rejection, so it can be recomputed here.
-    if replica.log.entry(at: replica.log.lastIndex)?.kind == .normal, let objection = replica.objection(to: change, leadership) {
-      return .replaced(objection)
+    if replica.log.entry(at: replica.log.lastIndex)?.kind == .normal, let problem = replica.problem(to: change, leadership) {
+      return .replaced(problem)
     }
     return replica.receiptForAppended(1)
   }
@@ -237,7 +237,7 @@ extension RawNode {
       return
     }
     try replica.validate(message)
-    if message.bearsFastTrack { try replica.step(message.withoutFastTrack()) } else { try replica.step(message) }
+    if message.hasFastTrackFields { try replica.step(message.withoutFastTrack()) } else { try replica.step(message) }
   }
 
   /// Reports that a message could not be delivered to a peer.

@@ -40,10 +40,10 @@ extension Node {
 
   /// Resumes the tasks whose proposals are resolved by `ready`.
   func deliverOutcomes(in ready: Ready) {
-    for (number, outcome) in follower.outcomes(in: ready) { tell(outcome, of: number) }
+    for (number, outcome) in follower.outcomes(in: ready) { deliver(outcome, of: number) }
   }
 
-  private func tell(_ outcome: ProposalOutcome, of number: UInt64) {
+  private func deliver(_ outcome: ProposalOutcome, of number: UInt64) {
     guard let waiting = waitingOutcomes[number] else { return }
     if let continuation = waiting.continuation {
       waitingOutcomes[number] = nil
@@ -67,7 +67,7 @@ extension Node {
       waitingOutcomes[number]?.ticksLeft = ticks - 1
       if ticks > 1 { continue }
       follower.forget(number)
-      tell(.unknown, of: number)
+      deliver(.unknown, of: number)
     }
   }
 

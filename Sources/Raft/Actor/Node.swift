@@ -30,7 +30,7 @@ public actor Node<Store: Storage> {
   /// Tasks waiting for a `Ready`, oldest first.
   var waitingConsumers: [WaitingConsumer] = []
   /// Tracks the proposals whose outcome a task is waiting for.
-  var follower = ProposalFollower()
+  var follower = ProposalTracker()
   /// Tasks waiting for a proposal's outcome, keyed by tracking number.
   var waitingOutcomes: [UInt64: WaitingOutcome] = [:]
   /// Tasks waiting for a read index, keyed by the number in the request context.

@@ -1,21 +1,21 @@
 extension Config: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&id)
-    archive.pass(&electionTicks)
-    archive.pass(&heartbeatTicks)
-    archive.pass(&applied)
-    archive.pass(&asyncStorageWrites)
-    archive.pass(&sendsVoteRequestsBeforeDurable)
-    archive.pass(&checkQuorum)
-    archive.pass(&preVote)
-    archive.pass(&readOnlyOption)
-    archive.pass(&disableProposalForwarding)
-    archive.pass(&disableConfChangeValidation)
-    archive.pass(&stepDownOnRemoval)
-    archive.pass(&takesTermlessMessages)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&id)
+    archive.serialize(&electionTicks)
+    archive.serialize(&heartbeatTicks)
+    archive.serialize(&applied)
+    archive.serialize(&asyncStorageWrites)
+    archive.serialize(&sendsVoteRequestsBeforeDurable)
+    archive.serialize(&checkQuorum)
+    archive.serialize(&preVote)
+    archive.serialize(&readOnlyOption)
+    archive.serialize(&disableProposalForwarding)
+    archive.serialize(&disableConfChangeValidation)
+    archive.serialize(&stepDownOnRemoval)
+    archive.serialize(&takesTermlessMessages)
     passFlags(through: &archive)
-    archive.pass(&seed)
-    archive.pass(&recordsDecisions)
+    archive.serialize(&seed)
+    archive.serialize(&recordsDecisions)
     passLimits(through: &archive)
     passFastTrack(through: &archive)
   }
@@ -28,28 +28,28 @@ extension Config: StateArchivable {
     ]
     var bits: UInt64 = 0
     for (position, flag) in flags.enumerated() where self[keyPath: flag] { bits |= 1 << UInt64(position) }
-    archive.pass(&bits)
+    archive.serialize(&bits)
     // Replaying without a setting that the node had would show a run that never happened.
     if bits >> UInt64(flags.count) != 0 { archive.refuse("it uses a setting that this version does not know") }
     for (position, flag) in flags.enumerated() { self[keyPath: flag] = bits >> UInt64(position) & 1 == 1 }
   }
 
   private mutating func passLimits(through archive: inout some StateArchive) {
-    archive.pass(&sizePerMessageMax)
-    archive.pass(&committedSizePerReadyMax)
-    archive.pass(&uncommittedEntriesSizeMax)
-    archive.pass(&inflightMessagesMax)
-    archive.pass(&inflightBytesMax)
+    archive.serialize(&sizePerMessageMax)
+    archive.serialize(&committedSizePerReadyMax)
+    archive.serialize(&uncommittedEntriesSizeMax)
+    archive.serialize(&inflightMessagesMax)
+    archive.serialize(&inflightBytesMax)
   }
 
   private mutating func passFastTrack(through archive: inout some StateArchive) {
-    archive.pass(&enableFastPath)
-    archive.pass(&fastWindow)
-    archive.pass(&fastVoteRepeatsMax)
-    archive.pass(&fastDecisionTicks)
-    archive.pass(&fastRetransmitTicks)
-    archive.pass(&fastBackOffTicksMax)
-    archive.pass(&yieldsUnderContention)
-    archive.pass(&fastProposalsMax)
+    archive.serialize(&enableFastPath)
+    archive.serialize(&fastWindow)
+    archive.serialize(&fastVoteRepeatsMax)
+    archive.serialize(&fastDecisionTicks)
+    archive.serialize(&fastRetransmitTicks)
+    archive.serialize(&fastBackOffTicksMax)
+    archive.serialize(&yieldsUnderContention)
+    archive.serialize(&fastProposalsMax)
   }
 }

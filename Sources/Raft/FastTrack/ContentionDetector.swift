@@ -12,9 +12,9 @@
 /// lowers it by one. The heuristic uses no clock and doesn't affect safety: a wrong guess only costs latency.
 package struct ContentionDetector: Hashable, Sendable {
   /// A proposal that was forwarded to the leader.
-  fileprivate struct Passed: Hashable, Sendable {
+  fileprivate struct Forwarded: Hashable, Sendable {
     /// The count of other nodes' entries at the time of the proposal.
-    var strangersBefore: UInt64
+    var foreignEntryCountBefore: UInt64
     /// The proposal's log index, or 0 until it is appended.
     var index: LogIndex = 0
   }
@@ -26,8 +26,8 @@ package struct ContentionDetector: Hashable, Sendable {
   /// The number of consecutive quiet proposals required to use the fast track.
   package private(set) var caution = 1
   /// The number of entries from other nodes that have been appended.
-  private(set) var strangers: UInt64 = 0
-  private var passed = FrontTrimmedArray<Passed>()
+  private(set) var foreignEntryCount: UInt64 = 0
+  private var forwarded = FrontTrimmedArray<Forwarded>()
   /// The number of forwarded proposals that have been appended.
   private var placedCount = 0
 
@@ -37,11 +37,11 @@ package struct ContentionDetector: Hashable, Sendable {
   var isQuiet: Bool { quiet >= caution }
 
   /// The number of forwarded proposals that the leader has yet to append.
-  var unplacedCount: Int { passed.count - placedCount }
+  var unplacedCount: Int { forwarded.count - placedCount }
 
   /// Records forwarded proposals. Only a limited number are tracked, since a sample is enough.
-  package mutating func pass(_ count: Int) {
-    for _ in 0..<min(count, Self.cautionMax - passed.count) { passed.append(Passed(strangersBefore: strangers)) }
+  package mutating func noteForwarded(_ count: Int) {
+    for _ in 0..<min(count, Self.cautionMax - forwarded.count) { forwarded.append(Forwarded(foreignEntryCountBefore: foreignEntryCount)) }
   }
 
   /// Records an entry appended by the leader. The leader assigns its own content ID to forwarded proposals, so this node can only match
@@ -50,27 +50,27 @@ package struct ContentionDetector: Hashable, Sendable {
     if entry.data.isEmpty || entry.kind.isConfChange { return }
     if entry.content.node == node {
       // Proposals forwarded before this one must have been lost.
-      while unplacedCount > 0 { passed.remove(at: placedCount) }
+      while unplacedCount > 0 { forwarded.remove(at: placedCount) }
     } else if entry.content.node == leader && unplacedCount > 0 {
-      passed[placedCount].index = entry.index
+      forwarded[placedCount].index = entry.index
       placedCount += 1
     } else {
-      strangers += 1
+      foreignEntryCount += 1
     }
   }
 
   /// Evaluates the forwarded proposals that have committed, up to `index`.
   mutating func commit(through index: LogIndex) {
-    while placedCount > 0 && passed[0].index <= index {
-      judge(since: passed[0].strangersBefore)
-      passed.removeFirst(1)
+    while placedCount > 0 && forwarded[0].index <= index {
+      updateQuietCount(since: forwarded[0].foreignEntryCountBefore)
+      forwarded.removeFirst(1)
       placedCount -= 1
     }
   }
 
   /// Records that a fast proposal won its index.
-  package mutating func win(since strangersBefore: UInt64) {
-    judge(since: strangersBefore)
+  package mutating func win(since foreignEntryCountBefore: UInt64) {
+    updateQuietCount(since: foreignEntryCountBefore)
     if quiet > 0 { caution = max(caution - 1, 1) }
   }
 
@@ -82,12 +82,12 @@ package struct ContentionDetector: Hashable, Sendable {
 
   /// Discards the proposals that were forwarded to a previous leader.
   mutating func discardForwarded() {
-    passed = FrontTrimmedArray()
+    forwarded = FrontTrimmedArray()
     placedCount = 0
   }
 
-  private mutating func judge(since strangersBefore: UInt64) {
-    quiet = strangers == strangersBefore ? min(quiet + 1, Self.cautionMax) : 0
+  private mutating func updateQuietCount(since foreignEntryCountBefore: UInt64) {
+    quiet = foreignEntryCount == foreignEntryCountBefore ? min(quiet + 1, Self.cautionMax) : 0
   }
 }
 
@@ -95,30 +95,30 @@ extension ContentionDetector: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(quiet)
     encoder.encode(caution)
-    encoder.encode(strangers)
+    encoder.encode(foreignEntryCount)
     encoder.encode(placedCount)
-    encoder.encode(passed.count)
-    for position in passed.indices {
-      encoder.encode(passed[position].strangersBefore)
-      encoder.encode(passed[position].index)
+    encoder.encode(forwarded.count)
+    for position in forwarded.indices {
+      encoder.encode(forwarded[position].foreignEntryCountBefore)
+      encoder.encode(forwarded[position].index)
     }
   }
 }
 
 extension ContentionDetector: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(natural: &quiet)
-    archive.pass(natural: &caution)
-    archive.pass(counter: &strangers)
-    archive.pass(&passed, blank: Passed(strangersBefore: 0))
-    archive.pass(natural: &placedCount)
-    if placedCount > passed.count { archive.refuse("\(placedCount) of \(passed.count) proposals have a place") }
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(natural: &quiet)
+    archive.serialize(natural: &caution)
+    archive.serialize(counter: &foreignEntryCount)
+    archive.serialize(&forwarded, blank: Forwarded(foreignEntryCountBefore: 0))
+    archive.serialize(natural: &placedCount)
+    if placedCount > forwarded.count { archive.refuse("\(placedCount) of \(forwarded.count) proposals have a place") }
   }
 }
 
-extension ContentionDetector.Passed: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(counter: &strangersBefore)
-    archive.pass(counter: &index)
+extension ContentionDetector.Forwarded: StateArchivable {
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(counter: &foreignEntryCountBefore)
+    archive.serialize(counter: &index)
   }
 }

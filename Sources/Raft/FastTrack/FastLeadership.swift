@@ -32,12 +32,12 @@ extension FastLeadership: StateEncodable {
 }
 
 extension FastLeadership: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(counter: &noop)
-    archive.pass(counter: &barrier)
-    archive.pass(&possibleEntries)
-    archive.pass(counter: &wantedThrough)
-    archive.pass(&undecided)
-    archive.pass(&wasOpen)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(counter: &noop)
+    archive.serialize(counter: &barrier)
+    archive.serialize(&possibleEntries)
+    archive.serialize(counter: &wantedThrough)
+    archive.serialize(&undecided)
+    archive.serialize(&wasOpen)
   }
 }

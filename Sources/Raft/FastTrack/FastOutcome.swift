@@ -9,17 +9,17 @@ public enum FastOutcome: Hashable, Sendable {
 }
 
 extension FastOutcome: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
+  package mutating func serialize(with archive: inout some StateArchive) {
     var (kind, content, index, target): (UInt64, ContentID, LogIndex, LogIndex) =
       switch self {
       case .committed(let content, let index): (0, content, index, 0)
       case .reproposed(let content, let from, let to): (1, content, from, to)
       case .unknown(let content, let index): (2, content, index, 0)
       }
-    archive.pass(&kind)
-    archive.pass(&content)
-    archive.pass(&index)
-    archive.pass(&target)
+    archive.serialize(&kind)
+    archive.serialize(&content)
+    archive.serialize(&index)
+    archive.serialize(&target)
     switch kind {
     case 0: self = .committed(content: content, index: index)
     case 1: self = .reproposed(content: content, from: index, to: target)

@@ -11,7 +11,7 @@ package struct FastProposer: Hashable, Sendable {
     /// The index that the proposal lost. Set only while backing off.
     var lostAt: LogIndex?
     /// The count of other nodes' entries at the time of the proposal.
-    var strangersBefore: UInt64 = 0
+    var foreignEntryCountBefore: UInt64 = 0
     /// Whether the outcome is known and the proposal is awaiting removal.
     fileprivate var isSettled = false
 
@@ -83,7 +83,7 @@ extension FastProposer {
   /// Starts tracking a proposal that targets `entry.index`.
   mutating func add(_ entry: Entry) {
     inFlight.append(Pending(entry: entry))
-    inFlight[inFlight.count - 1].strangersBefore = contention.strangers
+    inFlight[inFlight.count - 1].foreignEntryCountBefore = contention.foreignEntryCount
     firstIndex = min(firstIndex, entry.index)
     lastIndex = max(lastIndex, entry.index)
   }
@@ -158,31 +158,31 @@ extension FastProposer.Pending: StateEncodable {
     encoder.encode(attempt)
     encoder.encode(lostAt)
     if !encoder.omits(.clocks) { encoder.encode(ticks) }
-    if strangersBefore > 0 { encoder.encode(strangersBefore) }
+    if foreignEntryCountBefore > 0 { encoder.encode(foreignEntryCountBefore) }
   }
 }
 
 extension FastProposer: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(counter: &incarnation)
-    archive.pass(&isIncarnationStable)
-    archive.pass(&isSuspended)
-    archive.pass(&inFlight, blank: Pending(entry: Entry()))
-    archive.pass(&firstIndex)
-    archive.pass(counter: &lastIndex)
-    archive.pass(counter: &taken)
-    archive.pass(&contention)
-    archive.pass(counter: &sequence)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(counter: &incarnation)
+    archive.serialize(&isIncarnationStable)
+    archive.serialize(&isSuspended)
+    archive.serialize(&inFlight, blank: Pending(entry: Entry()))
+    archive.serialize(&firstIndex)
+    archive.serialize(counter: &lastIndex)
+    archive.serialize(counter: &taken)
+    archive.serialize(&contention)
+    archive.serialize(counter: &sequence)
   }
 }
 
 extension FastProposer.Pending: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&entry)
-    archive.pass(natural: &attempt)
-    archive.pass(natural: &ticks)
-    archive.pass(&lostAt, blank: 0) { $0.pass(&$1) }
-    archive.pass(counter: &strangersBefore)
-    archive.pass(&isSettled)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&entry)
+    archive.serialize(natural: &attempt)
+    archive.serialize(natural: &ticks)
+    archive.serialize(&lostAt, blank: 0) { $0.serialize(&$1) }
+    archive.serialize(counter: &foreignEntryCountBefore)
+    archive.serialize(&isSettled)
   }
 }

@@ -13,8 +13,8 @@ extension LastVoteTarget: StateEncodable {
 }
 
 extension LastVoteTarget: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&term)
-    archive.pass(&leader)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&term)
+    archive.serialize(&leader)
   }
 }

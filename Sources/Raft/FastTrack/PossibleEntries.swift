@@ -127,22 +127,22 @@ extension PossibleEntries.Vote: StateEncodable {
 }
 
 extension PossibleEntries: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&counted, blank: Tally(index: 0))
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&counted, blank: Tally(index: 0))
   }
 }
 
 extension PossibleEntries.Tally: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(counter: &index)
-    archive.pass(&votes, blank: PossibleEntries.Vote(voter: noNode, content: .none))
-    archive.pass(&values)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(counter: &index)
+    archive.serialize(&votes, blank: PossibleEntries.Vote(voter: noNode, content: .none))
+    archive.serialize(&values)
   }
 }
 
 extension PossibleEntries.Vote: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&voter)
-    archive.pass(&content)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&voter)
+    archive.serialize(&content)
   }
 }

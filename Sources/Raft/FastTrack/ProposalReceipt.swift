@@ -1,4 +1,4 @@
-/// Describes how a node handled a proposal. Pass it to ``ProposalFollower`` to track the outcome.
+/// Describes how a node handled a proposal. Pass it to ``ProposalTracker`` to track the outcome.
 public enum ProposalReceipt: Hashable, Sendable {
   /// The proposal was sent on the fast track. A ``FastOutcome`` with this content ID will report the result.
   case fast(ContentID)

@@ -78,7 +78,7 @@ extension Replica {
     let lastBefore = log.lastIndex
     let fastBefore = log.fast
     noteFastTrackState(&leadership)
-    if closure(&leadership) == nil {
+    if closedReason(&leadership) == nil {
       while decideByQuorum(&leadership) || decideEagerly(&leadership) {}
       if broken.contains(.decisionReplaced) { while replaceDecided(&leadership) {} }
       var reader: LogReader = LogReader()
@@ -259,9 +259,9 @@ extension Replica {
     while log.lastIndex < overdue {
       let index = log.lastIndex + 1
       // Once a gap is filled, the indexes after it may already have a quorum.
-      if closure(&leadership) == nil && decideByQuorum(&leadership) { continue }
+      if closedReason(&leadership) == nil && decideByQuorum(&leadership) { continue }
       if decide(at: index, cause: .overdue(ticks: leadership.fast.undecided.ticks(at: index)), &leadership) { continue }
-      leadership.fast.undecided.stand()
+      leadership.fast.undecided.undoTick()
       break
     }
     if log.lastIndex != last { broadcastAppend(&leadership) }

@@ -10,7 +10,7 @@ extension Replica {
       let reason: ClassicReason? = reasonForClassic(count: entries.count)
       if reason == nil && !(config.avoidsStalls && mayBeLagging()) { return .fast(proposeFast(entries)) }
       if let reason { record(.classicProposed(leader: leader.ifAny, reason: reason)) }
-      if config.yieldsUnderContention && leader != noNode { proposer.contention.pass(entries.count) }
+      if config.yieldsUnderContention && leader != noNode { proposer.contention.noteForwarded(entries.count) }
     }
     let count = entries.count
     guard var leadership = takeLeadership() else {
@@ -227,7 +227,7 @@ extension Replica {
       winner == nil ? .unknown(content: entry.content, index: entry.index) : .committed(content: entry.content, index: entry.index)
     fastOutcomes.append(outcome)
     record(.proposalSettled(outcome))
-    if config.yieldsUnderContention { proposer.contention.win(since: proposer.inFlight[position].strangersBefore) }
+    if config.yieldsUnderContention { proposer.contention.win(since: proposer.inFlight[position].foreignEntryCountBefore) }
     proposer.settle(position)
   }
 }

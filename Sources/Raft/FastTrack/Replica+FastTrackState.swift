@@ -1,13 +1,13 @@
 extension Replica {
   /// Why the fast track is closed on this node, or nil if it is open (rule R14.2).
-  package var fastTrackClosure: FastTrackClosure? {
+  package var fastTrackClosedReason: FastTrackClosedReason? {
     guard fastPath, case .leader(var leadership) = state else { return .notLeader }
     var copy = self
-    return copy.closure(&leadership.wrappedValue)
+    return copy.closedReason(&leadership.wrappedValue)
   }
 
-  /// Computes ``fastTrackClosure`` without copying. The leader calls this for every vote.
-  mutating func closure(_ leadership: inout Leadership) -> FastTrackClosure? {
+  /// Computes ``fastTrackClosedReason`` without copying. The leader calls this for every vote.
+  mutating func closedReason(_ leadership: inout Leadership) -> FastTrackClosedReason? {
     let noop = leadership.fast.noop
     if !leadership.fast.isNoopCommitted(log.committed) && !broken.contains(.leaderGateAlwaysOpen) {
       return .noopUncommitted(noop: noop, commit: log.committed)
@@ -23,11 +23,11 @@ extension Replica {
   /// Records when the fast track opens or closes.
   mutating func noteFastTrackState(_ leadership: inout Leadership) {
     guard fastPath else { return }
-    let closure = closure(&leadership)
-    guard leadership.fast.wasOpen != (closure == nil) else { return }
-    leadership.fast.wasOpen = closure == nil
-    if let closure {
-      record(.fastTrackClosed(reason: closure))
+    let reason = closedReason(&leadership)
+    guard leadership.fast.wasOpen != (reason == nil) else { return }
+    leadership.fast.wasOpen = reason == nil
+    if let reason {
+      record(.fastTrackClosed(reason: reason))
     } else {
       record(.fastTrackOpened(commit: log.committed, barrier: leadership.fast.barrier))
     }

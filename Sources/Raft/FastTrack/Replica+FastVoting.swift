@@ -43,8 +43,8 @@ extension Replica {
   private mutating func fillSlot(with entry: Entry, from proposer: NodeID, acceptsDigests: Bool) -> SlotOutcome {
     let last = log.lastIndex
     if entry.index <= last && !broken.contains(.coveredSlotFilled) {
-      let standing = config.recordsDecisions ? log.entry(at: entry.index)?.content : nil
-      refuse(entry, from: proposer, acceptsDigests: acceptsDigests, reason: .covered(last, by: standing ?? .none))
+      let existing = config.recordsDecisions ? log.entry(at: entry.index)?.content : nil
+      refuse(entry, from: proposer, acceptsDigests: acceptsDigests, reason: .covered(last, by: existing ?? .none))
       return .refused
     }
     let lastTerm = log.termOrZero(at: last)
@@ -78,11 +78,11 @@ extension Replica {
     record(.slotRefused(index: entry.index, content: entry.content, reason: reason))
     guard proposer != id, proposer != noNode else { return }
     let omitsPayload: Bool = config.votesByContentID && acceptsDigests
-    let standing: [Entry] = log.entry(at: entry.index).map { [omitsPayload ? digest.omittingPayload(of: $0) : $0] } ?? []
+    let existing: [Entry] = log.entry(at: entry.index).map { [omitsPayload ? digest.omittingPayload(of: $0) : $0] } ?? []
     let free = max(log.lastIndex, slots.lastIndex) + 1
-    var rejection: Message = Message(kind: .fastVote, to: proposer, index: entry.index, entries: standing, reject: true, rejectHint: free)
+    var rejection: Message = Message(kind: .fastVote, to: proposer, index: entry.index, entries: existing, reject: true, rejectHint: free)
     // Rule E3: a committed index without its entry means that it was compacted, so report no commit if the entry is merely unreadable.
-    if config.avoidsStalls && (!standing.isEmpty || entry.index < log.firstIndex) {
+    if config.avoidsStalls && (!existing.isEmpty || entry.index < log.firstIndex) {
       rejection.fastCommit = broken.contains(.rejectionOverstatesCommit) ? log.lastIndex : min(log.frontier, log.lastIndex)
     }
     send(rejection)
@@ -96,7 +96,7 @@ extension Replica {
   private mutating func voteForSlots(from first: LogIndex, through last: LogIndex) {
     guard leader != noNode else {
       // Make sure that the votes are sent once a leader is known.
-      lastVotingOccasion = nil
+      lastVoteTarget = nil
       return
     }
     let new = slots.positions(from: first, through: last)
@@ -129,9 +129,9 @@ extension Replica {
   /// Votes for all held slots once the voter gate is open and the leader is known (rule L4).
   mutating func voteForHeldSlots() {
     guard fastPath, !slots.isEmpty, role == .follower, leader != noNode, isGateOpen else { return }
-    let occasion = LastVoteTarget(term: term, leader: leader)
-    guard occasion != lastVotingOccasion, !broken.contains(.heldSlotsNotVotedFor) else { return }
-    lastVotingOccasion = occasion
+    let target = LastVoteTarget(term: term, leader: leader)
+    guard target != lastVoteTarget, !broken.contains(.heldSlotsNotVotedFor) else { return }
+    lastVoteTarget = target
     voteForSlots(from: 0, through: slots.lastIndex)
   }
 }

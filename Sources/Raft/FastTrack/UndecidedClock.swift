@@ -32,7 +32,7 @@ package struct UndecidedClock: Hashable, Sendable {
   }
 
   /// Undoes the last tick, so that the timers pause while the leader cannot decide.
-  mutating func stand() {
+  mutating func undoTick() {
     for position in steps.indices { steps[position].ticks -= 1 }
   }
 
@@ -57,14 +57,14 @@ extension UndecidedClock.Step: StateEncodable {
 }
 
 extension UndecidedClock: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&steps, blank: Step(through: 0, ticks: 0))
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&steps, blank: Step(through: 0, ticks: 0))
   }
 }
 
 extension UndecidedClock.Step: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(counter: &through)
-    archive.pass(natural: &ticks)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(counter: &through)
+    archive.serialize(natural: &ticks)
   }
 }

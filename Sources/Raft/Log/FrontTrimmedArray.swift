@@ -68,9 +68,9 @@ extension FrontTrimmedArray: Hashable where Element: Hashable {
 extension FrontTrimmedArray: Sendable where Element: Sendable {}
 
 extension StateArchive {
-  mutating func pass<State: StateArchivable>(_ states: inout FrontTrimmedArray<State>, blank: @autoclosure () -> State) {
+  mutating func serialize<State: StateArchivable>(_ states: inout FrontTrimmedArray<State>, blank: @autoclosure () -> State) {
     var elements = states.elements
-    pass(&elements, blank: blank())
+    serialize(&elements, blank: blank())
     if isReading { states = FrontTrimmedArray(elements) }
   }
 }

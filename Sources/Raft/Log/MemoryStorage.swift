@@ -170,17 +170,17 @@ extension MemoryStorage: StateEncodable {
 }
 
 extension MemoryStorage: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&hardState)
-    archive.pass(&appliedConfState, blank: ConfState()) { $0.pass(&$1) }
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&hardState)
+    archive.serialize(&appliedConfState, blank: ConfState()) { $0.serialize(&$1) }
     var slots = slots
-    archive.pass(&slots)
-    archive.pass(&latest)
+    archive.serialize(&slots)
+    archive.serialize(&latest)
     var before = log[0].position
-    archive.pass(&before.term)
-    archive.pass(counter: &before.index)
+    archive.serialize(&before.term)
+    archive.serialize(counter: &before.index)
     var entries = log.elements(in: 1..<log.count)
-    archive.pass(&entries)
+    archive.serialize(&entries)
     guard archive.isReading else { return }
     let follow = entries.enumerated().allSatisfy { $1.index == before.index &+ LogIndex($0) &+ 1 }
     if !follow { return archive.refuse("the stored entries are not contiguous") }

@@ -260,15 +260,15 @@ extension RaftLog: StateEncodable {
 }
 
 extension RaftLog: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&unstable)
-    archive.pass(counter: &committed)
-    archive.pass(counter: &fast)
-    archive.pass(counter: &applying)
-    archive.pass(counter: &applied)
-    archive.pass(&readPause)
-    archive.pass(counter: &applyingSize)
-    archive.pass(&applyingPaused)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&unstable)
+    archive.serialize(counter: &committed)
+    archive.serialize(counter: &fast)
+    archive.serialize(counter: &applying)
+    archive.serialize(counter: &applied)
+    archive.serialize(&readPause)
+    archive.serialize(counter: &applyingSize)
+    archive.serialize(&applyingPaused)
     if archive.isReading && !applyingPaused && applyingSize > applyingSizeMax { archive.refuse("\(applyingSize) bytes are being applied") }
   }
 }

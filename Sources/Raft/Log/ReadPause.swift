@@ -40,9 +40,9 @@ extension ReadPause: StateEncodable {
 }
 
 extension ReadPause: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(natural: &ticksLeft)
-    archive.pass(natural: &ticksNext)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(natural: &ticksLeft)
+    archive.serialize(natural: &ticksNext)
     if archive.isReading && isActive { error = .failed(EarlierFailure()) }
   }
 }

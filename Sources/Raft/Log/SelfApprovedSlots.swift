@@ -154,13 +154,13 @@ extension SelfApprovedSlots: StateEncodable {
 }
 
 extension SelfApprovedSlots: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
+  package mutating func serialize(with archive: inout some StateArchive) {
     var elements = held.elements
-    archive.pass(&elements)
+    archive.serialize(&elements)
     if archive.isReading { held = FrontTrimmedArray(elements) }
-    archive.pass(counter: &stableSequence)
-    archive.pass(counter: &acceptedSequence)
-    archive.pass(&writes, blank: .remove(0))
-    archive.pass(&formerEntries)
+    archive.serialize(counter: &stableSequence)
+    archive.serialize(counter: &acceptedSequence)
+    archive.serialize(&writes, blank: .remove(0))
+    archive.serialize(&formerEntries)
   }
 }

@@ -72,7 +72,7 @@ package struct Unstable: Hashable, Sendable {
 
   /// Returns why a storage acknowledgement must be ignored, or nil if it applies. It is safe to ignore one for an overwritten entry,
   /// because the write that replaced the entry will be acknowledged too.
-  func objection(toStable position: EntryPosition) -> String? {
+  func problem(toStable position: EntryPosition) -> String? {
     let index = position.index
     if index < offset && snapshot?.index == index { return "entry at index \(index) matched unstable snapshot; ignoring" }
     guard index >= offset, let term = term(at: index) else { return "entry at index \(index) missing from unstable log; ignoring" }
@@ -156,12 +156,12 @@ extension Unstable: StateEncodable {
 }
 
 extension Unstable: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&snapshot, blank: Snapshot()) { $0.pass(&$1) }
-    archive.pass(&snapshotInProgress)
-    archive.pass(&entries)
-    archive.pass(counter: &offset, from: 1)
-    archive.pass(counter: &offsetInProgress, from: 1)
-    archive.pass(&termBefore, blank: 0) { $0.pass(&$1) }
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&snapshot, blank: Snapshot()) { $0.serialize(&$1) }
+    archive.serialize(&snapshotInProgress)
+    archive.serialize(&entries)
+    archive.serialize(counter: &offset, from: 1)
+    archive.serialize(counter: &offsetInProgress, from: 1)
+    archive.serialize(&termBefore, blank: 0) { $0.serialize(&$1) }
   }
 }

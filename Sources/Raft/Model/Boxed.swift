@@ -5,17 +5,17 @@
 package struct Boxed<Value: Sendable>: Sendable {
   /// Safe to share because it is only mutated while uniquely referenced.
   @usableFromInline
-  final class Held: @unchecked Sendable {
+  final class Box: @unchecked Sendable {
     @usableFromInline @exclusivity(unchecked) var value: Value
 
     @inlinable
     init(_ value: Value) { self.value = value }
   }
 
-  @usableFromInline var held: Held
+  @usableFromInline var held: Box
 
   @inlinable
-  package init(wrappedValue: Value) { held = Held(wrappedValue) }
+  package init(wrappedValue: Value) { held = Box(wrappedValue) }
 
   @inlinable
   package var wrappedValue: Value {
@@ -24,11 +24,11 @@ package struct Boxed<Value: Sendable>: Sendable {
       if !isKnownUniquelyReferenced(&held) { copyStorage() }
       yield &held.value
     }
-    set { held = Held(newValue) }
+    set { held = Box(newValue) }
   }
 
   @inlinable @inline(never)
-  mutating func copyStorage() { held = Held(held.value) }
+  mutating func copyStorage() { held = Box(held.value) }
 }
 
 extension Boxed: Equatable where Value: Equatable {

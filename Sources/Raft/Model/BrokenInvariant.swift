@@ -5,6 +5,6 @@ package struct BrokenInvariant: Error, Hashable, CustomStringConvertible {
 
 /// Throws `BrokenInvariant` unless `holds` is true.
 @inline(__always)
-func invariant(_ holds: Bool, _ objection: @autoclosure () -> String) throws(BrokenInvariant) {
-  if !holds { throw BrokenInvariant(description: objection()) }
+func invariant(_ holds: Bool, _ problem: @autoclosure () -> String) throws(BrokenInvariant) {
+  if !holds { throw BrokenInvariant(description: problem()) }
 }

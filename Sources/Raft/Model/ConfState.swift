@@ -39,11 +39,11 @@ extension ConfState: StateEncodable {
 }
 
 extension ConfState: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&voters)
-    archive.pass(&learners)
-    archive.pass(&votersOutgoing)
-    archive.pass(&learnersNext)
-    archive.pass(&autoLeave)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&voters)
+    archive.serialize(&learners)
+    archive.serialize(&votersOutgoing)
+    archive.serialize(&learnersNext)
+    archive.serialize(&autoLeave)
   }
 }

@@ -47,9 +47,9 @@ extension ContentID: StateEncodable {
 }
 
 extension ContentID: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&node)
-    archive.pass(counter: &incarnation)
-    archive.pass(counter: &sequence)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&node)
+    archive.serialize(counter: &incarnation)
+    archive.serialize(counter: &sequence)
   }
 }

@@ -38,10 +38,10 @@ extension HardState: StateEncodable {
 }
 
 extension HardState: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&term)
-    archive.pass(&voteOrNoNode)
-    archive.pass(counter: &commit)
-    archive.pass(counter: &incarnation)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&term)
+    archive.serialize(&voteOrNoNode)
+    archive.serialize(counter: &commit)
+    archive.serialize(counter: &incarnation)
   }
 }

@@ -1,6 +1,6 @@
 extension Message {
   /// Whether any fast-track field is set.
-  var bearsFastTrack: Bool {
+  var hasFastTrackFields: Bool {
     if fastPath || fastCommit != 0 { return true }
     for position in entries.indices where !entries[position].content.isNone || entries[position].insertedBy != .unknown { return true }
     return false

@@ -13,8 +13,8 @@ public struct ReadState: Hashable, Sendable {
 }
 
 extension ReadState: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&index)
-    archive.pass(&requestContext)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&index)
+    archive.serialize(&requestContext)
   }
 }

@@ -16,15 +16,15 @@ extension SlotWrite: StateEncodable {
 }
 
 extension SlotWrite: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
+  package mutating func serialize(with archive: inout some StateArchive) {
     var removed: LogIndex? = if case .remove(let index) = self { index } else { nil }
-    archive.pass(&removed, blank: 0) { $0.pass(&$1) }
+    archive.serialize(&removed, blank: 0) { $0.serialize(&$1) }
     if let removed {
       self = .remove(removed)
       return
     }
     var entry = if case .insert(let entry) = self { entry } else { Entry() }
-    archive.pass(&entry)
+    archive.serialize(&entry)
     self = .insert(entry)
   }
 }

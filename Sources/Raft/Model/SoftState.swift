@@ -20,8 +20,8 @@ extension SoftState: StateEncodable {
 }
 
 extension SoftState: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&leader)
-    archive.pass(&role)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&leader)
+    archive.serialize(&role)
   }
 }

@@ -6,13 +6,13 @@ package protocol StateArchive {
   /// Whether the archive is restoring fields rather than saving them.
   var isReading: Bool { get }
 
-  mutating func pass(_ number: inout UInt64)
-  mutating func pass(_ bytes: inout [UInt8])
-  mutating func pass(_ entry: inout Entry)
-  mutating func pass(_ message: inout Message)
-  mutating func pass(_ snapshot: inout Snapshot)
+  mutating func serialize(_ number: inout UInt64)
+  mutating func serialize(_ bytes: inout [UInt8])
+  mutating func serialize(_ entry: inout Entry)
+  mutating func serialize(_ message: inout Message)
+  mutating func serialize(_ snapshot: inout Snapshot)
   /// Saves or restores an element count. A restored count is bounded by what the archive could contain.
-  mutating func pass(count: inout Int)
+  mutating func serialize(count: inout Int)
   /// Marks the archived data as invalid.
   mutating func refuse(_ reason: String)
 }
@@ -20,19 +20,19 @@ package protocol StateArchive {
 /// A type whose state can be saved to and restored from a `StateArchive`.
 package protocol StateArchivable {
   /// Passes every field to the archive, in a fixed order.
-  mutating func pass(through archive: inout some StateArchive)
+  mutating func serialize(with archive: inout some StateArchive)
 }
 
 extension StateArchive {
-  package mutating func pass(_ number: inout Int) {
+  package mutating func serialize(_ number: inout Int) {
     var bits = UInt64(bitPattern: Int64(number))
-    pass(&bits)
+    serialize(&bits)
     if isReading { number = Int(truncatingIfNeeded: bits) }
   }
 
   /// Saves or restores a count, rejecting negative and excessively large values.
-  package mutating func pass(natural number: inout Int) {
-    pass(&number)
+  package mutating func serialize(natural number: inout Int) {
+    serialize(&number)
     if number < 0 || number > tickCountMax {
       refuse("invalid count \(number)")
       number = 0
@@ -40,58 +40,58 @@ extension StateArchive {
   }
 
   /// Saves or restores a counter such as an index, rejecting values below `lowest` or too close to overflow.
-  package mutating func pass(counter: inout UInt64, from lowest: UInt64 = 0) {
-    pass(&counter)
+  package mutating func serialize(counter: inout UInt64, from lowest: UInt64 = 0) {
+    serialize(&counter)
     if isReading && !(lowest..<numberMax).contains(counter) {
       refuse("counter \(counter) is out of range")
       counter = lowest
     }
   }
 
-  package mutating func pass(_ number: inout UInt32) {
+  package mutating func serialize(_ number: inout UInt32) {
     var wide = UInt64(number)
-    pass(&wide)
+    serialize(&wide)
     if isReading { number = UInt32(truncatingIfNeeded: wide) }
   }
 
-  package mutating func pass(_ value: inout Bool) {
+  package mutating func serialize(_ value: inout Bool) {
     var number: UInt64 = value ? 1 : 0
-    pass(&number)
+    serialize(&number)
     if isReading { value = number != 0 }
   }
 
-  package mutating func pass(_ term: inout Term) { pass(counter: &term.value) }
+  package mutating func serialize(_ term: inout Term) { serialize(counter: &term.value) }
 
-  package mutating func pass(_ node: inout NodeID) { pass(&node.value) }
+  package mutating func serialize(_ node: inout NodeID) { serialize(&node.value) }
 
-  package mutating func pass(_ node: inout NodeID?) {
+  package mutating func serialize(_ node: inout NodeID?) {
     var kept = node ?? noNode
-    pass(&kept)
+    serialize(&kept)
     if isReading { node = kept.ifAny }
   }
 
-  package mutating func pass<Value: RawRepresentable<UInt8>>(_ value: inout Value) {
+  package mutating func serialize<Value: RawRepresentable<UInt8>>(_ value: inout Value) {
     var number = UInt64(value.rawValue)
-    pass(&number)
+    serialize(&number)
     guard isReading else { return }
     if let known = UInt8(exactly: number).flatMap(Value.init) { value = known } else { refuse("invalid \(Value.self) \(number)") }
   }
 
-  package mutating func pass(_ text: inout String) {
+  package mutating func serialize(_ text: inout String) {
     var bytes = Array(text.utf8)
-    pass(&bytes)
+    serialize(&bytes)
     if isReading { text = String(decoding: bytes, as: UTF8.self) }
   }
 }
 
 extension StateArchive {
-  package mutating func pass(_ state: inout some StateArchivable) { state.pass(through: &self) }
+  package mutating func serialize(_ state: inout some StateArchivable) { state.serialize(with: &self) }
 
-  package mutating func pass<Value>(
+  package mutating func serialize<Value>(
     _ value: inout Value?, blank: @autoclosure () -> Value, _ body: (inout Self, inout Value) -> Void
   ) {
     var isThere = value != nil
-    pass(&isThere)
+    serialize(&isThere)
     if !isThere {
       value = nil
       return
@@ -101,9 +101,11 @@ extension StateArchive {
     if isReading { value = present }
   }
 
-  package mutating func pass<Value>(_ values: inout [Value], blank: @autoclosure () -> Value, _ body: (inout Self, inout Value) -> Void) {
+  package mutating func serialize<Value>(
+    _ values: inout [Value], blank: @autoclosure () -> Value, _ body: (inout Self, inout Value) -> Void
+  ) {
     var count = values.count
-    pass(count: &count)
+    serialize(count: &count)
     if isReading { values = [] }
     for position in 0..<count {
       var value = isReading ? blank() : values[position]
@@ -112,23 +114,23 @@ extension StateArchive {
     }
   }
 
-  package mutating func pass<State: StateArchivable>(_ states: inout [State], blank: @autoclosure () -> State) {
-    pass(&states, blank: blank()) { archive, state in state.pass(through: &archive) }
+  package mutating func serialize<State: StateArchivable>(_ states: inout [State], blank: @autoclosure () -> State) {
+    serialize(&states, blank: blank()) { archive, state in state.serialize(with: &archive) }
   }
 
-  package mutating func pass(_ numbers: inout [UInt64]) {
-    pass(&numbers, blank: 0) { archive, number in archive.pass(&number) }
+  package mutating func serialize(_ numbers: inout [UInt64]) {
+    serialize(&numbers, blank: 0) { archive, number in archive.serialize(&number) }
   }
 
-  package mutating func pass(_ nodes: inout [NodeID]) {
-    pass(&nodes, blank: noNode) { archive, node in archive.pass(&node) }
+  package mutating func serialize(_ nodes: inout [NodeID]) {
+    serialize(&nodes, blank: noNode) { archive, node in archive.serialize(&node) }
   }
 
-  package mutating func pass(_ entries: inout [Entry]) {
-    pass(&entries, blank: Entry()) { archive, entry in archive.pass(&entry) }
+  package mutating func serialize(_ entries: inout [Entry]) {
+    serialize(&entries, blank: Entry()) { archive, entry in archive.serialize(&entry) }
   }
 
-  package mutating func pass(_ messages: inout [Message]) {
-    pass(&messages, blank: Message(kind: .hup)) { archive, message in archive.pass(&message) }
+  package mutating func serialize(_ messages: inout [Message]) {
+    serialize(&messages, blank: Message(kind: .hup)) { archive, message in archive.serialize(&message) }
   }
 }

@@ -63,9 +63,9 @@ extension NodeIDSet: CustomStringConvertible {
 }
 
 extension NodeIDSet: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
+  package mutating func serialize(with archive: inout some StateArchive) {
     var nodes = ids
-    archive.pass(&nodes)
+    archive.serialize(&nodes)
     if archive.isReading { self = NodeIDSet(nodes) }
   }
 }

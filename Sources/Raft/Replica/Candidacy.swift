@@ -73,17 +73,17 @@ extension Candidacy.Report: StateEncodable {
 }
 
 extension Candidacy: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&votes)
-    archive.pass(&reports, blank: Report(voter: noNode, partCount: 0))
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&votes)
+    archive.serialize(&reports, blank: Report(voter: noNode, partCount: 0))
   }
 }
 
 extension Candidacy.Report: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&voter)
-    archive.pass(&partCount)
-    archive.pass(&parts, blank: 0) { $0.pass(&$1) }
-    archive.pass(&entries)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&voter)
+    archive.serialize(&partCount)
+    archive.serialize(&parts, blank: 0) { $0.serialize(&$1) }
+    archive.serialize(&entries)
   }
 }

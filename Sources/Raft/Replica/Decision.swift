@@ -60,7 +60,7 @@ public enum Decision: Hashable, Sendable {
   /// The fast track opened on the leader (rules R3, R14).
   case fastTrackOpened(commit: LogIndex, barrier: LogIndex)
   /// The fast track closed on the leader (rule R14).
-  case fastTrackClosed(reason: FastTrackClosure)
+  case fastTrackClosed(reason: FastTrackClosedReason)
   /// A fast proposal was resolved or moved to a new index (rule L1).
   case proposalSettled(FastOutcome)
   /// The node received a snapshot. `rebased` is true if it replaced the log, and false if it at most advanced the commit index.
@@ -177,7 +177,7 @@ public enum DecisionCause: Hashable, Sendable {
 }
 
 /// Why the fast track is closed on a node (rules R3, R14.2).
-public enum FastTrackClosure: Hashable, Sendable {
+public enum FastTrackClosedReason: Hashable, Sendable {
   /// The node is not the leader.
   case notLeader
   /// The leader's no-op is not classically committed yet.
@@ -190,8 +190,9 @@ public enum FastTrackClosure: Hashable, Sendable {
   case barrierUncommitted(barrier: LogIndex, commit: LogIndex)
 }
 
-/// Why the fast track is closed on a node. This is the preferred name for ``FastTrackClosure``.
-public typealias FastTrackClosedReason = FastTrackClosure
+/// The former name of ``FastTrackClosedReason``.
+@available(*, deprecated, renamed: "FastTrackClosedReason")
+public typealias FastTrackClosure = FastTrackClosedReason
 
 /// One voter's report for one index during recovery.
 public struct HintReport: Hashable, Sendable {

@@ -42,12 +42,12 @@ extension Leadership: StateEncodable {
 }
 
 extension Leadership: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&transferee)
-    archive.pass(counter: &pendingConfIndex)
-    archive.pass(counter: &uncommittedSize)
-    archive.pass(natural: &heartbeatElapsed)
-    archive.pass(&readOnly)
-    archive.pass(&fast)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&transferee)
+    archive.serialize(counter: &pendingConfIndex)
+    archive.serialize(counter: &uncommittedSize)
+    archive.serialize(natural: &heartbeatElapsed)
+    archive.serialize(&readOnly)
+    archive.serialize(&fast)
   }
 }

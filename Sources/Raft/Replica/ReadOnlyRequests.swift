@@ -87,20 +87,20 @@ extension ReadOnlyRequests.Pending: StateEncodable {
 }
 
 extension ReadOnlyRequests: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&pending, blank: Pending(number: 0, request: Message(kind: .readIndex), index: 0))
-    archive.pass(counter: &number)
-    archive.pass(&acknowledgements, blank: Acknowledgement(node: noNode, number: 0)) {
-      $0.pass(&$1.node)
-      $0.pass(&$1.number)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&pending, blank: Pending(number: 0, request: Message(kind: .readIndex), index: 0))
+    archive.serialize(counter: &number)
+    archive.serialize(&acknowledgements, blank: Acknowledgement(node: noNode, number: 0)) {
+      $0.serialize(&$1.node)
+      $0.serialize(&$1.number)
     }
   }
 }
 
 extension ReadOnlyRequests.Pending: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(counter: &number)
-    archive.pass(&request)
-    archive.pass(counter: &index)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(counter: &number)
+    archive.serialize(&request)
+    archive.serialize(counter: &index)
   }
 }

@@ -199,8 +199,8 @@ extension Replica {
   private mutating func recordCut(from first: LogIndex, by leader: NodeID, keeping kept: [Entry], taking new: ArraySlice<Entry>) {
     guard let entries = try? log.entries(from: max(first, log.firstIndex), sizeInBytesMax: .max) else { return }
     let lost = entries.filter { entry in
-      let isStampedAnew = !entry.content.isNone && new.contains { $0.index == entry.index && $0.content == entry.content }
-      return !isStampedAnew && !kept.contains { $0.index == entry.index }
+      let isRestamped = !entry.content.isNone && new.contains { $0.index == entry.index && $0.content == entry.content }
+      return !isRestamped && !kept.contains { $0.index == entry.index }
     }
     if !lost.isEmpty { record(.entriesCut(leader: leader, positions: lost.map(\.position), contents: lost.map(\.content))) }
   }

@@ -68,10 +68,10 @@ extension Replica {
     _ entry: Entry, at index: LogIndex, _ leadership: inout Leadership
   ) throws(RaftError) -> Bool {
     guard let change = try entry.confChange() else { return true }
-    if let objection = objection(to: change, leadership), !config.disableConfChangeValidation {
+    if let problem = problem(to: change, leadership), !config.disableConfChangeValidation {
       // Always log the change in its V2 form, as etcd/raft does.
-      note(.info, "\(name) ignoring conf change \(change.asV2) at config \(tracker.config): \(objection)")
-      record(.confChangeRefused(reason: objection))
+      note(.info, "\(name) ignoring conf change \(change.asV2) at config \(tracker.config): \(problem)")
+      record(.confChangeRefused(reason: problem))
       return false
     }
     leadership.pendingConfIndex = index
@@ -79,7 +79,7 @@ extension Replica {
     return true
   }
 
-  func objection(to change: AnyConfChange, _ leadership: Leadership) -> ConfChangeRefusal? {
+  func problem(to change: AnyConfChange, _ leadership: Leadership) -> ConfChangeRefusal? {
     let wantsToLeaveJoint = change.asV2.changes.isEmpty
     let isJoint = tracker.config.voters.isJoint
     if leadership.pendingConfIndex > log.applied && !broken.contains(.confChangeDespitePending) {

@@ -131,8 +131,8 @@ extension Replica {
       settleProposals()
       return false
     }
-    let nobody = ProgressTracker(inflightMessagesMax: tracker.inflightMessagesMax, inflightBytesMax: tracker.inflightBytesMax)
-    let restored = try Changer(tracker: nobody, lastIndex: snapshot.index).restore(snapshot.confState)
+    let emptyTracker = ProgressTracker(inflightMessagesMax: tracker.inflightMessagesMax, inflightBytesMax: tracker.inflightBytesMax)
+    let restored = try Changer(tracker: emptyTracker, lastIndex: snapshot.index).restore(snapshot.confState)
     note(.info, "log [\(log)] starts to restore snapshot [index: \(snapshot.index), term: \(snapshot.term)]")
     // Rule R12: anything above the snapshot may be part of a fast quorum, so demote those log entries and keep those slots.
     let cut = try entriesToDemote(above: snapshot.index)
@@ -141,7 +141,7 @@ extension Replica {
     if broken.contains(.snapshotWipesSlots) { slots.removeAll() }
     if !broken.contains(.rebasingDropsEntries) { demote(cut) }
     // Rebuild the configuration from scratch, discarding the old one.
-    tracker = nobody
+    tracker = emptyTracker
     switchTo(restored)
     trace(.install, demoting: cut)
     settleProposals()

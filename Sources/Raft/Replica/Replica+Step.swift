@@ -112,8 +112,8 @@ extension Replica {
       let position = EntryPosition(term: message.logTerm, index: message.index)
       if broken.contains(.replacedEntriesCountAsWritten) {
         countAsWritten(through: message.index)
-      } else if let objection = log.unstable.objection(toStable: position) {
-        note(.info, objection)
+      } else if let problem = log.unstable.problem(toStable: position) {
+        note(.info, problem)
       } else {
         log.unstable.stable(to: position)
       }

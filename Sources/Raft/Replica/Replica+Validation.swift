@@ -107,8 +107,8 @@ extension Replica {
   }
 
   @inline(__always)
-  private static func require(_ holds: Bool, _ message: Message, _ objection: @autoclosure () -> String) throws(RaftError) {
-    if !holds { throw .malformedMessage("\(message.kind) from \(message.from) \(objection())") }
+  private static func require(_ holds: Bool, _ message: Message, _ problem: @autoclosure () -> String) throws(RaftError) {
+    if !holds { throw .malformedMessage("\(message.kind) from \(message.from) \(problem())") }
   }
 }
 

@@ -38,7 +38,7 @@ package struct Replica: Sendable {
 
   /// Whether this node and its leader both have ``Config/votesByContentID`` enabled (rule E2).
   var leaderAcceptsVotesByID: Bool = false
-  var lastVotingOccasion: LastVoteTarget?
+  var lastVoteTarget: LastVoteTarget?
   var messages: [Message] = []
   var messagesAfterAppend: [Message] = []
   /// The number of messages in the previous `Ready`, used to reserve capacity for the next.
@@ -305,7 +305,7 @@ extension Replica: StateEncodable {
     encoder.encode(isLearner)
     if leaderAcceptsVotesByID { encoder.encode("votes by ID") }
     // A value from an earlier term is equivalent to nil, since it can never match again.
-    encoder.encode(lastVotingOccasion?.term == term ? lastVotingOccasion : nil)
+    encoder.encode(lastVoteTarget?.term == term ? lastVoteTarget : nil)
     encoder.encode(messages)
     encoder.encode(messagesAfterAppend)
     encoder.encode(postponedReads)
@@ -326,36 +326,36 @@ extension Replica: StateEncodable {
 
 extension Replica: StateArchivable {
   /// Archives everything except the configuration and diagnostic state. Storage is archived separately.
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&term)
-    archive.pass(&vote)
-    archive.pass(&leader)
-    archive.pass(&state)
-    archive.pass(&log)
-    archive.pass(&slots)
-    archive.pass(&tracker)
-    archive.pass(&proposer)
-    archive.pass(&isLearner)
-    archive.pass(&lastVotingOccasion, blank: LastVoteTarget(term: 0, leader: noNode)) { $0.pass(&$1) }
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&term)
+    archive.serialize(&vote)
+    archive.serialize(&leader)
+    archive.serialize(&state)
+    archive.serialize(&log)
+    archive.serialize(&slots)
+    archive.serialize(&tracker)
+    archive.serialize(&proposer)
+    archive.serialize(&isLearner)
+    archive.serialize(&lastVoteTarget, blank: LastVoteTarget(term: 0, leader: noNode)) { $0.serialize(&$1) }
     passQueues(through: &archive)
     // The recording format stores this field here for every role.
     var outgrown = snapshotOutgrown
-    archive.pass(counter: &outgrown)
+    archive.serialize(counter: &outgrown)
     lead { $1.snapshotOutgrown = outgrown }
-    archive.pass(natural: &electionElapsed)
-    archive.pass(natural: &randomizedElectionTimeout)
-    archive.pass(counter: &draws)
-    archive.pass(&haltReason, blank: "") { $0.pass(&$1) }
-    if config.votesByContentID { archive.pass(&leaderAcceptsVotesByID) }
+    archive.serialize(natural: &electionElapsed)
+    archive.serialize(natural: &randomizedElectionTimeout)
+    archive.serialize(counter: &draws)
+    archive.serialize(&haltReason, blank: "") { $0.serialize(&$1) }
+    if config.votesByContentID { archive.serialize(&leaderAcceptsVotesByID) }
   }
 
   /// Archives the queues that the next `Ready` drains.
   private mutating func passQueues(through archive: inout some StateArchive) {
-    archive.pass(&messages)
-    archive.pass(&messagesAfterAppend)
-    archive.pass(&postponedReads)
-    archive.pass(&readStates, blank: ReadState(index: 0, requestContext: []))
-    archive.pass(&fastOutcomes, blank: .unknown(content: .none, index: 0))
-    archive.pass(&snapshotRequest, blank: SnapshotRequest(node: noNode, newerThan: 0)) { $0.pass(&$1) }
+    archive.serialize(&messages)
+    archive.serialize(&messagesAfterAppend)
+    archive.serialize(&postponedReads)
+    archive.serialize(&readStates, blank: ReadState(index: 0, requestContext: []))
+    archive.serialize(&fastOutcomes, blank: .unknown(content: .none, index: 0))
+    archive.serialize(&snapshotRequest, blank: SnapshotRequest(node: noNode, newerThan: 0)) { $0.serialize(&$1) }
   }
 }

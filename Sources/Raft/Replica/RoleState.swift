@@ -101,22 +101,22 @@ extension RoleState: StateEncodable {
 }
 
 extension RoleState: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
+  package mutating func serialize(with archive: inout some StateArchive) {
     var role = role
-    archive.pass(&role)
+    archive.serialize(&role)
     switch role {
     case .follower: self = .follower
     case .preCandidate:
       var votes = votes ?? CampaignVotes()
-      archive.pass(&votes)
+      archive.serialize(&votes)
       self = .preCandidate(votes)
     case .candidate:
       var candidacy = if case .candidate(let candidacy) = self { candidacy } else { Candidacy() }
-      archive.pass(&candidacy)
+      archive.serialize(&candidacy)
       self = .candidate(candidacy)
     case .leader:
       var leadership = if case .leader(let leadership) = self { leadership.wrappedValue } else { Leadership(pendingConfIndex: 0, noop: 0) }
-      archive.pass(&leadership)
+      archive.serialize(&leadership)
       self = .leader(Boxed(wrappedValue: leadership))
     }
   }

@@ -16,8 +16,8 @@ public struct SnapshotRequest: Hashable, Sendable {
 }
 
 extension SnapshotRequest: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&node)
-    archive.pass(&newerThan)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&node)
+    archive.serialize(&newerThan)
   }
 }

@@ -50,10 +50,10 @@ extension CampaignVotes: StateEncodable {
 }
 
 extension CampaignVotes: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&answers, blank: Answer(voter: noNode, isGranted: false)) {
-      $0.pass(&$1.voter)
-      $0.pass(&$1.isGranted)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&answers, blank: Answer(voter: noNode, isGranted: false)) {
+      $0.serialize(&$1.voter)
+      $0.serialize(&$1.isGranted)
     }
   }
 }

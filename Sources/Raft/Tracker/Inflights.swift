@@ -101,11 +101,11 @@ extension Inflights {
 }
 
 extension Inflights: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
+  package mutating func serialize(with archive: inout some StateArchive) {
     var messages = (0..<count).map(message)
-    archive.pass(&messages, blank: Message(index: 0, bytes: 0)) {
-      $0.pass(&$1.index)
-      $0.pass(&$1.bytes)
+    archive.serialize(&messages, blank: Message(index: 0, bytes: 0)) {
+      $0.serialize(&$1.index)
+      $0.serialize(&$1.bytes)
     }
     guard archive.isReading else { return }
     if messages.count > messagesMax { return archive.refuse("\(messages.count) messages are in flight, of at most \(messagesMax)") }

@@ -165,16 +165,16 @@ extension PeerProgress: StateEncodable {
 }
 
 extension PeerProgress: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(counter: &match)
-    archive.pass(counter: &next, from: 1)
-    archive.pass(counter: &sentCommit)
-    archive.pass(counter: &sentFastCommit)
-    archive.pass(&state)
-    archive.pass(counter: &pendingSnapshot)
-    archive.pass(&recentActive)
-    archive.pass(&messageAppendFlowPaused)
-    archive.pass(&isLearner)
-    archive.pass(&inflights)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(counter: &match)
+    archive.serialize(counter: &next, from: 1)
+    archive.serialize(counter: &sentCommit)
+    archive.serialize(counter: &sentFastCommit)
+    archive.serialize(&state)
+    archive.serialize(counter: &pendingSnapshot)
+    archive.serialize(&recentActive)
+    archive.serialize(&messageAppendFlowPaused)
+    archive.serialize(&isLearner)
+    archive.serialize(&inflights)
   }
 }

@@ -115,9 +115,9 @@ extension ProgressMap: StateEncodable {
 
 extension ProgressMap {
   /// Saves or restores the progress of all members.
-  mutating func pass(through archive: inout some StateArchive, emptyInflights: Inflights) {
-    archive.pass(&ids)
-    archive.pass(&values, blank: PeerProgress(next: 0, inflights: emptyInflights))
+  mutating func serialize(with archive: inout some StateArchive, emptyInflights: Inflights) {
+    archive.serialize(&ids)
+    archive.serialize(&values, blank: PeerProgress(next: 0, inflights: emptyInflights))
     if ids.count != values.count || ids != NodeIDSet(ids).ids { archive.refuse("the progress map is not sorted by node id") }
   }
 }

@@ -54,12 +54,12 @@ extension ProgressTracker {
   /// Complexity: quadratic for a few voters, otherwise an insertion sort of their indexes. Neither allocates.
   public var committedIndex: LogIndex {
     let voters = config.voters.incoming.voters.count
-    if config.voters.isJoint || voters == 0 || voters > Self.handful { return committedIndex { $0.match } }
+    if config.voters.isJoint || voters == 0 || voters > Self.smallClusterMax { return committedIndex { $0.match } }
     return progress.indexMatched(byAtLeast: QuorumSize.classic(voters: voters))
   }
 
   /// The maximum number of voters for which the quorum index is found by counting rather than sorting.
-  private static let handful = 16
+  private static let smallClusterMax = 16
 
   /// A cheap, conservative check of whether ``committedIndex`` may exceed `index`. It has no false negatives.
   ///
@@ -92,9 +92,9 @@ extension ProgressTracker {
 }
 
 extension ProgressTracker: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&config)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&config)
     let emptyInflights = emptyInflights
-    progress.pass(through: &archive, emptyInflights: emptyInflights)
+    progress.serialize(with: &archive, emptyInflights: emptyInflights)
   }
 }

@@ -49,11 +49,11 @@ extension TrackerConfig: StateEncodable {
 }
 
 extension TrackerConfig: StateArchivable {
-  package mutating func pass(through archive: inout some StateArchive) {
-    archive.pass(&voters.incoming.voters)
-    archive.pass(&voters.outgoing.voters)
-    archive.pass(&learners)
-    archive.pass(&learnersNext)
-    archive.pass(&autoLeave)
+  package mutating func serialize(with archive: inout some StateArchive) {
+    archive.serialize(&voters.incoming.voters)
+    archive.serialize(&voters.outgoing.voters)
+    archive.serialize(&learners)
+    archive.serialize(&learnersNext)
+    archive.serialize(&autoLeave)
   }
 }

@@ -73,7 +73,7 @@ extension EntryValue {
   }
 }
 
-extension FastTrackClosure {
+extension FastTrackClosedReason {
   /// Why the fast track is closed at a leader.
   var phrase: String {
     switch self {

@@ -38,7 +38,7 @@ struct ViewBuilder {
   var fastTrack: FastTrackView {
     guard cluster.settings.fastPath else { return .off }
     guard let raft = leader?.raft else { return .noLeader }
-    return raft.fastStatus.closure.map { .closed($0.words) } ?? .open
+    return raft.fastStatus.closedReason.map { .closed($0.words) } ?? .open
   }
 
   var counts: CountBuilder { CountBuilder(cluster: cluster, leader: leader) }
@@ -62,7 +62,7 @@ struct ViewBuilder {
   var flow: [FlowItem] {
     cluster.network.messages.map {
       FlowItem(
-        item: $0, text: explainer.text(of: $0.message), status: cluster.network.status(of: $0), passage: cluster.network.passage(of: $0))
+        item: $0, text: explainer.text(of: $0.message), status: cluster.network.status(of: $0), passage: cluster.network.linkStatus(of: $0))
     }
   }
 
@@ -107,7 +107,7 @@ extension ViewBuilder {
     let replica = node.raft?.replica
     let state = node.raft?.basicStatus.hardState ?? disk.hardState
     let fast = node.raft?.fastStatus
-    let closure = replica?.role == .leader && cluster.settings.fastPath ? fast?.closure?.words : nil
+    let closure = replica?.role == .leader && cluster.settings.fastPath ? fast?.closedReason?.words : nil
     return NodeRow(
       id: node.id, isAlive: node.isAlive, isUnknown: node.isUnknown, role: replica?.role ?? .follower,
       isLearner: replica?.isLearner ?? node.confState.learners.contains(node.id), standing: standing, term: state.term,

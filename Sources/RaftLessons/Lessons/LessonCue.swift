@@ -69,7 +69,7 @@ public struct LessonCue: Hashable, Sendable {
       guard !holders.isEmpty else { throw CommandFailure(.impossible, "no node has an entry at index \(index)") }
       return holders
     case .messages(let pattern):
-      let messages: [InFlightMessage] = try run.fitting(pattern)
+      let messages: [InFlightMessage] = try run.messages(matching: pattern)
       guard !messages.isEmpty else { throw CommandFailure(.impossible, "no such message is in flight") }
       return messages.map { .message($0.number) }
     }

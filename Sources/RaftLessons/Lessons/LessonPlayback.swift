@@ -47,7 +47,7 @@ extension LessonPlayback {
       switch item {
       case .cue(let cue): cues.append(cue)
       case .paragraph(var paragraph):
-        try judgePending()
+        try checkPending()
         try apply(&cues, to: &stop)
         try check(paragraph.spans)
         try drawSets(of: &paragraph, line: page.line)
@@ -61,7 +61,7 @@ extension LessonPlayback {
         try perform(step)
         if step.command.claim == nil { stop.commandLines.append(step.text) }
       case .question(var question):
-        try judgePending()
+        try checkPending()
         try apply(&cues, to: &stop)
         try check(question.claims)
         checkNumbers(in: question.text, line: question.line, of: stop, claims: question.claims)
@@ -128,7 +128,7 @@ extension LessonPlayback {
   }
 
   /// Checks the options of the last question. The commands after it have run, so its answer is now known.
-  private mutating func judgePending() throws(ScenarioFailure) {
+  private mutating func checkPending() throws(ScenarioFailure) {
     guard let question = pending else { return }
     pending = nil
     let answer = try answer(question.query, line: question.line)

@@ -23,7 +23,7 @@ extension Run {
     case .read(let node, let key): return try lastRead(node, key)
     case .slot(let node, let index): return Self.slot(try lessonNode(node), index) ?? "nothing"
     case .held(let node, let index): return Self.held(try lessonNode(node), index) ?? "nothing"
-    case .messages(let pattern): return "\(try fitting(pattern).count)"
+    case .messages(let pattern): return "\(try messages(matching: pattern).count)"
     case .voters: return "\(membership.voters.count)"
     case .members(let kind): return nodeNames(membership[kind])
     case .quorum(let track, let voters): return quorum(track, voters: voters)
@@ -43,8 +43,8 @@ extension Run {
     case .delays(let isEverywhere): return delays(isEverywhere) ?? "unknown"
     case .votes(let index, let tag): return "\(votes(index, tag))"
     case .fastTrack:
-      let closure = cluster.leader.flatMap { cluster.running($0)?.fastStatus.closure }
-      return settings.fastPath && cluster.leader != nil && closure == nil ? "open" : "closed"
+      let reason = cluster.leader.flatMap { cluster.running($0)?.fastStatus.closedReason }
+      return settings.fastPath && cluster.leader != nil && reason == nil ? "open" : "closed"
     case .broken:
       let names = cluster.violations.map(\.checker)
       return names.isEmpty ? "none" : Set(names).sorted().joined(separator: ", ")

@@ -82,12 +82,12 @@ extension Race {
       settle()
     } else if let count = stepCount(of: command) {
       for _ in 0..<count { playForward() }
-    } else if case .inputs(let meant) = command.deed, !command.verb.isForOneRun {
+    } else if case .inputs(let meant) = command.behavior, !command.verb.isForOneRun {
       play(until: time)
       let fastInputs = try meant(fast)
       let classicInputs = try meant(classic)
-      for (offset, input) in fastInputs.enumerated() { fastLane.act(input, action: actionCount + offset) }
-      for (offset, input) in classicInputs.enumerated() { classicLane.act(input, action: actionCount + offset) }
+      for (offset, input) in fastInputs.enumerated() { fastLane.apply(input, action: actionCount + offset) }
+      for (offset, input) in classicInputs.enumerated() { classicLane.apply(input, action: actionCount + offset) }
       actionCount += max(fastInputs.count, classicInputs.count)
     } else {
       throw CommandFailure(
@@ -137,23 +137,23 @@ extension Race {
       omissions.append("event \(state.eventCount + 1) acts on a single message")
     case .transfer, .member, .joint, .leaveJoint:
       // Both need a leader, which the other lane may not have at that moment.
-      act(input) { $0.leader != nil }
-    default: act(input) { _ in true }
+      apply(input) { $0.leader != nil }
+    default: apply(input) { _ in true }
     }
   }
 
-  private mutating func act(_ input: Input, where isPossible: (Cluster) -> Bool) {
-    if isPossible(fast.cluster) { fastLane.act(input, action: actionCount) }
-    if isPossible(classic.cluster) { classicLane.act(input, action: actionCount) }
+  private mutating func apply(_ input: Input, where isPossible: (Cluster) -> Bool) {
+    if isPossible(fast.cluster) { fastLane.apply(input, action: actionCount) }
+    if isPossible(classic.cluster) { classicLane.apply(input, action: actionCount) }
     actionCount += 1
   }
 
   private mutating func loseMessages(on link: Link) {
     for item in fast.cluster.network.messages where item.link == link && !item.isHeartbeat {
-      fastLane.act(.drop(item.number), action: actionCount)
+      fastLane.apply(.drop(item.number), action: actionCount)
     }
     for item in classic.cluster.network.messages where item.link == link && !item.isHeartbeat {
-      classicLane.act(.drop(item.number), action: actionCount)
+      classicLane.apply(.drop(item.number), action: actionCount)
     }
   }
 }

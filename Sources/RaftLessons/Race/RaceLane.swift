@@ -32,7 +32,7 @@ struct RaceLane: Sendable {
 
   init(settings: ClusterSettings, lossPermille: Int) { lane = Lane(Run(settings: settings), lossPermille: lossPermille) }
 
-  var run: Run { lane.ground }
+  var run: Run { lane.backend }
   private var cluster: Cluster { lane.cluster }
   private var leaderTerm: Term? { cluster.leader.flatMap { cluster.running($0)?.term } }
 
@@ -60,9 +60,9 @@ struct RaceLane: Sendable {
   }
 
   /// Applies a user's input. If it is a proposal, the client retries it until it commits.
-  mutating func act(_ input: Input, action: Int) {
+  mutating func apply(_ input: Input, action: Int) {
     let attempt: Int = lane.proposals.count
-    lane.act(input)
+    lane.apply(input)
     if lane.proposals.count > attempt {
       let node: NodeID = lane.proposals[attempt].request.client
       let submission: Submission = Submission(
@@ -99,7 +99,7 @@ extension RaceLane {
   private mutating func retry(_ position: Int) {
     var submission: Submission = submissions[position]
     let attempt: Int = lane.proposals.count
-    lane.act(submission.input)
+    lane.apply(submission.input)
     if lane.proposals.count > attempt { submission.attempts.append(attempt) }
     submission.attemptTerm = leader(of: submission.node)?.term
     submission.ticksSinceAttempt = 0

@@ -2,18 +2,18 @@ import Raft
 import RaftSimulation
 
 /// Drives a series of proposals for measurement.
-extension Lane where Ground == Cluster {
+extension Lane where Backend == Cluster {
   /// Elects S1 without losses.
   init(ledByFirst settings: ClusterSettings, lossPermille: Int) {
     self.init(Cluster(settings: settings), lossPermille: lossPermille)
-    act(.campaign(1))
+    apply(.campaign(1))
     run(isLossy: false) { $0.cluster.isSettled }
     meter.forgetTraffic()
   }
 
   /// Crashes nodes and lets the cluster adjust.
   mutating func crash(_ nodes: [NodeID]) {
-    for node in nodes { act(.crash(node, .now)) }
+    for node in nodes { apply(.crash(node, .now)) }
     run(ticksMax: 3) { _ in false }
     meter.forgetTraffic()
   }
@@ -21,7 +21,7 @@ extension Lane where Ground == Cluster {
   /// Proposes `count` values at each node simultaneously, and runs until every live node knows that they are committed.
   mutating func propose(at nodes: [NodeID], count: Int = 1) {
     for number in 0..<count {
-      for node in nodes { act(.propose(node: node, value: "v\(meter.proposals.count).\(number)")) }
+      for node in nodes { apply(.propose(node: node, value: "v\(meter.proposals.count).\(number)")) }
     }
     run { trial in trial.meter.proposals.allSatisfy { $0.result.microsecondsEverywhere != nil } }
   }
@@ -30,7 +30,7 @@ extension Lane where Ground == Cluster {
   private mutating func run(ticksMax: Int = 400, isLossy: Bool = true, until isOver: (Self) -> Bool) {
     var ticks = 0
     while !isOver(self) && ticks < ticksMax {
-      let isTick = ground.nextDueInput == .tick(nil)
+      let isTick = backend.nextDueInput == .tick(nil)
       playForward(isLossy: isLossy)
       guard isTick else { continue }
       ticks += 1
@@ -47,9 +47,9 @@ extension Lane where Ground == Cluster {
       meter.proposals[position].askedAt = cluster.time
       // Only short strings are proposed here, so the tag is the whole value.
       let command = ApplicationCommand(request: proposal.request, operation: .record(proposal.tag))
-      ground.proposeAgain(command.encoded, at: proposal.request.client)
-      meter.note(ground)
-      losses.draw(ground)
+      backend.proposeAgain(command.encoded, at: proposal.request.client)
+      meter.note(backend)
+      losses.draw(backend)
     }
   }
 }

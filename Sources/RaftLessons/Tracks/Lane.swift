@@ -2,13 +2,13 @@ import Raft
 import RaftSimulation
 
 /// One side of a race or comparison: a cluster on a lossy network, with the result of each proposal.
-struct Lane<Ground: LaneGround>: Sendable {
+struct Lane<Backend: LaneBackend>: Sendable {
   struct Vote: Hashable, Sendable {
     let voter: NodeID
     let content: ContentID
   }
 
-  var ground: Ground
+  var backend: Backend
   var meter = ProposalMeter()
   var losses: MessageLosses
   /// The content ID of each proposal, by position.
@@ -17,12 +17,12 @@ struct Lane<Ground: LaneGround>: Sendable {
   /// The number of messages lost so far.
   private(set) var lostCount = 0
 
-  init(_ ground: Ground, lossPermille: Int) {
-    self.ground = ground
+  init(_ backend: Backend, lossPermille: Int) {
+    self.backend = backend
     losses = MessageLosses(permille: lossPermille)
   }
 
-  var cluster: Cluster { ground.cluster }
+  var cluster: Cluster { backend.cluster }
 
   /// The proposals, oldest first.
   var proposals: [ProposalMeter.Proposal] { meter.proposals }
@@ -38,15 +38,15 @@ struct Lane<Ground: LaneGround>: Sendable {
     let input = cluster.nextDueInput
     if isLossy, case .deliver(let number) = input, losses.contains(number) {
       lostCount += 1
-      act(.drop(number))
+      apply(.drop(number))
     } else {
-      act(input)
+      apply(input)
     }
   }
 
   /// Applies an input and records its effects.
-  mutating func act(_ input: Input) {
-    let record = ground.act(input)
+  mutating func apply(_ input: Input) {
+    let record = backend.apply(input)
     meter.noteProposals(cluster)
     losses.draw(cluster)
     for fact in record.facts { note(fact, record) }

@@ -1,17 +1,17 @@
 extension Recording {
   /// Loads the recordings at the given paths, which may be files or directories.
   ///
-  /// - Throws: ``UnusableRecordings`` with the file name and the cause.
-  package static func load(_ names: [String]) throws(UnusableRecordings) -> [Recording] {
+  /// - Throws: ``RecordingLoadError`` with the file name and the cause.
+  package static func load(_ names: [String]) throws(RecordingLoadError) -> [Recording] {
     let paths: [String]
-    do throws(RecordingError) { paths = try RecordingFiles.paths(in: names) } catch { throw UnusableRecordings(description: "\(error)") }
+    do throws(RecordingError) { paths = try RecordingFiles.paths(in: names) } catch { throw RecordingLoadError(description: "\(error)") }
     if paths.isEmpty {
-      throw UnusableRecordings(description: "\(names.joined(separator: " ")): holds no recording; expected files that end with .frlog")
+      throw RecordingLoadError(description: "\(names.joined(separator: " ")): holds no recording; expected files that end with .frlog")
     }
     var recordings: [Recording] = []
     for path in paths {
       do throws(RecordingError) { recordings.append(try Recording(path: path)) } catch {
-        throw UnusableRecordings(description: "\(path): \(error)")
+        throw RecordingLoadError(description: "\(path): \(error)")
       }
     }
     return recordings

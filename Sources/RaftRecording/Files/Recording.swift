@@ -13,7 +13,7 @@ package struct Recording: Sendable {
 
   /// The file name, for error messages.
   package let name: String
-  package let heading: RecordingHeader
+  package let header: RecordingHeader
   /// Nil until the reader reaches the end.
   package private(set) var ending: Ending?
   /// The timestamp of the last record read, in microseconds since the Unix epoch.
@@ -54,9 +54,9 @@ package struct Recording: Sendable {
     self.bytes = bytes
     position = RecordingFormat.magic.count
     guard let record = try Self.record(in: bytes, &position, &sum) else { throw .damaged("its header is truncated") }
-    heading = try RecordingHeader(reading: record, dropsLargeSnapshots: isStream)
-    if heading.time > RecordingFormat.timeMax { throw .damaged("the time in its header is out of range") }
-    time = heading.time
+    header = try RecordingHeader(reading: record, dropsLargeSnapshots: isStream)
+    if header.time > RecordingFormat.timeMax { throw .damaged("the time in its header is out of range") }
+    time = header.time
   }
 
   /// Returns the next record, or nil at the end.
@@ -69,7 +69,7 @@ package struct Recording: Sendable {
       ending = start == bytes.count ? .whole : .torn(byte: forgottenByteCount + start)
       return nil
     }
-    var reader = RecordReader(record, hashesPayloads: heading.hashesPayloads, dropsLargeSnapshots: isStream)
+    var reader = RecordReader(record, hashesPayloads: header.hashesPayloads, dropsLargeSnapshots: isStream)
     let elapsed = reader.number()
     let item = RecordedItem(reading: &reader)
     if !reader.isAtEnd { reader.refuse("unexpected trailing bytes") }
@@ -145,7 +145,7 @@ extension RecordedItem {
     var rest = reader
     if rest.number() == Self.markCode {
       var values: [UInt64] = []
-      rest.pass(&values)
+      rest.serialize(&values)
       reader = rest
       self = .mark(StateSummary(values: values))
     } else if let input = NodeInput(reading: &reader) {

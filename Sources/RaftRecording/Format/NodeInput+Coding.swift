@@ -41,7 +41,7 @@ extension NodeInput {
     case .compacted(let firstIndex): writer.write(Code.compacted, firstIndex)
     case .snapshotRead(var snapshot):
       writer.write(Code.snapshotRead)
-      writer.pass(&snapshot)
+      writer.serialize(&snapshot)
     }
   }
 
@@ -55,9 +55,9 @@ extension NodeInput {
     switch code {
     case .bootstrap:
       var peers: [Peer] = []
-      reader.pass(&peers, blank: Peer(id: noNode)) { reader, peer in
-        reader.pass(&peer.id)
-        reader.pass(&peer.context)
+      reader.serialize(&peers, blank: Peer(id: noNode)) { reader, peer in
+        reader.serialize(&peer.id)
+        reader.serialize(&peer.context)
       }
       self = .bootstrap(peers)
     case .tick: self = .tick
@@ -65,7 +65,7 @@ extension NodeInput {
     case .campaign: self = .campaign
     case .propose:
       var payloads: [[UInt8]] = []
-      reader.pass(&payloads, blank: []) { reader, payload in payload = reader.payload() }
+      reader.serialize(&payloads, blank: []) { reader, payload in payload = reader.payload() }
       self = .propose(payloads)
     case .proposeConfChange, .applyConfChange:
       guard let change = reader.confChange() else { return nil }
@@ -82,7 +82,7 @@ extension NodeInput {
     case .compacted: self = .compacted(firstIndex: reader.number())
     case .snapshotRead:
       var snapshot = Snapshot()
-      reader.pass(&snapshot)
+      reader.serialize(&snapshot)
       self = .snapshotRead(snapshot)
     }
   }
@@ -102,7 +102,7 @@ extension RecordWriter {
 
   fileprivate mutating func write(bytes: [UInt8]) {
     var bytes = bytes
-    pass(&bytes)
+    serialize(&bytes)
   }
 }
 
@@ -110,8 +110,8 @@ extension RecordReader {
   fileprivate mutating func confChange() -> AnyConfChange? {
     var kind = EntryKind.normal
     var data: [UInt8] = []
-    pass(&kind)
-    pass(&data)
+    serialize(&kind)
+    serialize(&data)
     if let change = try? Entry(kind: kind, data: data).confChange() { return change }
     refuse("malformed configuration change")
     return nil

@@ -46,11 +46,11 @@ struct RecordReader: StateArchive {
     return 0
   }
 
-  mutating func pass(_ number: inout UInt64) { number = self.number() }
+  mutating func serialize(_ number: inout UInt64) { number = self.number() }
 
-  mutating func pass(_ bytes: inout [UInt8]) { bytes = Array(take()) }
+  mutating func serialize(_ bytes: inout [UInt8]) { bytes = Array(take()) }
 
-  mutating func pass(count: inout Int) {
+  mutating func serialize(count: inout Int) {
     let number = self.number()
     // Every element takes at least one byte.
     if number > UInt64(bytes.endIndex - position) {
@@ -61,16 +61,16 @@ struct RecordReader: StateArchive {
     }
   }
 
-  mutating func pass(_ entry: inout Entry) {
+  mutating func serialize(_ entry: inout Entry) {
     var lengths = lengths()
     entry = value() ?? Entry()
     check(entry.position)
     entry.changePayload { padHashedPayload(&$0, &lengths) }
   }
 
-  mutating func pass(_ message: inout Message) { message = self.message() }
+  mutating func serialize(_ message: inout Message) { message = self.message() }
 
-  mutating func pass(_ snapshot: inout Snapshot) {
+  mutating func serialize(_ snapshot: inout Snapshot) {
     var lengths = lengths()
     snapshot = value() ?? Snapshot()
     check(snapshot.position)
@@ -123,7 +123,7 @@ struct RecordReader: StateArchive {
   private mutating func lengths() -> [UInt64] {
     guard hashesPayloads else { return [] }
     var lengths: [UInt64] = []
-    pass(&lengths)
+    serialize(&lengths)
     return lengths.reversed()
   }
 

@@ -15,27 +15,27 @@ struct RecordWriter: StateArchive {
 
   var isReading: Bool { false }
 
-  mutating func pass(_ number: inout UInt64) { wire.number(number) }
+  mutating func serialize(_ number: inout UInt64) { wire.number(number) }
 
-  mutating func pass(_ bytes: inout [UInt8]) { write(bytes) }
+  mutating func serialize(_ bytes: inout [UInt8]) { write(bytes) }
 
-  mutating func pass(count: inout Int) { wire.number(UInt64(count)) }
+  mutating func serialize(count: inout Int) { wire.number(UInt64(count)) }
 
-  mutating func pass(_ entry: inout Entry) {
+  mutating func serialize(_ entry: inout Entry) {
     guard hashesPayloads else { return write(entry) }
     var (short, lengths) = (entry, [UInt64]())
-    short.changePayload { Self.shorten(&$0, &lengths) }
-    pass(&lengths)
+    short.changePayload { Self.hashPayload(&$0, &lengths) }
+    serialize(&lengths)
     write(short)
   }
 
-  mutating func pass(_ message: inout Message) { write(message) }
+  mutating func serialize(_ message: inout Message) { write(message) }
 
-  mutating func pass(_ snapshot: inout Snapshot) {
+  mutating func serialize(_ snapshot: inout Snapshot) {
     guard hashesPayloads else { return write(snapshot) }
     var (short, lengths) = (snapshot, [UInt64]())
-    if !snapshot.data.isEmpty { Self.shorten(&short.data, &lengths) }
-    pass(&lengths)
+    if !snapshot.data.isEmpty { Self.hashPayload(&short.data, &lengths) }
+    serialize(&lengths)
     write(short)
   }
 
@@ -47,8 +47,8 @@ struct RecordWriter: StateArchive {
   mutating func write(_ message: Message) {
     guard hashesPayloads else { return write(value: message) }
     var (short, lengths) = (message, [UInt64]())
-    short.changePayloads { Self.shorten(&$0, &lengths) }
-    pass(&lengths)
+    short.changePayloads { Self.hashPayload(&$0, &lengths) }
+    serialize(&lengths)
     write(value: short)
   }
 
@@ -72,7 +72,7 @@ struct RecordWriter: StateArchive {
     value.write(to: &wire)
   }
 
-  private static func shorten(_ payload: inout [UInt8], _ lengths: inout [UInt64]) {
+  private static func hashPayload(_ payload: inout [UInt8], _ lengths: inout [UInt64]) {
     lengths.append(UInt64(payload.count))
     payload = PayloadHash.kept(of: payload)
   }

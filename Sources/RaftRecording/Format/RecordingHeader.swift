@@ -16,13 +16,13 @@ package struct RecordingHeader: Sendable {
   /// The node's state at the start of the recording.
   package var node: RawNode<MemoryStorage>
 
-  static func write(_ heading: RecordingHeader, to writer: inout RecordWriter) {
-    var heading = heading
+  static func write(_ header: RecordingHeader, to writer: inout RecordWriter) {
+    var header = header
     var version = RecordingFormat.version
-    writer.pass(&version)
-    heading.passMetadata(through: &writer)
-    writer.pass(&heading.config)
-    writer.pass(&heading.node)
+    writer.serialize(&version)
+    header.passMetadata(through: &writer)
+    writer.serialize(&header.config)
+    writer.serialize(&header.node)
   }
 
   /// Decodes and validates a header.
@@ -34,12 +34,12 @@ package struct RecordingHeader: Sendable {
     let version = reader.number()
     if version != RecordingFormat.version && reader.problem == nil { throw .otherFormat(version) }
     config = Config(id: 1)
-    node = Self.nobody
+    node = Self.placeholderNode
     passMetadata(through: &reader)
     if let problem = reader.problem { throw .damaged("its header is malformed: \(problem)") }
     if behaviourVersion > RecordingFormat.behaviourVersion { throw .otherBehaviour(behaviourVersion) }
     var rest = reader.rest(hashesPayloads: hashesPayloads)
-    rest.pass(&config)
+    rest.serialize(&config)
     if hashesPayloads && config.votesByContentID { config.hasRedactedPayloads = true }
     if rest.problem == nil {
       do { node = try RawNode(config: config, from: &rest) } catch { rest.refuse("\(error)") }
@@ -58,14 +58,14 @@ package struct RecordingHeader: Sendable {
   }
 
   private mutating func passMetadata(through archive: inout some StateArchive) {
-    archive.pass(&behaviourVersion)
-    archive.pass(&hashesPayloads)
-    archive.pass(&recorderStart)
-    archive.pass(counter: &inputCount)
-    archive.pass(&time)
+    archive.serialize(&behaviourVersion)
+    archive.serialize(&hashesPayloads)
+    archive.serialize(&recorderStart)
+    archive.serialize(counter: &inputCount)
+    archive.serialize(&time)
   }
 
-  private static var nobody: RawNode<MemoryStorage> {
+  private static var placeholderNode: RawNode<MemoryStorage> {
     do { return try RawNode(config: Config(id: 1), storage: MemoryStorage()) } catch { preconditionFailure("\(error)") }
   }
 }

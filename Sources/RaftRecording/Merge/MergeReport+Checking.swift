@@ -2,15 +2,15 @@ extension MergeReport {
   /// Replays and verifies recordings. Compares each node with its recorded states, and checks that every received message was sent.
   ///
   /// - Parameter paths: Recording files, or directories that contain them.
-  /// - Throws: ``UnusableRecordings`` if a recording can't be read or the recordings aren't from the same cluster.
-  public init(checking paths: [String]) throws(UnusableRecordings) { try self.init(checking: Recording.load(paths)) }
+  /// - Throws: ``RecordingLoadError`` if a recording can't be read or the recordings aren't from the same cluster.
+  public init(checking paths: [String]) throws(RecordingLoadError) { try self.init(checking: Recording.load(paths)) }
 
   /// Replays and verifies recordings that are already loaded.
   ///
-  /// - Throws: ``UnusableRecordings`` if the recordings aren't from the same cluster.
-  package init(checking recordings: [Recording]) throws(UnusableRecordings) {
+  /// - Throws: ``RecordingLoadError`` if the recordings aren't from the same cluster.
+  package init(checking recordings: [Recording]) throws(RecordingLoadError) {
     var merge: RecordingMerge
-    do throws(MergeError) { merge = try RecordingMerge(recordings) } catch { throw UnusableRecordings(description: "\(error)") }
+    do throws(MergeError) { merge = try RecordingMerge(recordings) } catch { throw RecordingLoadError(description: "\(error)") }
     while merge.next() != nil {}
     self = merge.report
   }

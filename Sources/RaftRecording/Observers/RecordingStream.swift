@@ -8,7 +8,7 @@ import Synchronization
 /// down the node.
 package final class RecordingStream: Sendable {
   private enum Part {
-    case heading(RecordingHeader)
+    case header(RecordingHeader)
     case records(RecordBatch)
   }
 
@@ -22,14 +22,14 @@ package final class RecordingStream: Sendable {
   /// Accessed only by the sending thread.
   private let frames = Mutex(RecordFrames())
   private let byteCountMax: Int
-  private let hasNews: @Sendable () -> Void
+  private let onData: @Sendable () -> Void
 
   /// - Parameters:
   ///   - byteCountMax: The maximum size of the queued records, not counting the header.
-  ///   - hasNews: Called when data is available or the stream ends. It runs on the node's thread, so it must return quickly.
-  package init(byteCountMax: Int, hasNews: @escaping @Sendable () -> Void) {
+  ///   - onData: Called when data is available or the stream ends. It runs on the node's thread, so it must return quickly.
+  package init(byteCountMax: Int, onData: @escaping @Sendable () -> Void) {
     self.byteCountMax = byteCountMax
-    self.hasNews = hasNews
+    self.onData = onData
   }
 
   /// Returns the bytes to send next, which may be empty, or nil if the stream has ended.
@@ -43,9 +43,9 @@ package final class RecordingStream: Sendable {
       var bytes: [UInt8] = []
       for part in parts {
         switch part {
-        case .heading(let heading):
-          var writer = RecordWriter(hashesPayloads: heading.hashesPayloads)
-          RecordingHeader.write(heading, to: &writer)
+        case .header(let header):
+          var writer = RecordWriter(hashesPayloads: header.hashesPayloads)
+          RecordingHeader.write(header, to: &writer)
           bytes = RecordingFormat.magic
           frames.append(writer.bytes)
         case .records(let batch): frames.append(batch)
@@ -60,13 +60,13 @@ package final class RecordingStream: Sendable {
   /// Ends the stream and discards any queued data.
   package func end() {
     waiting.withLock { $0 = Waiting(isOver: true) }
-    hasNews()
+    onData()
   }
 
   /// Starts the stream with the node's current state.
-  func begin(with heading: RecordingHeader) {
-    waiting.withLock { if !$0.isOver { $0.parts = [.heading(heading)] } }
-    hasNews()
+  func begin(with header: RecordingHeader) {
+    waiting.withLock { if !$0.isOver { $0.parts = [.header(header)] } }
+    onData()
   }
 
   /// Enqueues a batch of records.
@@ -83,7 +83,7 @@ package final class RecordingStream: Sendable {
       waiting.byteCount += batch.bytes.count
       return (false, waiting.parts.count == 1)
     }
-    if isNews { hasNews() }
+    if isNews { onData() }
     return !isOver
   }
 }

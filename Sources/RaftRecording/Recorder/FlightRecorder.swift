@@ -12,7 +12,7 @@ import Synchronization
 /// be missing inputs that had no effect on other nodes. The exception is a new file that starts with more than 1 MiB of state, which is
 /// written in the background while inputs are buffered. See <doc:RecordingANode>.
 public final class FlightRecorder: Sendable {
-  private let tape: Mutex<RecordEncoder>
+  private let encoder: Mutex<RecordEncoder>
 
   /// Creates a recorder for one node. Several nodes can share a directory.
   ///
@@ -20,32 +20,32 @@ public final class FlightRecorder: Sendable {
   ///   - directory: The directory for the recording files. It must already exist.
   ///   - options: The recorder's settings.
   public init(directory: String, options: RecorderOptions = RecorderOptions()) {
-    tape = Mutex(RecordEncoder(directory: directory, options: options))
+    encoder = Mutex(RecordEncoder(directory: directory, options: options))
   }
 
   /// Creates a recorder that writes no files. Use it to observe a running node, for example through `ObservationPort` in `RaftServer`.
-  public init(options: RecorderOptions = RecorderOptions()) { tape = Mutex(RecordEncoder(directory: nil, options: options)) }
+  public init(options: RecorderOptions = RecorderOptions()) { encoder = Mutex(RecordEncoder(directory: nil, options: options)) }
 
   /// Attaches an observer's stream, starting at the node's next input.
-  package func add(_ stream: RecordingStream) { tape.withLock { $0.add(stream) } }
+  package func add(_ stream: RecordingStream) { encoder.withLock { $0.add(stream) } }
 
   /// The reason that the recorder can't currently write files, or nil if there is no error.
-  public var problem: String? { tape.withLock { $0.problem } }
+  public var problem: String? { encoder.withLock { $0.problem } }
 
   /// Writes any buffered records.
-  public func flush() { tape.withLock { $0.flushAll() } }
+  public func flush() { encoder.withLock { $0.flushAll() } }
 
-  deinit { tape.withLock { $0.close() } }
+  deinit { encoder.withLock { $0.close() } }
 }
 
 extension FlightRecorder: InputRecorder {
-  package func begin(with node: RawNode<MemoryStorage>) { tape.withLock { $0.begin(with: node) } }
+  package func begin(with node: RawNode<MemoryStorage>) { encoder.withLock { $0.begin(with: node) } }
 
-  package func note(_ input: NodeInput, _ replica: inout Replica) -> Bool { tape.withLock { $0.note(input, &replica) } }
+  package func note(_ input: NodeInput, _ replica: inout Replica) -> Bool { encoder.withLock { $0.note(input, &replica) } }
 
-  package func note(read snapshot: Snapshot) { tape.withLock { $0.note(read: snapshot) } }
+  package func note(read snapshot: Snapshot) { encoder.withLock { $0.note(read: snapshot) } }
 
-  package func stop(_ error: StorageError) { tape.withLock { $0.stop("the node's storage cannot be read: \(error)") } }
+  package func stop(_ error: StorageError) { encoder.withLock { $0.stop("the node's storage cannot be read: \(error)") } }
 }
 
 extension RawNode {

@@ -49,12 +49,12 @@ struct RecordEncoder {
     (self.asked, isFileDue, isReadyOutstanding) = (nil, false, false)
     if !isRecording { time = max(now, time) }
     if !isRecording || asked.forFile { (firstIndex, snapshotIndex) = (node.storage.firstIndex(), node.storage.snapshot().index) }
-    var heading = RecordingHeader(config: node.replica.config, node: node)
-    (heading.hashesPayloads, heading.recorderStart) = (writer.hashesPayloads, start)
-    (heading.inputCount, heading.time) = (inputCount, time)
-    if asked.forFile { file?.begin(with: heading) }
+    var header = RecordingHeader(config: node.replica.config, node: node)
+    (header.hashesPayloads, header.recorderStart) = (writer.hashesPayloads, start)
+    (header.inputCount, header.time) = (inputCount, time)
+    if asked.forFile { file?.begin(with: header) }
     if asked.forNewcomers {
-      for stream in newcomers { stream.begin(with: heading) }
+      for stream in newcomers { stream.begin(with: header) }
       observers += newcomers
       newcomers = []
     }
@@ -150,7 +150,7 @@ struct RecordEncoder {
     writer.write(number: 0)
     writer.write(number: RecordedItem.markCode)
     var values = mark.values
-    writer.pass(&values)
+    writer.serialize(&values)
     appendRecord()
   }
 

@@ -8,9 +8,9 @@ package struct NodeReplay: Sendable {
   package private(set) var inputCount: UInt64
 
   /// Starts from the state in a recording's header.
-  package init(_ heading: RecordingHeader) {
-    node = heading.node
-    inputCount = heading.inputCount
+  package init(_ header: RecordingHeader) {
+    node = header.node
+    inputCount = header.inputCount
   }
 
   /// Replays one input. Storage writes are applied immediately, which is safe because the node reads unacknowledged entries from memory
@@ -40,8 +40,8 @@ package struct NodeReplay: Sendable {
   /// Compares the replayed node with the state in the header of its next recording.
   ///
   /// - Returns: A description of the first difference, or nil if they match.
-  package mutating func difference(from heading: RecordingHeader) -> String? {
-    var noted = heading.node
+  package mutating func difference(from header: RecordingHeader) -> String? {
+    var noted = header.node
     if let difference = difference(from: StateSummary(of: &noted.replica)) { return difference }
     if isSame(as: noted) { return nil }
     return "after input \(inputCount) the state differs in a field outside the summary"

@@ -42,7 +42,7 @@
     }
 
     /// Changes the faults of the link to a node.
-    public func change(linkTo node: NodeID, _ change: ClusterOrder.LinkChange) {
+    public func change(linkTo node: NodeID, _ change: FaultCommand.LinkChange) {
       state.withLock { $0.links[node, default: Link()].faults.apply(change) }
       sendDue(at: .now())
     }

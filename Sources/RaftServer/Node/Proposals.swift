@@ -18,7 +18,7 @@
     private var queue: [UInt64] = []
     /// In ascending order.
     private var deadlines: ArraySlice<(tick: Int, number: UInt64)> = []
-    private var tracker: ProposalFollower = ProposalFollower()
+    private var tracker: ProposalTracker = ProposalTracker()
     /// Maps the tracker's numbers to request numbers.
     private var tracked: [UInt64: UInt64] = [:]
     private var inFlightCount: Int = 0

@@ -54,7 +54,7 @@ public struct Run: Sendable {
 extension Run {
   /// Applies an input as one event. In the past this forks a branch, unless the input is the next recorded one.
   @discardableResult
-  public mutating func act(_ input: Input) -> EventRecord {
+  public mutating func apply(_ input: Input) -> EventRecord {
     if !isAtHead || isAtLiveHead {
       if journal.input(of: cursor + 1, on: branch) == input, let record = redo() { return record }
       keepLiveHead()
@@ -71,11 +71,11 @@ extension Run {
   /// Advances by one event. At the end of the branch, that is the oldest pending write, else the oldest deliverable message, else a tick of
   /// every clock.
   @discardableResult
-  public mutating func stepForward() -> EventRecord { redo() ?? act(looking { $0.nextStepInput }) }
+  public mutating func stepForward() -> EventRecord { redo() ?? apply(looking { $0.nextStepInput }) }
 
   /// Advances by one event. At the end of the branch, that is whatever is due next in simulated time.
   @discardableResult
-  public mutating func playForward() -> EventRecord { redo() ?? act(looking { $0.nextDueInput }) }
+  public mutating func playForward() -> EventRecord { redo() ?? apply(looking { $0.nextDueInput }) }
 
   /// Steps from the end of the branch to the next milestone. If there is none within reach, the run is unchanged, so that idle heartbeats
   /// don't fill the journal.

@@ -12,13 +12,13 @@ package struct LinksParameter: InputParameter {
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> [LinkSelector] { try reader.links() }
   package func text(_ written: [LinkSelector]) -> String { LinkSelector.words(for: written) }
 
-  package func meanings(of written: [LinkSelector], in run: Run) throws(CommandFailure) -> [[Link]] {
+  package func resolve(_ written: [LinkSelector], in run: Run) throws(CommandFailure) -> [[Link]] {
     guard let isCutting else { return [try run.links(written)] }
     return [try run.changed(try run.links(written), isCut: isCutting)]
   }
 
   /// Merges the two directions of a link into one selector.
-  package func words(for held: [Link], lastingIn run: Run?) -> [LinkSelector] {
+  package func words(for held: [Link], stableIn run: Run?) -> [LinkSelector] {
     let known = Set(held)
     return held.compactMap { link -> LinkSelector? in
       let isOneWay = !known.contains(link.reversed)

@@ -24,7 +24,7 @@ package struct JointChangeParameter: InputParameter {
     return written.transition == .auto ? changes : "\(changes) \(written.transition.word)"
   }
 
-  package func meanings(of written: JointChange, in run: Run) throws(CommandFailure) -> [JointChange] {
+  package func resolve(_ written: JointChange, in run: Run) throws(CommandFailure) -> [JointChange] {
     try run.requireMembers(written.changes)
     return [written]
   }
@@ -86,7 +86,7 @@ package struct MemberParameter: InputParameter {
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> NodeID { try reader.nodeID() }
   package func text(_ written: NodeID) -> String { "\(written)" }
 
-  package func meanings(of written: NodeID, in run: Run) throws(CommandFailure) -> [NodeID] {
+  package func resolve(_ written: NodeID, in run: Run) throws(CommandFailure) -> [NodeID] {
     try run.requireMembers([MemberChange(kind: kind, node: written)])
     return [written]
   }

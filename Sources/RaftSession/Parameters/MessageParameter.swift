@@ -11,13 +11,13 @@ package struct MessageParameter: InputParameter {
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> MessageSelector { try .read(from: &reader) }
   package func text(_ written: MessageSelector) -> String { "\(written)" }
 
-  package func meanings(of written: MessageSelector, in run: Run) throws(CommandFailure) -> [MessageNumber] {
+  package func resolve(_ written: MessageSelector, in run: Run) throws(CommandFailure) -> [MessageNumber] {
     try run.messages(written, obstacle)
   }
 
   /// Uses a pattern if the command must survive edits to earlier events.
-  package func words(for held: MessageNumber, lastingIn run: Run?) -> MessageSelector {
-    run?.lastingSelector(for: held, obstacle) ?? .number(held)
+  package func words(for held: MessageNumber, stableIn run: Run?) -> MessageSelector {
+    run?.stableSelector(for: held, obstacle) ?? .number(held)
   }
 
   /// Writes the message's position in the queue, from 1. A missing message is written as 0 and its number, so that a failed input fails

@@ -29,7 +29,7 @@ package struct NodeParameter: InputParameter {
 
   package func text(_ written: NodeSelector) -> String { "\(written)" }
 
-  package func meanings(of written: NodeSelector, in run: Run) throws(CommandFailure) -> [NodeID] {
+  package func resolve(_ written: NodeSelector, in run: Run) throws(CommandFailure) -> [NodeID] {
     switch requirement {
     case .up: [try run.running(written)]
     case .upOrAll: try run.live(written)
@@ -41,7 +41,7 @@ package struct NodeParameter: InputParameter {
     }
   }
 
-  package func words(for held: NodeID, lastingIn run: Run?) -> NodeSelector { .id(held) }
+  package func words(for held: NodeID, stableIn run: Run?) -> NodeSelector { .id(held) }
   package func encode(_ held: NodeID, to record: inout InputRecord) { record.writer.write(number: held.value) }
   package func decode(_ record: inout InputReader) -> NodeID? { record.readNode() }
 }
@@ -66,12 +66,12 @@ package struct OptionalNodeParameter: InputParameter {
 
   package func text(_ written: NodeSelector?) -> String { written.map { "\(Self.word) \($0)" } ?? "" }
 
-  package func meanings(of written: NodeSelector?, in run: Run) throws(CommandFailure) -> [NodeID?] {
+  package func resolve(_ written: NodeSelector?, in run: Run) throws(CommandFailure) -> [NodeID?] {
     guard let written else { return [nil] }
     return [try run.running(written)]
   }
 
-  package func words(for held: NodeID?, lastingIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
+  package func words(for held: NodeID?, stableIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
   package func encode(_ held: NodeID?, to record: inout InputRecord) { record.writer.write(number: (held ?? Self.allNodes).value) }
 
   package func decode(_ record: inout InputReader) -> NodeID?? {
@@ -96,12 +96,12 @@ package struct RecipientParameter: InputParameter {
   }
   package func text(_ written: NodeSelector?) -> String { written.map { "\(word) \($0)" } ?? "" }
 
-  package func meanings(of written: NodeSelector?, in run: Run) throws(CommandFailure) -> [NodeID?] {
+  package func resolve(_ written: NodeSelector?, in run: Run) throws(CommandFailure) -> [NodeID?] {
     guard let written else { return [nil] }
     return [try run.running(written)]
   }
 
-  package func words(for held: NodeID?, lastingIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
+  package func words(for held: NodeID?, stableIn run: Run?) -> NodeSelector? { held.map(NodeSelector.id) }
 
   /// The opcode says whether a node follows, so journals from before this parameter existed still decode.
   package func encode(_ held: NodeID?, to record: inout InputRecord) {

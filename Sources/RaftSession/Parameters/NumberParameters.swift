@@ -17,8 +17,8 @@ package struct CountParameter: InputParameter {
 
   package func text(_ written: Int) -> String { written == 1 ? "" : "\(written)" }
 
-  package func meanings(of written: Int, in run: Run) throws(CommandFailure) -> [Void] { Array(repeating: (), count: written) }
-  package func words(for held: Void, lastingIn run: Run?) -> Int { 1 }
+  package func resolve(_ written: Int, in run: Run) throws(CommandFailure) -> [Void] { Array(repeating: (), count: written) }
+  package func words(for held: Void, stableIn run: Run?) -> Int { 1 }
   package func encode(_ held: Void, to record: inout InputRecord) {}
   package func decode(_ record: inout InputReader) -> Void? { () }
 }

@@ -16,22 +16,22 @@ package protocol Parameter: Sendable {
 /// A parameter of a verb that produces inputs. It also resolves its argument against a run, and encodes the result for a journal.
 package protocol InputParameter: Parameter {
   /// The resolved form that an input stores.
-  associatedtype Held: Sendable
+  associatedtype Resolved: Sendable
   /// Resolves the argument in the current state. Each result becomes one input.
-  func meanings(of written: Written, in run: Run) throws(CommandFailure) -> [Held]
+  func resolve(_ written: Written, in run: Run) throws(CommandFailure) -> [Resolved]
   /// The argument that would produce a resolved value.
   ///
   /// - Parameter run: The state before the input, if the argument must survive edits to earlier events.
-  func words(for held: Held, lastingIn run: Run?) -> Written
-  func encode(_ held: Held, to record: inout InputRecord)
+  func words(for held: Resolved, stableIn run: Run?) -> Written
+  func encode(_ held: Resolved, to record: inout InputRecord)
   /// Returns nil for malformed bytes.
-  func decode(_ record: inout InputReader) -> Held?
+  func decode(_ record: inout InputReader) -> Resolved?
 }
 
 /// Most arguments need no resolving.
-extension InputParameter where Written == Held {
-  package func meanings(of written: Written, in run: Run) throws(CommandFailure) -> [Held] { [written] }
-  package func words(for held: Held, lastingIn run: Run?) -> Written { held }
+extension InputParameter where Written == Resolved {
+  package func resolve(_ written: Written, in run: Run) throws(CommandFailure) -> [Resolved] { [written] }
+  package func words(for held: Resolved, stableIn run: Run?) -> Written { held }
 }
 
 /// What to complete at a position of a command.

@@ -46,9 +46,9 @@ extension RecordedStep {
     case .ends(let reason):
       writer.write(byte: 11)
       writer.write(text: reason)
-    case .obeys(let order, _):
+    case .faultApplied(let fault, _):
       writer.write(byte: 12)
-      writer.write(text: order)
+      writer.write(text: fault)
     }
   }
 
@@ -76,10 +76,10 @@ extension RecordedStep.Event {
       guard let reason = reader.readText() else { return nil }
       self = .ends(reason)
     case 12:
-      guard let order = reader.readText().flatMap(ClusterOrder.init),
-        order.namedNodes.allSatisfy({ $0 <= ClusterSettings.nodeIDMax })
+      guard let fault = reader.readText().flatMap(FaultCommand.init),
+        fault.namedNodes.allSatisfy({ $0 <= ClusterSettings.nodeIDMax })
       else { return nil }
-      self = order.event
+      self = fault.event
     default:
       guard let beginning = RecordedStep.Beginning(rawValue: code), let node = reader.readBytes().flatMap(RawNode.init(recordBytes:)),
         node.replica.id == id

@@ -3,7 +3,7 @@ import RaftSimulation
 
 extension Run {
   /// The command for an input in the current state. It identifies messages by pattern, so it survives edits to earlier events.
-  package func lastingCommand(for input: Input) -> Command { Command(for: input, lastingIn: self) }
+  package func stableCommand(for input: Input) -> Command { Command(for: input, stableIn: self) }
 
   /// A value that has not been proposed in this run: `x`, `y`, `z` and so on.
   public var suggestedValue: String { suggestedValues(count: 1)[0] }

@@ -24,7 +24,7 @@ extension Run {
   @discardableResult
   public mutating func perform(_ command: Command) throws(CommandFailure) -> PerformResult {
     let before = cursor
-    switch command.deed {
+    switch command.behavior {
     case .operation(let operation):
       let note = try operation(&self)
       return PerformResult(eventCount: cursor - before, note: note)
@@ -36,7 +36,7 @@ extension Run {
           let reason = "\(cluster.waitingCount) messages and writes are waiting. Use play to deliver them while the clocks tick"
           throw CommandFailure(.unsettled, "stopped after \(counted(count, "event")): \(reason)")
         }
-        act(input)
+        apply(input)
       }
       return PerformResult(eventCount: inputs.count, note: inputs.count == 1 ? nil : counted(inputs.count, "event"))
     }

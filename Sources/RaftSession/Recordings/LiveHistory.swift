@@ -37,7 +37,7 @@ package struct LiveHistory: Sendable {
   @discardableResult
   package mutating func follow(_ step: RecordedStep, in run: inout Run, staying: Bool = false) -> EventRecord? {
     let size: Int = Self.bytesPerEvent + step.payloadByteCount
-    if case .obeys(_, let links?) = step.event { if links == .heal { linkFaults = [] } else { linkFaults.append(step) } }
+    if case .faultApplied(_, let links?) = step.event { if links == .heal { linkFaults = [] } else { linkFaults.append(step) } }
     let successorRecord: EventRecord? = successor?.follow(step)
     successorByteCount += size
     let record: EventRecord? = isFull ? nil : run.follow(step, staying: staying)
@@ -100,7 +100,7 @@ extension RecordedStep {
   /// The size of the entries that the step carries. A node's first state doesn't count, because every run needs one.
   fileprivate var payloadByteCount: Int {
     switch event {
-    case .begins(_, .first), .ends, .obeys: 0
+    case .begins(_, .first), .ends, .faultApplied: 0
     case .begins(let recorded, _): recorded.node.replica.log.allEntries.reduce(0) { $0 + $1.data.count + 64 }
     case .takes(let inputs): inputs.reduce(0) { $0 + $1.payloadByteCount }
     }

@@ -21,7 +21,7 @@ package struct LiveSession: Sendable {
   private struct Source {
     let name: String
     /// The incomplete header, or nil once it is complete.
-    var heading: [UInt8]? = []
+    var header: [UInt8]? = []
     var node: NodeID?
     var heardAt: UInt64 = 0
     /// When the current connection was opened, or nil if there is none.
@@ -60,13 +60,13 @@ package struct LiveSession: Sendable {
   /// - Throws: If the node can't be shown at all.
   package mutating func take(_ bytes: [UInt8], from source: Int, at now: UInt64) throws -> Bool {
     sources[source].heardAt = now
-    guard sources[source].heading != nil else {
+    guard sources[source].header != nil else {
       return merge?.changeStream(of: sources[source].node ?? noNode) { $0.append(bytes) } ?? false
     }
-    sources[source].heading?.append(contentsOf: bytes)
+    sources[source].header?.append(contentsOf: bytes)
     let name = sources[source].name
     let recording: Recording?
-    do throws(RecordingError) { recording = try Recording(stream: sources[source].heading ?? [], name: name) } catch {
+    do throws(RecordingError) { recording = try Recording(stream: sources[source].header ?? [], name: name) } catch {
       throw RecordedSession.Problem(description: "\(name) \(error)")
     }
     if let recording { try begin(recording, from: source, at: now) }
@@ -74,21 +74,21 @@ package struct LiveSession: Sendable {
   }
 
   private mutating func begin(_ recording: Recording, from source: Int, at now: UInt64) throws {
-    let id = recording.heading.config.id
-    let all: [Int: RecordedNodeTraits] = kinds.merging([source: RecordedNodeTraits(recording.heading)]) { $1 }
+    let id = recording.header.config.id
+    let all: [Int: RecordedNodeTraits] = kinds.merging([source: RecordedNodeTraits(recording.header)]) { $1 }
     _ = try RecordedNodeTraits.settings(for: Array(all.values))
     kinds = all
     if merge == nil { merge = try RecordingMerge([recording]) } else { try merge?.add(recording) }
-    (sources[source].heading, sources[source].node) = (nil, id)
+    (sources[source].header, sources[source].node) = (nil, id)
     if startedAt == nil { startedAt = now }
   }
 
   /// Reports that a connection has closed or failed. It may be reopened.
   package mutating func lose(_ source: Int, because reason: String) {
-    if sources[source].heading == nil, let node = sources[source].node {
+    if sources[source].header == nil, let node = sources[source].node {
       _ = merge?.changeStream(of: node) { $0.end(because: reason) }
     }
-    (sources[source].heading, sources[source].connectedAt) = ([], nil)
+    (sources[source].header, sources[source].connectedAt) = ([], nil)
   }
 
   /// An empty run with the cluster's settings, or nil until they are known.
@@ -110,7 +110,7 @@ package struct LiveSession: Sendable {
   package mutating func events(at now: UInt64, countMax: Int = 200) -> [RecordedStep] {
     isBehind = false
     guard hasBegun(at: now) else { return [] }
-    for source in sources where source.heading == nil && now > source.heardAt + Self.silenceTimeout {
+    for source in sources where source.header == nil && now > source.heardAt + Self.silenceTimeout {
       if let node = source.node { merge?.silent.insert(node) }
     }
     for count in 1...countMax {

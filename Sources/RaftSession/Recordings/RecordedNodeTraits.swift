@@ -9,9 +9,9 @@ struct RecordedNodeTraits: Sendable {
   /// The node and the members that it knows.
   private let nodes: [NodeID]
 
-  init(_ heading: RecordingHeader) {
-    (config, hashesPayloads) = (heading.config, heading.hashesPayloads)
-    let members = heading.node.replica.tracker.confState
+  init(_ header: RecordingHeader) {
+    (config, hashesPayloads) = (header.config, header.hashesPayloads)
+    let members = header.node.replica.tracker.confState
     nodes = [config.id] + members.voters + members.learners + members.votersOutgoing
   }
 

@@ -25,7 +25,7 @@ package struct RecordedSession: Sendable {
   package init(_ recordings: [Recording]) throws {
     try self.init(opening: recordings)
     while !isAtEnd {
-      for event in readOn() { run.act(.recorded(event)) }
+      for event in readOn() { run.apply(.recorded(event)) }
     }
   }
 
@@ -34,13 +34,13 @@ package struct RecordedSession: Sendable {
   /// - Throws: ``Problem`` if the screen can't show the nodes, or ``MergeError``.
   package init(opening recordings: [Recording], inputCount: Int = openingInputCount) throws {
     if recordings.isEmpty { throw MergeError.nothing }
-    var settings = try RecordedNodeTraits.settings(for: recordings.map { RecordedNodeTraits($0.heading) })
+    var settings = try RecordedNodeTraits.settings(for: recordings.map { RecordedNodeTraits($0.header) })
     merge = try RecordingMerge(recordings)
     run = Run(settings: settings)
     let events = readOn(inputCount: inputCount)
     if let tick = steps.tickMicroseconds { settings.tickMicroseconds = tick }
     run = Run(settings: settings)
-    for event in events { run.act(.recorded(event)) }
+    for event in events { run.apply(.recorded(event)) }
   }
 
   /// The next events. The default count takes about 10 ms.

@@ -38,7 +38,7 @@ struct RecordedSteps {
     if start == nil { start = step.time }
     newestTime = step.time
     switch step.event {
-    case .begins(let heading, let beginning): begin(heading, beginning, step)
+    case .begins(let header, let beginning): begin(header, beginning, step)
     case .ends(let reason):
       flushTicks(of: step.node)
       append(step.node, step.time, .ends(reason))
@@ -82,9 +82,9 @@ struct RecordedSteps {
     return max((clock.last - clock.first) / (clock.count - 1), 1)
   }
 
-  private mutating func begin(_ heading: RecordingHeader, _ beginning: MergedStep.Beginning, _ step: MergedStep) {
+  private mutating func begin(_ header: RecordingHeader, _ beginning: MergedStep.Beginning, _ step: MergedStep) {
     flushTicks(of: step.node)
-    let node = heading.node.recordingDecisions ?? heading.node
+    let node = header.node.recordingDecisions ?? header.node
     let kind: RecordedStep.Beginning =
       switch beginning {
       case .first: .first

@@ -45,7 +45,7 @@ struct LogBlocks {
 
   /// Whether `typed` is this log. As on the screen, a gap may be blank and a term that repeats the previous one may be missing.
   func matches(_ typed: String) -> Bool {
-    var scanner: Scanner = Scanner(rest: Scanner.squeezed(typed)[...])
+    var scanner: Scanner = Scanner(rest: Scanner.withoutSeparators(typed)[...])
     while isCompacted && scanner.take("--") {}
     var previousTerm: Term?
     for block in blocks {
@@ -74,7 +74,9 @@ struct LogBlocks {
     var rest: ArraySlice<Unicode.Scalar>
 
     /// The screen pads its blocks, so spaces mean nothing.
-    static func squeezed(_ text: String) -> [Unicode.Scalar] { text.unicodeScalars.filter { !SourceText.isSpace($0) && $0 != "," } }
+    static func withoutSeparators(_ text: String) -> [Unicode.Scalar] {
+      text.unicodeScalars.filter { !SourceText.isSpace($0) && $0 != "," }
+    }
 
     mutating func take(_ choices: String...) -> Bool { take(oneOf: choices) }
 
@@ -91,7 +93,9 @@ struct LogBlocks {
     }
 
     private mutating func take(oneOf choices: [String]) -> Bool {
-      guard let found: [Unicode.Scalar] = choices.lazy.map(Self.squeezed).first(where: { rest.starts(with: $0) }) else { return false }
+      guard let found: [Unicode.Scalar] = choices.lazy.map(Self.withoutSeparators).first(where: { rest.starts(with: $0) }) else {
+        return false
+      }
       rest = rest.dropFirst(found.count)
       return true
     }

@@ -19,7 +19,7 @@ extension Run {
     case .leader(let node): return try checkLeader(node)
     case .delays(let count, let isEverywhere): return checkDelays(count, isEverywhere)
     case .messages(let count, let pattern):
-      let found = try fitting(pattern).count
+      let found = try messages(matching: pattern).count
       return .when(found == count, "\(counted(found, "such message is", "such messages are")) in flight")
     case .fastTrack(let isOpen): return checkFastTrack(isOpen)
     case .violation(let name): return checkViolation(name)
@@ -117,7 +117,7 @@ extension Run {
   private func checkFastTrack(_ isOpen: Bool) -> ExpectationOutcome {
     guard let leader = cluster.leader, let raft = cluster.running(leader) else { return .fails("there is no leader") }
     guard settings.fastPath else { return .when(!isOpen, "the fast path is off") }
-    let closure = raft.fastStatus.closure
+    let closure = raft.fastStatus.closedReason
     return .when((closure == nil) == isOpen, closure.map { "the fast track is closed: \($0.words)" } ?? "it is open")
   }
 

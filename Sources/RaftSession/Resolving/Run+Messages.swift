@@ -13,10 +13,10 @@ extension Run {
       if let obstacle = obstacle(cluster, item) { throw CommandFailure(.impossible, obstacle) }
       return [number]
     case .one(let pattern, let nth):
-      let fitting = try fitting(pattern).filter { obstacle(cluster, $0) == nil }
-      guard nth <= fitting.count else { throw noSuchMessage(selector, fitting.count) }
-      return [fitting[nth - 1].number]
-    case .all(let pattern): return try fitting(pattern).filter { obstacle(cluster, $0) == nil }.map(\.number)
+      let matching = try messages(matching: pattern).filter { obstacle(cluster, $0) == nil }
+      guard nth <= matching.count else { throw noSuchMessage(selector, matching.count) }
+      return [matching[nth - 1].number]
+    case .all(let pattern): return try messages(matching: pattern).filter { obstacle(cluster, $0) == nil }.map(\.number)
     }
   }
 
@@ -30,7 +30,7 @@ extension Run {
   }
 
   /// The matching messages, in delivery order.
-  package func fitting(_ pattern: MessagePattern) throws(CommandFailure) -> [InFlightMessage] {
+  package func messages(matching pattern: MessagePattern) throws(CommandFailure) -> [InFlightMessage] {
     var from: NodeID?
     var to: NodeID?
     if let selector = pattern.from { from = try known(selector) }
@@ -44,13 +44,13 @@ extension Run {
   }
 
   /// A pattern for a message that survives edits to earlier events. Nil if the message is not in flight.
-  func lastingSelector(for number: MessageNumber, _ obstacle: MessageObstacle) -> MessageSelector? {
+  func stableSelector(for number: MessageNumber, _ obstacle: MessageObstacle) -> MessageSelector? {
     guard let item = cluster.network.message(number) else { return nil }
     let message = item.message
     let index = message.entries.first?.index ?? message.index
     let pattern = MessagePattern(
       from: .id(item.sender), to: .id(message.to), kind: message.kind, index: index > 0 && message.refers(to: index) ? index : nil)
-    guard let fitting = try? messages(.all(pattern), obstacle), let position = fitting.firstIndex(of: number) else { return nil }
+    guard let matching = try? messages(.all(pattern), obstacle), let position = matching.firstIndex(of: number) else { return nil }
     return .one(pattern, nth: position + 1)
   }
 }

@@ -7,11 +7,13 @@ extension Run {
     var settling = Settling()
     while true {
       switch settling.next(cluster) {
-      case .act(let input): act(input)
+      case .apply(let input): apply(input)
       case .end(.settled): return "quiet after \(counted(cursor - start, "event"))"
       case .end(.withoutQuorum): return "quiet after \(counted(cursor - start, "event")); \(cluster.noQuorumReason)"
       case .end(.stuck(let ticks)):
-        let reasons = cluster.unrest.isEmpty ? "" : ": \(MessageNames.current.translatingKinds(in: cluster.unrest.joined(separator: "; ")))"
+        let reasons =
+          cluster.unsettledReasons.isEmpty
+          ? "" : ": \(MessageNames.current.translatingKinds(in: cluster.unsettledReasons.joined(separator: "; ")))"
         throw CommandFailure(
           .unsettled, "the cluster does not settle: no progress in \(counted(ticks, "tick"))\(reasons)")
       }
@@ -44,6 +46,6 @@ extension Run {
     }
     let id = try running(node)
     // The node may crash on the way, if a crash was scheduled for its next write.
-    for _ in 0..<count where cluster.node(id)?.isAlive == true { act(nextStepInput(at: id)) }
+    for _ in 0..<count where cluster.node(id)?.isAlive == true { apply(nextStepInput(at: id)) }
   }
 }

@@ -10,7 +10,7 @@ extension Run {
     replay.seek(to: eventCount)
     var steps = opening.enumerated().map { Scenario.Step(line: $0 + 1, text: "\($1)", command: $1) }
     while let input = replay.input(of: replay.cursor + 1) {
-      let command = replay.lastingCommand(for: input)
+      let command = replay.stableCommand(for: input)
       let record = replay.stepForward()
       if case .impossible? = record.facts.first { continue }
       steps.append(Scenario.Step(line: steps.count + 1, text: "\(command)", command: command))
@@ -39,7 +39,7 @@ extension RandomSchedule {
   /// The schedule as a scenario file.
   public func scenarioText(title: String) -> String {
     var run = Run(settings: cluster.settings)
-    for input in inputs { run.act(input) }
+    for input in inputs { run.apply(input) }
     return run.journalText(title: title)
   }
 }

@@ -132,7 +132,7 @@ extension Token {
   private static func string(_ scalars: Scalars) -> String { String(String.UnicodeScalarView(scalars)) }
 
   /// Why an unquoted value may not be what its author meant. It is still read as written.
-  static func caution(forBare value: String) -> String? {
+  static func warning(forBare value: String) -> String? {
     guard let first: Unicode.Scalar = value.unicodeScalars.first, let last: Unicode.Scalar = value.unicodeScalars.last else { return nil }
     if "'`´«»‹“”„‘’‚".unicodeScalars.contains(first) { return "its quote is part of the value" }
     if last == "," || last == ";" { return "the \(last) is part of the value" }
@@ -148,7 +148,7 @@ func quoted(_ value: String) -> String {
     scalar.value < 0x20 || (0x7F...0x9F).contains(scalar.value) || SourceText.isRareLineBreak(scalar) || SourceText.isInvisible(scalar)
   }
   let needsQuotes: Bool =
-    value.isEmpty || Token.caution(forBare: value) != nil
+    value.isEmpty || Token.warning(forBare: value) != nil
     || value.unicodeScalars.contains { SourceText.isSpace($0) || needsCode($0) || "\"\\#|".unicodeScalars.contains($0) }
   guard needsQuotes else { return value }
   var result: String = "\""

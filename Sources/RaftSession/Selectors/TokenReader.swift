@@ -103,7 +103,7 @@ extension TokenReader {
       throw CommandSyntaxError("\(expected) of \(size) bytes is too long", expected: "at most \(InputLimits.valueBytes) bytes")
     }
     valueByteCount += size
-    if !token.isQuoted, let caution: String = Token.caution(forBare: token.text) { warn(about: token, caution) }
+    if !token.isQuoted, let warning: String = Token.warning(forBare: token.text) { warn(about: token, warning) }
     return token.text
   }
 

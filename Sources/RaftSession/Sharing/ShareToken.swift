@@ -106,7 +106,7 @@ public struct ShareToken: Hashable, Sendable {
     var inputs = JournalReader(journal)
     while let read = inputs.next(run) {
       guard let input = read.input, run.eventCount < eventCountMax else { throw .damaged }
-      run.act(input)
+      run.apply(input)
     }
     guard Int(cursor) <= run.eventCount else { throw .damaged }
     run.seek(to: Int(cursor))

@@ -3,7 +3,7 @@ import RaftSimulation
 
 /// Leadership and time.
 extension Command {
-  static let orders: [any Verb] = [campaign, transfer, forgetLeader, tick, step, play, settle, fast]
+  static let control: [any Verb] = [campaign, transfer, forgetLeader, tick, step, play, settle, fast]
 
   package static let campaign = InputVerb(
     "campaign", .node, help: "the node starts an election", codes: 18, input: Input.campaign

@@ -58,7 +58,7 @@ extension Command {
   package static let configure = InputVerb(
     "configure", .node(.known), .setting, help: "changes one setting of the node, from its next restart", codes: 56, input: Input.configure,
     condition: { run, _, setting throws(CommandFailure) in
-      if let objection = run.cluster.objection(to: setting) { throw CommandFailure(.impossible, objection) }
+      if let validationError = run.cluster.validationError(to: setting) { throw CommandFailure(.impossible, validationError) }
       return true
     },
     held: { if case .configure(let node, let setting) = $0 { (node, setting) } else { nil } })

@@ -9,7 +9,7 @@ extension Command {
     "deliver",
     .messages { @Sendable cluster, item in
       if item.isSwallowed { return "message \(item.number) is lost: the link \(item.link) is lossy" }
-      if cluster.network.passage(of: item) == .cutOff { return "message \(item.number) is cut off: the link \(item.link) is cut" }
+      if cluster.network.linkStatus(of: item) == .cutOff { return "message \(item.number) is cut off: the link \(item.link) is cut" }
       let isUp = cluster.node(item.message.to)?.isAlive == true
       return isUp ? nil : "message \(item.number) cannot arrive: \(nodeName(item.message.to)) is down"
     }, help: "the message arrives", codes: 5, isForOneRun: true, isSpontaneous: true, input: Input.deliver

@@ -6,7 +6,7 @@ import TextFormats
 /// Each verb is a static member that can be called to make a command: `Command.crash(.leader, .now)`.
 public struct Command: Sendable {
   /// How a command acts on a run.
-  package enum Deed: Sendable {
+  package enum Behavior: Sendable {
     /// Resolves to a list of inputs. If that fails, the run is unchanged.
     case inputs(@Sendable (Run) throws(CommandFailure) -> [Input])
     /// Drives the run itself, and may return a note.
@@ -16,18 +16,18 @@ public struct Command: Sendable {
   package let verb: any Verb
   /// A tuple of the parsed arguments.
   let arguments: any Sendable
-  package let deed: Deed
+  package let behavior: Behavior
   /// Likely mistakes in the line that this command was parsed from.
   public private(set) var warnings: [String] = []
   /// The size of the keys and values in that line.
   private(set) var valueByteCount: Int = 0
   private let text: String
 
-  init(verb: any Verb, arguments: any Sendable, text: String, deed: Deed) {
+  init(verb: any Verb, arguments: any Sendable, text: String, behavior: Behavior) {
     self.verb = verb
     self.arguments = arguments
     self.text = text
-    self.deed = deed
+    self.behavior = behavior
   }
 
   /// The claim, if this is an `expect` command.
@@ -98,10 +98,10 @@ extension Command {
 
 extension Command {
   /// The command for an input. Messages are identified by number.
-  public init(for input: Input) { self.init(for: input, lastingIn: nil) }
+  public init(for input: Input) { self.init(for: input, stableIn: nil) }
 
   /// If `run` is the state before the input, messages are identified by pattern.
-  init(for input: Input, lastingIn run: Run?) { self = Verbs.find(for: input) { $0.command(for: input, lastingIn: run) } }
+  init(for input: Input, stableIn run: Run?) { self = Verbs.find(for: input) { $0.command(for: input, stableIn: run) } }
 }
 
 extension MessageNames {

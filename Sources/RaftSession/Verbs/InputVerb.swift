@@ -9,9 +9,9 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   package let isSpontaneous: Bool
 
   private let parameters: (repeat each Part)
-  private let input: @Sendable (repeat (each Part).Held) -> Input
-  private let held: @Sendable (Input) -> (repeat (each Part).Held)?
-  private let condition: (@Sendable (Run, repeat (each Part).Held) throws(CommandFailure) -> Bool)?
+  private let input: @Sendable (repeat (each Part).Resolved) -> Input
+  private let held: @Sendable (Input) -> (repeat (each Part).Resolved)?
+  private let condition: (@Sendable (Run, repeat (each Part).Resolved) throws(CommandFailure) -> Bool)?
 
   /// - Parameters:
   ///   - codes: The opcodes in a journal, which are part of the token format. A ``ChoiceParameter`` selects among several.
@@ -20,9 +20,9 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   ///   - held: Extracts the arguments from an input of this verb, and returns nil for any other.
   init(
     _ name: String, _ parameters: repeat each Part, help: String, codes: UInt8..., isForOneRun: Bool = false, isSpontaneous: Bool = false,
-    input: @escaping @Sendable (repeat (each Part).Held) -> Input,
-    condition: (@Sendable (Run, repeat (each Part).Held) throws(CommandFailure) -> Bool)? = nil,
-    held: @escaping @Sendable (Input) -> (repeat (each Part).Held)?
+    input: @escaping @Sendable (repeat (each Part).Resolved) -> Input,
+    condition: (@Sendable (Run, repeat (each Part).Resolved) throws(CommandFailure) -> Bool)? = nil,
+    held: @escaping @Sendable (Input) -> (repeat (each Part).Resolved)?
   ) {
     self.name = name
     self.parameters = (repeat each parameters)
@@ -38,7 +38,7 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
   package func callAsFunction(_ arguments: repeat (each Part).Written) -> Command {
     Command(
       verb: self, arguments: (repeat each arguments), text: syntax.text(repeat each arguments),
-      deed: .inputs { run throws(CommandFailure) in try inputs(repeat each arguments, in: run) })
+      behavior: .inputs { run throws(CommandFailure) in try inputs(repeat each arguments, in: run) })
   }
 
   private var syntax: CommandSyntax<repeat each Part> { CommandSyntax(name, repeat each parameters) }
@@ -51,23 +51,23 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
 
   /// One input for each result of the argument with the most results. Shorter lists are cycled.
   private func inputs(_ arguments: repeat (each Part).Written, in run: Run) throws(CommandFailure) -> [Input] {
-    let meanings = (repeat try (each parameters).meanings(of: each arguments, in: run))
+    let resolved = (repeat try (each parameters).resolve(each arguments, in: run))
     var count = 1
-    for list in repeat each meanings { count = list.isEmpty || count == 0 ? 0 : max(count, list.count) }
+    for list in repeat each resolved { count = list.isEmpty || count == 0 ? 0 : max(count, list.count) }
     var inputs: [Input] = []
     for position in 0..<count {
-      let held = (repeat (each meanings)[position % (each meanings).count])
+      let held = (repeat (each resolved)[position % (each resolved).count])
       if let condition, try !condition(run, repeat each held) { continue }
       inputs.append(input(repeat each held))
     }
     return inputs
   }
 
-  package func gives(_ input: Input) -> Bool { held(input) != nil }
+  package func produces(_ input: Input) -> Bool { held(input) != nil }
 
-  package func command(for input: Input, lastingIn run: Run?) -> Command? {
+  package func command(for input: Input, stableIn run: Run?) -> Command? {
     guard let held = held(input) else { return nil }
-    return self(repeat (each parameters).words(for: each held, lastingIn: run))
+    return self(repeat (each parameters).words(for: each held, stableIn: run))
   }
 
   package func encode(_ input: Input, to record: inout InputRecord) -> Bool {
@@ -84,7 +84,7 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
 private struct UnreadableInput: Error {}
 
 extension InputParameter {
-  fileprivate func required(_ record: inout InputReader) throws(UnreadableInput) -> Held {
+  fileprivate func required(_ record: inout InputReader) throws(UnreadableInput) -> Resolved {
     guard let held = decode(&record) else { throw UnreadableInput() }
     return held
   }

@@ -6,7 +6,7 @@ package struct RunVerb<each Part: Parameter>: Verb {
   package let help: String
 
   private let parameters: (repeat each Part)
-  private let deed: @Sendable (repeat (each Part).Written) -> Command.Deed
+  private let behavior: @Sendable (repeat (each Part).Written) -> Command.Behavior
 
   /// A verb that expands to the inputs of other verbs.
   init(
@@ -29,16 +29,18 @@ package struct RunVerb<each Part: Parameter>: Verb {
   }
 
   private init(
-    _ name: String, _ parameters: repeat each Part, help: String, deed: @escaping @Sendable (repeat (each Part).Written) -> Command.Deed
+    _ name: String, _ parameters: repeat each Part, help: String,
+    behavior: @escaping @Sendable (repeat (each Part).Written) -> Command.Behavior
   ) {
     self.name = name
     self.parameters = (repeat each parameters)
     self.help = help
-    self.deed = deed
+    self.behavior = behavior
   }
 
   package func callAsFunction(_ arguments: repeat (each Part).Written) -> Command {
-    Command(verb: self, arguments: (repeat each arguments), text: syntax.text(repeat each arguments), deed: deed(repeat each arguments))
+    Command(
+      verb: self, arguments: (repeat each arguments), text: syntax.text(repeat each arguments), behavior: behavior(repeat each arguments))
   }
 
   /// Nil if the command has another verb.

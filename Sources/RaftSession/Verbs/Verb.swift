@@ -25,12 +25,12 @@ package protocol RecordedVerb: Verb {
   var isSpontaneous: Bool { get }
 
   /// Whether the input belongs to this verb.
-  func gives(_ input: Input) -> Bool
+  func produces(_ input: Input) -> Bool
 
   /// Nil if the input belongs to another verb.
   ///
   /// - Parameter run: The state before the input, if the command must survive edits to earlier events.
-  func command(for input: Input, lastingIn run: Run?) -> Command?
+  func command(for input: Input, stableIn run: Run?) -> Command?
 
   /// Returns false if the input belongs to another verb.
   func encode(_ input: Input, to record: inout InputRecord) -> Bool

@@ -5,7 +5,7 @@ import TextFormats
 package enum Verbs {
   /// In the order of the help.
   package static let all =
-    Command.clients + Command.messages + Command.faults + Command.links + Command.orders + Command.members + Command.recordings
+    Command.clients + Command.messages + Command.faults + Command.links + Command.control + Command.members + Command.recordings
     + Command.claims
 
   /// Other words that are accepted for a verb.
@@ -39,5 +39,5 @@ package enum Verbs {
 
 extension Input {
   /// Whether the user chose this input, as opposed to a tick or a delivery.
-  package var isIntervention: Bool { !Verbs.find(for: self) { $0.gives(self) ? $0.isSpontaneous : nil } }
+  package var isIntervention: Bool { !Verbs.find(for: self) { $0.produces(self) ? $0.isSpontaneous : nil } }
 }

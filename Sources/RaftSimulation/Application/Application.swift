@@ -32,7 +32,7 @@ public struct Application: Hashable, Sendable {
   }
 
   /// Advances the applied index without interpreting the entry, for a real node's application.
-  mutating func pass(_ entry: Entry) -> Effect {
+  mutating func skip(_ entry: Entry) -> Effect {
     appliedIndex = entry.index
     return .foreign
   }

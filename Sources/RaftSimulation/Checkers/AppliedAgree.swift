@@ -9,7 +9,7 @@ struct AppliedAgree: Checker {
   private var histories = PagedDictionary<LogIndex, UInt64>()
   private var applied: [NodeID: LogIndex] = [:]
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .started(let node, let index):
       applied[node] = index

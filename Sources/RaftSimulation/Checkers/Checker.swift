@@ -7,5 +7,5 @@ protocol Checker: Sendable {
   /// A one-sentence statement of the property.
   static var claim: String { get }
   /// Processes an observation. Returns a description of the violation, if there is one.
-  mutating func judge(_ observation: Observation) -> String?
+  mutating func check(_ observation: Observation) -> String?
 }

@@ -8,7 +8,7 @@ struct ContentIdentity: Checker {
 
   private var payloads = PagedDictionary<ContentID, (kind: EntryKind, data: [UInt8])>()
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .slotFilled(let node, let entry): return compare(entry, node)
     case .appended(let node, _, let entries):

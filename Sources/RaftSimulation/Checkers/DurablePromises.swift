@@ -38,7 +38,7 @@ struct DurablePromises: Checker {
   private var leaderLogs: [Term: LeaderLog] = [:]
   private var campaigns: [NodeID: Campaign] = [:]
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .elected(let node, let term, let firstIndex, let log):
       leaderLogs[term] = LeaderLog(leader: node, firstIndex: firstIndex, entries: PagedArray(log))
@@ -50,7 +50,7 @@ struct DurablePromises: Checker {
       campaigns[node] = Campaign(term: term, slots: slots)
       return nil
     case .promised(let message, let disk):
-      return objection(to: message, disk).map { "\(nodeName(message.from)) \($0)" }
+      return violation(to: message, disk).map { "\(nodeName(message.from)) \($0)" }
     default: return nil
     }
   }
@@ -62,15 +62,15 @@ struct DurablePromises: Checker {
     }
   }
 
-  private func objection(to message: Message, _ disk: MemoryStorage) -> String? {
+  private func violation(to message: Message, _ disk: MemoryStorage) -> String? {
     switch message.kind {
-    case .vote: objection(toRequest: message, disk)
-    case .voteResponse: objection(toGrant: message, disk)
-    case .append, .heartbeat, .timeoutNow: objection(toLeadershipIn: message, disk)
-    case .snapshot: objection(toSnapshot: message, disk)
-    case .appendResponse: objection(toAcknowledgement: message, disk)
-    case .fastProposal: objection(toName: message, disk)
-    case .fastVote: objection(toVote: message, disk)
+    case .vote: violation(toRequest: message, disk)
+    case .voteResponse: violation(toGrant: message, disk)
+    case .append, .heartbeat, .timeoutNow: violation(toLeadershipIn: message, disk)
+    case .snapshot: violation(toSnapshot: message, disk)
+    case .appendResponse: violation(toAcknowledgement: message, disk)
+    case .fastProposal: violation(toName: message, disk)
+    case .fastVote: violation(toVote: message, disk)
     case .hup, .beat, .propose, .heartbeatResponse, .unreachable, .snapshotStatus, .checkQuorum, .transferLeader, .readIndex,
       .readIndexResponse, .preVote, .preVoteResponse, .storageAppend, .storageAppendResponse, .storageApply, .storageApplyResponse,
       .forgetLeader:
@@ -83,7 +83,7 @@ struct DurablePromises: Checker {
 
 extension DurablePromises {
   /// Rule R18. If a later term is on disk, the node can never campaign in this term again, so the request is harmless.
-  private func objection(toRequest message: Message, _ disk: MemoryStorage) -> String? {
+  private func violation(toRequest message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term { return nil }
     if state.term < message.term || state.vote != message.from {
@@ -102,7 +102,7 @@ extension DurablePromises {
       + (indexes.map { ", at \($0)" } ?? "")
   }
 
-  private func objection(toGrant message: Message, _ disk: MemoryStorage) -> String? {
+  private func violation(toGrant message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term { return nil }
     if state.term < message.term || state.vote != message.to {
@@ -113,7 +113,7 @@ extension DurablePromises {
   }
 
   /// A leader's own vote must be on disk, so that it cannot win the same term again after a restart.
-  private func objection(toLeadershipIn message: Message, _ disk: MemoryStorage) -> String? {
+  private func violation(toLeadershipIn message: Message, _ disk: MemoryStorage) -> String? {
     let state = disk.hardState
     if state.term > message.term || (state.term == message.term && state.vote == message.from) { return nil }
     return "leads in term \(message.term), but its own vote in it is not on its disk"
@@ -123,13 +123,13 @@ extension DurablePromises {
 // MARK: - Entries
 
 extension DurablePromises {
-  private func objection(toSnapshot message: Message, _ disk: MemoryStorage) -> String? {
-    if let objection = objection(toLeadershipIn: message, disk) { return objection }
+  private func violation(toSnapshot message: Message, _ disk: MemoryStorage) -> String? {
+    if let violation = violation(toLeadershipIn: message, disk) { return violation }
     guard let snapshot = message.snapshot, snapshot.index > disk.snapshot().index else { return nil }
     return "sends a snapshot at \(snapshot.index), but its disk has one at \(disk.snapshot().index)"
   }
 
-  private func objection(toAcknowledgement message: Message, _ disk: MemoryStorage) -> String? {
+  private func violation(toAcknowledgement message: Message, _ disk: MemoryStorage) -> String? {
     if Self.lastTerm(on: disk) > message.term { return nil }
     if disk.lastIndex() < message.index { return "acknowledges \(message.index), but its disk ends at \(disk.lastIndex())" }
     guard let sent = leaderLogs[message.term]?.entry(at: message.index), message.index >= disk.firstIndex() else { return nil }
@@ -143,7 +143,7 @@ extension DurablePromises {
     return "\(promised), which is \(EntryValue(sent).quoted), but holds \(EntryValue(held).quoted) of term \(held.term) there"
   }
 
-  private func objection(toName message: Message, _ disk: MemoryStorage) -> String? {
+  private func violation(toName message: Message, _ disk: MemoryStorage) -> String? {
     let stored = disk.hardState.incarnation
     guard let entry = message.entries.first(where: { $0.content.node == message.from && $0.content.incarnation > stored }) else {
       return nil
@@ -151,7 +151,7 @@ extension DurablePromises {
     return "proposes \(EntryValue(entry).quoted) in incarnation \(entry.content.incarnation), but its disk has incarnation \(stored)"
   }
 
-  private func objection(toVote message: Message, _ disk: MemoryStorage) -> String? {
+  private func violation(toVote message: Message, _ disk: MemoryStorage) -> String? {
     if disk.hardState.term < message.term { return "votes in term \(message.term), which is not on its disk" }
     guard let entry = message.entries.first(where: { !Self.holds($0, on: disk, since: message.term) }) else { return nil }
     return "votes for \(EntryValue(entry).quoted) at \(entry.index), which is not on its disk"

@@ -9,7 +9,7 @@ struct ElectionSafety: Checker {
 
   private var leaders: [Term: NodeID] = [:]
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     guard case .elected(let node, let term, _, _) = observation else { return nil }
     guard let other = leaders[term] else {
       leaders[term] = node

@@ -8,7 +8,7 @@ struct ExactlyOnce: Checker {
 
   private var indexes = PagedDictionary<RequestID, LogIndex>()
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     guard case .tookEffect(let node, let request, let index) = observation else { return nil }
     guard let before = indexes[request], before != index else {
       indexes[request] = index

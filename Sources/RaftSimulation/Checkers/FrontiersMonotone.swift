@@ -14,7 +14,7 @@ struct FrontiersMonotone: Checker {
 
   private var known: [NodeID: Known] = [:]
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .started(let node, let applied):
       known[node] = Known(applied: applied)

@@ -18,7 +18,7 @@ public struct Invariants: Sendable {
   public init() {}
 
   /// Passes an observation to every checker and returns the violations found.
-  public mutating func judge(_ observation: Observation, event: Int) -> [Violation] {
+  public mutating func check(_ observation: Observation, event: Int) -> [Violation] {
     var found: [Violation] = []
     Self.ask(&electionSafety, observation, event, &found)
     Self.ask(&oneVote, observation, event, &found)
@@ -40,7 +40,7 @@ public struct Invariants: Sendable {
   private static func ask<Asked: Checker>(
     _ checker: inout Asked, _ observation: Observation, _ event: Int, _ found: inout [Violation]
   ) {
-    guard let explanation = checker.judge(observation) else { return }
+    guard let explanation = checker.check(observation) else { return }
     found.append(Violation(checker: Asked.name, rule: Asked.rule, explanation: explanation, event: event))
   }
 

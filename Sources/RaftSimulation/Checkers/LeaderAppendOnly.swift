@@ -15,7 +15,7 @@ struct LeaderAppendOnly: Checker {
 
   private var leaderLogs: [NodeID: LeaderLog] = [:]
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .started(let node, _):
       leaderLogs[node] = nil

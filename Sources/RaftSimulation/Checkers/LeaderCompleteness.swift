@@ -24,7 +24,7 @@ struct LeaderCompleteness: Checker {
   private var indexLast: LogIndex = 0
   private var latest: Election?
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .committed(_, let entry, let term): return note(entry, term)
     case .elected(let node, let term, let firstIndex, let log):

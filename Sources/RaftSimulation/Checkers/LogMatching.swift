@@ -15,7 +15,7 @@ struct LogMatching: Checker {
 
   private var known = PagedDictionary<EntryPosition, Known>()
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     guard case .appended(let node, var previousTerm, let entries) = observation else { return nil }
     var wrong: String?
     for entry in entries {

@@ -9,7 +9,7 @@ struct NoHalt: Checker {
   /// The nodes already reported, so that each halt is reported only once.
   private var halted: Set<NodeID> = []
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .started(let node, _):
       halted.remove(node)

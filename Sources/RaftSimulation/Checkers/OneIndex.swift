@@ -9,7 +9,7 @@ struct OneIndex: Checker {
 
   private var indexes = PagedDictionary<ContentID, LogIndex>()
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     guard case .committed(let node, let entry, _) = observation, !entry.content.isNone else { return nil }
     guard let before = indexes[entry.content], before != entry.index else {
       indexes[entry.content] = entry.index

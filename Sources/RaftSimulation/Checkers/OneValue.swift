@@ -9,7 +9,7 @@ struct OneValue: Checker {
 
   private var values = PagedDictionary<LogIndex, (entry: Entry, node: NodeID)>()
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .committed(let node, let entry, _): compare(entry, node, "commits")
     case .applied(let node, let entry, _, _): compare(entry, node, "applies")

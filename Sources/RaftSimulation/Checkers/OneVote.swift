@@ -9,7 +9,7 @@ struct OneVote: Checker {
 
   private var states: [NodeID: HardState] = [:]
 
-  mutating func judge(_ observation: Observation) -> String? {
+  mutating func check(_ observation: Observation) -> String? {
     guard case .hardState(let node, let state) = observation else { return nil }
     let before = states[node] ?? HardState()
     states[node] = state

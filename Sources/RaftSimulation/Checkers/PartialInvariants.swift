@@ -9,11 +9,11 @@ package struct PartialInvariants: Sendable {
   package init() {}
 
   package mutating func elect(_ node: NodeID, in term: Term) -> Bool {
-    electionSafety.judge(.elected(node, term: term, firstIndex: 1, log: [])) == nil
+    electionSafety.check(.elected(node, term: term, firstIndex: 1, log: [])) == nil
   }
 
   package mutating func apply(_ value: UInt64, at index: LogIndex, node: NodeID) -> Bool {
     let entry: Entry = Entry(term: 0, index: index, content: ContentID(node: 1, incarnation: 1, sequence: value))
-    return appliedValues.judge(.applied(node, entry, history: 0, frontier: index)) == nil
+    return appliedValues.check(.applied(node, entry, history: 0, frontier: index)) == nil
   }
 }

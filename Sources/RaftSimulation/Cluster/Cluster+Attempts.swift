@@ -25,18 +25,20 @@ extension Cluster {
       try input(&nodes[position].raft!.raw)
     } catch {
       collectDecisions(at: position)
-      let denial = settings.recordsDecisions ? denial(for: error, at: position, message, proposing: bytes) : nil
-      draft.add(denial.map { .denied(nodes[position].id, $0) } ?? .refused(nodes[position].id, reason: error.description))
+      let rejection = settings.recordsDecisions ? rejectionReason(for: error, at: position, message, proposing: bytes) : nil
+      draft.add(rejection.map { .denied(nodes[position].id, $0) } ?? .refused(nodes[position].id, reason: error.description))
     }
     pump(at: position)
   }
 
   /// Translates a Raft error into a more specific reason, if there is one.
-  private mutating func denial(for error: RaftError, at position: Int, _ message: Message?, proposing bytes: UInt64) -> RejectionReason? {
+  private mutating func rejectionReason(for error: RaftError, at position: Int, _ message: Message?, proposing bytes: UInt64)
+    -> RejectionReason?
+  {
     switch error {
     case .proposalDropped(let refusal):
       inspect(position) { [isHeld = nodes[position].isApplicationHeld] node in
-        node.replica.denial(
+        node.replica.rejectionReason(
           for: refusal, proposing: message?.entries.reduce(0) { $0 + UInt64($1.data.count) } ?? bytes, isApplicationHeld: isHeld)
       } ?? nil
     case .stepPeerNotFound: message.map { .stranger($0.from) }

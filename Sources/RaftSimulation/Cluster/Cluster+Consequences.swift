@@ -5,7 +5,7 @@ import Raft
 extension Cluster {
   /// A node's state just before it steps a message.
   struct Arrival {
-    let standing: NodeStateSummary
+    let summary: NodeStateSummary
     let progress: ProgressSummary?
     let factCount: Int
   }
@@ -15,11 +15,11 @@ extension Cluster {
     guard settings.recordsDecisions else { return nil }
     let count = draft.facts.count
     if let sender = self.position(of: message.from) {
-      draft.circumstances.isReceiverMember = nodes[sender].raft.map { $0.replica.tracker.progress.position(of: message.to) != nil }
+      draft.context.isReceiverMember = nodes[sender].raft.map { $0.replica.tracker.progress.position(of: message.to) != nil }
     }
     return inspect(position) { node in
       Arrival(
-        standing: NodeStateSummary(node.replica), progress: node.replica.tracker.progress[message.from].map(ProgressSummary.init),
+        summary: NodeStateSummary(node.replica), progress: node.replica.tracker.progress[message.from].map(ProgressSummary.init),
         factCount: count
       )
     }
@@ -29,7 +29,7 @@ extension Cluster {
   mutating func noteConsequence(of message: Message, _ before: Arrival, at position: Int) {
     let id = nodes[position].id
     guard nodes[position].isAlive else { return }
-    let leadsOn = before.standing.role == .leader && inspect(position) { $0.replica.role == .leader } == true
+    let leadsOn = before.summary.role == .leader && inspect(position) { $0.replica.role == .leader } == true
     if message.kind == .appendResponse, leadsOn, let was = before.progress,
       let now = inspect(position, { $0.replica.tracker.progress[message.from].map(ProgressSummary.init) }) ?? nil, was != now
     {
@@ -45,9 +45,9 @@ extension Cluster {
     switch message.kind {
     case .appendResponse where leadsOn && message.reject:
       if let progress = before.progress { draft.add(.unneeded(id, .refusal(index: message.index, by: message.from, progress: progress))) }
-    case .voteResponse, .preVoteResponse: draft.add(.unneeded(id, .answer(role: before.standing.role, term: before.standing.term)))
+    case .voteResponse, .preVoteResponse: draft.add(.unneeded(id, .answer(role: before.summary.role, term: before.summary.term)))
     case .appendResponse where !leadsOn, .heartbeatResponse where !leadsOn:
-      let (role, term) = (before.standing.role, before.standing.term)
+      let (role, term) = (before.summary.role, before.summary.term)
       draft.add(.unneeded(id, .acknowledgement(role: role, term: term, hasLed: elections.hasLed(id, term))))
     case .append, .snapshot: draft.add(.unneeded(id, .entries(commit: inspect(position) { $0.replica.log.committed } ?? 0)))
     case .timeoutNow: denyCampaign(at: position)
@@ -79,17 +79,19 @@ extension Cluster {
     let (id, leader) = (nodes[position].id, leader)
     let place = leader.flatMap { self.position(of: $0) }
     let isVoterForLeader = place.flatMap { place in inspect(place) { $0.replica.tracker.config.voters.contains(id) } } == true
-    deny(at: position) { replica in
-      let denial = replica.campaignRejectionReason()
+    recordRejection(at: position) { replica in
+      let rejection = replica.campaignRejectionReason()
       // The leader may already count the node as a voter before the node has learned of the change.
-      if let leader, isVoterForLeader, denial == .learner(id) || denial == .stranger(id) { return .promotionUnapplied(leader: leader) }
-      return denial
+      if let leader, isVoterForLeader, rejection == .learner(id) || rejection == .stranger(id) {
+        return .promotionUnapplied(leader: leader)
+      }
+      return rejection
     }
   }
 
   /// Records why a request had no effect.
-  mutating func deny(at position: Int, _ reason: (Replica) -> RejectionReason?) {
-    guard settings.recordsDecisions, let denial = inspect(position, { reason($0.replica) }) ?? nil else { return }
-    draft.add(.denied(nodes[position].id, denial))
+  mutating func recordRejection(at position: Int, _ reason: (Replica) -> RejectionReason?) {
+    guard settings.recordsDecisions, let rejection = inspect(position, { reason($0.replica) }) ?? nil else { return }
+    draft.add(.denied(nodes[position].id, rejection))
   }
 }

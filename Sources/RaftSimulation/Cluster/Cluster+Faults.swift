@@ -56,10 +56,10 @@ extension Cluster {
         settings: settings, seed: seed, fastProposalsSuspended: !fastProposalsOn, traceLogger: traceLogger)
       if let recorder { nodes[position].raft?.raw.record(to: recorder(id)) }
       nodes[position].observed = ObservedState()
-      if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStateSummary($0.replica) } }
-      judge(.started(id, applied: nodes[position].application.appliedIndex))
+      if settings.recordsDecisions { nodes[position].observed.summary = inspect(position) { NodeStateSummary($0.replica) } }
+      check(.started(id, applied: nodes[position].application.appliedIndex))
     } catch {
-      judge(.halted(id, reason: "it cannot start from its disk: \(error)"))
+      check(.halted(id, reason: "it cannot start from its disk: \(error)"))
     }
   }
 }

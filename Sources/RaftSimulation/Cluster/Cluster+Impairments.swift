@@ -38,7 +38,7 @@ extension Cluster {
   /// Overrides a setting for one node, effective from its next start.
   mutating func configure(_ id: NodeID, _ setting: NodeSetting) {
     guard let position = knownPosition(of: id) else { return }
-    if let objection = objection(to: setting) { return noteImpossible(objection) }
+    if let validationError = validationError(to: setting) { return noteImpossible(validationError) }
     nodes[position].ownSettings.removeAll { $0.name == setting.name }
     nodes[position].ownSettings.append(setting)
     nodes[position].ownSettings.sort { $0.name.rawValue < $1.name.rawValue }
@@ -46,7 +46,7 @@ extension Cluster {
   }
 
   /// Returns why the setting is invalid for this cluster, or nil if it is valid.
-  package func objection(to setting: NodeSetting) -> String? {
+  package func validationError(to setting: NodeSetting) -> String? {
     if setting.name == .checkQuorum, setting.value == 0, settings.readsByLease {
       return "this cluster uses lease reads, which require checkquorum"
     }

@@ -6,7 +6,7 @@ extension Cluster {
     guard let item = network.message(number) else { return noteImpossible("message \(number) is not in flight") }
     var receiver: String { nodeName(item.message.to) }
     // A held message can be delivered explicitly, but not over a cut link or to a crashed node.
-    switch network.passage(of: item) {
+    switch network.linkStatus(of: item) {
     case .cutOff: noteImpossible("the link from \(nodeName(item.sender)) to \(receiver) is cut")
     case .receiverDown: noteImpossible("\(receiver) is down")
     case .swallowed: noteImpossible("the link from \(nodeName(item.sender)) to \(receiver) has lost it")
@@ -106,7 +106,7 @@ extension Cluster {
   mutating func setCut(_ links: [Link], _ isCut: Bool) {
     let changed = network.setCut(links, isCut)
     guard !changed.isEmpty else { return noteImpossible(isCut ? "the link is already cut" : "no link is cut") }
-    draft.add(isCut ? .linksCut(changed) : .linksMended(changed))
+    draft.add(isCut ? .linksCut(changed) : .linksHealed(changed))
     draft.mark(isCut ? .fault : .heal)
   }
 }

@@ -2,8 +2,8 @@ import Raft
 
 extension Cluster {
   /// Passes an observation to the checkers and records any violations.
-  mutating func judge(_ observation: Observation) {
-    note(invariants.judge(observation, event: eventCount), seenAt: observation.node)
+  mutating func check(_ observation: Observation) {
+    note(invariants.check(observation, event: eventCount), seenAt: observation.node)
   }
 
   private mutating func note(_ found: [Violation], seenAt node: NodeID) {
@@ -33,7 +33,7 @@ extension Cluster {
     // Register the values now: explanations need them before a slow disk finishes the write.
     for entry in entries { values.learn(entry) }
     guard !entries.isEmpty, let status = inspect(position, { $0.basicStatus }), status.softState.role == .leader else { return }
-    judge(.led(nodes[position].id, term: status.hardState.term, entries))
+    check(.led(nodes[position].id, term: status.hardState.term, entries))
   }
 
   /// Checks the effect of an applied entry and completes the request if its client is at this node.
@@ -46,27 +46,27 @@ extension Cluster {
     }
     guard let request = ApplicationCommand.request(in: entry.data) else { return }
     let id = nodes[position].id
-    if isEffective { judge(.tookEffect(id, request, index: entry.index)) }
+    if isEffective { check(.tookEffect(id, request, index: entry.index)) }
     if request.client == id { clientHistory.end(request, event: eventCount) }
   }
 
   /// Checks a write that has just become durable.
   mutating func noteWritten(_ write: StorageWrite, at position: Int) {
     let id = nodes[position].id
-    if let state = write.hardState { judge(.hardState(id, state)) }
+    if let state = write.hardState { check(.hardState(id, state)) }
     if let first = write.entries.first {
       for entry in write.entries {
         values.learn(entry)
         draft.touch(id, entry.index)
       }
       let previous = (try? nodes[position].raft?.storage.term(at: first.index - 1)) ?? 0
-      judge(.appended(id, previousTerm: previous, write.entries))
+      check(.appended(id, previousTerm: previous, write.entries))
     }
     for change in write.slotWrites {
       guard case .insert(let entry) = change else { continue }
       values.learn(entry)
       draft.touch(id, entry.index)
-      judge(.slotFilled(id, entry))
+      check(.slotFilled(id, entry))
     }
   }
 
@@ -76,14 +76,14 @@ extension Cluster {
     let term = raft.replica.term
     guard term != nodes[position].observed.candidateTerm else { return }
     nodes[position].observed.candidateTerm = term
-    judge(.campaigned(nodes[position].id, term: term, slots: raft.replica.slots.entries))
+    check(.campaigned(nodes[position].id, term: term, slots: raft.replica.slots.entries))
   }
 
   /// Checks an outgoing message: everything that it promises must already be on disk (rules R11 and R18).
   mutating func checkOutgoing(_ message: Message, at position: Int) {
     if message.kind == .fastProposal { for entry in message.entries { values.learn(entry) } }
-    guard message.kind.isJudgedByDisk && !message.reject else { return }
-    judge(.promised(message, disk: disk(at: position)))
+    guard message.kind.isCheckedAgainstDisk && !message.reject else { return }
+    check(.promised(message, disk: disk(at: position)))
   }
 
   /// Reports changes to the node's commit index and fast frontier, along with the newly committed entries.
@@ -92,7 +92,7 @@ extension Cluster {
     let before = nodes[position].observed
     guard commit != before.commit || fast != before.fast, let log = nodes[position].raft?.replica.log else { return }
     let id = nodes[position].id
-    judge(.frontiers(id, commit: commit, fast: fast))
+    check(.frontiers(id, commit: commit, fast: fast))
     nodes[position].observed.commit = commit
     nodes[position].observed.fast = fast
     let reach = min(max(commit, fast), log.lastIndex)
@@ -106,7 +106,7 @@ extension Cluster {
   private mutating func noteCommitted(_ entry: Entry, track: CommitTrack, at position: Int) {
     let id = nodes[position].id
     let term = nodes[position].raft?.replica.term ?? entry.term
-    judge(.committed(id, entry, term: term))
+    check(.committed(id, entry, term: term))
     if commits.note(entry, track: track, node: id, event: eventCount, cause: cause) {
       draft.mark(track == .fast ? .commitFast : .commitClassic)
     } else if let before = commits[entry.index], !entry.hasSameValue(as: before.entry) {
@@ -125,24 +125,24 @@ extension Cluster {
     noteLeader(nodes[position].id, of: status.hardState.term)
     draft.mark(.election)
     let log = raft.replica.log
-    judge(.elected(nodes[position].id, term: status.hardState.term, firstIndex: log.firstIndex, log: log.allEntries))
+    check(.elected(nodes[position].id, term: status.hardState.term, firstIndex: log.firstIndex, log: log.allEntries))
   }
 
   /// Tracks the leader with the highest term.
   mutating func noteLeader(_ id: NodeID, of term: Term) {
-    if term > leaderTermLast { newestLeader = Circumstances.Leader(node: id, term: term) }
+    if term > leaderTermLast { newestLeader = EventContext.Leader(node: id, term: term) }
   }
 
   /// Reports to the checkers if the node has halted.
   mutating func noteHalt(at position: Int) {
     guard let halted = inspect(position, { $0.haltReason }), let reason = halted else { return }
-    judge(.halted(nodes[position].id, reason: withNodeNames(reason)))
+    check(.halted(nodes[position].id, reason: withNodeNames(reason)))
   }
 }
 
 extension MessageKind {
   /// Whether messages of this kind make promises that can be checked against the sender's disk.
-  fileprivate var isJudgedByDisk: Bool {
+  fileprivate var isCheckedAgainstDisk: Bool {
     switch self {
     case .vote, .voteResponse, .append, .heartbeat, .timeoutNow, .snapshot, .appendResponse, .fastProposal, .fastVote: true
     case .hup, .beat, .propose, .heartbeatResponse, .unreachable, .snapshotStatus, .checkQuorum, .transferLeader, .readIndex,

@@ -25,19 +25,19 @@ extension Cluster {
   /// Runs the node's Ready loop until it has no more work, handling each Ready in the required order.
   mutating func pump(at position: Int) {
     while inspect(position, { $0.hasReady() }) == true {
-      let hasty = inspect(position) { $0.messagesBeforeDurable } ?? []
+      let earlyMessages = inspect(position) { $0.messagesBeforeDurable } ?? []
       let ready = nodes[position].raft!.raw.ready()
       collectDecisions(at: position)
       noteCampaign(at: position)
       checkLeaderAppend(ready.entries, at: position)
       if writesAsynchronously(position) {
-        carryOutBesideDisk(ready, at: position)
+        processReadyAsync(ready, at: position)
         continue
       }
       var messages = ready.messages
-      if !hasty.isEmpty {
-        send(hasty, from: position)
-        messages.removeAll { message in hasty.contains { $0.kind == message.kind } }
+      if !earlyMessages.isEmpty {
+        send(earlyMessages, from: position)
+        messages.removeAll { message in earlyMessages.contains { $0.kind == message.kind } }
       }
       guard write(ready, at: position) else { return }
       send(messages, from: position)
@@ -58,7 +58,7 @@ extension Cluster {
     publishSnapshot(at: position)
     answerReads(at: position)
     noteHalt(at: position)
-    if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStateSummary($0.replica) } }
+    if settings.recordsDecisions { nodes[position].observed.summary = inspect(position) { NodeStateSummary($0.replica) } }
   }
 
   /// Persists a Ready. Returns false if the node crashed at this write.
@@ -80,7 +80,7 @@ extension Cluster {
     do throws(StorageError) {
       try nodes[position].raft?.storage.write(write)
     } catch {
-      judge(.halted(id, reason: "its disk refuses a write: \(error)"))
+      check(.halted(id, reason: "its disk refuses a write: \(error)"))
     }
     traceWrite(at: position)
     noteWritten(write, at: position)
@@ -107,8 +107,8 @@ extension Cluster {
         message, from: nodes[position].id, at: time, cause: cause, event: eventCount,
         isReal: settings.isRecorded && isFollowingRecording(position))
       if settings.recordsDecisions {
-        draft.circumstances.sent.append(
-          Circumstances.Sending(number: network.sentCount, kind: message.kind, link: Link(from: nodes[position].id, to: message.to)))
+        draft.context.sent.append(
+          EventContext.Sending(number: network.sentCount, kind: message.kind, link: Link(from: nodes[position].id, to: message.to)))
       }
     }
   }
@@ -120,13 +120,13 @@ extension Cluster {
     let unknown = nodes[position].recorded.map { _ in Application(unknownAt: snapshot.index) }
     let isFollowing = nodes[position].recorded?.isFollowing == true
     guard let application = isFollowing ? unknown : Application(decoding: snapshot.data) ?? unknown else {
-      judge(.halted(id, reason: "the snapshot at \(snapshot.index) is not readable"))
+      check(.halted(id, reason: "the snapshot at \(snapshot.index) is not readable"))
       return
     }
     nodes[position].application = application
     nodes[position].confState = snapshot.confState
     draft.add(.applicationRestored(id, snapshot.index))
-    judge(.restored(id, application: application, index: snapshot.index))
+    check(.restored(id, application: application, index: snapshot.index))
   }
 
   mutating func applyEntries(_ entries: [Entry], at position: Int) {
@@ -136,8 +136,8 @@ extension Cluster {
     for entry in entries {
       // The effect of an entry on a real application is unknown.
       let isForeign = nodes[position].recorded?.isFollowing == true
-      let effect = isForeign ? nodes[position].application.pass(entry) : nodes[position].application.apply(entry)
-      judge(.applied(id, entry, history: nodes[position].application.history, frontier: frontier))
+      let effect = isForeign ? nodes[position].application.skip(entry) : nodes[position].application.apply(entry)
+      check(.applied(id, entry, history: nodes[position].application.history, frontier: frontier))
       noteEffect(effect, of: entry, at: position)
       draft.add(.applied(id, entry.index, effect))
       guard entry.kind.isConfChange else { continue }
@@ -182,10 +182,10 @@ extension Cluster {
     guard settings.recordsDecisions, let decisions = inspect(position, { $0.takeDecisions() }), !decisions.isEmpty else { return }
     let id = nodes[position].id
     for decision in decisions {
-      if let standing = nodes[position].observed.standing, standing.explains(decision, isBroken: !settings.mutants.isEmpty) {
-        draft.add(.was(id, standing))
+      if let summary = nodes[position].observed.summary, summary.explains(decision, isBroken: !settings.mutants.isEmpty) {
+        draft.add(.was(id, summary))
       }
-      nodes[position].observed.standing?.follow(decision, of: id)
+      nodes[position].observed.summary?.follow(decision, of: id)
       if case .entriesCut(let leader, _, _) = decision, let place = self.position(of: leader),
         let last = inspect(place, { $0.replica.log.lastIndex })
       {

@@ -15,8 +15,8 @@ extension Cluster {
     switch step.event {
     case .begins(let recorded, let beginning): begin(recorded.node, beginning)
     case .ends(let reason): endRecording(of: step.node, reason)
-    case .obeys(let order, let links):
-      draft.add(.recorded(step.node, .ordered(order)))
+    case .faultApplied(let fault, let links):
+      draft.add(.recorded(step.node, .faultApplied(fault)))
       if let links { applyRecordedLinkChange(links) }
     case .takes(let inputs):
       guard let position = position(of: step.node), nodes[position].isAlive, nodes[position].recorded?.isFollowing == true else {
@@ -28,7 +28,7 @@ extension Cluster {
         draft.add(tickCount > 1 ? .recorded(step.node, .ticked(tickCount)) : .ticked(step.node))
       }
       for (place, input) in inputs.enumerated() {
-        if place >= tickCount { tell(input, at: position) }
+        if place >= tickCount { replay(input, at: position) }
         take(input, at: position)
       }
       settleRecorded(at: position)
@@ -65,13 +65,13 @@ extension Cluster {
     draft.add(.recorded(id, beginning == .first ? .begins(applied: applied) : .beginsAgain(applied: applied)))
     if beginning == .afterGap { draft.mark(.heal) }
     noteLeader(nodes[position].id, of: nodes[position].observed.leaderTerm)
-    judge(.started(id, applied: applied))
+    check(.started(id, applied: applied))
   }
 
   /// Applies a recorded link command. Another client may have made the same change already, so a no-op is not reported as an error.
   private mutating func applyRecordedLinkChange(_ input: Input) {
     let before = draft
-    carryOut(input)
+    execute(input)
     if case .impossible? = draft.facts.last { draft = before }
   }
 
@@ -86,7 +86,7 @@ extension Cluster {
   }
 
   /// Records the fact that describes an input, before the input is processed.
-  private mutating func tell(_ input: NodeInput, at position: Int) {
+  private mutating func replay(_ input: NodeInput, at position: Int) {
     let id = nodes[position].id
     switch input {
     case .bootstrap(let peers): draft.add(.recorded(id, .founded(peers.map(\.id).sorted())))
@@ -208,6 +208,6 @@ extension Cluster {
     noteFrontiers(at: position)
     noteRole(at: position)
     noteHalt(at: position)
-    if settings.recordsDecisions { nodes[position].observed.standing = inspect(position) { NodeStateSummary($0.replica) } }
+    if settings.recordsDecisions { nodes[position].observed.summary = inspect(position) { NodeStateSummary($0.replica) } }
   }
 }

@@ -5,7 +5,7 @@ import Raft
 /// while the protocol continues.
 extension Cluster {
   /// Handles a Ready, queueing its write instead of performing it.
-  mutating func carryOutBesideDisk(_ ready: Ready, at position: Int) {
+  mutating func processReadyAsync(_ ready: Ready, at position: Int) {
     let applying = ready.messages.first { $0.kind == .storageApply }
     for message in ready.messages where message.kind == .storageAppend {
       nodes[position].waitingWrites.append(message)
@@ -37,9 +37,9 @@ extension Cluster {
     draft.add(.persisted(id, news, waiting: nodes[position].waitingWrites.count))
     guard write(message.storageWrite, at: position) else { return }
     install(message.snapshot, at: position)
-    let sentCount = draft.circumstances.sent.count
+    let sentCount = draft.context.sent.count
     answer(message.responses, at: position)
-    draft.circumstances.released = Array(draft.circumstances.sent[sentCount...])
+    draft.context.released = Array(draft.context.sent[sentCount...])
     pump(at: position)
   }
 

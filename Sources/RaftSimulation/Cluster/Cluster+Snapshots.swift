@@ -5,7 +5,7 @@ extension Cluster {
   mutating func snapshot(_ id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
     let count = draft.facts.count
-    takeSnapshot(at: position, .order)
+    takeSnapshot(at: position, .command)
     publishSnapshot(at: position)
     if let waiting = nodes[position].unpublishedSnapshot {
       draft.add(.snapshotWaits(id, waiting.index, commit: nodes[position].disk.hardState.commit))

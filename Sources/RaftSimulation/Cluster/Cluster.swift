@@ -39,9 +39,9 @@ public struct Cluster: Sendable {
   package var nextTickAt: UInt64
   package var readCount = 0
   /// The leader elected in the highest term so far.
-  var newestLeader: Circumstances.Leader?
+  var newestLeader: EventContext.Leader?
   /// The state of each node before the last event. Most events leave it unchanged, so their records share one array.
-  var standings: [Circumstances.Standing] = []
+  var summaries: [EventContext.NodeState] = []
   /// The number of requests made by each node's client, cached because recounting would get slower as the run grows.
   var requestCounts = [UInt64](repeating: 0, count: ClusterSettings.nodeCountMax + 1)
   /// The effects of the current event so far.
@@ -97,7 +97,7 @@ public struct Cluster: Sendable {
     do throws(RaftError) {
       try nodes[position].raft?.raw.bootstrap(peers: members.map { Peer(id: $0) })
     } catch {
-      judge(.halted(nodes[position].id, reason: "it cannot be bootstrapped: \(error)"))
+      check(.halted(nodes[position].id, reason: "it cannot be bootstrapped: \(error)"))
     }
   }
 
@@ -155,7 +155,7 @@ extension Cluster {
     captureContextBefore()
     cause = .input
     if settings.isRecorded { stopReplay(for: input) }
-    carryOut(input)
+    execute(input)
     noteSplitVote()
     captureContextAfter()
     let record = EventRecord(number: eventCount, input: input, time: time, draft: exchange(&draft, with: EventDraft()))
@@ -174,7 +174,7 @@ extension Cluster {
     stopReplay()
   }
 
-  mutating func carryOut(_ input: Input) {
+  mutating func execute(_ input: Input) {
     switch input {
     case .propose(let node, let value): propose(.record(value), at: node)
     case .put(let node, let key, let value): propose(.put(key: key, value: value), at: node)

@@ -106,7 +106,7 @@ extension SimulatedNode {
     observed.fast = node.replica.log.fast
     if node.replica.role == .leader { observed.leaderTerm = node.replica.term }
     if node.replica.role == .candidate { observed.candidateTerm = node.replica.term }
-    observed.standing = NodeStateSummary(node.replica)
+    observed.summary = NodeStateSummary(node.replica)
   }
 
   /// Queues a Ready's messages to the append and apply threads.
@@ -184,7 +184,7 @@ package struct ObservedState: Hashable, Sendable {
   var leaderTerm: Term = 0
   var candidateTerm: Term = 0
   /// Set only when decisions are recorded.
-  var standing: NodeStateSummary?
+  var summary: NodeStateSummary?
 
   /// The highest index known to be committed on either track.
   package var frontier: LogIndex { max(commit, fast) }

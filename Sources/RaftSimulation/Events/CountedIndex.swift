@@ -12,7 +12,7 @@ public struct CountedIndex: Hashable, Sendable {
     case handingOver(to: NodeID)
     /// The leader has reached its limit on uncommitted entries.
     case tailFull
-    case closed(FastTrackClosure)
+    case closed(FastTrackClosedReason)
   }
 
   public var leader: NodeID
@@ -20,7 +20,7 @@ public struct CountedIndex: Hashable, Sendable {
   /// The value that the leader chose for the index, or nil if it is undecided.
   public var placed: ContentID?
   /// What prevents the leader from deciding the index or, once decided, from committing it on the fast track.
-  public var hindrance: Blocker?
+  public var blocker: Blocker?
 }
 
 extension CountedIndex {
@@ -28,17 +28,17 @@ extension CountedIndex {
   init?(_ index: LogIndex, at leader: Replica) {
     guard leader.role == .leader else { return nil }
     (self.leader, self.index) = (leader.id, index)
-    let (last, frontier, closure) = (leader.log.lastIndex, leader.log.frontier, leader.fastTrackClosure)
+    let (last, frontier, reason) = (leader.log.lastIndex, leader.log.frontier, leader.fastTrackClosedReason)
     if index <= last {
       placed = leader.log.entry(at: index)?.content ?? ContentID.none
-      if index > frontier + 1 { hindrance = .uncommitted(frontier + 1) }
-      if let closure { hindrance = .closed(closure) }
+      if index > frontier + 1 { blocker = .uncommitted(frontier + 1) }
+      if let reason { blocker = .closed(reason) }
     } else if leader.transferee != noNode {
-      hindrance = .handingOver(to: leader.transferee)
+      blocker = .handingOver(to: leader.transferee)
     } else if index > last + 1 {
-      hindrance = .undecided(last + 1)
+      blocker = .undecided(last + 1)
     } else if leader.config.uncommittedEntriesSizeMax != 0 && !Self.awaitsPayload(at: index, leader) {
-      hindrance = .tailFull
+      blocker = .tailFull
     }
   }
 

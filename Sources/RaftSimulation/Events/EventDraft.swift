@@ -6,7 +6,7 @@ struct EventDraft: Sendable {
   private(set) var touched: [TouchedEntry] = []
   private(set) var milestones: [MilestoneKind] = []
   private(set) var violations: [Violation] = []
-  var circumstances = Circumstances()
+  var context = EventContext()
 
   mutating func add(_ fact: Fact) {
     // Most events have only a few facts, so reserving up front avoids reallocations.

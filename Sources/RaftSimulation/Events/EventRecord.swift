@@ -16,7 +16,7 @@ public struct EventRecord: Hashable, Sendable {
   /// The invariant violations detected during the event.
   public var violations: [Violation] = []
   /// The context needed to explain the event.
-  public var circumstances = Circumstances()
+  public var context = EventContext()
 
   package init(number: Int, input: Input, time: UInt64, facts: [Fact]) {
     self.number = number
@@ -30,7 +30,7 @@ public struct EventRecord: Hashable, Sendable {
     touched = draft.touched
     milestones = draft.milestones
     violations = draft.violations
-    circumstances = draft.circumstances
+    context = draft.context
   }
 }
 

@@ -30,7 +30,7 @@ public enum Fact: Hashable, Sendable {
   case joined(NodeID)
   case linksCut([Link])
   /// Cut links were healed.
-  case linksMended([Link])
+  case linksHealed([Link])
   /// A message kind was blocked (true) or unblocked (false) on these links.
   case kindBlocked([Link], MessageKind, Bool)
   /// All message kinds were unblocked.

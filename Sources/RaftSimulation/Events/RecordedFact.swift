@@ -33,7 +33,7 @@ public enum RecordedFact: Hashable, Sendable {
   /// The node's disk or application finished pending work.
   case worked
   /// The real nodes executed the fault command with this text.
-  case ordered(String)
+  case faultApplied(String)
   /// This many messages did not arrive in time and are presumed lost.
   case lost(count: Int, to: NodeID)
 

@@ -10,7 +10,7 @@ public struct RecordedStep: Hashable, Sendable {
     /// The recording ends for the given reason.
     case ends(String)
     /// The nodes executed the fault command with this text. If it changes links, `links` makes the same change in the simulation.
-    indirect case obeys(String, links: Input?)
+    indirect case faultApplied(String, links: Input?)
   }
 
   /// How a recording begins.

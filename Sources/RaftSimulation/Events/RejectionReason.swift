@@ -48,7 +48,7 @@ public enum RejectionReason: Hashable, Sendable {
 
 extension Replica {
   /// Explains why a proposal with a payload of `bytes` was dropped.
-  func denial(for refusal: ProposalRefusal, proposing bytes: UInt64, isApplicationHeld: Bool) -> RejectionReason? {
+  func rejectionReason(for refusal: ProposalRefusal, proposing bytes: UInt64, isApplicationHeld: Bool) -> RejectionReason? {
     switch refusal {
     case .noLeader: return .noLeader(term: term)
     case .removed: return .removed

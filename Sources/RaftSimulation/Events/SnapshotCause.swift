@@ -1,7 +1,7 @@
 /// Why a node took a snapshot.
 public enum SnapshotCause: UInt8, Hashable, Sendable, CaseIterable {
   /// A snapshot was explicitly requested.
-  case order
+  case command
   /// Compaction was requested, and a snapshot must cover the discarded entries.
   case compaction
   /// The membership changed after the log was compacted. A new member cannot start from a snapshot whose configuration excludes it.

@@ -34,11 +34,11 @@ extension Network {
   public var cutLinks: [Link] { cuts.changedLinks }
 
   /// Returns whether the message is deliverable now and, if not, why. Being held takes precedence over other reasons.
-  public func status(of message: InFlightMessage) -> MessageStatus { message.isHeld ? .held : passage(of: message) }
+  public func status(of message: InFlightMessage) -> MessageStatus { message.isHeld ? .held : linkStatus(of: message) }
 
   /// Like `status(of:)`, but ignores whether the message is held. Returns ``MessageStatus/inFlight``, ``MessageStatus/swallowed``,
   /// ``MessageStatus/cutOff`` or ``MessageStatus/receiverDown``.
-  public func passage(of message: InFlightMessage) -> MessageStatus {
+  public func linkStatus(of message: InFlightMessage) -> MessageStatus {
     if message.isSwallowed { return .swallowed }
     if cuts[message.link] { return .cutOff }
     if !blocked.isEmpty && blocked.contains(BlockedKind(link: message.link, kind: message.message.kind)) { return .cutOff }
@@ -201,7 +201,7 @@ extension Network {
   /// Not inlined: inside a mutating caller, the network would be copied for every message examined.
   @inline(never)
   private func positionsOfBlocked(dueBy time: UInt64) -> [Int] {
-    messages.indices.filter { messages[$0].dueAt <= time && !messages[$0].isHeld && passage(of: messages[$0]) != .inFlight }
+    messages.indices.filter { messages[$0].dueAt <= time && !messages[$0].isHeld && linkStatus(of: messages[$0]) != .inFlight }
   }
 
   /// Inserts a message in due-time order, after any others that are due at the same time.

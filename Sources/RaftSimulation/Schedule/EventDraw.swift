@@ -16,7 +16,7 @@ enum EventDraw: UInt64 {
   case writingNode = 19
   case isLeaderCrashed = 13
   case isClockFastest = 18
-  case isSlowestDiskPassedOver = 41
+  case isSlowestDiskSkipped = 41
   case isReleased = 42
   case heldMessage = 43
   /// Which side of a partition a node is on. The node ID is added to the raw value.
@@ -52,10 +52,10 @@ enum EventDraw: UInt64 {
   case isCrashAfterPromise = 30
   case isCommittedBeside = 31
   case isFirstCampaignDurable = 32
-  case isElectedInFirstLife = 33
+  case isElectedBeforeRestart = 33
   case isSecondCampaignDurable = 34
-  case isFirstLifeAnswered = 35
-  case isAnybodyForgetful = 36
+  case isFirstCampaignAnswered = 35
+  case hasForgetfulNode = 36
   case forgetfulNode = 37
   case promise = 38
   case isRestartedAfterPromise = 39
@@ -66,7 +66,7 @@ enum EventDraw: UInt64 {
   case proposalsAlone = 47
 
   // Duels.
-  case isNewsFollowed = 50
+  case isRareStateFollowed = 50
   case isMemberChangedFirst = 60
   case isFirstChangeJoint = 61
   /// Whether the leader proposes and, if not, which node does.
@@ -78,7 +78,7 @@ enum EventDraw: UInt64 {
   case committingOrder = 67
   case votingOrder = 68
   case rivalOrder = 69
-  case isRivalMostIgnorant = 70
+  case isRivalLeastUpToDate = 70
   case anyRival = 71
   case isFirstProposalPut = 72
 }

@@ -6,7 +6,7 @@ import Raft
 /// Each intervention documents why it is needed, and none is made while the cluster could still recover on its own.
 package struct Operator: Sendable {
   /// Whether to check for removed nodes that should be shut down. Set by each membership change.
-  private var mustLookWhoLeft = true
+  private var mustCheckRemovedNodes = true
 
   /// Whether the membership has ever changed. If not, no intervention is needed.
   private var hasMembershipChanged = false
@@ -18,19 +18,19 @@ package struct Operator: Sendable {
   package init() {}
 
   /// Updates the operator's state from an event.
-  package mutating func see(_ record: EventRecord) {
+  package mutating func observe(_ record: EventRecord) {
     guard record.milestones.contains(.membership) else { return }
-    mustLookWhoLeft = true
+    mustCheckRemovedNodes = true
     hasMembershipChanged = true
   }
 
   /// Returns the next intervention, or nil if none is needed. Call this only when no message is deliverable.
-  package mutating func order(_ cluster: Cluster, _ settling: Settling) -> Input? {
+  package mutating func nextIntervention(_ cluster: Cluster, _ settling: Settling) -> Input? {
     if restarting != noNode {
       defer { restarting = noNode }
       return .restart(restarting)
     }
-    if let order = retirement(cluster) ?? membershipIntervention(cluster) { return order }
+    if let intervention = retirement(cluster) ?? membershipIntervention(cluster) { return intervention }
     guard hasMembershipChanged else { return nil }
     return electionIntervention(cluster, settling) ?? termCatchUpIntervention(cluster, settling)
   }
@@ -65,7 +65,7 @@ extension Operator {
   /// Shuts down a removed node once all voters have applied its removal. Otherwise a removed leader would lead forever, and a removed
   /// follower that never learns of its removal would campaign forever.
   private mutating func retirement(_ cluster: Cluster) -> Input? {
-    guard mustLookWhoLeft else { return nil }
+    guard mustCheckRemovedNodes else { return nil }
     let newest = cluster.nodes.max { $0.application.appliedIndex < $1.application.appliedIndex }?.confState
     // Nodes added by a pending change may be needed to commit it, so wait for it to finish.
     let isChanging = cluster.nodes.contains { node in
@@ -74,12 +74,12 @@ extension Operator {
     }
     guard let newest, newest.votersOutgoing.isEmpty, !isChanging else { return nil }
     let members = newest.voters + newest.learners
-    let strangers = cluster.nodes.filter { $0.isAlive && !members.contains($0.id) }
+    let nonMembers = cluster.nodes.filter { $0.isAlive && !members.contains($0.id) }
     let voters = cluster.nodes.filter { newest.voters.contains($0.id) }
-    let retired = strangers.first { stranger in
-      voters.allSatisfy { !$0.confState.voters.contains(stranger.id) && !$0.confState.votersOutgoing.contains(stranger.id) }
+    let retired = nonMembers.first { node in
+      voters.allSatisfy { !$0.confState.voters.contains(node.id) && !$0.confState.votersOutgoing.contains(node.id) }
     }
-    mustLookWhoLeft = !strangers.isEmpty
+    mustCheckRemovedNodes = !nonMembers.isEmpty
     return retired.map { .crash($0.id, .now) }
   }
 }

@@ -40,14 +40,14 @@ extension RandomSchedule {
     let writes = happens(.isLeaderDurable, 700)
     if writes { persistAll(of: leader) }
     let nodes = liveNodesLaggingFirst(.committingOrder).filter { $0 != leader }
-    for node in nodes { pass(.propose, from: node, to: leader, writes: writes) }
+    for node in nodes { deliverAll(.propose, from: node, to: leader, writes: writes) }
     for _ in 0..<Self.rounds {
       for node in nodes where self.frontier(of: leader) <= frontier {
         for other in nodes where other != node && cluster.network.messages.contains(where: { $0.message.from == other }) {
-          pass(.fastProposal, from: other, to: node)
+          deliverAll(.fastProposal, from: other, to: node)
         }
-        pass(nil, from: leader, to: node)
-        pass(nil, from: node, to: leader, writes: writes)
+        deliverAll(nil, from: leader, to: node)
+        deliverAll(nil, from: node, to: leader, writes: writes)
       }
     }
   }
@@ -60,8 +60,8 @@ extension RandomSchedule {
     // A second round is needed after a pre-vote.
     for _ in 0..<Self.rounds {
       for voter in voters where !leads(rival) {
-        pass(nil, from: rival, to: voter)
-        pass(nil, from: voter, to: rival)
+        deliverAll(nil, from: rival, to: voter)
+        deliverAll(nil, from: voter, to: rival)
       }
     }
   }
@@ -70,11 +70,11 @@ extension RandomSchedule {
   private static let rounds = 2
 
   /// Delivers the in-flight messages on a link, optionally of one kind only. If `writes` is true, also completes the receiver's writes.
-  private mutating func pass(_ kind: MessageKind?, from sender: NodeID, to receiver: NodeID, writes: Bool = true) {
+  private mutating func deliverAll(_ kind: MessageKind?, from sender: NodeID, to receiver: NodeID, writes: Bool = true) {
     let items = cluster.network.messages.filter { item in
       item.message.from == sender && item.message.to == receiver && (kind == nil || item.message.kind == kind)
     }
-    for item in items where failure == nil && cluster.network.status(of: item) == .inFlight { act(.deliver(item.number)) }
+    for item in items where failure == nil && cluster.network.status(of: item) == .inFlight { apply(.deliver(item.number)) }
     if writes && !items.isEmpty { persistAll(of: receiver) }
   }
 
@@ -96,7 +96,7 @@ extension RandomSchedule {
   /// Picks a rival, usually one that lacks the last committed entry.
   private func rival(of leader: NodeID) -> NodeID? {
     let others = liveNodesLaggingFirst(.rivalOrder).filter { $0 != leader }
-    return others.isEmpty ? nil : happens(.isRivalMostIgnorant, 800) ? others[0] : any(others, .anyRival)
+    return others.isEmpty ? nil : happens(.isRivalLeastUpToDate, 800) ? others[0] : any(others, .anyRival)
   }
 
   private mutating func proposal(_ draw: EventDraw, at node: NodeID) -> Input {

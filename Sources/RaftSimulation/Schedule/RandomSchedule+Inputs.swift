@@ -7,21 +7,21 @@ extension RandomSchedule {
     var draw = WeightedChoice(rest: randomness.draw(.action, ordinal: ordinal, below: 1000))
     if isFastCommitNews, let input = electionAfterFastCommit() { return input }
     if !isCalm && happens(.isCrashAfterPromise, swarm.crashAfterPromise), let input = crashAfterPromise() { return input }
-    if hasNews && happens(.isNewsFollowed, swarm.curiosity), let input = duel() { return input }
+    if hasNews && happens(.isRareStateFollowed, swarm.duelAfterRareState), let input = duel() { return input }
     if inputs.count < readAfterElectionEnd, let input = readAfterElection() { return input }
     let isWriting = cluster.settings.hasSlowDisks && cluster.nodes.contains { !$0.waitingWrites.isEmpty }
-    if isWriting && draw.falls(isCalm ? 500 : swarm.persist), let input = persist() { return input }
-    if isCalm { return draw.falls(swarm.propose / 2) ? proposal() ?? delivery() : delivery() }
-    if draw.falls(swarm.tick) { return .tick(nil) }
-    if draw.falls(swarm.propose), let input = proposal() { return input }
-    if draw.falls(swarm.contend), let input = contention() { return input }
-    if draw.falls(swarm.drop), let item = anyMessage() { return .drop(item.number) }
-    if draw.falls(swarm.duplicate), let item = anyMessage() { return .duplicate(item.number) }
-    if draw.falls(swarm.crash), let input = crash() { return input }
-    if draw.falls(swarm.restart), let input = restart() { return input }
-    if draw.falls(swarm.cut), let input = cut() { return input }
-    if draw.falls(swarm.partition), let input = partition() { return input }
-    if draw.falls(swarm.heal), !cluster.network.cutLinks.isEmpty { return .heal }
+    if isWriting && draw.selects(isCalm ? 500 : swarm.persist), let input = persist() { return input }
+    if isCalm { return draw.selects(swarm.propose / 2) ? proposal() ?? delivery() : delivery() }
+    if draw.selects(swarm.tick) { return .tick(nil) }
+    if draw.selects(swarm.propose), let input = proposal() { return input }
+    if draw.selects(swarm.contend), let input = contention() { return input }
+    if draw.selects(swarm.drop), let item = anyMessage() { return .drop(item.number) }
+    if draw.selects(swarm.duplicate), let item = anyMessage() { return .duplicate(item.number) }
+    if draw.selects(swarm.crash), let input = crash() { return input }
+    if draw.selects(swarm.restart), let input = restart() { return input }
+    if draw.selects(swarm.cut), let input = cut() { return input }
+    if draw.selects(swarm.partition), let input = partition() { return input }
+    if draw.selects(swarm.heal), !cluster.network.cutLinks.isEmpty { return .heal }
     if let input = rareInput(&draw) { return input }
     return delivery()
   }
@@ -39,27 +39,27 @@ extension RandomSchedule {
   }
 
   private mutating func rareInput(_ draw: inout WeightedChoice) -> Input? {
-    if draw.falls(swarm.skew), let node = anyLive() {
+    if draw.selects(swarm.skew), let node = anyLive() {
       // Half the time, tick the one node whose clock is fast throughout the run.
       let fastest = cluster.nodes[Int(randomness.draw(.fastestClock, ordinal: 0, below: UInt64(cluster.nodes.count)))]
       return .tick(fastest.isAlive && happens(.isClockFastest, 500) ? fastest.id : node)
     }
-    if draw.falls(swarm.read), let node = anyLive() { return .read(node: node, key: key()) }
-    if draw.falls(swarm.campaign), let node = anyLive() { return .campaign(node) }
-    if draw.falls(swarm.transfer), cluster.leader != nil { return .transfer(to: any(cluster.nodes.map(\.id), .transferee)) }
-    if draw.falls(swarm.compact), let node = anyLive() {
+    if draw.selects(swarm.read), let node = anyLive() { return .read(node: node, key: key()) }
+    if draw.selects(swarm.campaign), let node = anyLive() { return .campaign(node) }
+    if draw.selects(swarm.transfer), cluster.leader != nil { return .transfer(to: any(cluster.nodes.map(\.id), .transferee)) }
+    if draw.selects(swarm.compact), let node = anyLive() {
       return happens(.isSnapshotOnly, 500) ? .snapshot(node) : .compact(node, nil)
     }
-    if draw.falls(swarm.secondLife), let input = secondLife() { return input }
-    if draw.falls(swarm.riseAndFall), let input = riseAndFall() { return input }
-    if draw.falls(swarm.duel), let input = duel() { return input }
-    if draw.falls(2 * swarm.hold), let input = holdOrRelease() { return input }
-    if cluster.settings.hasSlowDisks, draw.falls(swarm.lag), let node = anyLive(), let state = cluster.node(node) {
+    if draw.selects(swarm.campaignAcrossRestart), let input = campaignAcrossRestart() { return input }
+    if draw.selects(swarm.isolatedLeader), let input = isolatedLeader() { return input }
+    if draw.selects(swarm.duel), let input = duel() { return input }
+    if draw.selects(2 * swarm.hold), let input = holdOrRelease() { return input }
+    if cluster.settings.hasSlowDisks, draw.selects(swarm.lag), let node = anyLive(), let state = cluster.node(node) {
       return .holdApplication(node, !state.isApplicationHeld)
     }
-    if draw.falls(swarm.member), cluster.leader != nil, let input = membershipInput() { return input }
-    if draw.falls(swarm.reconfigure), cluster.leader != nil, let input = reconfiguration() { return input }
-    if draw.falls(swarm.fast) { return .fastProposals(!cluster.fastProposalsOn) }
+    if draw.selects(swarm.member), cluster.leader != nil, let input = membershipInput() { return input }
+    if draw.selects(swarm.reconfigure), cluster.leader != nil, let input = reconfiguration() { return input }
+    if draw.selects(swarm.fast) { return .fastProposals(!cluster.fastProposalsOn) }
     return nil
   }
 
@@ -103,7 +103,7 @@ extension RandomSchedule {
   /// Makes two competing proposals with no deliveries in between. Applies the first and returns the second.
   private mutating func contention() -> Input? {
     guard let node = anyLive(.contender), let other = anyLive(.secondContender) else { return nil }
-    act(.propose(node: node, value: nextValue()))
+    apply(.propose(node: node, value: nextValue()))
     return failure == nil ? .propose(node: other, value: nextValue()) : nil
   }
 
@@ -125,16 +125,16 @@ extension RandomSchedule {
     if others.isEmpty { return nil }
     let candidate = any(others, .candidateAfterFastCommit)
     // Sometimes start a membership change first.
-    if happens(.isElectionBesideMemberChange, 200), swarm.member > 0, let change = membershipInput() { act(change) }
+    if happens(.isElectionBesideMemberChange, 200), swarm.member > 0, let change = membershipInput() { apply(change) }
     guard failure == nil, cluster.node(leader)?.isAlive == true else { return nil }
     if happens(.isOldLeaderCrashed, 500) {
-      act(.crash(leader, .now))
+      apply(.crash(leader, .now))
       for item in cluster.network.messages where item.message.from == leader && failure == nil {
-        if happens(.isOldLeaderMessageLost, 800) { act(.drop(item.number)) }
+        if happens(.isOldLeaderMessageLost, 800) { apply(.drop(item.number)) }
       }
     } else {
       let links = cluster.nodes.filter { $0.id != leader }.flatMap { Link.both(leader, $0.id) }.filter { !cluster.network.isCut($0) }
-      if !links.isEmpty { act(.cut(links.sorted())) }
+      if !links.isEmpty { apply(.cut(links.sorted())) }
     }
     return failure == nil ? .campaign(candidate) : nil
   }
@@ -151,7 +151,7 @@ extension RandomSchedule {
   /// Completes a write at a random node, often skipping the node with the slowest disk.
   private func persist() -> Input? {
     let laggard = cluster.nodes[Int(randomness.draw(.slowestDisk, ordinal: 0, below: UInt64(cluster.nodes.count)))].id
-    let passesOver = !isCalm && happens(.isSlowestDiskPassedOver, swarm.laggard)
+    let passesOver = !isCalm && happens(.isSlowestDiskSkipped, swarm.laggard)
     let writing = cluster.nodes.compactMap { $0.waitingWrites.isEmpty || passesOver && $0.id == laggard ? nil : $0.id }
     return writing.isEmpty ? nil : .persist(any(writing, .writingNode))
   }
@@ -252,7 +252,7 @@ private struct WeightedChoice {
   var rest: UInt64
 
   /// Returns whether the number falls in the next range of width `share`.
-  mutating func falls(_ share: UInt64) -> Bool {
+  mutating func selects(_ share: UInt64) -> Bool {
     if rest < share { return true }
     rest -= share
     return false

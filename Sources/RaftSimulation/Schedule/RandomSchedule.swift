@@ -54,7 +54,7 @@ public struct RandomSchedule: Sendable {
 
   /// Runs `eventCount` random events, then removes all faults and lets the cluster settle. Stops at the first failure.
   public mutating func run(eventCount: Int) {
-    while inputs.count < eventCount && failure == nil { act(nextInput()) }
+    while inputs.count < eventCount && failure == nil { apply(nextInput()) }
     if failure == nil { endFaults() }
     if failure == nil { settle() }
     if failure == nil { proposeEverywhere() }
@@ -63,16 +63,16 @@ public struct RandomSchedule: Sendable {
 
   /// Applies an input, updates coverage and checks for failures.
   @inline(never)
-  mutating func act(_ input: Input) {
+  mutating func apply(_ input: Input) {
     inputs.append(input)
     let record = cluster.apply(input)
     let outcomesMet = coverage.outcomesMet
     coverage.count(record, in: cluster)
     hasNews = coverage.outcomesMet > outcomesMet
-    supervisor.see(record)
+    supervisor.observe(record)
     isFastCommitNews = record.milestones.contains(.commitFast) || followerAppliedFastCommit(record)
     if record.milestones.contains(.election) { readAfterElectionEnd = inputs.count + Self.readAfterElectionLength }
-    if let overdue = patience.see(record, in: cluster) { failure = overdue }
+    if let overdue = patience.observe(record, in: cluster) { failure = overdue }
     if cluster.settings.avoidsStalls, let wrong: ScheduleFailure = cluster.wrongOutcome(in: record) { failure = wrong }
     if let violation = record.violations.first(where: { !passedOver.contains($0.checker) }) { failure = .violation(violation) }
   }
@@ -88,12 +88,12 @@ extension RandomSchedule {
   }
 
   private mutating func endFaults() {
-    act(.heal)
+    apply(.heal)
     // Trigger any crashes that are still waiting for a write.
-    for node in cluster.nodes where node.crashPoint != nil { act(.crash(node.id, .now)) }
-    for node in cluster.nodes where !node.isAlive { act(.restart(node.id)) }
-    for node in cluster.nodes where node.isAlive && node.isApplicationHeld { act(.holdApplication(node.id, false)) }
-    for item in cluster.network.messages where item.isHeld { act(.release(item.number)) }
+    for node in cluster.nodes where node.crashPoint != nil { apply(.crash(node.id, .now)) }
+    for node in cluster.nodes where !node.isAlive { apply(.restart(node.id)) }
+    for node in cluster.nodes where node.isAlive && node.isApplicationHeld { apply(.holdApplication(node.id, false)) }
+    for item in cluster.network.messages where item.isHeld { apply(.release(item.number)) }
   }
 
   private mutating func settle() {
@@ -101,12 +101,13 @@ extension RandomSchedule {
     while failure == nil {
       // Interventions may come back to back, but more than one per node would mean that they are having no effect.
       for _ in cluster.nodes {
-        guard failure == nil, cluster.network.nextDeliverable == nil, let order = supervisor.order(cluster, settling) else { break }
-        act(order)
+        guard failure == nil, cluster.network.nextDeliverable == nil, let intervention = supervisor.nextIntervention(cluster, settling)
+        else { break }
+        apply(intervention)
       }
       if failure != nil { return }
       switch settling.next(cluster) {
-      case .act(let input): act(input)
+      case .apply(let input): apply(input)
       case .end(.stuck(let ticks)): failure = .stuck(ticks: ticks)
       case .end: return
       }
@@ -123,7 +124,7 @@ extension RandomSchedule {
   private mutating func proposeEverywhere() {
     for node in cluster.nodes where node.isAlive && isMember(node.id) {
       let value = "last\(node.id)"
-      act(.propose(node: node.id, value: value))
+      apply(.propose(node: node.id, value: value))
       if failure == nil { settle() }
       if failure != nil { return }
       let isCommitted = cluster.commits.records.contains { $0.tag == value }

@@ -10,7 +10,7 @@ package struct Settling: Sendable {
   }
 
   package enum Step: Hashable, Sendable {
-    case act(Input)
+    case apply(Input)
     case end(End)
   }
 
@@ -44,7 +44,7 @@ package struct Settling: Sendable {
 
   /// Returns the next step. The caller must apply each step before calling this again.
   package mutating func next(_ cluster: Cluster) -> Step {
-    if let writing = cluster.firstWriting { return .act(.persist(writing)) }
+    if let writing = cluster.firstWriting { return .apply(.persist(writing)) }
     if let next = cluster.network.nextDeliverable {
       deliveries += 1
       if deliveries % Self.deliveriesBetweenLooks == 0 {
@@ -53,7 +53,7 @@ package struct Settling: Sendable {
         inFlightMax = max(inFlightMax, cluster.network.messages.count)
         if idleDeliveries > Self.idleDeliveriesMax + 4 * inFlightMax { return .end(.stuck(ticks: ticks)) }
       }
-      return .act(.deliver(next.number))
+      return .apply(.deliver(next.number))
     }
     if cluster.isSettled { return .end(.settled) }
     if !cluster.isQuorumAlive { return .end(.withoutQuorum) }
@@ -66,6 +66,6 @@ package struct Settling: Sendable {
     (deliveries, idleDeliveries, inFlightMax) = (0, 0, 0)
     if ticks > Self.timeoutsWithoutProgressMax * cluster.settings.electionTicks { return .end(.stuck(ticks: ticks - 1)) }
     if ticksAltogether > Self.timeoutsMax * cluster.settings.electionTicks { return .end(.stuck(ticks: ticksAltogether - 1)) }
-    return .act(.tick(nil))
+    return .apply(.tick(nil))
   }
 }

@@ -20,13 +20,13 @@ package struct SlotDeadlineChecker: Sendable {
   /// Checks the leaders whose clocks ticked in the event.
   ///
   /// - Returns: A failure if an index is overdue.
-  package mutating func see(_ record: EventRecord, in cluster: Cluster) -> ScheduleFailure? {
+  package mutating func observe(_ record: EventRecord, in cluster: Cluster) -> ScheduleFailure? {
     guard case .tick(let ticked) = record.input else { return nil }
     // The uncommitted size limit can legitimately block decisions, and only the Raft core knows when it does.
     guard cluster.settings.fastPath, cluster.settings.limits.uncommittedBytesMax == 0 else { return nil }
     for position in cluster.nodes.indices {
       let id = cluster.nodes[position].id
-      guard ticked == nil || id == ticked, let late = see(id, cluster.nodes[position].raft) else { continue }
+      guard ticked == nil || id == ticked, let late = observe(id, cluster.nodes[position].raft) else { continue }
       // Allow one extra tick, because a slot filled during a tick starts aging only at the next one.
       if late.ticks > ticksMax + 1 { return .overdue(node: id, index: late.index, ticks: late.ticks) }
     }
@@ -34,7 +34,7 @@ package struct SlotDeadlineChecker: Sendable {
   }
 
   /// Counts one tick of a node. If it is the leader, returns its oldest undecided index, if any.
-  private mutating func see(_ id: NodeID, _ raft: RunningNode?) -> (index: LogIndex, ticks: Int)? {
+  private mutating func observe(_ id: NodeID, _ raft: RunningNode?) -> (index: LogIndex, ticks: Int)? {
     guard raft?.role == .leader, let replica = raft?.replica, replica.haltReason == nil, let leadership = replica.leadership else {
       watches[id] = nil
       return nil

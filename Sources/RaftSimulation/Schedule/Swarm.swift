@@ -58,16 +58,16 @@ public struct Swarm: Hashable, Sendable {
   /// The rate at which messages are held, possibly across elections, crashes and restarts. Held messages are released at the same rate.
   public var hold: UInt64
   /// The rate at which a node campaigns, crashes, restarts and campaigns again while responses to its first campaign are in flight.
-  public var secondLife: UInt64
+  public var campaignAcrossRestart: UInt64
   /// The rate at which a node is elected, accepts proposals while isolated and is then replaced.
-  public var riseAndFall: UInt64
+  public var isolatedLeader: UInt64
   /// How many events per 1000 in which a node sends a promise are followed immediately by a crash of that node.
   public var crashAfterPromise: UInt64
   /// The rate of duels, in which a minimal quorum commits a value and another minimal quorum elects a node that lacks it.
   public var duel: UInt64
   /// How many events per 1000 with a previously unseen guard outcome are followed immediately by a duel. This steers the schedule toward
   /// rare states.
-  public var curiosity: UInt64
+  public var duelAfterRareState: UInt64
   /// The rate at which a single node is added, promoted, demoted or removed.
   public var member: UInt64
   /// The rate of changes to several members at once.
@@ -77,8 +77,9 @@ public struct Swarm: Hashable, Sendable {
   private enum DrawKey: UInt64 {
     case drop = 1
     case duplicate, reorder, cut, partition, crash, propose, contend, read, campaign, transfer, compact, tick, skew, fast, stall, calm,
-      electionAfterFastCommit, persist, member, reconfigure, readAfterElection, laggard, lag, hold, secondLife, crashAfterPromise,
-      riseAndFall, duel, curiosity
+      electionAfterFastCommit, persist, member, reconfigure, readAfterElection, laggard, lag, hold, campaignAcrossRestart,
+      crashAfterPromise,
+      isolatedLeader, duel, duelAfterRareState
   }
 
   /// Picks a random mix.
@@ -116,10 +117,10 @@ public struct Swarm: Hashable, Sendable {
     laggard = sometimes(.laggard, 1000)
     lag = sometimes(.lag, 10)
     hold = sometimes(.hold, 15)
-    secondLife = sometimes(.secondLife, 8)
+    campaignAcrossRestart = sometimes(.campaignAcrossRestart, 8)
     crashAfterPromise = sometimes(.crashAfterPromise, 40)
-    riseAndFall = sometimes(.riseAndFall, 6)
+    isolatedLeader = sometimes(.isolatedLeader, 6)
     duel = sometimes(.duel, 8)
-    curiosity = sometimes(.curiosity, 300)
+    duelAfterRareState = sometimes(.duelAfterRareState, 300)
   }
 }

@@ -22,7 +22,7 @@ struct Commits: Sendable {
       && replay.nodes.allSatisfy { $0.reported.contains(.commit) || $0.lines.count == 1 }
     replay.forEachLine { node, line in
       let (current, before): (NodeLine, NodeState) = (replay.nodes[Int(node)].lines[line], replay.nodes[Int(node)][line - 1])
-      if current.state.life != before.life { checked[Int(node)] = 0 }
+      if current.state.incarnation != before.incarnation { checked[Int(node)] = 0 }
       if let changed = current.changedIndex, changed <= checked[Int(node)] {
         checkUnchanged(changed...checked[Int(node)], node, line, replay, &findings)
       }

@@ -42,7 +42,7 @@ extension Replay {
   private func omitsLogAfterRestart(_ node: Node) -> Bool {
     let history: NodeHistory = self[node]
     guard history.reported.contains(.entryTerms), !history.reported.contains(.gap) else { return false }
-    return history.lines.contains { (line: NodeLine) -> Bool in line.isOutput && line.state.life > 0 && line.state.log.tip == nil }
+    return history.lines.contains { (line: NodeLine) -> Bool in line.isOutput && line.state.incarnation > 0 && line.state.log.tip == nil }
   }
 
   /// The nodes that the checks cannot fully cover, because they leave out what other nodes report.

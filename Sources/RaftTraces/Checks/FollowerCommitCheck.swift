@@ -21,7 +21,7 @@ struct FollowerCommitCheck {
       var (match, highest): (Match, Int) = (Match(), 0)
       for line in history.lines.indices.dropFirst() {
         let state: NodeState = history[line]
-        if state.life != history[line - 1].life { match = Match() }
+        if state.incarnation != history[line - 1].incarnation { match = Match() }
         if history.lines[line].kind == .receive { receive(node, line, into: &match) }
         if history.lines[line].kind == .send && replay.isInOrder { match.earlierIndex = nil }
         // After a restart, a node may restore any commit index that it had before.

@@ -15,11 +15,11 @@ struct TermCheck {
     var (floor, revealed): ((term: Int, line: Int), (term: Int, line: Int)) = ((0, 0), (0, 0))
     for line in history.lines.indices.dropFirst() {
       let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
-      if state.life != before.life { floor = revealed }
+      if state.incarnation != before.incarnation { floor = revealed }
       guard let term = state.term else { continue }
       if term < floor.term && term != before.term && replay.holds(node, after: line, { $0.term ?? .max < floor.term }) {
         findings.add(.termsIncrease, at: history.lines[line].position, node: node) {
-          let restart: String = history[floor.line].life == state.life ? "" : " after a restart"
+          let restart: String = history[floor.line].incarnation == state.incarnation ? "" : " after a restart"
           return "\(replay.subject(node)) went back to term \(term)\(restart), although it had reached term \(floor.term) "
             + "(\(replay.place(history.lines[floor.line].position)))."
         }
@@ -42,7 +42,7 @@ struct TermCheck {
       if history.lines[line].isReply, replay.message(node, at: line)?.details.success == true { acknowledged = line }
       guard history.lines[line].kind == .log, let reply = acknowledged else { continue }
       acknowledged = nil
-      guard history[reply].life != history[line].life, let last = replay.logs.lastIndex(of: history[reply].log),
+      guard history[reply].incarnation != history[line].incarnation, let last = replay.logs.lastIndex(of: history[reply].log),
         replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) }),
         // The node may have come back with the entry, and then truncated it on a conflict before its first send.
         (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: last) })

@@ -78,7 +78,7 @@ struct VoteCheck {
     guard case .node(let candidate) = vote else {
       guard let former = ballots[term] else { return }
       // Only a vote that is cleared ahead of a new term can be misplaced, and a restored one is not.
-      let isRestored: Bool = before.vote == nil && history[former.line].life != state.life
+      let isRestored: Bool = before.vote == nil && history[former.line].incarnation != state.incarnation
       let window: NodeHistory.Window = isRestored ? replay.window(of: node, from: line) : replay.termWindow(of: node, from: line)
       let isSettled: Bool =
         !window.isCutShort && window.lines.allSatisfy { history[$0].term == term && history[$0].vote != .node(former.candidate) }
@@ -148,10 +148,10 @@ struct VoteCheck {
 
   private func report(_ former: Ballot, replacedBy candidate: Node?, _ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
-    let isSameLife: Bool = history[former.line].life == history[line].life
+    let isSameIncarnation: Bool = history[former.line].incarnation == history[line].incarnation
     // A restart may lose a vote that no message has revealed, and restarts need not be reported.
-    let isCertain: Bool = former.revealedAt != nil || (isSameLife && (!history.reported.contains(.send) || lastOutput > former.line))
-    let isRestart: Bool = !isSameLife && history.lines[former.line..<line].contains { $0.kind == .restart }
+    let isCertain: Bool = former.revealedAt != nil || (isSameIncarnation && (!history.reported.contains(.send) || lastOutput > former.line))
+    let isRestart: Bool = !isSameIncarnation && history.lines[former.line..<line].contains { $0.kind == .restart }
     findings.add(isRestart ? .durableVote : .oneVote, isCertain ? .violation : .suspicion, at: history.lines[line].position, node: node) {
       func name(_ other: Node) -> String { other == node ? "itself" : replay.name(other) }
       let now: String = candidate.map { "voted for \(name($0))" } ?? "has no vote"
@@ -163,7 +163,9 @@ struct VoteCheck {
 
   private func compareLogs(_ ballot: Ballot, term: Int, _ node: Node, grantedAt line: Int, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
-    guard let theirs = campaigns[Campaign(node: ballot.candidate, term: term)], history[ballot.line].life == history[line].life else {
+    guard let theirs = campaigns[Campaign(node: ballot.candidate, term: term)],
+      history[ballot.line].incarnation == history[line].incarnation
+    else {
       return
     }
     // A program that handles several messages at once may have changed its log since it decided.

@@ -18,7 +18,7 @@ struct NodeState: Sendable {
   /// The position in the run's list of memberships.
   var membership: Int32?
   /// Increases whenever the state becomes unknown: at a restart, and after a damaged line.
-  var life: Int32 = 0
+  var incarnation: Int32 = 0
 }
 
 /// One event of a node, with the state after it.
@@ -119,7 +119,9 @@ struct NodeHistory: Sendable {
   /// The nearest line of a kind before or after a line, within the same life and a bounded distance.
   func nearest(_ kind: NodeLine.Kind, from line: Int, direction: Int) -> Int? {
     var other: Int = line + direction
-    while lines.indices.contains(other) && abs(other - line) <= 8 * Self.changesPerStepMax && self[other].life == self[line].life {
+    while lines.indices.contains(other) && abs(other - line) <= 8 * Self.changesPerStepMax
+      && self[other].incarnation == self[line].incarnation
+    {
       if lines[other].kind == kind { return other }
       other += direction
     }

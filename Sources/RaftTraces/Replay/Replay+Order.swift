@@ -56,7 +56,7 @@ extension Replay {
 
   /// Whether a condition becomes true within what may be the same step.
   private func changes(_ node: NodeHistory, after line: Int, _ condition: (NodeState) -> Bool) -> Bool {
-    (line..<min(line + 2 * TraceLimits.nodes, node.lines.count)).lazy.prefix { node[$0].life == node[line].life }
+    (line..<min(line + 2 * TraceLimits.nodes, node.lines.count)).lazy.prefix { node[$0].incarnation == node[line].incarnation }
       .contains { condition(node[$0]) }
   }
 }

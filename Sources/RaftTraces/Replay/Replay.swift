@@ -16,8 +16,8 @@ struct Replay: Sendable {
   let isComplete: Bool
 
   /// Distinguishes a node's current incarnation from earlier ones, whose threads may still be printing.
-  private struct Life {
-    var incarnation: Int?
+  private struct Incarnation {
+    var number: Int?
     /// Whether the incarnation began without a `restart` event, which may still follow.
     var isUnannounced: Bool = false
     var awaitsRestart: Bool = false
@@ -35,15 +35,15 @@ struct Replay: Sendable {
         NodeLine(state: NodeState(log: roster.startsEmpty[node] ? LogTree.emptyLog : NodeLog()), position: -1, kind: .start))
       return history
     }
-    var lives: [Life] = nodes.map { _ in Life() }
+    var incarnations: [Incarnation] = nodes.map { _ in Incarnation() }
     for position in events.indices {
       let event: TraceEvent = events[position]
       switch event.body {
       case .note, .reset, .call, .return: break
       case .gap(let loss): addGap(loss, at: position, node: node(of: event))
       default:
-        guard let node = node(of: event).map({ Int($0) }), admit(event, at: position, node: node, &lives[node]) else { continue }
-        if case .crash = event.body { lives[node].awaitsRestart = roster.crashesWithRestart.contains(position) }
+        guard let node = node(of: event).map({ Int($0) }), admit(event, at: position, node: node, &incarnations[node]) else { continue }
+        if case .crash = event.body { incarnations[node].awaitsRestart = roster.crashesWithRestart.contains(position) }
         apply(event.body, at: position, node: node)
       }
     }
@@ -64,23 +64,25 @@ struct Replay: Sendable {
   }
 
   /// Whether the event belongs to the node's current life. Starts a new life if the event implies one.
-  private mutating func admit(_ event: TraceEvent, at position: Int, node: Int, _ life: inout Life) -> Bool {
-    if let new = event.incarnation, let current = life.incarnation, new < current { return false }
+  private mutating func admit(_ event: TraceEvent, at position: Int, node: Int, _ incarnation: inout Incarnation) -> Bool {
+    if let new = event.incarnation, let current = incarnation.number, new < current { return false }
     let isDown: Bool = nodes[node].lines[nodes[node].lines.count - 1].state.isDown
-    let isNewer: Bool = event.incarnation.map { $0 > life.incarnation ?? .max } ?? false
+    let isNewer: Bool = event.incarnation.map { $0 > incarnation.number ?? .max } ?? false
     switch event.body {
     case .crash: return !isDown
     case .restart:
-      let isRepeated: Bool = life.isUnannounced && !isDown && event.incarnation == life.incarnation
-      life = Life(incarnation: event.incarnation ?? life.incarnation)
+      let isRepeated: Bool = incarnation.isUnannounced && !isDown && event.incarnation == incarnation.number
+      incarnation = Incarnation(number: event.incarnation ?? incarnation.number)
       return !isRepeated
     default:
-      if isDown && !isNewer && (life.awaitsRestart || (event.incarnation != nil && event.incarnation == life.incarnation)) { return false }
+      if isDown && !isNewer && (incarnation.awaitsRestart || (event.incarnation != nil && event.incarnation == incarnation.number)) {
+        return false
+      }
       if isDown || isNewer {
         apply(.restart, at: position, node: node)
-        life.isUnannounced = isNewer
+        incarnation.isUnannounced = isNewer
       }
-      life.incarnation = event.incarnation ?? life.incarnation
+      incarnation.number = event.incarnation ?? incarnation.number
       return true
     }
   }
@@ -115,7 +117,7 @@ struct Replay: Sendable {
       memberships.append(Membership(voters: voters, outgoing: Set(membership.outgoing.compactMap { numbers[$0] }).sorted()))
     case .apply(let index, _): (line.kind, line.state.applied) = (.apply, index)
     case .crash: (line.kind, line.state.isDown) = (.crash, true)
-    case .restart: (line.kind, line.state) = (.restart, NodeState(life: line.state.life + 1))
+    case .restart: (line.kind, line.state) = (.restart, NodeState(incarnation: line.state.incarnation + 1))
     case .call, .return, .note, .reset, .gap: return
     }
     nodes[node].lines.append(line)
@@ -136,7 +138,7 @@ struct Replay: Sendable {
       guard let last = nodes[node].lines.last, last.kind != .gap else { continue }
       nodes[node].reported.insert(.gap)
       // A lost message counts as the receive of an unknown one, which can explain any change.
-      let state: NodeState = loss == .message ? last.state : NodeState(life: last.state.life + 1)
+      let state: NodeState = loss == .message ? last.state : NodeState(incarnation: last.state.incarnation + 1)
       nodes[node].lines.append(NodeLine(state: state, position: Int32(position), kind: loss == .message ? .receive : .gap))
     }
   }

@@ -80,7 +80,8 @@ extension TraceRun {
     var starts: [Int] = findings.filter { $0.step == step || $0.step == step - 1 }.compactMap(\.index)
     if last > previous { starts.append(Int(previous) + 1) }
     for (new, old) in zip(states(at: step), states(at: step - 1)) {
-      if new.life != old.life || new.log.snapshotIndex != old.log.snapshotIndex || new.log.hasKnownEnd != old.log.hasKnownEnd {
+      if new.incarnation != old.incarnation || new.log.snapshotIndex != old.log.snapshotIndex || new.log.hasKnownEnd != old.log.hasKnownEnd
+      {
         starts.append(1)
       }
       if new.commit != old.commit { starts.append(min(new.commit ?? 0, old.commit ?? 0) + 1) }
@@ -114,7 +115,8 @@ extension TraceRun {
   private func slot(of node: Node, at index: Int, line: Int) -> Symbol? {
     guard let versions = replay[node].slots[index] else { return nil }
     let count: Int = versions.partitionPoint { $0.line > line }
-    return count > 0 && replay[node][versions[count - 1].line].life == replay[node][line].life ? versions[count - 1].value : nil
+    return count > 0 && replay[node][versions[count - 1].line].incarnation == replay[node][line].incarnation
+      ? versions[count - 1].value : nil
   }
 
   private func cell(_ node: Node, line: Int, index: Int, step: Int, leader: NodeState?) -> LogCell {

@@ -9,7 +9,7 @@ extension ClusterModel {
       if summary.isHalted { continue }
       let node = NodeID(column + 1)
       addProposals(node, summary, state, &actions)
-      Grain.listActions(of: node, summary, state, self, into: &actions)
+      Steps.listActions(of: node, summary, state, self, into: &actions)
       addFaults(node, summary, state, &actions)
     }
   }

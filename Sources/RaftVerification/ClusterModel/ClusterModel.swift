@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 /// A search model of a small cluster in which every node runs the real Raft core. The type parameter sets the granularity of a step.
-struct ClusterModel<Grain: StepGranularity>: Sendable {
+struct ClusterModel<Steps: StepGranularity>: Sendable {
   let bounds: ExplorationBounds
   let broken: BrokenRules
   /// The safety properties to check.
@@ -27,7 +27,7 @@ struct ClusterModel<Grain: StepGranularity>: Sendable {
 
   init(
     bounds: ExplorationBounds, mutants: [Mutant], properties: Set<ExplorationViolation.Property>, triesBothTies: Bool,
-    tradesValues: Bool = true, prefix: [ScheduleStep] = []
+    swapsValues: Bool = true, prefix: [ScheduleStep] = []
   ) {
     self.triesBothTies = triesBothTies
     self.bounds = bounds
@@ -36,11 +36,11 @@ struct ClusterModel<Grain: StepGranularity>: Sendable {
     self.properties = ExplorationViolation.Property.allCases.filter(properties.contains)
     // Value symmetry is only implemented for two values.
     let areAlike = bounds.valuesPerIndex == 2 && !prefix.contains { $0.step.value ?? 0 >= 2 }
-    let isTrading = tradesValues && triesBothTies && areAlike && Grain.grain == .macroSteps
+    let isSwapping = swapsValues && triesBothTies && areAlike && Steps.granularity == .macroSteps
     table = NodeTable(
       nodeCount: bounds.nodeCount, change: bounds.change, broken: mutants.broken,
-      exchangeCount: isTrading ? ValueSwap.count(userIndexMax: bounds.userIndexMax) : 1, grain: Grain.grain)
-    table.tellsEncodingsApart = bounds.tellsEncodingsApart
+      exchangeCount: isSwapping ? ValueSwap.count(userIndexMax: bounds.userIndexMax) : 1, granularity: Steps.granularity)
+    table.distinguishesEncodings = bounds.distinguishesEncodings
   }
 
   func summary(_ state: SystemState, _ column: Int) -> NodeSummary { table[state.nodes[column]] }
@@ -52,7 +52,7 @@ struct ClusterModel<Grain: StepGranularity>: Sendable {
 }
 
 extension ClusterModel {
-  private mutating func carryOut(_ step: MacroStep, _ state: inout SystemState) {
+  private mutating func execute(_ step: MacroStep, _ state: inout SystemState) {
     switch step {
     case .propose(let node, let index, let value):
       state.introduce(value, at: index)
@@ -71,7 +71,7 @@ extension ClusterModel {
     case .compact(let node):
       state.compactions += 1
       apply(.compact, to: node, &state)
-    case .campaign, .campaignAgain, .answer, .win, .replicate, .snapshot, .change, .read, .deliver: Grain.carryOut(step, &state, &self)
+    case .campaign, .campaignAgain, .answer, .win, .replicate, .snapshot, .change, .read, .deliver: Steps.execute(step, &state, &self)
     }
   }
 
@@ -85,7 +85,7 @@ extension ClusterModel {
       state.nodes[column] = outcome.node
       observe(column, before, &state)
     }
-    for position in outcome.messages { Grain.send(table.sent[Int(position)], &state, &self) }
+    for position in outcome.messages { Steps.send(table.sent[Int(position)], &state, &self) }
   }
 
   /// Crashes and restarts a node, losing its volatile state and all pending writes. Each write could have been persisted by an earlier
@@ -101,7 +101,7 @@ extension ClusterModel {
   private mutating func makeDisksFast(_ state: inout SystemState) {
     for column in 0..<bounds.nodeCount where summary(state, column).isDiskSlow {
       while summary(state, column).isWriting { apply(.persist, to: NodeID(column + 1), &state) }
-      apply(.quicken, to: NodeID(column + 1), &state)
+      apply(.makeDiskFast, to: NodeID(column + 1), &state)
     }
   }
 }
@@ -137,11 +137,11 @@ extension ClusterModel: SearchModel {
       openTies = []
       takenTies.removeAll(keepingCapacity: true)
     }
-    carryOut(action.step, &next)
-    Grain.normalize(&next, self)
+    execute(action.step, &next)
+    Steps.normalize(&next, self)
     let isSame = next.nodes == state.nodes && next.grants == state.grants && next.inFlight == state.inFlight
     if isSame && violation == nil { return nil }
-    if !bounds.triesEveryOrder { next.asleep = Grain.asleep(in: next, after: action.step, from: state, self) }
+    if !bounds.triesEveryOrder { next.asleep = Steps.asleep(in: next, after: action.step, from: state, self) }
     return next
   }
 
@@ -160,14 +160,14 @@ extension ClusterModel: SearchModel {
   }
 
   func fingerprint(of state: SystemState) -> Fingerprint {
-    var fingerprint = Grain.fingerprint(of: state, self)
-    if bounds.tellsEncodingsApart {
+    var fingerprint = Steps.fingerprint(of: state, self)
+    if bounds.distinguishesEncodings {
       for column in 0..<bounds.nodeCount { fingerprint.combine(table.exactFingerprints[Int(state.nodes[column])]) }
     }
     return fingerprint
   }
 
-  func spent(in state: SystemState) -> BudgetUsed { state.spent }
+  func budgetUsed(in state: SystemState) -> BudgetUsed { state.budgetUsed }
   func kind(of action: ScheduleStep) -> Int { action.step.kind.rawValue }
   func step(to state: SystemState, by action: ScheduleStep) -> PackedStep { action.packed }
 }
@@ -183,7 +183,7 @@ extension ClusterModel {
 
   mutating func note(_ waiting: SystemState, by step: PackedStep?, in coverage: inout NodeCoverage) {
     if isCounted.count < table.summaries.count { isCounted += Array(repeating: false, count: table.summaries.count - isCounted.count) }
-    if bounds.keepsFingerprints { coverage.states.append(Grain.fingerprint(of: waiting, self)) }
+    if bounds.keepsFingerprints { coverage.states.append(Steps.fingerprint(of: waiting, self)) }
     var isFastAhead = false
     for column in 0..<bounds.nodeCount {
       let id = Int(waiting.nodes[column])

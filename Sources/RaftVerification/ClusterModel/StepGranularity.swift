@@ -2,12 +2,12 @@ import Raft
 
 /// Defines how much happens in one step of a ``ClusterModel``, and how sent messages are routed.
 protocol StepGranularity: Sendable {
-  static var grain: Grain { get }
+  static var granularity: Granularity { get }
   /// Lists the steps enabled for a node, other than proposals and faults, which are the same at every granularity.
   static func listActions(
     of node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ model: ClusterModel<Self>, into steps: inout [ScheduleStep])
   /// Executes a step whose behavior depends on the granularity.
-  static func carryOut(_ step: MacroStep, _ state: inout SystemState, _ model: inout ClusterModel<Self>)
+  static func execute(_ step: MacroStep, _ state: inout SystemState, _ model: inout ClusterModel<Self>)
   /// Routes a message that a node has sent.
   static func send(_ message: MessageID, _ state: inout SystemState, _ model: inout ClusterModel<Self>)
   /// Discards data that can no longer have any effect, so that equivalent states compare equal.

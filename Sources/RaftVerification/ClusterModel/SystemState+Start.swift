@@ -30,7 +30,7 @@ extension SystemState {
   /// - Parameters:
   ///   - slowDisks: A bitmask of the columns whose disks are slow.
   ///   - slowApplication: The column of the node whose application lags.
-  init<Grain>(startingWith model: inout ClusterModel<Grain>, slowDisks: UInt8 = 0, slowApplication: Int? = nil) {
+  init<Steps>(startingWith model: inout ClusterModel<Steps>, slowDisks: UInt8 = 0, slowApplication: Int? = nil) {
     let ids = (1...model.bounds.nodeCount).map(NodeID.init)
     let members = ConfState(
       voters: Array(ids.prefix(model.bounds.voterCount)), learners: Array(ids.dropFirst(model.bounds.voterCount)))
@@ -41,7 +41,7 @@ extension SystemState {
       options.apply(to: &config)
       config.asyncStorageWrites = model.bounds.hasSlowDisks || model.bounds.hasSlowApplication
       // Send one entry per message, so that a follower can receive any prefix of the log.
-      if model.table.grain == .singleMessages { config.sizePerMessageMax = 0 }
+      if model.table.granularity == .singleMessages { config.sizePerMessageMax = 0 }
       config.seed = id.value
       var storage = MemoryStorage(snapshot: Snapshot(confState: members), hardState: HardState())
       storage.compactsBeyondCommit = model.broken.contains(.compactionBeyondCommit)
@@ -61,7 +61,7 @@ extension SystemState {
     (commits[1], fasts[1]) = (1, 1)
     committedTerms[1] = 1
     committed[1] = nodes[0].replica.log.entry(at: 1).map { Content.code(of: $0, nodeCount: ids.count) } ?? 0
-    Grain.normalize(&self, model)
+    Steps.normalize(&self, model)
   }
 
   /// Makes the first node campaign and delivers all the resulting messages.
@@ -83,7 +83,7 @@ extension SystemState {
     while node.hasReady() {
       let ready = node.ready()
       if node.replica.config.asyncStorageWrites {
-        for message in ready.messages { carryOut(message, &node, &sent) }
+        for message in ready.messages { handleStorageMessage(message, &node, &sent) }
         continue
       }
       do { try node.storage.write(ready.storageWrite) } catch { preconditionFailure("the disk refuses a write: \(error)") }
@@ -93,7 +93,7 @@ extension SystemState {
     return sent
   }
 
-  private static func carryOut(_ message: Message, _ node: inout RawNode<MemoryStorage>, _ sent: inout [Message]) {
+  private static func handleStorageMessage(_ message: Message, _ node: inout RawNode<MemoryStorage>, _ sent: inout [Message]) {
     guard message.to.isLocalThread else { return sent.append(message) }
     if message.kind == .storageAppend {
       do { try node.storage.write(message.storageWrite) } catch { preconditionFailure("the disk refuses a write: \(error)") }

@@ -50,7 +50,7 @@ package struct SystemState: Sendable {
 
 extension SystemState {
   /// The crashes and compactions used so far. The fewer were used, the more may still follow.
-  var spent: BudgetUsed { BudgetUsed(crashes: crashes, compactions: compactions) }
+  var budgetUsed: BudgetUsed { BudgetUsed(crashes: crashes, compactions: compactions) }
 
   /// Returns a voter's grants in a term, newest first.
   func grants(of voter: NodeID, inTerm term: Int) -> [Grant] {

@@ -20,14 +20,14 @@ public struct Explorer: Sendable {
   ///   - properties: The safety properties to check.
   ///   - triesBothTies: Whether to explore every tie-break that the rules allow. If false, only the core's own tie-break is used and node
   ///     symmetry is not strictly sound. Use that to find counterexamples that a scenario can reproduce.
-  ///   - tradesValues: Whether to merge states that differ only in the names of competing values, when that is sound.
-  ///   - grain: The granularity of a step.
+  ///   - swapsValues: Whether to merge states that differ only in the names of competing values, when that is sound.
+  ///   - granularity: The granularity of a step.
   ///   - prefix: The steps to run before the search starts.
   ///   - coreCount: The number of CPU cores to use. It does not affect the result.
   public init(
     bounds: ExplorationBounds, order: Order = .breadthFirst, mutants: [Mutant] = [],
     properties: Set<ExplorationViolation.Property> = Set(ExplorationViolation.Property.allCases), triesBothTies: Bool = true,
-    tradesValues: Bool = true, grain: Grain = .macroSteps, prefix: [ScheduleStep] = [], coreCount: Int = 1
+    swapsValues: Bool = true, granularity: Granularity = .macroSteps, prefix: [ScheduleStep] = [], coreCount: Int = 1
   ) {
     self.bounds = bounds
     var bounds = bounds
@@ -35,10 +35,10 @@ public struct Explorer: Sendable {
     if order == .depthFirst { bounds.triesEveryOrder = true }
     func search<Steps: StepGranularity>(_ steps: Steps.Type) -> Search<ClusterModel<Steps>> {
       let model = ClusterModel<Steps>(
-        bounds: bounds, mutants: mutants, properties: properties, triesBothTies: triesBothTies, tradesValues: tradesValues, prefix: prefix)
+        bounds: bounds, mutants: mutants, properties: properties, triesBothTies: triesBothTies, swapsValues: swapsValues, prefix: prefix)
       return Search(model, coverage: NodeCoverage(), order: order, stepsMax: bounds.stepsMax ?? .max, coreCount: coreCount)
     }
-    switch grain {
+    switch granularity {
     case .macroSteps: macroSteps = search(MacroSteps.self)
     case .singleMessages: singleMessages = search(SingleMessages.self)
     }

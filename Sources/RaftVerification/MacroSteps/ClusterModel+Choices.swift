@@ -1,7 +1,7 @@
 import Raft
 
 /// Executes the steps that are specific to the macro-step search.
-extension ClusterModel where Grain == MacroSteps {
+extension ClusterModel where Steps == MacroSteps {
   /// Delivers a message immediately if there is no choice to make about it, or stores it for a later step to deliver.
   mutating func route(_ id: MessageID, _ state: inout SystemState) {
     let message = table.envelope(id)

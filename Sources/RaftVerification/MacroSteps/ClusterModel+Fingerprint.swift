@@ -1,6 +1,6 @@
 import Raft
 
-extension ClusterModel where Grain == MacroSteps {
+extension ClusterModel where Steps == MacroSteps {
   /// Returns a fingerprint that is invariant under renaming nodes and swapping the two values that compete for an index. It excludes the
   /// crash and compaction counts, which ``SystemState/spent`` tracks.
   ///

@@ -1,7 +1,7 @@
 import Raft
 
 /// Elections with several requests and grants per term. With slow disks, these can outlive the incarnation that campaigned.
-extension ClusterModel where Grain == MacroSteps {
+extension ClusterModel where Steps == MacroSteps {
   func addIncarnations(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
     if summary.role != .leader && summary.isVoter(node) {
       for term in 1...Int(state.termLast) where term > max(summary.term, 1) && NodeID(Int(state.owners[term]) + 1) == node {
@@ -46,7 +46,7 @@ extension ClusterModel where Grain == MacroSteps {
 }
 
 /// Handles nodes that lose unpersisted writes in a crash and so forget that they campaigned.
-extension ClusterModel where Grain == MacroSteps {
+extension ClusterModel where Steps == MacroSteps {
   /// Makes a node campaign again in a term in which it campaigned before it crashed.
   mutating func campaignAgain(_ node: NodeID, _ term: Int, _ state: inout SystemState) {
     guard term <= Int(state.termLast), Int(state.owners[term]) == Int(node) - 1 else { return }

@@ -1,7 +1,7 @@
 import Raft
 
 /// Lists the steps that are specific to the macro-step search.
-extension ClusterModel where Grain == MacroSteps {
+extension ClusterModel where Steps == MacroSteps {
   /// Adds the node's leader and election steps.
   func addLeadership(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
     if summary.role == .leader {

@@ -1,6 +1,6 @@
 import Raft
 
-extension ClusterModel where Grain == MacroSteps {
+extension ClusterModel where Steps == MacroSteps {
   /// Discards data that can no longer have any effect, so that equivalent states compare equal.
   func normalize(_ state: inout SystemState) {
     state.electing = electingTerms(state)

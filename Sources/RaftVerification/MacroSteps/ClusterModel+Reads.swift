@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-extension ClusterModel where Grain == MacroSteps {
+extension ClusterModel where Steps == MacroSteps {
   /// Requests a read index from a leader and checks that it is not stale. Reads do not affect later steps, so this produces no new state.
   ///
   /// Terms only increase, so any node that could confirm the leader later can also confirm it now. A read that is answered immediately is

@@ -3,7 +3,7 @@ import Raft
 /// The granularity at which a step is one choice plus all its consequences (``MacroStep``). Votes and acknowledgements reach the leader
 /// immediately.
 enum MacroSteps: StepGranularity {
-  static let grain = Grain.macroSteps
+  static let granularity = Granularity.macroSteps
 
   static func listActions(
     of node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ model: ClusterModel<MacroSteps>, into steps: inout [ScheduleStep]
@@ -12,7 +12,7 @@ enum MacroSteps: StepGranularity {
     model.addReplications(Int(node) - 1, summary, state, &steps)
   }
 
-  static func carryOut(_ step: MacroStep, _ state: inout SystemState, _ model: inout ClusterModel<MacroSteps>) {
+  static func execute(_ step: MacroStep, _ state: inout SystemState, _ model: inout ClusterModel<MacroSteps>) {
     switch step {
     case .campaign(let node): model.campaign(node, &state)
     case .campaignAgain(let node, let term): model.campaignAgain(node, term, &state)

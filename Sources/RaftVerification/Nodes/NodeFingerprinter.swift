@@ -10,13 +10,13 @@ struct NodeFingerprinter {
   private let change: PlannedChange?
   private let omissions: StateOmissions
 
-  init(_ node: NodeState, nodeCount: Int, change: PlannedChange?, broken: BrokenRules, grain: Grain) {
+  init(_ node: NodeState, nodeCount: Int, change: PlannedChange?, broken: BrokenRules, granularity: Granularity) {
     self.node = node
     self.nodeCount = nodeCount
     self.change = change
     omissions = [.clocks, .counts, Self.slotTermsMatter(broken) ? [] : .slotTerms]
     self.node.raft.eraseIrrelevantState()
-    if grain == .macroSteps { self.node.raft.eraseFlowControl() }
+    if granularity == .macroSteps { self.node.raft.eraseFlowControl() }
   }
 
   /// Whether the term in which a slot was filled affects behavior. Only some mutants read it.

@@ -3,7 +3,7 @@ import Raft
 /// Asynchronous storage writes. The node keeps running while a write, and the responses that depend on it, wait for the disk.
 extension NodeRunner {
   /// Processes a `Ready`. If the disk is slow, its write is queued instead of performed.
-  mutating func carryOutBesideDisk(_ ready: Ready) {
+  mutating func processReadyAsync(_ ready: Ready) {
     keep(ready.messages.filter { !$0.to.isLocalThread })
     for message in ready.messages {
       switch message.kind {
@@ -32,7 +32,7 @@ extension NodeRunner {
   private mutating func write(_ message: Message) {
     var message = message
     message.responses.removeAll { $0.to != raft.replica.id && !matters($0) }
-    if !node.isDiskSlow { return carryOut(message) }
+    if !node.isDiskSlow { return handleStorageMessage(message) }
     guard message.storageWrite.isEmpty else { return node.waitingWrites.append(message) }
     guard let last = node.waitingWrites.indices.last else { return answer(message.responses) }
     let known = node.waitingWrites[last].responses
@@ -42,11 +42,11 @@ extension NodeRunner {
   /// Persists the oldest pending write and sends its responses.
   mutating func persist() {
     if node.waitingWrites.isEmpty { return }
-    carryOut(node.waitingWrites.removeFirst())
+    handleStorageMessage(node.waitingWrites.removeFirst())
     settle()
   }
 
-  private mutating func carryOut(_ message: Message) {
+  private mutating func handleStorageMessage(_ message: Message) {
     do { try raft.storage.write(message.storageWrite) } catch { preconditionFailure("the disk refuses a write: \(error)") }
     answer(message.responses)
   }

@@ -7,21 +7,21 @@ struct NodeRunner {
   var sent: [Message] = []
 
   let nodeCount: Int
-  private let grain: Grain
+  private let granularity: Granularity
 
   var raft: RawNode<MemoryStorage> {
     _read { yield node.raft }
     _modify { yield &node.raft }
   }
 
-  init(_ node: NodeState, nodeCount: Int, grain: Grain) {
+  init(_ node: NodeState, nodeCount: Int, granularity: Granularity) {
     self.node = node
     self.nodeCount = nodeCount
-    self.grain = grain
+    self.granularity = granularity
   }
 
   /// Applies a stimulus and processes all the work that results from it.
-  mutating func carryOut(_ stimulus: Stimulus, table: NodeTable) {
+  mutating func execute(_ stimulus: Stimulus, table: NodeTable) {
     switch stimulus {
     case .proposal(let index, let value): step(proposal(index, value))
     case .proposalBeforeCrash(let index, let value):
@@ -41,7 +41,7 @@ struct NodeRunner {
     case .compact: compact()
     case .persist: persist()
     case .apply: applyWaiting()
-    case .quicken: node.isDiskSlow = false
+    case .makeDiskFast: node.isDiskSlow = false
     case .read(let confirming): read(confirming)
     case .change:
       guard let change = table.change?.request(to: raft.replica, nodeCount: nodeCount).change else { return }
@@ -109,7 +109,7 @@ struct NodeRunner {
     while raft.hasReady() {
       let ready = raft.ready()
       if raft.replica.config.asyncStorageWrites {
-        carryOutBesideDisk(ready)
+        processReadyAsync(ready)
         continue
       }
       do { try raft.storage.write(ready.storageWrite) } catch { preconditionFailure("the disk refuses a write: \(error)") }
@@ -131,7 +131,7 @@ struct NodeRunner {
   /// Whether the search needs to track a message.
   func matters(_ message: Message) -> Bool {
     if message.to > NodeID(nodeCount) { return false }
-    if grain == .singleMessages { return message.to != raft.replica.id }
+    if granularity == .singleMessages { return message.to != raft.replica.id }
     if message.reject { return false }
     switch message.kind {
     case .appendResponse, .fastVote, .voteResponse, .vote: return true

@@ -8,11 +8,11 @@ struct NodeTable: Sendable {
   let nodeCount: Int
   let change: PlannedChange?
   let broken: BrokenRules
-  let grain: Grain
+  let granularity: Granularity
   /// The number of value swaps (``ValueSwap``). The symmetric fingerprint arrays below have one element per item and swap.
   let exchangeCount: Int
-  /// See ``ExplorationBounds/tellsEncodingsApart``.
-  var tellsEncodingsApart = false
+  /// See ``ExplorationBounds/distinguishesEncodings``.
+  var distinguishesEncodings = false
   private(set) var summaries: [NodeSummary] = []
   /// The full node states, including their disks.
   private(set) var states: [NodeState] = []
@@ -53,8 +53,8 @@ struct NodeTable: Sendable {
     var stimulus: Stimulus
   }
 
-  init(nodeCount: Int, change: PlannedChange?, broken: BrokenRules, exchangeCount: Int, grain: Grain) {
-    self.grain = grain
+  init(nodeCount: Int, change: PlannedChange?, broken: BrokenRules, exchangeCount: Int, granularity: Granularity) {
+    self.granularity = granularity
     self.nodeCount = nodeCount
     self.change = change
     self.broken = broken
@@ -110,9 +110,9 @@ extension NodeTable {
   }
 
   private mutating func compute(_ node: NodeStateID, _ stimulus: Stimulus, ties: TieWinners) -> Outcome {
-    var runner = NodeRunner(states[Int(node)], nodeCount: nodeCount, grain: grain)
+    var runner = NodeRunner(states[Int(node)], nodeCount: nodeCount, granularity: granularity)
     runner.raft.replica.broken = broken.union(ties.rules)
-    runner.carryOut(stimulus, table: self)
+    runner.execute(stimulus, table: self)
     runner.raft.replica.broken = broken
     let start = Int32(sent.count)
     for message in runner.sent { sent.append(intern(message)) }
@@ -171,7 +171,7 @@ extension NodeTable {
 
   mutating func intern(_ node: NodeState) -> NodeStateID {
     let fingerprinter = fingerprinter(of: node)
-    let exact = tellsEncodingsApart ? node.fingerprint() : fingerprinter.exact
+    let exact = distinguishesEncodings ? node.fingerprint() : fingerprinter.exact
     if let known = stateIDs[exact] { return known }
     let id = NodeStateID(summaries.count)
     let summarizer = NodeSummarizer(node: node, nodeCount: nodeCount, change: change)
@@ -179,7 +179,7 @@ extension NodeTable {
     var summary = summarizer.summary(log: log, durableLog: node.isDiskSlow ? intern(node.diskLog) : log)
     let knowsPeers = summary.role == .leader || summarizer.isElectedByOthers
     if knowsPeers { summary.peerFingerprintsStart = peerFingerprints.count }
-    if grain == .macroSteps { addSymmetricFingerprints(fingerprinter, knowsPeers: knowsPeers) }
+    if granularity == .macroSteps { addSymmetricFingerprints(fingerprinter, knowsPeers: knowsPeers) }
     summaries.append(summary)
     states.append(node)
     exactFingerprints.append(exact)
@@ -188,7 +188,7 @@ extension NodeTable {
   }
 
   func fingerprinter(of node: NodeState) -> NodeFingerprinter {
-    NodeFingerprinter(node, nodeCount: nodeCount, change: change, broken: broken, grain: grain)
+    NodeFingerprinter(node, nodeCount: nodeCount, change: change, broken: broken, granularity: granularity)
   }
 
   private mutating func addSymmetricFingerprints(_ fingerprinter: NodeFingerprinter, knowsPeers: Bool) {

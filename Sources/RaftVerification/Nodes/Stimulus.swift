@@ -27,7 +27,7 @@ enum Stimulus: Hashable, Sendable {
   /// The node applies all its queued committed entries.
   case apply
   /// The node's disk stops being slow. It must have no pending writes.
-  case quicken
+  case makeDiskFast
   /// The leader proposes the next stage of the planned membership change.
   case change
   /// The leader serves a read index request, and the nodes in the bitmask answer its heartbeats. Its state does not change.
@@ -49,7 +49,7 @@ enum Stimulus: Hashable, Sendable {
       if term | behind | through | commit | fast > 15 { return nil }
       let numbers = SIMD8(8, term, Int(from), behind, through, commit, fast, Int(log))
       return UInt64((numbers &<< SIMD8(0, 4, 8, 12, 16, 20, 24, 28)).wrappedSum())
-    case .proposalBeforeCrash, .grants, .apply, .quicken, .change: return nil
+    case .proposalBeforeCrash, .grants, .apply, .makeDiskFast, .change: return nil
     }
   }
 }

@@ -23,7 +23,7 @@ public struct OnwardBounds: Hashable, Sendable {
   public init() {}
 
   /// An error message naming the first setting that is out of range, or nil if the bounds are valid.
-  public var objection: String? {
+  public var validationError: String? {
     for setting in Setting.allCases where !setting.range.contains(self[setting]) {
       return "\(setting.rawValue)=\(self[setting]): expected a number from \(setting.range.lowerBound) to \(setting.range.upperBound)"
     }

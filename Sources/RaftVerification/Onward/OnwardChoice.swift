@@ -36,11 +36,12 @@ public struct OnwardChoice: Hashable, Sendable {
 
 extension OnwardChoice {
   /// Returns all enabled steps, in an order that depends only on the state.
-  static func choices(in cluster: Cluster, spent: OnwardBudgetUsed, bounds: OnwardBounds, termMax: Term, values: [String]) -> [OnwardChoice]
+  static func choices(in cluster: Cluster, budgetUsed: OnwardBudgetUsed, bounds: OnwardBounds, termMax: Term, values: [String])
+    -> [OnwardChoice]
   {
     var choices = deliveries(in: cluster)
-    if spent.changes < bounds.changesMax { choices += changes(in: cluster) }
-    for node in cluster.nodes where !node.isAlive && spent.restarts < bounds.restartsMax {
+    if budgetUsed.changes < bounds.changesMax { choices += changes(in: cluster) }
+    for node in cluster.nodes where !node.isAlive && budgetUsed.restarts < bounds.restartsMax {
       choices.append(OnwardChoice(kind: .restart, inputs: [.restart(node.id)], node: node.id))
     }
     for node in cluster.nodes where node.isAlive {
@@ -50,21 +51,21 @@ extension OnwardChoice {
       if !isLeader && status.hardState.term < termMax {
         choices.append(OnwardChoice(kind: .campaign, inputs: [.campaign(node.id)], node: node.id))
       }
-      if spent.proposals < bounds.proposalsMax {
-        let value = values[spent.proposals]
+      if budgetUsed.proposals < bounds.proposalsMax {
+        let value = values[budgetUsed.proposals]
         // Reads need a key, so use a put if the search has reads.
         let input: Input =
           bounds.readsMax > 0 ? .put(node: node.id, key: keys(in: cluster)[0], value: value) : .propose(node: node.id, value: value)
         choices.append(OnwardChoice(kind: .propose, inputs: [input], node: node.id))
       }
-      if spent.reads < bounds.readsMax {
+      if budgetUsed.reads < bounds.readsMax {
         for key in keys(in: cluster) { choices.append(OnwardChoice(kind: .read, inputs: [.read(node: node.id, key: key)], node: node.id)) }
       }
-      if spent.crashes < bounds.crashesMax {
+      if budgetUsed.crashes < bounds.crashesMax {
         choices.append(OnwardChoice(kind: .crash, inputs: [.crash(node.id, .now), .restart(node.id)], node: node.id))
       }
-      if spent.ticks < bounds.ticksMax { choices.append(OnwardChoice(kind: .tick, inputs: [.tick(node.id)], node: node.id)) }
-      if isLeader && spent.heartbeats < bounds.heartbeatsMax {
+      if budgetUsed.ticks < bounds.ticksMax { choices.append(OnwardChoice(kind: .tick, inputs: [.tick(node.id)], node: node.id)) }
+      if isLeader && budgetUsed.heartbeats < bounds.heartbeatsMax {
         choices.append(OnwardChoice(kind: .heartbeat, inputs: [.tick(node.id)], node: node.id))
       }
     }

@@ -25,8 +25,8 @@ extension OnwardReport.Counterexample {
   public func stepTexts(behind run: Run) -> [StepText] {
     var replay = run
     return steps.map { step in
-      let command = step.first.map { "\(replay.lastingCommand(for: $0))" } ?? ""
-      for input in step { replay.act(input) }
+      let command = step.first.map { "\(replay.stableCommand(for: $0))" } ?? ""
+      for input in step { replay.apply(input) }
       return StepText(command: command, followerCount: step.count - 1)
     }
   }

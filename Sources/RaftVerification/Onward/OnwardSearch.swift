@@ -29,7 +29,7 @@ public struct OnwardSearch: Sendable {
   /// - Parameter coreCount: The number of CPU cores to use. It does not affect the result.
   /// - Precondition: ``OnwardBounds/objection`` is nil.
   public init(from run: Run, bounds: OnwardBounds = OnwardBounds(), coreCount: Int = 1) {
-    precondition(bounds.objection == nil, "bounds out of range")
+    precondition(bounds.validationError == nil, "bounds out of range")
     self.bounds = bounds
     search = Search(
       SimulationModel(from: run, bounds: bounds), coverage: OnwardReport().stepsByKind, stepsMax: bounds.stepsMax, stopsWithinState: true,

@@ -32,12 +32,12 @@ struct SimulationModel: SearchModel {
   func initialStates() -> [SimulationState] { [start] }
 
   func listActions(in state: SimulationState, into actions: inout [OnwardChoice]) {
-    actions = OnwardChoice.choices(in: state.cluster, spent: state.spent, bounds: bounds, termMax: termMax, values: values)
+    actions = OnwardChoice.choices(in: state.cluster, budgetUsed: state.budgetUsed, bounds: bounds, termMax: termMax, values: values)
   }
 
   mutating func next(after choice: OnwardChoice, from state: SimulationState) -> SimulationState? {
     var next = state
-    next.carryOut(choice)
+    next.execute(choice)
     let known = state.cluster.violations.count
     violation = next.cluster.violations.count > known ? next.cluster.violations[known] : nil
     return next

@@ -4,7 +4,7 @@ import RaftSimulation
 /// A state of an ``OnwardSearch``: a simulated cluster and the step that produced it.
 struct SimulationState: Sendable {
   private(set) var cluster: Cluster
-  private(set) var spent = OnwardBudgetUsed()
+  private(set) var budgetUsed = OnwardBudgetUsed()
   /// The state's number in the search. While a step is being tried, this is still the parent's number.
   var number: StateNumber = 0
   /// The inputs applied in the last step.
@@ -29,7 +29,7 @@ struct SimulationState: Sendable {
   var fingerprint: Fingerprint {
     var encoder = StateEncoder(omitting: OnwardSearch.omissions)
     cluster.encode(into: &encoder, nodes: nodeFingerprints)
-    encoder.encode(spent.packed)
+    encoder.encode(budgetUsed.packed)
     for index in stride(from: cluster.commits.lastIndex, to: 0, by: -1) {
       guard let record = cluster.commits[index] else { break }
       record.entry.encode(into: &encoder)
@@ -46,7 +46,7 @@ struct SimulationState: Sendable {
   /// Replays a recorded step.
   mutating func take(_ step: OnwardStep, number: StateNumber) {
     for input in step.inputs { cluster.apply(input) }
-    spent.note(step.kind)
+    budgetUsed.note(step.kind)
     self.number = number
   }
 
@@ -54,7 +54,7 @@ struct SimulationState: Sendable {
   mutating func updateFingerprints() { nodeFingerprints = cluster.nodes.map { $0.fingerprint(omitting: nodeOmissions) } }
 
   /// Applies a choice and delivers the responses that it triggers.
-  mutating func carryOut(_ choice: OnwardChoice) {
+  mutating func execute(_ choice: OnwardChoice) {
     let sentBefore = cluster.network.sentCount
     inputs = choice.inputs
     var touched = [choice.node]
@@ -64,7 +64,7 @@ struct SimulationState: Sendable {
       if !touched.contains(report.message.to) { touched.append(report.message.to) }
       cluster.apply(.deliver(report.number))
     }
-    spent.note(choice.kind)
+    budgetUsed.note(choice.kind)
     for position in cluster.nodes.indices where touched.contains(cluster.nodes[position].id) {
       nodeFingerprints[position] = cluster.nodes[position].fingerprint(omitting: nodeOmissions)
     }

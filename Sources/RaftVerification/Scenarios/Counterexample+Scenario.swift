@@ -27,10 +27,10 @@ extension ExplorationReport.Counterexample {
       var writer = ScenarioWriter(replay: replay, schedule: Array(schedule[...count]), bounds: bounds, mutants: mutants)
       _ = writer.write()
       var run = writer.run
-      if let id = replay.slowApplication { run.act(.holdApplication(id, false)) }
+      if let id = replay.slowApplication { run.apply(.holdApplication(id, false)) }
       var search = OnwardSearch(from: run, bounds: near)
       while run.cluster.violations.isEmpty, search.search(transitions: 1_000, statesMax: 50_000) {}
-      for input in search.report.counterexample?.inputs ?? [] { run.act(input) }
+      for input in search.report.counterexample?.inputs ?? [] { run.apply(input) }
       guard let broken = run.cluster.violations.first, let whole = try? Scenario.parse(run.journalText(title: title), file: "schedule")
       else { continue }
       return ScenarioShrinker(scenario: whole, checker: broken.checker).shrunk()

@@ -25,7 +25,7 @@ struct MessageScenarioWriter {
     guard perform(.campaign(.id(NodeID(1)))), perform(.settle()) else { return false }
     for value in 0..<ClusterSettings.valueCount(of: schedule) { propose(value) }
     for (position, step) in schedule.enumerated() {
-      if !carryOut(step.step, isNeededAgain: schedule[(position + 1)...].contains { Self.needs($0.step, same: step.step) }) { return false }
+      if !execute(step.step, isNeededAgain: schedule[(position + 1)...].contains { Self.needs($0.step, same: step.step) }) { return false }
       if !run.cluster.violations.isEmpty { return true }
     }
     return false
@@ -37,7 +37,7 @@ struct MessageScenarioWriter {
   private mutating func propose(_ value: Int) {
     let last = schedule.compactMap { $0.step.value == value ? $0.step.index : nil }.max() ?? 1
     for index in 2...max(2, last) {
-      run.act(.propose(node: NodeID(nodeCount + 1 + value), value: "\(index)\(MacroStep.name(ofValue: value))"))
+      run.apply(.propose(node: NodeID(nodeCount + 1 + value), value: "\(index)\(MacroStep.name(ofValue: value))"))
     }
   }
 
@@ -47,21 +47,21 @@ struct MessageScenarioWriter {
     return later.node != nil && later.node == step.node && later.index == step.index && later.value == step.value
   }
 
-  private mutating func carryOut(_ step: MacroStep, isNeededAgain: Bool) -> Bool {
+  private mutating func execute(_ step: MacroStep, isNeededAgain: Bool) -> Bool {
     switch step {
     case .propose(let id, let index, let value): return deliver(proposal(to: id, index, value), isNeededAgain)
     case .proposeAndCrash(let id, let index, let value):
-      run.act(.crash(id, .beforeWrite))
+      run.apply(.crash(id, .beforeWrite))
       guard deliver(proposal(to: id, index, value), isNeededAgain) else { return false }
-      if run.cluster.node(id)?.isAlive == true { run.act(.crash(id, .now)) }
-      run.act(.restart(id))
+      if run.cluster.node(id)?.isAlive == true { run.apply(.crash(id, .now)) }
+      run.apply(.restart(id))
       return true
     case .deliver(let delivery): return deliver(delivery.message.flatMap(counterpart), isNeededAgain)
     case .decide(let id): return tick(id)
     case .campaign(let id): return perform(.campaign(.id(id)))
     case .restart(let id):
-      run.act(.crash(id, .now))
-      run.act(.restart(id))
+      run.apply(.crash(id, .now))
+      run.apply(.restart(id))
       return true
     case .compact(let id): return perform(.compact(.id(id), nil))
     default: return false
@@ -70,8 +70,8 @@ struct MessageScenarioWriter {
 
   private mutating func deliver(_ message: InFlightMessage?, _ isNeededAgain: Bool) -> Bool {
     guard let message else { return false }
-    if isNeededAgain { run.act(.duplicate(message.number)) }
-    run.act(.deliver(message.number))
+    if isNeededAgain { run.apply(.duplicate(message.number)) }
+    run.apply(.deliver(message.number))
     return true
   }
 
@@ -97,7 +97,7 @@ struct MessageScenarioWriter {
   private mutating func tick(_ id: NodeID) -> Bool {
     guard let leader = run.cluster.node(id)?.raft?.replica else { return false }
     let last = leader.log.lastIndex
-    for _ in 0...leader.config.fastDecisionTicks where run.cluster.node(id)?.raft?.replica.log.lastIndex == last { run.act(.tick(id)) }
+    for _ in 0...leader.config.fastDecisionTicks where run.cluster.node(id)?.raft?.replica.log.lastIndex == last { run.apply(.tick(id)) }
     return true
   }
 }
@@ -110,7 +110,7 @@ extension ExplorationReport.Counterexample {
   /// converts that one.
   public func messageScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String, searchingStates statesMax: Int) -> Scenario? {
     if schedule.allSatisfy(\.ties.isEmpty) { return written(bounds, mutants, title) }
-    var explorer = Explorer(bounds: bounds, mutants: mutants, triesBothTies: false, grain: .singleMessages)
+    var explorer = Explorer(bounds: bounds, mutants: mutants, triesBothTies: false, granularity: .singleMessages)
     explorer.explore(states: .max, statesMax: statesMax)
     return explorer.report.counterexample?.written(bounds, mutants, title)
   }

@@ -17,9 +17,11 @@ extension ScenarioWriter {
 
   /// Reads at the leader and at its followers. The leader alone could hide a stale read index, because it may have applied beyond it.
   mutating func read(at leader: NodeID) -> Bool {
-    if let id = replay.slowApplication { act(.holdApplication(id, false)) }
+    if let id = replay.slowApplication { apply(.holdApplication(id, false)) }
     guard let newest = run.cluster.commits.records.last(where: { $0.request != nil }) else { return false }
-    for node in run.cluster.nodes where node.raft?.replica.leader == leader { act(.read(node: node.id, key: Self.key(Int(newest.index)))) }
+    for node in run.cluster.nodes where node.raft?.replica.leader == leader {
+      apply(.read(node: node.id, key: Self.key(Int(newest.index))))
+    }
     deliverAll { message, _ in
       [.readIndex, .readIndexResponse].contains(message.kind)
         || ([.heartbeat, .heartbeatResponse].contains(message.kind) && !message.context.isEmpty)
@@ -33,7 +35,7 @@ extension ScenarioWriter {
         fits($0.message, run.cluster) && run.cluster.network.status(of: $0) == .inFlight
       })
     {
-      act(.deliver(next.number))
+      apply(.deliver(next.number))
     }
   }
 }

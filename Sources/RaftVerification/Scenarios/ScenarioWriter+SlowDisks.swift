@@ -11,7 +11,7 @@ extension ScenarioWriter {
   /// Flushes the pending writes of all fast disks.
   mutating func flushFastDisks() {
     guard run.settings.hasSlowDisks else { return }
-    while let node = run.cluster.nodes.first(where: { canWrite($0) }) { run.act(.persist(node.id)) }
+    while let node = run.cluster.nodes.first(where: { canWrite($0) }) { run.apply(.persist(node.id)) }
   }
 
   private func canWrite(_ node: SimulatedNode) -> Bool {
@@ -24,7 +24,7 @@ extension ScenarioWriter {
   mutating func persist(_ id: NodeID) -> Bool {
     guard let target = replay.details[position].disk else { return false }
     while let node = run.cluster.node(id), !node.waitingWrites.isEmpty, !Self.isSame(node.disk, target.raft.storage) {
-      run.act(.persist(id))
+      run.apply(.persist(id))
       if isDone { return true }
     }
     return true
@@ -57,8 +57,8 @@ extension ScenarioWriter {
       }
       guard let found else { return false }
       // A grant may be delivered both before and after the candidate restarts.
-      if isNeededAgain(message, to: id) { act(.duplicate(found.number)) }
-      act(.deliver(found.number))
+      if isNeededAgain(message, to: id) { apply(.duplicate(found.number)) }
+      apply(.deliver(found.number))
     }
     return true
   }

@@ -42,10 +42,10 @@ struct ScenarioWriter {
     guard Self.opening.allSatisfy({ perform($0) }) else { return false }
     openingEventCount = run.cursor
     proposeAll()
-    if let id = replay.slowApplication { act(.holdApplication(id, true)) }
+    if let id = replay.slowApplication { apply(.holdApplication(id, true)) }
     for (number, step) in schedule.enumerated() {
       position = number
-      if !carryOut(step.step) { return false }
+      if !execute(step.step) { return false }
       quiet()
       if isDone { return true }
     }
@@ -64,8 +64,8 @@ struct ScenarioWriter {
     return (try? run.perform(command)) != nil
   }
 
-  mutating func act(_ input: Input) {
-    run.act(input)
+  mutating func apply(_ input: Input) {
+    run.apply(input)
     flushFastDisks()
   }
 
@@ -84,17 +84,17 @@ struct ScenarioWriter {
   /// Proposes a value. Reads need a key, so this uses a put when reproducing a stale read.
   private mutating func propose(_ index: Int, _ value: Int, at id: NodeID) {
     let name = "\(index)\(MacroStep.name(ofValue: value))"
-    act(replay.property == .linearizable ? .put(node: id, key: Self.key(index), value: name) : .propose(node: id, value: name))
+    apply(replay.property == .linearizable ? .put(node: id, key: Self.key(index), value: name) : .propose(node: id, value: name))
   }
 
-  private mutating func carryOut(_ step: MacroStep) -> Bool {
+  private mutating func execute(_ step: MacroStep) -> Bool {
     switch step {
     case .propose(let id, let index, let value): return deliverProposal(to: id, index, value)
     case .proposeAndCrash(let id, let index, let value):
-      act(.crash(id, .beforeWrite))
+      apply(.crash(id, .beforeWrite))
       guard deliverProposal(to: id, index, value) else { return false }
-      if node(id) != nil { act(.crash(id, .now)) }
-      act(.restart(id))
+      if node(id) != nil { apply(.crash(id, .now)) }
+      apply(.restart(id))
       return true
     case .append(let id, let index, let value) where bounds.isClassic:
       propose(index, value, at: id)
@@ -109,23 +109,23 @@ struct ScenarioWriter {
     case .win(let id, _, _) where bounds.keepsRequests: return deliverDetails(to: id)
     case .persist(let id): return persist(id)
     case .apply(let id):
-      act(.holdApplication(id, false))
-      act(.holdApplication(id, true))
+      apply(.holdApplication(id, false))
+      apply(.holdApplication(id, true))
       return true
     case .answer(let voter, let candidate, _): return answer(voter, candidate)
     case .win(let id, let grants, _): return win(id, grants)
     case .replicate(let term, let behind, let through, let id): return replicate(Term(term), behind: behind, through, id)
     case .snapshot(let from, let id): return snapshot(from, id)
     case .restart(let id):
-      act(.crash(id, .now))
-      act(.restart(id))
+      apply(.crash(id, .now))
+      apply(.restart(id))
       return true
     case .compact(let id): return perform(.compact(.id(id), nil))
     case .read(let id): return read(at: id)
     case .deliver: return false
     case .change(let leader):
       guard run.cluster.leader == leader, let replica = node(leader)?.replica, let change = bounds.change else { return false }
-      act(change.request(to: replica, nodeCount: nodeCount).input)
+      apply(change.request(to: replica, nodeCount: nodeCount).input)
       return true
     }
   }
@@ -141,8 +141,8 @@ extension ScenarioWriter {
     let found = messages(.fastProposal, from: from, to: id).first { $0.message.entries.first?.index == LogIndex(index) }
     guard let found else { return false }
     let isNeededAgain = schedule[(position + 1)...].contains { $0.step.node == id && $0.step.index == index && $0.step.value == value }
-    if isNeededAgain { act(.duplicate(found.number)) }
-    act(.deliver(found.number))
+    if isNeededAgain { apply(.duplicate(found.number)) }
+    apply(.deliver(found.number))
     quiet()
     return true
   }
@@ -151,7 +151,7 @@ extension ScenarioWriter {
   private mutating func decide(_ id: NodeID) -> Bool {
     guard let before = node(id)?.replica.log.lastIndex else { return false }
     let wasDecided = node(id)?.replica.slots.isEmpty == true
-    for _ in 0...4 where node(id)?.replica.log.lastIndex == before && !wasDecided { act(.tick(id)) }
+    for _ in 0...4 where node(id)?.replica.log.lastIndex == before && !wasDecided { apply(.tick(id)) }
     return true
   }
 
@@ -164,7 +164,7 @@ extension ScenarioWriter {
 
   private mutating func campaign(_ id: NodeID, upTo term: Term) {
     while let own = node(id)?.replica.term, own < term, !isDone {
-      act(.campaign(id))
+      apply(.campaign(id))
       if node(id)?.replica.term == own { return }
     }
   }
@@ -172,14 +172,14 @@ extension ScenarioWriter {
   private mutating func answer(_ voter: NodeID, _ candidate: NodeID) -> Bool {
     guard let term = node(candidate)?.replica.term else { return false }
     guard let request = messages(.vote, from: candidate, to: voter).last(where: { $0.message.term == term }) else { return false }
-    act(.deliver(request.number))
+    apply(.deliver(request.number))
     return true
   }
 
   private mutating func win(_ id: NodeID, _ voters: [NodeID]) -> Bool {
     guard let term = node(id)?.replica.term else { return false }
     for voter in voters {
-      for grant in messages(.voteResponse, from: voter, to: id) where grant.message.term == term { act(.deliver(grant.number)) }
+      for grant in messages(.voteResponse, from: voter, to: id) where grant.message.term == term { apply(.deliver(grant.number)) }
     }
     return node(id)?.replica.role == .leader || isDone
   }
@@ -199,7 +199,7 @@ extension ScenarioWriter {
         $0.message.term == term && Int($0.message.entries.last?.index ?? $0.message.index) <= through
       }
       if let append = appends.first {
-        act(.deliver(append.number))
+        apply(.deliver(append.number))
         quiet()
         if isSparing && matchesSearchState(id) { return true }
         continue
@@ -228,7 +228,7 @@ extension ScenarioWriter {
         $0.message.term == term && Int($0.message.index) == behind
       })
     else { return false }
-    act(.deliver(append.number))
+    apply(.deliver(append.number))
     return isDone
   }
 
@@ -239,9 +239,9 @@ extension ScenarioWriter {
   }
 
   private mutating func exchangeHeartbeat(_ leader: NodeID, _ id: NodeID) {
-    act(.tick(leader))
-    for beat in messages(.heartbeat, from: leader, to: id).suffix(1) { act(.deliver(beat.number)) }
-    for answer in messages(.heartbeatResponse, from: id, to: leader).suffix(1) { act(.deliver(answer.number)) }
+    apply(.tick(leader))
+    for beat in messages(.heartbeat, from: leader, to: id).suffix(1) { apply(.deliver(beat.number)) }
+    for answer in messages(.heartbeatResponse, from: id, to: leader).suffix(1) { apply(.deliver(answer.number)) }
     quiet()
   }
 
@@ -250,7 +250,7 @@ extension ScenarioWriter {
   private mutating func refuseAppends(_ leader: NodeID, _ id: NodeID) {
     for append in messages(.append, from: leader, to: id) {
       let isBeyond = append.message.index > node(id)?.replica.log.lastIndex ?? 0
-      act(isBeyond ? .deliver(append.number) : .drop(append.number))
+      apply(isBeyond ? .deliver(append.number) : .drop(append.number))
     }
     quiet()
   }
@@ -258,7 +258,7 @@ extension ScenarioWriter {
   private mutating func snapshot(_ leader: NodeID, _ id: NodeID) -> Bool {
     for _ in 0..<Self.exchangesMax {
       if let message = messages(.snapshot, from: leader, to: id).last {
-        act(.deliver(message.number))
+        apply(.deliver(message.number))
         return true
       }
       refuseAppends(leader, id)

@@ -41,7 +41,9 @@ public struct ScheduleReader {
       lines += Array(repeating: step.line, count: run.cursor - lines.count)
     }
     do throws(ScheduleReadingError) {
-      if let objection = objection(to: settings) { throw ScheduleReadingError(file: file, line: settingsLine, problem: objection) }
+      if let validationError = validationError(to: settings) {
+        throw ScheduleReadingError(file: file, line: settingsLine, problem: validationError)
+      }
       return .steps(try steps(of: run, lines, bounds, file))
     } catch {
       guard let violation = run.cluster.violations.first else { throw error }
@@ -65,7 +67,7 @@ public struct ScheduleReader {
     return reader.schedule
   }
 
-  private static func objection(to settings: ClusterSettings) -> String? {
+  private static func validationError(to settings: ClusterSettings) -> String? {
     if settings.options != FastTrackOptions() { return "macro steps cannot resume a scenario with optional settings; use fastraft onward" }
     for mutant in settings.mutants {
       guard let reason = mutant.beyondSearch() else { continue }

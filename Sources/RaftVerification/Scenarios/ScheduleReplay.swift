@@ -53,7 +53,7 @@ struct ScheduleReplay {
   }
 }
 
-extension ClusterModel where Grain == MacroSteps {
+extension ClusterModel where Steps == MacroSteps {
   /// Returns the messages that an election step delivers.
   fileprivate func messages(of step: MacroStep, _ state: SystemState) -> [Message] {
     switch step {

@@ -8,7 +8,7 @@ struct Expander<Model: SearchModel>: Sendable {
   struct Candidate: Sendable {
     var state: Model.Waiting
     var fingerprint: Fingerprint
-    var spent: BudgetUsed
+    var budgetUsed: BudgetUsed
     var step: Model.Step
     /// The number of the parent's transitions that had been tried when this state was found.
     var triedCount: Int32
@@ -59,11 +59,11 @@ extension Expander {
     model.listActions(in: state, into: &actions)
     let (triedCount, breaking) = model.tryAll(actions, from: state) { next, action, successor, model in
       expansion.counts.recordChange(model.kind(of: action))
-      let (fingerprint, spent) = (model.fingerprint(of: next), model.spent(in: next))
-      if visited.covers(fingerprint, spent: spent) { return }
+      let (fingerprint, budgetUsed) = (model.fingerprint(of: next), model.budgetUsed(in: next))
+      if visited.covers(fingerprint, budgetUsed: budgetUsed) { return }
       candidates.append(
         Candidate(
-          state: model.waiting(next), fingerprint: fingerprint, spent: spent, step: model.step(to: next, by: action),
+          state: model.waiting(next), fingerprint: fingerprint, budgetUsed: budgetUsed, step: model.step(to: next, by: action),
           triedCount: Int32(successor.triedCount)))
     }
     if let breaking, let violation = model.violation { expansion.violation = (breaking.step, violation) }

@@ -49,7 +49,7 @@ struct Search<Model: SearchModel>: Sendable {
   private mutating func begin() {
     for state in expanders[0].model.initialStates() {
       let model = expanders[0].model
-      guard let number = visited.insertStart(model.fingerprint(of: state), spent: model.spent(in: state)) else { continue }
+      guard let number = visited.insertStart(model.fingerprint(of: state), budgetUsed: model.budgetUsed(in: state)) else { continue }
       starts.append(model.waiting(state))
       wait(Frontier.Item(state: starts[starts.count - 1], number: number, depth: 0, owner: 0))
       expanders[0].model.note(starts[starts.count - 1], by: nil, in: &coverage)
@@ -180,7 +180,7 @@ extension Search {
   }
 
   private mutating func mergeResults(_ candidate: Expander<Model>.Candidate, of item: Frontier<Model.Waiting>.Item, _ core: Int) {
-    let number = visited.insert(candidate.fingerprint, spent: candidate.spent, parent: item.number, step: candidate.step)
+    let number = visited.insert(candidate.fingerprint, budgetUsed: candidate.budgetUsed, parent: item.number, step: candidate.step)
     guard let number else { return }
     progress.depth = max(progress.depth, item.depth + 1)
     expanders[core].model.note(candidate.state, by: candidate.step, in: &coverage)

@@ -39,7 +39,7 @@ protocol SearchModel: Sendable {
   /// Returns a fingerprint of everything in the state that can affect future behavior.
   func fingerprint(of state: State) -> Fingerprint
   /// Returns the budget used to reach the state. Using less must allow every behavior that using more allows.
-  func spent(in state: State) -> BudgetUsed
+  func budgetUsed(in state: State) -> BudgetUsed
 
   /// Converts a state to the form stored in the frontier.
   func waiting(_ state: State) -> Waiting
@@ -58,6 +58,6 @@ protocol SearchModel: Sendable {
 
 extension SearchModel {
   mutating func nextVariant(of action: Action) -> Action? { nil }
-  func spent(in state: State) -> BudgetUsed { BudgetUsed(crashes: 0, compactions: 0) }
+  func budgetUsed(in state: State) -> BudgetUsed { BudgetUsed(crashes: 0, compactions: 0) }
   mutating func adopt(_ waiting: Waiting, from other: Self, core: Int) -> Waiting { waiting }
 }

@@ -6,7 +6,7 @@ typealias StateNumber = UInt32
 /// The set of visited states. It stores each state's fingerprint, used budget, parent and incoming step, but not the state itself.
 struct VisitedStates<Step: Sendable>: Sendable {
   private var fingerprints: [Fingerprint] = []
-  private var spent: [BudgetUsed] = []
+  private var budgetUsed: [BudgetUsed] = []
   /// The number of initial states, which have no parent.
   private var startCount = 0
   private var parents: [StateNumber] = []
@@ -17,13 +17,13 @@ struct VisitedStates<Step: Sendable>: Sendable {
   var count: Int { fingerprints.count }
 
   /// Whether the state was already visited with the same or less budget used.
-  func covers(_ fingerprint: Fingerprint, spent: BudgetUsed) -> Bool { place(of: fingerprint, spent).isCovered }
+  func covers(_ fingerprint: Fingerprint, budgetUsed: BudgetUsed) -> Bool { place(of: fingerprint, budgetUsed).isCovered }
 
   /// Inserts an initial state. All initial states must be inserted before any other.
   ///
   /// - Returns: Its number, or nil if it was already visited with the same or less budget used.
-  mutating func insertStart(_ fingerprint: Fingerprint, spent: BudgetUsed) -> StateNumber? {
-    guard let number = insert(fingerprint, spent) else { return nil }
+  mutating func insertStart(_ fingerprint: Fingerprint, budgetUsed: BudgetUsed) -> StateNumber? {
+    guard let number = insert(fingerprint, budgetUsed) else { return nil }
     startCount += 1
     return number
   }
@@ -31,31 +31,31 @@ struct VisitedStates<Step: Sendable>: Sendable {
   /// Inserts a state.
   ///
   /// - Returns: Its number, or nil if it was already visited with the same or less budget used.
-  mutating func insert(_ fingerprint: Fingerprint, spent: BudgetUsed, parent: StateNumber, step: Step) -> StateNumber? {
-    guard let number = insert(fingerprint, spent) else { return nil }
+  mutating func insert(_ fingerprint: Fingerprint, budgetUsed: BudgetUsed, parent: StateNumber, step: Step) -> StateNumber? {
+    guard let number = insert(fingerprint, budgetUsed) else { return nil }
     parents.append(parent)
     steps.append(step)
     return number
   }
 
-  private mutating func insert(_ fingerprint: Fingerprint, _ spent: BudgetUsed) -> StateNumber? {
+  private mutating func insert(_ fingerprint: Fingerprint, _ budgetUsed: BudgetUsed) -> StateNumber? {
     if fingerprints.count * 2 >= slots.count { grow() }
-    let place = place(of: fingerprint, spent)
+    let place = place(of: fingerprint, budgetUsed)
     if place.isCovered { return nil }
     fingerprints.append(fingerprint)
-    self.spent.append(spent)
+    self.budgetUsed.append(budgetUsed)
     slots[place.slot] = StateNumber(fingerprints.count)
     return StateNumber(fingerprints.count - 1)
   }
 
   /// Finds the slot of a visited state that covers this one, or else the free slot in which to insert it.
   @inline(__always)
-  private func place(of fingerprint: Fingerprint, _ spent: BudgetUsed) -> (slot: Int, isCovered: Bool) {
+  private func place(of fingerprint: Fingerprint, _ budgetUsed: BudgetUsed) -> (slot: Int, isCovered: Bool) {
     let mask = slots.count - 1
     var slot = Int(truncatingIfNeeded: fingerprint.low) & mask
     while slots[slot] != 0 {
       let known = Int(slots[slot]) - 1
-      if fingerprints[known] == fingerprint && spent.isCovered(by: self.spent[known]) { return (slot, true) }
+      if fingerprints[known] == fingerprint && budgetUsed.isCovered(by: self.budgetUsed[known]) { return (slot, true) }
       slot = (slot + 1) & mask
     }
     return (slot, false)

@@ -3,18 +3,18 @@ struct FrontierFile: Sendable {
   private(set) var file: ShardFile
   /// The state most recently added or read.
   private(set) var hash = StateHash()
-  private(set) var way: Way = []
+  private(set) var path: ChoicePath = []
   /// The number of states added.
   private(set) var count = 0
 
   init(_ file: ShardFile) { self.file = file }
 
-  mutating func add(_ hash: StateHash, _ way: Way) {
-    let shared = way.commonPrefixLength(with: self.way)
+  mutating func add(_ hash: StateHash, _ path: ChoicePath) {
+    let shared = path.commonPrefixLength(with: self.path)
     hash.write(to: &file)
     file.add(shared)
-    file.add(all: way[shared...])
-    self.way.replaceSubrange(shared..., with: way[shared...])
+    file.add(all: path[shared...])
+    self.path.replaceSubrange(shared..., with: path[shared...])
     self.hash = hash
     count += 1
   }
@@ -26,9 +26,9 @@ struct FrontierFile: Sendable {
     if file.isAtEnd { return false }
     hash = try StateHash(from: &file)
     let shared = try file.next(Int.self)
-    guard shared <= way.count else { throw file.damaged }
-    way.removeLast(way.count - shared)
-    try file.next(into: &way)
+    guard shared <= path.count else { throw file.damaged }
+    path.removeLast(path.count - shared)
+    try file.next(into: &path)
     return true
   }
 }

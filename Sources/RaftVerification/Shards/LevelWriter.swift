@@ -12,8 +12,8 @@ struct LevelWriter {
     (states, hashes) = Self.emptyPiece(0, depth, place)
   }
 
-  mutating func add(_ hash: StateHash, _ way: Way) throws {
-    states.add(hash, way)
+  mutating func add(_ hash: StateHash, _ path: ChoicePath) throws {
+    states.add(hash, path)
     hash.write(to: &hashes)
     if states.count == place.statesPerPiece { try writePiece() }
   }

@@ -1,10 +1,10 @@
 /// The path to a state: the index of an initial state, then the choice made at each step. Unlike a model's interned IDs, it means the same
 /// in every process.
-typealias Way = [UInt32]
+typealias ChoicePath = [UInt32]
 
-extension Way {
+extension ChoicePath {
   /// The length of the common prefix of two paths.
-  func commonPrefixLength(with other: Way) -> Int {
+  func commonPrefixLength(with other: ChoicePath) -> Int {
     var shared = 0
     while shared < count && shared < other.count && self[shared] == other[shared] { shared += 1 }
     return shared
@@ -18,7 +18,7 @@ struct PathReplayer<Model: SearchModel>: Sendable {
 
   private(set) var model: Model
   let starts: [Model.State]
-  private var way: Way = []
+  private var path: ChoicePath = []
   private var states: [Model.State] = []
   private var steps: [Model.Step] = []
   /// The enabled actions of each cached state. The arrays are reused to avoid allocations.
@@ -32,16 +32,16 @@ struct PathReplayer<Model: SearchModel>: Sendable {
   /// Replays a path.
   ///
   /// - Returns: The final state, or nil if the path is not valid in this model.
-  mutating func walk(_ target: Way) -> Model.State? {
-    let shared = way.commonPrefixLength(with: target)
-    way.removeLast(way.count - shared)
+  mutating func walk(_ target: ChoicePath) -> Model.State? {
+    let shared = path.commonPrefixLength(with: target)
+    path.removeLast(path.count - shared)
     states.removeLast(states.count - shared)
     steps.removeLast(steps.count - max(shared - 1, 0))
     for choice in target[shared...] {
-      guard let state = way.isEmpty ? starts.dropFirst(Int(choice)).first : take(choice) else { return nil }
-      if actions.count == way.count { actions.append([]) }
-      if model.isWithinBoundary(state) { model.listActions(in: state, into: &actions[way.count]) } else { actions[way.count] = [] }
-      way.append(choice)
+      guard let state = path.isEmpty ? starts.dropFirst(Int(choice)).first : take(choice) else { return nil }
+      if actions.count == path.count { actions.append([]) }
+      if model.isWithinBoundary(state) { model.listActions(in: state, into: &actions[path.count]) } else { actions[path.count] = [] }
+      path.append(choice)
       states.append(state)
     }
     return states.last
@@ -49,7 +49,7 @@ struct PathReplayer<Model: SearchModel>: Sendable {
 
   private mutating func take(_ choice: UInt32) -> Model.State? {
     let (position, ending) = choice.quotientAndRemainder(dividingBy: Self.endingsMax)
-    guard let state = states.last, let first = actions[way.count - 1].dropFirst(Int(position)).first else { return nil }
+    guard let state = states.last, let first = actions[path.count - 1].dropFirst(Int(position)).first else { return nil }
     var (action, next) = (first, model.next(after: first, from: state))
     for _ in 0..<ending {
       guard let other = model.nextVariant(of: first) else { return nil }
@@ -65,14 +65,14 @@ struct PathReplayer<Model: SearchModel>: Sendable {
   /// - Returns: The number of choices tried, and the violating choice, if any.
   mutating func expand(found: (UInt32, Model.State, Model) -> Void) -> (triedCount: Int, breaking: UInt32?) {
     func choice(of next: Successor) -> UInt32 { UInt32(next.position) * Self.endingsMax + UInt32(next.ending) }
-    let (triedCount, breaking) = model.tryAll(actions[way.count - 1], from: states[way.count - 1]) { next, _, successor, model in
+    let (triedCount, breaking) = model.tryAll(actions[path.count - 1], from: states[path.count - 1]) { next, _, successor, model in
       found(choice(of: successor), next, model)
     }
     return (triedCount, breaking.map { choice(of: $0.successor) })
   }
 
   /// Returns the counterexample for a path, or nil if the path does not end in a violation.
-  mutating func counterexample(_ target: Way) -> Model.Counterexample? {
+  mutating func counterexample(_ target: ChoicePath) -> Model.Counterexample? {
     guard walk(target.dropLast()) != nil, walk(target) != nil, let violation = model.violation else { return nil }
     return model.counterexample(steps, from: model.waiting(states[0]), violation)
   }

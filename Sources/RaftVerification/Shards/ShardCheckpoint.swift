@@ -14,7 +14,7 @@ struct ShardCheckpoint: Sendable {
 
   var levels: [Level] = []
   /// The first violating path found at the last depth, or empty if there is none.
-  var breaking: Way = []
+  var breaking: ChoicePath = []
 
   /// Whether the shard has no work left at `depth`.
   func hasFinished(_ depth: Int, stepsMax: Int) -> Bool {

@@ -5,25 +5,25 @@ import Raft
 struct StateHash: Equatable, Sendable {
   /// Zero marks an empty entry.
   var key: UInt64 = 0
-  var spent = BudgetUsed(crashes: 0, compactions: 0)
+  var budgetUsed = BudgetUsed(crashes: 0, compactions: 0)
 
   /// The bucket in a table of `count` entries. `count` must be a power of two.
   func place(among count: Int) -> Int { Int(truncatingIfNeeded: key) & (count - 1) }
 
   /// Whether everything reachable from this state is also reachable from `other`.
-  func isCovered(by other: StateHash) -> Bool { key == other.key && spent.isCovered(by: other.spent) }
+  func isCovered(by other: StateHash) -> Bool { key == other.key && budgetUsed.isCovered(by: other.budgetUsed) }
 }
 
 extension StateHash {
-  init(_ fingerprint: Fingerprint, spent: BudgetUsed) { self.init(key: max(fingerprint.high, 1), spent: spent) }
+  init(_ fingerprint: Fingerprint, budgetUsed: BudgetUsed) { self.init(key: max(fingerprint.high, 1), budgetUsed: budgetUsed) }
 
   init(from file: inout ShardFile) throws {
-    self.init(key: try file.next(), spent: BudgetUsed(crashes: try file.next(), compactions: try file.next()))
+    self.init(key: try file.next(), budgetUsed: BudgetUsed(crashes: try file.next(), compactions: try file.next()))
   }
 
   func write(to file: inout ShardFile) {
     file.add(key)
-    file.add(spent.crashes)
-    file.add(spent.compactions)
+    file.add(budgetUsed.crashes)
+    file.add(budgetUsed.compactions)
   }
 }

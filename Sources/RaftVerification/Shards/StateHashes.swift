@@ -2,12 +2,12 @@
 struct StateHashes: Sendable {
   // Separate arrays, because a combined element would be padded to 16 bytes.
   private var keys: [UInt64]
-  private var spent: [BudgetUsed]
+  private var budgetUsed: [BudgetUsed]
   private var count = 0
 
   init(capacity: Int = 1 << 10) {
     keys = Array(repeating: 0, count: capacity)
-    spent = Array(repeating: StateHash().spent, count: capacity)
+    budgetUsed = Array(repeating: StateHash().budgetUsed, count: capacity)
   }
 
   /// Whether the state was already visited with the same or less budget used.
@@ -18,7 +18,7 @@ struct StateHashes: Sendable {
   mutating func insert(_ hash: StateHash) -> Bool {
     if count * 4 >= keys.count * 3 { grow() }
     guard let place = freeBucket(for: hash) else { return false }
-    (keys[place], spent[place]) = (hash.key, hash.spent)
+    (keys[place], budgetUsed[place]) = (hash.key, hash.budgetUsed)
     count += 1
     return true
   }
@@ -26,7 +26,7 @@ struct StateHashes: Sendable {
   private func freeBucket(for hash: StateHash) -> Int? {
     var place = hash.place(among: keys.count)
     while keys[place] != 0 {
-      if keys[place] == hash.key && hash.spent.isCovered(by: spent[place]) { return nil }
+      if keys[place] == hash.key && hash.budgetUsed.isCovered(by: budgetUsed[place]) { return nil }
       place = (place + 1) & (keys.count - 1)
     }
     return place
@@ -34,7 +34,7 @@ struct StateHashes: Sendable {
 
   private mutating func grow() {
     var larger = StateHashes(capacity: keys.count * 2)
-    for place in keys.indices where keys[place] != 0 { larger.insert(StateHash(key: keys[place], spent: spent[place])) }
+    for place in keys.indices where keys[place] != 0 { larger.insert(StateHash(key: keys[place], budgetUsed: budgetUsed[place])) }
     self = larger
   }
 }

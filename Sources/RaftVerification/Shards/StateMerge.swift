@@ -17,13 +17,13 @@ struct StateMerge {
   let names: [[String]]
   let place: ShardPlace
 
-  func read(into take: (StateHash, Way) throws -> Void) throws {
+  func read(into take: (StateHash, ChoicePath) throws -> Void) throws {
     var sources = try names.compactMap { names in
       var source = Source(names: names[...])
       return try source.advance(place) ? source : nil
     }
-    while let first = sources.indices.min(by: { sources[$0].states.way.lexicographicallyPrecedes(sources[$1].states.way) }) {
-      try take(sources[first].states.hash, sources[first].states.way)
+    while let first = sources.indices.min(by: { sources[$0].states.path.lexicographicallyPrecedes(sources[$1].states.path) }) {
+      try take(sources[first].states.hash, sources[first].states.path)
       if try !sources[first].advance(place) { sources.remove(at: first) }
     }
   }

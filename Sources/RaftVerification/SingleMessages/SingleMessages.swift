@@ -2,7 +2,7 @@ import Raft
 
 /// The granularity at which a step is one message delivery or one action of a node. Sent messages are only added to the in-flight set.
 enum SingleMessages: StepGranularity {
-  static let grain = Grain.singleMessages
+  static let granularity = Granularity.singleMessages
 
   static func listActions(
     of node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ model: ClusterModel<SingleMessages>, into steps: inout [ScheduleStep]
@@ -33,7 +33,7 @@ enum SingleMessages: StepGranularity {
     return asleep
   }
 
-  static func carryOut(_ step: MacroStep, _ state: inout SystemState, _ model: inout ClusterModel<SingleMessages>) {
+  static func execute(_ step: MacroStep, _ state: inout SystemState, _ model: inout ClusterModel<SingleMessages>) {
     switch step {
     case .campaign(let node):
       let term = model.summary(state, Int(node) - 1).term + 1

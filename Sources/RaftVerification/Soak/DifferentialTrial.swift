@@ -36,7 +36,7 @@ public struct DifferentialTrial: Sendable {
     fast = TimedCluster(settings)
 
     let client: NodeID = follower()
-    act(.campaign(1))
+    apply(.campaign(1))
     wait(milliseconds: 100)
     for _ in 0..<draw(below: 6) { disturb(around: client) }
     compare(proposers: [client] + (0..<draw(below: 3)).map { _ in anyNode() })
@@ -45,23 +45,23 @@ public struct DifferentialTrial: Sendable {
   /// Returns the run with the fast track as a scenario file.
   public func scenarioText(title: String) -> String {
     var run: Run = Run(settings: fast.cluster.settings)
-    for input in fast.inputs { run.act(input) }
+    for input in fast.inputs { run.apply(input) }
     return run.journalText(title: title)
   }
 
   private mutating func compare(proposers: [NodeID]) {
     let leader: NodeID? = classic.cluster.leader
     let terms: [Term] = [classic.leaderTerm, fast.leaderTerm]
-    var judged: [String] = []
+    var compared: [String] = []
     for node in proposers {
       let believed: NodeID? = classic.cluster.running(node)?.replica.leader
       let hearsLeader: Bool = leader.map { !fast.cluster.network.isCut(Link(from: $0, to: node)) } ?? false
       let isComparable: Bool = hearsLeader && leader == fast.cluster.leader && believed == fast.cluster.running(node)?.replica.leader
       let value: String = propose(at: node)
-      if isComparable { judged.append(value) }
+      if isComparable { compared.append(value) }
     }
     let timeout: UInt64 = UInt64(fast.cluster.settings.electionTicks) * fast.cluster.settings.tickMicroseconds
-    let values: [String] = judged
+    let values: [String] = compared
     classic.play(for: timeout) { run in values.allSatisfy { run.resolvedAt[$0] != nil } }
     let deadlines: [(value: String, time: UInt64)] = values.compactMap { value in classic.resolvedAt[value].map { (value, $0 + timeout) } }
     // Keep going until the proposers know their outcomes, so that those are checked too.
@@ -79,17 +79,17 @@ extension DifferentialTrial {
     let node: NodeID = draw(below: 3) == 0 ? follower() : client
     let leader: NodeID = classic.cluster.leader ?? 1
     switch draw(below: 12) {
-    case 0: act(.cut([Link(from: anyNode(), to: anyNode())].filter { $0.from != $0.to }))
-    case 1: act(.cut(nodes.filter { $0 != node && $0 != leader }.flatMap { Link.both(node, $0) }))
+    case 0: apply(.cut([Link(from: anyNode(), to: anyNode())].filter { $0.from != $0.to }))
+    case 1: apply(.cut(nodes.filter { $0 != node && $0 != leader }.flatMap { Link.both(node, $0) }))
     case 2, 3:
       if node == leader { return }
-      for kind in [MessageKind.append, .snapshot].prefix(1 + draw(below: 2)) { act(.block([Link(from: leader, to: node)], kind)) }
+      for kind in [MessageKind.append, .snapshot].prefix(1 + draw(below: 2)) { apply(.block([Link(from: leader, to: node)], kind)) }
       for _ in 0..<draw(below: 5) { propose(at: draw(below: 2) == 0 ? leader : node) }
       wait(milliseconds: draw(below: 80))
     case 4:
-      act(.member(MemberChange(kind: draw(below: 3) == 0 ? .learner : .remove, node: node)))
+      apply(.member(MemberChange(kind: draw(below: 3) == 0 ? .learner : .remove, node: node)))
       wait(milliseconds: 100)
-    case 5: for other in nodes where draw(below: 4) > 0 { act(.compact(other, nil)) }
+    case 5: for other in nodes where draw(below: 4) > 0 { apply(.compact(other, nil)) }
     case 6:
       propose(at: node)
       dropMessages(exceptTo: noNode)
@@ -98,11 +98,11 @@ extension DifferentialTrial {
       let doomed: NodeID = follower()
       propose(at: doomed)
       dropMessages(exceptTo: node)
-      act(.crash(doomed, .now))
+      apply(.crash(doomed, .now))
       wait(milliseconds: draw(below: 30))
       if draw(below: 2) == 0 { dropMessages(exceptTo: noNode) }
     case 8:
-      act(.transfer(to: follower()))
+      apply(.transfer(to: follower()))
       wait(milliseconds: 100)
     case 9: wait(milliseconds: draw(below: 500))
     default:
@@ -123,17 +123,17 @@ extension DifferentialTrial {
   /// Returns any node other than the first leader.
   private mutating func follower() -> NodeID { NodeID(2 + draw(below: fast.cluster.settings.nodeCount - 1)) }
 
-  private mutating func act(_ input: Input) {
+  private mutating func apply(_ input: Input) {
     if case .cut(let links) = input, links.isEmpty { return }
-    classic.act(input)
-    fast.act(input)
+    classic.apply(input)
+    fast.apply(input)
   }
 
   @discardableResult
   private mutating func propose(at node: NodeID) -> String {
     valueCount += 1
     let value: String = "v\(valueCount)"
-    act(.propose(node: node, value: value))
+    apply(.propose(node: node, value: value))
     return value
   }
 
@@ -164,7 +164,7 @@ private struct TimedCluster: Sendable {
 
   var hasPendingProposals: Bool { cluster.nodes.contains { cluster.running($0.id)?.replica.proposer.pendingCount ?? 0 > 0 } }
 
-  mutating func act(_ input: Input) {
+  mutating func apply(_ input: Input) {
     inputs.append(input)
     let commitCount: Int = cluster.commits.records.count
     let record: EventRecord = cluster.apply(input)
@@ -178,13 +178,13 @@ private struct TimedCluster: Sendable {
   }
 
   mutating func dropMessages(exceptTo node: NodeID) {
-    for item in cluster.network.messages where item.message.to != node { act(.drop(item.number)) }
+    for item in cluster.network.messages where item.message.to != node { apply(.drop(item.number)) }
   }
 
   mutating func play(for microseconds: UInt64, until isDone: (TimedCluster) -> Bool = { _ in false }) {
     horizon += microseconds
     while failure == nil && !isDone(self) && min(cluster.network.nextDeliverable?.dueAt ?? .max, cluster.nextTickAt) <= horizon {
-      act(cluster.nextDueInput)
+      apply(cluster.nextDueInput)
     }
   }
 }

@@ -16,7 +16,7 @@ public enum StateTrace {
   }
 
   /// Returns the trace of a scenario's commands on a bootstrapped cluster, ignoring expectations and skipping commands that cannot run. Use
-  /// this for scenarios that diverge when bootstrapped (``StateTraceProblem/otherCourse(event:command:)``).
+  /// this for scenarios that diverge when bootstrapped (``StateTraceProblem/diverged(event:command:)``).
   ///
   /// - Throws: ``StateTraceProblem``.
   public static func text(ofCommandsIn scenario: Scenario) throws(StateTraceProblem) -> String {
@@ -97,7 +97,7 @@ private struct StateTraceReplay {
     let record = run.stepForward()
     let twin = traced.apply(shifted(record.input))
     guard outline(record, run.cluster) == outline(twin, traced) else {
-      throw .otherCourse(event: record.number, command: "\(Command(for: record.input))")
+      throw .diverged(event: record.number, command: "\(Command(for: record.input))")
     }
     write(removingLostReadies(buffer.take(), twin))
   }

@@ -9,7 +9,7 @@ public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertibl
   /// The run was loaded from recordings, which may start at any point.
   case recorded
   /// The run diverges at this event when the cluster is bootstrapped.
-  case otherCourse(event: Int, command: String)
+  case diverged(event: Int, command: String)
 
   /// A one-line message saying what is wrong and what was expected.
   public var description: String {
@@ -19,7 +19,7 @@ public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertibl
       "etcd/raft's trace format starts from bootstrapped voters; expected a cluster line without learners=N, and learner N below it"
     case .slowDisks: "etcd/raft's trace format covers only synchronous writes; expected a cluster line without slow-disks"
     case .recorded: "a trace begins with empty disks; expected a simulated cluster, not a recorded one"
-    case .otherCourse(let event, let command):
+    case .diverged(let event, let command):
       "event \(event), \(command), behaves differently with bootstrapped members, which a state trace requires; write bootstrap on the "
         + "cluster line to see that run"
     }

@@ -43,7 +43,7 @@ public struct ExplorationBounds: Hashable, Sendable {
   /// Disables the partial-order reduction, to test that it loses no states.
   package var triesEveryOrder = false
   /// Distinguishes nodes by their full encoding, including IDs and flow control, to test that the erased fields have no effect.
-  package var tellsEncodingsApart = false
+  package var distinguishesEncodings = false
   /// Keeps the normal fingerprint of every state, so that two searches can be compared.
   package var keepsFingerprints = false
 
@@ -75,7 +75,7 @@ public struct ExplorationBounds: Hashable, Sendable {
   }
 
   /// An error message for the first bound that is out of range, or nil if all are valid.
-  public var objection: String? {
+  public var validationError: String? {
     func outside(_ name: String, _ value: Int, _ range: ClosedRange<Int>) -> String? {
       range.contains(value) ? nil : "\(name) \(value): expected a number from \(range.lowerBound) to \(range.upperBound)"
     }

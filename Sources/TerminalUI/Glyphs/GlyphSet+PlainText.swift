@@ -1,9 +1,9 @@
 extension GlyphSet {
   /// Escapes control characters in multi-line text and, for the ASCII set, replaces non-ASCII characters.
   public func plain(_ text: String) -> String {
-    let harmless = PlainText.harmless(text)
-    guard isASCII, !harmless.utf8.allSatisfy({ $0 < 0x80 }) else { return harmless }
-    return harmless.split(separator: "\n", omittingEmptySubsequences: false).map { line in
+    let sanitized = PlainText.sanitized(text)
+    guard isASCII, !sanitized.utf8.allSatisfy({ $0 < 0x80 }) else { return sanitized }
+    return sanitized.split(separator: "\n", omittingEmptySubsequences: false).map { line in
       line.split(separator: "\t", omittingEmptySubsequences: false).map { show(String($0)) }.joined(separator: "\t")
     }.joined(separator: "\n")
   }

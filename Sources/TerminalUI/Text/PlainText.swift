@@ -5,7 +5,7 @@ public enum PlainText {
   ///
   /// - Parameter isDocument: Pass true if the text has its own syntax, in which a backslash may be significant. The characters are then
   ///   replaced with U+FFFD instead.
-  public static func harmless(_ text: String, isDocument: Bool = false) -> String {
+  public static func sanitized(_ text: String, isDocument: Bool = false) -> String {
     if text.utf8.allSatisfy({ ($0 >= 0x20 && $0 < 0x7F) || $0 == 0x0A }) { return text }
     var result = String.UnicodeScalarView()
     for scalar in text.unicodeScalars {

@@ -33,9 +33,9 @@ struct AttachCommand: ParsableCommand {
 
   @OptionGroup var certificates: CertificateOptions
 
-  @OptionGroup var look: LookOptions
+  @OptionGroup var look: DisplayOptions
 
-  @OptionGroup var audience: AudienceOptions
+  @OptionGroup var audience: PresentationOptions
 
   func validate() throws {
     if orders.isEmpty != (tokenFile == nil) { throw ValidationError("attach: expected --orders and --token-file together") }
@@ -47,7 +47,7 @@ struct AttachCommand: ParsableCommand {
     let feed = try LiveFeed(addresses: addresses, certificates: certificates.arguments)
     let setting = try ScreenSetting(look)
     if plain { return try PlainObserver(names: audience.naming.with(setting.configuration) ?? .etcd).watch(feed) }
-    let sender = try tokenFile.map { try OrderSender(addresses: orders, tokenFile: $0) }
-    try feed.show(title: addresses.joined(separator: " "), setting, audience, orders: sender)
+    let sender = try tokenFile.map { try FaultSender(addresses: orders, tokenFile: $0) }
+    try feed.show(title: addresses.joined(separator: " "), setting, audience, faultSender: sender)
   }
 }

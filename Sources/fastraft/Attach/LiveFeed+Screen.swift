@@ -6,19 +6,21 @@ extension LiveFeed {
   /// Shows the cluster on the screen until the user quits.
   ///
   /// - Parameters:
-  ///   - orders: sends fault commands, if the nodes accept them.
+  ///   - faultSender: sends fault commands, if the nodes accept them.
   ///   - hint: an example command that writes a value.
-  consuming func show(title: String, _ setting: ScreenSetting, _ audience: AudienceOptions, orders: OrderSender?, hint: String? = nil)
+  consuming func show(
+    title: String, _ setting: ScreenSetting, _ audience: PresentationOptions, faultSender: FaultSender?, hint: String? = nil
+  )
     throws
   {
     var feed = self
     var model = ClusterScreen(run: try feed.begin(), title: title, setting: setting)
     try model.begin(with: audience, setting.configuration)
     if let hint { model.report("To write a value: \(hint)") }
-    try orders?.check()
-    feed.takesOrders = orders != nil
+    try faultSender?.check()
+    feed.acceptsFaults = faultSender != nil
     _ = model.follow([], feed.state)
-    if orders != nil { model.report("Keys act on the real nodes. If you step back, they start a simulation instead.") }
+    if faultSender != nil { model.report("Keys act on the real nodes. If you step back, they start a simulation instead.") }
     var loop = try ScreenLoop(model: model, setting: setting)
     loop.feed = { model in
       do {
@@ -29,10 +31,10 @@ extension LiveFeed {
         return .changed
       }
     }
-    loop.send = { order, model in
+    loop.send = { fault, model in
       do {
-        try orders?.send(order)
-        model.obeyed(order)
+        try faultSender?.send(fault)
+        model.faultApplied(fault)
       } catch { model.report(problem: "\(error)") }
     }
     try loop.run()

@@ -11,7 +11,7 @@ struct LiveFeed {
   private static let progressInterval: UInt64 = 5_000_000
 
   /// Whether the screen can send fault commands to the nodes.
-  var takesOrders: Bool = false
+  var acceptsFaults: Bool = false
   private var connections: [NodeConnection]
   private var session: LiveSession
   private let start: ContinuousClock.Instant = .now
@@ -100,6 +100,6 @@ struct LiveFeed {
   }
 
   var state: LiveState {
-    LiveState(lagMilliseconds: Int(session.lag(at: now) / 1000), missingInputCount: session.missingInputCount, takesOrders: takesOrders)
+    LiveState(lagMilliseconds: Int(session.lag(at: now) / 1000), missingInputCount: session.missingInputCount, acceptsFaults: acceptsFaults)
   }
 }

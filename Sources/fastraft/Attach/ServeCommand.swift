@@ -36,10 +36,11 @@ struct ServeCommand: ParsableCommand {
 
   /// Shows the cluster on the screen, and stops it afterwards.
   private func show(_ program: String, _ options: [String]) throws {
-    let setting = try ScreenSetting(LookOptions.parse([]))
+    let setting = try ScreenSetting(DisplayOptions.parse([]))
     let cluster = try ServedCluster(program: program, options: options)
     defer { cluster.end() }
     let feed = try LiveFeed(addresses: cluster.addresses())
-    try feed.show(title: "fastraft serve", setting, AudienceOptions.parse([]), orders: cluster.orders(), hint: cluster.commandForClients)
+    try feed.show(
+      title: "fastraft serve", setting, PresentationOptions.parse([]), faultSender: cluster.faultSender(), hint: cluster.commandForClients)
   }
 }

@@ -53,10 +53,10 @@ struct ServedCluster {
   /// The sender for fault commands, or nil if the nodes accept none. Call ``addresses()`` first.
   ///
   /// - Throws: ``Failure`` if the token cannot be read.
-  func orders() throws -> OrderSender? {
+  func faultSender() throws -> FaultSender? {
     guard let words = rest(of: printed.split(separator: "\n"), after: " --orders ")?.split(separator: " ", maxSplits: 2), words.count == 3
     else { return nil }
-    return try OrderSender(addresses: [String(words[0])], tokenFile: String(words[2]))
+    return try FaultSender(addresses: [String(words[0])], tokenFile: String(words[2]))
   }
 
   /// Why the cluster or one of its nodes cannot run, or nil.

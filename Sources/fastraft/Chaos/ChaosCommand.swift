@@ -52,7 +52,7 @@ struct ChaosCommand: ParsableCommand {
     let program: String = try NodeExecutable.path(for: "chaos")
     if SystemFile.isDirectory(data) != nil { throw Failure.unusable("\(data): exists already; expected a new directory for --data") }
     try checkLinearizability(of: try runCluster(program))
-    do { try checkRecordings(Recording.load([data])) } catch let error as UnusableRecordings { throw Failure.failed(error.description) }
+    do { try checkRecordings(Recording.load([data])) } catch let error as RecordingLoadError { throw Failure.failed(error.description) }
     try Output.line("all checks passed")
   }
 
@@ -63,16 +63,17 @@ struct ChaosCommand: ParsableCommand {
     let cluster: ServedCluster = try ServedCluster(program: program, options: options + [classic ? "--classic" : "--fast"])
     defer { cluster.end() }
     _ = try cluster.addresses()
-    guard let orders: OrderSender = try cluster.orders() else {
+    guard let faultSender: FaultSender = try cluster.faultSender() else {
       throw Failure.unusable("\(program) accepts no fault commands; expected one of this version")
     }
     let addresses: [HostAddress] = try (1...nodes).map { try HostAddress("127.0.0.1:\(port + 100 + $0)") }
     var chaos: ChaosRun = ChaosRun(
-      addresses: addresses, unusedAddress: "127.0.0.1:\(port + nodes + 1)", directory: data, orders: orders, requestsPerSecond: rate,
+      addresses: addresses, unusedAddress: "127.0.0.1:\(port + nodes + 1)", directory: data, faultSender: faultSender,
+      requestsPerSecond: rate,
       seed: seed, clients: ChaosClients(count: 64, nodes: addresses, seed: seed), counter: ChaosCounter(nodes: addresses))
     do {
       // The token proves that these are our nodes, before anything is written to them.
-      try orders.check()
+      try faultSender.check()
       _ = try chaos.states()
       try chaos.run(for: .seconds(time))
       if let line: String = cluster.unexpectedExit { throw Failure.failed("without a fault command: \(line)") }

@@ -19,11 +19,11 @@ enum ChaosFault: String, CaseIterable {
   case unreachableMember = "an unreachable member is added while a node is down"
 
   /// The commands that start it at a node, and those that end it.
-  func orders(at node: NodeID, of all: [NodeID]) -> (start: [ClusterOrder], end: [ClusterOrder]) {
+  func commands(at node: NodeID, of all: [NodeID]) -> (start: [FaultCommand], end: [FaultCommand]) {
     let others = all.filter { $0 != node }
-    let outgoing = others.map { ClusterOrder.Direction(from: node, to: $0) }
-    let incoming = others.map { ClusterOrder.Direction(from: $0, to: node) }
-    let restart: [ClusterOrder] = [.node(node, .crash), .node(node, .restart)]
+    let outgoing = others.map { FaultCommand.Direction(from: node, to: $0) }
+    let incoming = others.map { FaultCommand.Direction(from: $0, to: node) }
+    let restart: [FaultCommand] = [.node(node, .crash), .node(node, .restart)]
     return switch self {
     case .crash, .lostDirectory, .damagedLog, .unreachableMember: ([.node(node, .crash)], [.node(node, .restart)])
     case .isolation: ([.links(outgoing + incoming, .cut(true))], [.heal])

@@ -21,7 +21,7 @@ struct ChaosRun {
   /// A loopback address in the cluster's port range where nothing listens.
   let unusedAddress: String
   let directory: String
-  let orders: OrderSender
+  let faultSender: FaultSender
   let requestsPerSecond: Int
   let seed: UInt64
   var clients: ChaosClients
@@ -40,17 +40,17 @@ struct ChaosRun {
       try work()
       let leader: NodeID? = findLeader(asking: draw / 3)
       let node: NodeID = (draw % 3 == 0 ? nil : leader) ?? nodes[draw / 3]
-      let plan: (start: [ClusterOrder], end: [ClusterOrder]) = fault.orders(at: node, of: nodes)
-      for order in plan.start { try send(order) }
+      let plan: (start: [FaultCommand], end: [FaultCommand]) = fault.commands(at: node, of: nodes)
+      for command in plan.start { try send(command) }
       switch fault {
       case .lostDirectory: try startWithoutDirectory(node)
       case .damagedLog: try startWithDamagedLog(node, round: round)
       case .unreachableMember: try addUnreachableMember(besides: node)
       default: try work()
       }
-      for order in plan.end {
+      for command in plan.end {
         // A node whose disk has failed may be down already.
-        if case .node(_, .crash) = order { try? send(order) } else { try send(order) }
+        if case .node(_, .crash) = command { try? send(command) } else { try send(command) }
       }
       if fault == .unreachableMember { try removeUnreachableMember() }
       faultCounts[fault, default: 0] += 1
@@ -63,10 +63,10 @@ struct ChaosRun {
     }
   }
 
-  private mutating func send(_ order: ClusterOrder) throws {
-    try orders.send(order)
-    if case .node(let node, .crash) = order { clients.mark(.crash, at: Int(node)) }
-    if case .node(let node, .restart) = order { clients.mark(.restart, at: Int(node)) }
+  private mutating func send(_ command: FaultCommand) throws {
+    try faultSender.send(command)
+    if case .node(let node, .crash) = command { clients.mark(.crash, at: Int(node)) }
+    if case .node(let node, .restart) = command { clients.mark(.restart, at: Int(node)) }
   }
 
   private mutating func findLeader(asking position: Int) -> NodeID? {
@@ -155,13 +155,13 @@ extension ChaosRun {
   private mutating func expectExit(of node: NodeID, printing words: String, after cause: String) throws {
     let path: String = "\(directory)/\(node)/messages.txt"
     let known: Int = SystemFile.bytes(of: path, countMax: .max)?.count ?? 0
-    try orders.send(.node(node, .restart))
+    try faultSender.send(.node(node, .restart))
     try work(
       until: {
         let output: String = String(decoding: (SystemFile.bytes(of: path, countMax: .max) ?? []).dropFirst(known), as: UTF8.self)
         return output.split(separator: "\n").contains { $0.hasPrefix("Error: ") && $0.contains(words) }
       }, orFail: "node \(node) did not exit after starting with \(cause)")
-    try? orders.send(.node(node, .crash))
+    try? faultSender.send(.node(node, .crash))
   }
 
   private var unreachableMember: String { "/members/\(addresses.count + 1)" }

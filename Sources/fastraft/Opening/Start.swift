@@ -16,7 +16,7 @@ struct Start {
     guard let file else {
       run = Run(settings: settings)
       // Elect a leader, so that the first screen shows a working cluster.
-      run.act(.campaign(1))
+      run.apply(.campaign(1))
       _ = try? run.perform(.settle())
       return
     }

@@ -37,9 +37,9 @@ struct OpenCommand: ParsableCommand {
   @Flag(name: .long, help: "Print lines of text instead of a screen. Commands come from standard input, and an empty line is one step.")
   var plain = false
 
-  @OptionGroup var look: LookOptions
+  @OptionGroup var look: DisplayOptions
 
-  @OptionGroup var audience: AudienceOptions
+  @OptionGroup var audience: PresentationOptions
 
   func validate() throws {
     if paths.isEmpty && !TraceInput.hasStandardInput { throw ValidationError("open: expected a <path>, or a trace on standard input") }
@@ -55,7 +55,7 @@ struct OpenCommand: ParsableCommand {
   func run() throws {
     if let files = TraceInput.files(in: paths) { return try openTrace(files) }
     let recordings: [Recording]
-    do throws(UnusableRecordings) { recordings = try Recording.load(paths) } catch { throw Failure.unusable(error.description) }
+    do throws(RecordingLoadError) { recordings = try Recording.load(paths) } catch { throw Failure.unusable(error.description) }
     if check { return try RecordingCheck(recordings: recordings).run(json: json) }
     var recorded: RecordedSession
     do { recorded = try plain ? RecordedSession(recordings) : RecordedSession(opening: recordings) } catch {

@@ -12,7 +12,7 @@ struct RecordingCheck {
   /// Exits with status 2 if the recordings don't belong together, and 1 for a mismatch or a safety violation.
   func run(json: Bool) throws {
     let report: MergeReport
-    do throws(UnusableRecordings) { report = try MergeReport(checking: recordings) } catch { throw Failure.unusable(error.description) }
+    do throws(RecordingLoadError) { report = try MergeReport(checking: recordings) } catch { throw Failure.unusable(error.description) }
     if json {
       try Output.document(RecordingFindings(report).json + "\n")
     } else {

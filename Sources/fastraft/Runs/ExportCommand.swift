@@ -98,7 +98,7 @@ struct ExportCommand: ParsableCommand {
 
   @OptionGroup var naming: NamesOption
 
-  @OptionGroup var look: LookOptions
+  @OptionGroup var look: DisplayOptions
 
   func validate() throws {
     guard (80...400).contains(width), (24...200).contains(height) else {

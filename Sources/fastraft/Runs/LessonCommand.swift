@@ -33,9 +33,9 @@ struct LessonCommand: ParsableCommand {
   @Flag(name: .long, help: "Print the lesson as one web page, with its questions, instead of opening it.")
   var html = false
 
-  @OptionGroup var look: LookOptions
+  @OptionGroup var look: DisplayOptions
 
-  @OptionGroup var audience: AudienceOptions
+  @OptionGroup var audience: PresentationOptions
 
   func validate() throws {
     if files.isEmpty && !list && !check {

@@ -22,7 +22,7 @@ struct Transcript: ParsableCommand {
   @Flag(name: .long, help: "Open one interaction file on the screen: each directive is a step, with both outputs and the cluster.")
   var open = false
 
-  @OptionGroup var look: LookOptions
+  @OptionGroup var look: DisplayOptions
 
   func run() throws {
     if look.isGiven && !open { throw ValidationError("transcript: display options are only accepted with --open") }

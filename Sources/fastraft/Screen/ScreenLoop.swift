@@ -19,7 +19,7 @@ struct ScreenLoop<Model: ScreenModel> {
   /// lines.
   private var copied: String?
   /// The result of polling for external events.
-  enum News {
+  enum PollResult {
     case same, changed
     /// The model changed, and more events are waiting.
     case changesOn
@@ -28,10 +28,10 @@ struct ScreenLoop<Model: ScreenModel> {
   }
 
   /// Passes external events to the model. Nil if there is no event source.
-  var feed: ((inout Model) -> News)?
+  var feed: ((inout Model) -> PollResult)?
   /// Sends a command to real nodes and reports the result to the model.
-  var send: ((ClusterOrder, inout Model) -> Void)?
-  private var news = News.same
+  var send: ((FaultCommand, inout Model) -> Void)?
+  private var pollResult = PollResult.same
 
   init(model: Model, setting: ScreenSetting) throws {
     library = setting.library
@@ -80,7 +80,7 @@ struct ScreenLoop<Model: ScreenModel> {
     var painted = last - Self.paintingLatest
     while !isOver {
       // Skip frames while input is waiting, so that painting never delays key handling.
-      let isBusy = session.hasWaitingInput || news == .changesOn
+      let isBusy = session.hasWaitingInput || pollResult == .changesOn
       if isDirty && (!isBusy || ContinuousClock.now - painted >= Self.paintingLatest) {
         session.paint(application.frame(size: session.size, glyphs: session.glyphs))
         isDirty = false
@@ -91,9 +91,9 @@ struct ScreenLoop<Model: ScreenModel> {
       let elapsed = Int((ContinuousClock.now - last) / .milliseconds(1))
       last += .milliseconds(elapsed)
       let hasMoved = application.elapse(milliseconds: elapsed)
-      news = feed?(&application) ?? .same
-      if news != .same { isDirty = true }
-      if news == .last { feed = nil }
+      pollResult = feed?(&application) ?? .same
+      if pollResult != .same { isDirty = true }
+      if pollResult == .last { feed = nil }
       switch event {
       case .key(.control("l")):
         session.redraw()
@@ -104,7 +104,7 @@ struct ScreenLoop<Model: ScreenModel> {
       case .timeout: isDirty = isDirty || hasMoved
       case .ended(let signal):
         session.close()
-        if let path = files.path { Output.error("fastraft: \(Self.farewell(path))") }
+        if let path = files.path { Output.error("fastraft: \(Self.exitMessage(path))") }
         throw ExitCode(signal.exitStatus)
       }
       performEffects()
@@ -119,7 +119,7 @@ struct ScreenLoop<Model: ScreenModel> {
   /// How long the loop may sleep. External events are polled often enough to appear immediate.
   private var wakeAfterMilliseconds: Int? {
     let next = application.wakeAfterMilliseconds
-    return feed == nil ? next : min(next ?? 50, news == .changesOn ? 1 : 50)
+    return feed == nil ? next : min(next ?? 50, pollResult == .changesOn ? 1 : 50)
   }
 
   /// Updates the autosave file right away, so that a crash loses nothing.
@@ -130,10 +130,10 @@ struct ScreenLoop<Model: ScreenModel> {
     case .whole(let branch, let text): files.write(branch: branch, text)
     case .more(let text): files.append(text)
     }
-    if files.path != before { session.setCrashMessage(files.path.map { "fastraft: \(Self.farewell($0))" } ?? "") }
+    if files.path != before { session.setCrashMessage(files.path.map { "fastraft: \(Self.exitMessage($0))" } ?? "") }
   }
 
-  private static func farewell(_ path: String) -> String {
+  private static func exitMessage(_ path: String) -> String {
     "your session is saved in \(path); you can resume it at the next start"
   }
 
@@ -150,7 +150,7 @@ struct ScreenLoop<Model: ScreenModel> {
       case .replace(let path, let text): save(path, text, isReplacing: true)
       case .picture(let path, let format, let part):
         if let text = application.picture(format, of: part, size: session.size, glyphs: session.glyphs, theme: theme) { save(path, text) }
-      case .keepProgress(let text):
+      case .saveProgress(let text):
         // Merge with the file, because another instance may have saved progress in the meantime.
         var progress = LessonProgress(text: text)
         progress.add(LessonProgress(text: StateFile.lessons.read()))
@@ -158,7 +158,7 @@ struct ScreenLoop<Model: ScreenModel> {
       case .copy(let text):
         session.copy(base64: Data(text.utf8).base64EncodedString())
         copied = text
-      case .order(let order): send?(order, &application)
+      case .fault(let fault): send?(fault, &application)
       case .open(let path): open(path)
       }
     }

@@ -22,9 +22,9 @@ struct ScreenOptions: ParsableArguments {
   @Flag(name: .long, help: "Print lines of text instead of a screen. Commands come from standard input, and an empty line is one step.")
   var plain = false
 
-  @OptionGroup var look: LookOptions
+  @OptionGroup var look: DisplayOptions
 
-  @OptionGroup var audience: AudienceOptions
+  @OptionGroup var audience: PresentationOptions
 
   /// Whether any option for a new cluster was given.
   var describesCluster: Bool { nodes != nil || seed != nil || classic }

@@ -6,7 +6,7 @@ import UserFiles
 
 /// The theme, keys and display options, after merging the command line with the configuration.
 struct ScreenSetting {
-  var options: LookOptions
+  var options: DisplayOptions
   let configuration: Configuration
   var keyMap: KeyMap
   var library: ThemeLibrary
@@ -18,7 +18,7 @@ struct ScreenSetting {
   var themeName: String { options.theme ?? theme.name }
 
   /// - Throws: ``Failure`` if the configuration or the theme is invalid.
-  init(_ given: LookOptions) throws {
+  init(_ given: DisplayOptions) throws {
     let environment = ProcessInfo.processInfo.environment
     do { configuration = try Configuration.load { environment[$0] } } catch { throw Failure.unusable("\(error)") }
     options = try given.with(configuration)

@@ -93,7 +93,7 @@ struct Explore: ParsableCommand {
   @OptionGroup var options: SearchOptions
 
   func validate() throws {
-    if let objection = limits.bounds.objection { throw ValidationError("--\(objection)") }
+    if let validationError = limits.bounds.validationError { throw ValidationError("--\(validationError)") }
     try Mutant.requireKnown(`break`, option: "--break")
     for mutant in eachMutant ? [] : `break`.compactMap(Mutant.named) {
       guard let reason = mutant.beyondSearch(bounds: limits.bounds) else { continue }
@@ -207,7 +207,7 @@ struct Explore: ParsableCommand {
   private func search(_ start: ExploreStart, _ progress: ExploreProgress) throws -> ExplorationReport {
     var explorer = Explorer(
       bounds: start.bounds, order: depthFirst ? .depthFirst : .breadthFirst, mutants: start.mutants, properties: try chosenProperties(),
-      grain: fine ? .singleMessages : .macroSteps, prefix: start.prefix, coreCount: coreCount)
+      granularity: fine ? .singleMessages : .macroSteps, prefix: start.prefix, coreCount: coreCount)
     var report = explorer.report
     if let path = options.checkpoints, report.counterexample == nil {
       let title =

@@ -30,9 +30,9 @@ struct ExploreTable {
 
   private func cells(_ report: ExplorationReport, _ seconds: Double) -> [String] {
     let limits = [bounds.userIndexMax, bounds.indexMax, bounds.termMax].map { "≤ \($0)" }
-    let spent = [bounds.crashesMax, bounds.compactionsMax].map { "≤ \($0)" }
+    let budgetUsed = [bounds.crashesMax, bounds.compactionsMax].map { "≤ \($0)" }
     let rates = [report.states, report.transitions].map { Int(Double($0) / max(seconds, 0.001)) }
-    return [bounds.votersText] + limits + ["\(bounds.valuesPerIndex)"] + spent + [
+    return [bounds.votersText] + limits + ["\(bounds.valuesPerIndex)"] + budgetUsed + [
       (bounds.stepsMax.map { "≤ \($0)" } ?? "any") + (isFine ? ", single messages" : "") + bounds.modeText, Grouped.text(report.states),
       Grouped.text(report.transitions), "\(report.depth)",
       Tenths.text(seconds), Grouped.text(rates[0]), Grouped.text(rates[1]), Self.result(report),

@@ -21,9 +21,9 @@ struct FoundViolation {
 
   /// Opens the screen with the explanation showing.
   func open() throws {
-    let setting = try ScreenSetting(LookOptions.parse([]))
+    let setting = try ScreenSetting(DisplayOptions.parse([]))
     var model = ClusterScreen(run: run, title: "a counterexample", setting: setting)
-    try model.begin(with: AudienceOptions.parse([]), setting.configuration)
+    try model.begin(with: PresentationOptions.parse([]), setting.configuration)
     model.explainViolation()
     var loop = try ScreenLoop(model: model, setting: setting)
     try loop.run()

@@ -57,6 +57,6 @@ struct OnwardLimits: ParsableArguments {
 extension OnwardBounds {
   /// Reports an invalid bound under the name of its option.
   func validate() throws {
-    if let objection { throw ValidationError("--\(objection.split(separator: "=", maxSplits: 1).joined(separator: " "))") }
+    if let validationError { throw ValidationError("--\(validationError.split(separator: "=", maxSplits: 1).joined(separator: " "))") }
   }
 }

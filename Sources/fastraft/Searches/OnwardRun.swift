@@ -45,7 +45,7 @@ struct OnwardRun {
       try Output.line("  \(number + 1). \(step.command)\(step.followers)")
     }
     var run = start
-    for input in found.inputs { run.act(input) }
+    for input in found.inputs { run.apply(input) }
     let text = run.journalText(title: "From \(origin): \(found.violation)") + "expect violation \(found.violation.checker)\n"
     run.seek(to: found.violation.event)
     let find = FoundViolation(run: run, text: text)

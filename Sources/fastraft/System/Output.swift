@@ -16,7 +16,7 @@ enum Output {
   ///
   /// - Parameter isExact: Whether a file or pipe gets control characters unchanged. A terminal never does.
   static func document(_ text: String, isExact: Bool = false) throws {
-    try send(isExact && isatty(STDOUT_FILENO) == 0 ? text : PlainText.harmless(text, isDocument: true))
+    try send(isExact && isatty(STDOUT_FILENO) == 0 ? text : PlainText.sanitized(text, isDocument: true))
   }
 
   private static func send(_ text: String) throws {

@@ -35,7 +35,7 @@ import Testing
   private func run(_ value: String) throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: 2))
     for line in ["campaign 1", "settle"] { try run.perform(line: line) }
-    run.act(.propose(node: 2, value: value))
+    run.apply(.propose(node: 2, value: value))
     try run.perform(line: "settle")
     return run
   }
@@ -57,7 +57,7 @@ import Testing
     let (awkward, plain) = (try run(value), try run("x"))
     for format in ExportFormat.allCases {
       let (text, reference) = (format.export(awkward, title: value).text, format.export(plain, title: "x").text)
-      #expect(PlainText.harmless(text, isDocument: true).utf8.elementsEqual(text.utf8), "\(format) is not safe to print")
+      #expect(PlainText.sanitized(text, isDocument: true).utf8.elementsEqual(text.utf8), "\(format) is not safe to print")
       switch format {
       case .jsonl:
         let objects = try lines(text).map { try JSONSerialization.jsonObject(with: $0) }
@@ -90,7 +90,7 @@ import Testing
       #expect(Set(reader.elements.map(\.name)).isSubset(of: ["svg", "title", "g", "rect", "path", "circle", "text", "tspan"]))
     }
     let text = screen.picture(.text, of: nil, size: size, glyphs: .unicode, theme: theme) ?? ""
-    #expect(PlainText.harmless(text, isDocument: true).utf8.elementsEqual(text.utf8))
+    #expect(PlainText.sanitized(text, isDocument: true).utf8.elementsEqual(text.utf8))
     let cast = screen.recording(of: run.cursor...run.cursor, size: size, theme: theme, glyphs: .unicode).text
     let objects = try lines(cast).map { try JSONSerialization.jsonObject(with: $0) }
     #expect(strings(in: objects[0]).contains { $0.utf8.elementsEqual(value.utf8) })

@@ -103,12 +103,12 @@ import Testing
   @Test("An incomplete recording is reported once it is saved") func truncation() throws {
     #expect(ClusterScreen.truncation(ofRecording: 500...3500) == nil)
     #expect(ClusterScreen.truncation(ofRecording: 500...3501)?.lastWritten == 3500)
-    let stage = try Stage()
-    stage.command("play 3100")
-    try #require(stage.application.run.eventCount > 3000)
-    stage.command("export asciicast run.cast")
-    stage.application.report("saved run.cast")
-    #expect(stage.shows("saved, but stopped after event 3000"))
+    let driver = try ScreenDriver()
+    driver.command("play 3100")
+    try #require(driver.application.run.eventCount > 3000)
+    driver.command("export asciicast run.cast")
+    driver.application.report("saved run.cast")
+    #expect(driver.shows("saved, but stopped after event 3000"))
   }
 
   @Test("SVG: a whole screen contains the same text as the terminal") func wholeScreen() throws {

@@ -73,7 +73,7 @@ import Testing
 
   @Test("An acknowledgement beyond the log counts as a match and triggers a snapshot; the fast track rejects it", arguments: [false, true])
   func acknowledgementBeyondTheLog(fast: Bool) throws {
-    var cluster = try Ensemble(3, fast: fast)
+    var cluster = try TestCluster(3, fast: fast)
     try cluster[1].campaign()
     try cluster.settle()
     let last = cluster[1].replica.log.lastIndex

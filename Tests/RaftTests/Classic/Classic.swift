@@ -3,7 +3,7 @@ import Testing
 
 /// Builds clusters without the fast track, like those in etcd/raft's unit tests. In `led`, node 1 leads term 2 and its no-op is at index 2.
 enum Classic {
-  static func led(_ count: Int, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
+  static func led(_ count: Int, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
     var cluster = try unled(count, learners: learners, configure: configure)
     try cluster[1].campaign()
     try cluster.settle()
@@ -11,15 +11,15 @@ enum Classic {
     return cluster
   }
 
-  static func unled(_ count: Int, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
-    try Ensemble(count, learners: learners, fast: false) { config in
+  static func unled(_ count: Int, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
+    try TestCluster(count, learners: learners, fast: false) { config in
       config.electionTicks = 10
       configure(&config)
     }
   }
 }
 
-extension Ensemble {
+extension TestCluster {
   func role(_ id: NodeID) -> Role { self[id].basicStatus.softState.role }
   func leader(_ id: NodeID) -> NodeID { self[id].basicStatus.softState.leader ?? noNode }
   func term(_ id: NodeID) -> Term { self[id].basicStatus.hardState.term }

@@ -127,7 +127,7 @@ import Testing
 }
 
 @Suite("Pre-votes") struct PreVoteTests {
-  private func led(_ count: Int, checkQuorum: Bool = false) throws -> Ensemble {
+  private func led(_ count: Int, checkQuorum: Bool = false) throws -> TestCluster {
     try Classic.led(count) {
       $0.preVote = true
       $0.checkQuorum = checkQuorum
@@ -180,7 +180,7 @@ import Testing
 
   @Test("A candidate with a higher term among pre-voting nodes rejoins after the leader's next message") func stuck() throws {
     // Node 3 has pre-vote disabled.
-    var cluster = try Ensemble(3, fast: false) { $0.preVote = $0.id != 3 }
+    var cluster = try TestCluster(3, fast: false) { $0.preVote = $0.id != 3 }
     try cluster[1].campaign()
     try cluster.settle()
     try cluster[1].propose([7])
@@ -196,7 +196,7 @@ import Testing
 }
 
 @Suite("CheckQuorum") struct CheckQuorumTests {
-  private func led(_ count: Int, preVote: Bool = false) throws -> Ensemble {
+  private func led(_ count: Int, preVote: Bool = false) throws -> TestCluster {
     try Classic.led(count) {
       $0.checkQuorum = true
       $0.preVote = preVote

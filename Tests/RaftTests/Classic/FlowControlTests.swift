@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Flow control") struct FlowControlTests {
   /// A two-node cluster in which node 1 replicates to node 2. Tests deliver the responses by hand.
-  private func replicating(configure: (inout Config) -> Void) throws -> Ensemble {
+  private func replicating(configure: (inout Config) -> Void) throws -> TestCluster {
     try Classic.led(2, configure: configure)
   }
 

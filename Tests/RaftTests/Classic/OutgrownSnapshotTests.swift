@@ -4,7 +4,7 @@ import Testing
 /// A node that joins after the latest snapshot was taken is missing from that snapshot's configuration.
 @Suite("A snapshot that predates a member") struct OutgrownSnapshotTests {
   /// A three-node cluster whose leader, node 1, compacts its log and then proposes adding node 4.
-  private func joined(asEtcd: Bool = false) throws -> Ensemble {
+  private func joined(asEtcd: Bool = false) throws -> TestCluster {
     var cluster = try Classic.led(3) { $0.sendsOutgrownSnapshots = asEtcd }
     for number in UInt8(1)...4 { try cluster[1].propose([number]) }
     try cluster.settle()
@@ -18,7 +18,7 @@ import Testing
   }
 
   /// Delivers all messages. Returns the leader's snapshot requests and the number of snapshots sent to node 4.
-  private func settle(_ cluster: inout Ensemble, ticks: Int) throws -> (requests: [SnapshotRequest], snapshots: Int) {
+  private func settle(_ cluster: inout TestCluster, ticks: Int) throws -> (requests: [SnapshotRequest], snapshots: Int) {
     var snapshots = 0
     for _ in 0..<ticks {
       cluster[1].tick()

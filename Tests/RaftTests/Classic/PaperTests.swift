@@ -8,8 +8,8 @@ import Testing
   }
 
   /// Builds a cluster whose logs have the given terms from index 2 on, after a snapshot at index 1, term 1.
-  private func cluster(_ logs: [[Term]], term: Term) throws -> Ensemble {
-    var cluster = try Ensemble(0)
+  private func cluster(_ logs: [[Term]], term: Term) throws -> TestCluster {
+    var cluster = try TestCluster(0)
     let voters = (1...logs.count).map { NodeID($0) }
     for (position, log) in logs.enumerated() {
       let snapshot = Snapshot(confState: ConfState(voters: voters), index: 1, term: 1)

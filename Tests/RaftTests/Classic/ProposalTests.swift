@@ -55,7 +55,7 @@ import Testing
 
 @Suite("The limit on uncommitted entries") struct UncommittedSizeTests {
   /// A cluster whose leader, node 1, is partitioned and cannot commit.
-  private func stuck(_ limit: UInt64) throws -> Ensemble {
+  private func stuck(_ limit: UInt64) throws -> TestCluster {
     var cluster = try Classic.led(3) { $0.uncommittedEntriesSizeMax = limit }
     cluster.isolate(1)
     return cluster

@@ -19,26 +19,26 @@ import Testing
   }
 
   @Test("A re-elected leader ignores acknowledgements from its earlier term") func olderAcknowledgement() throws {
-    var stage = try Stage(3)
-    try stage.lead(.a, appends: "2x")
-    try stage.deliver(.append, from: .a, to: .b)
-    try stage.step(Message(kind: .heartbeat, from: .c, term: 2), at: .a)
-    try stage.campaign(.a)
-    try stage.ask(.c, for: .a)
-    try stage.win(.a, with: .c)
-    try stage.deliver(.appendResponse, from: .b, to: .a) { $0.term == 1 && $0.index == 2 }
-    #expect(stage[.a].replica.tracker.progress[.b]?.match == 0)
+    var script = try ScriptedCluster(3)
+    try script.lead(.a, appends: "2x")
+    try script.deliver(.append, from: .a, to: .b)
+    try script.step(Message(kind: .heartbeat, from: .c, term: 2), at: .a)
+    try script.campaign(.a)
+    try script.ask(.c, for: .a)
+    try script.win(.a, with: .c)
+    try script.deliver(.appendResponse, from: .b, to: .a) { $0.term == 1 && $0.index == 2 }
+    #expect(script[.a].replica.tracker.progress[.b]?.match == 0)
   }
 
   @Test("R9: a new campaign discards the reports of the previous one") func olderReports() throws {
-    var stage = try Stage(4)
-    try stage.propose("2x", to: .c)
-    try stage.campaign(.d)
-    try stage.ask(.c, for: .d)
-    try stage.deliver(.voteResponse, from: .c, to: .d)
-    #expect(stage[.d].replica.candidacy?.report(of: .c)?.entry(at: 2) != nil)
-    try stage.campaign(.d)
-    #expect(stage[.d].replica.candidacy?.report(of: .c) == nil)
+    var script = try ScriptedCluster(4)
+    try script.propose("2x", to: .c)
+    try script.campaign(.d)
+    try script.ask(.c, for: .d)
+    try script.deliver(.voteResponse, from: .c, to: .d)
+    #expect(script[.d].replica.candidacy?.report(of: .c)?.entry(at: 2) != nil)
+    try script.campaign(.d)
+    #expect(script[.d].replica.candidacy?.report(of: .c) == nil)
   }
 
   private func entry(_ index: LogIndex, _ term: Term) -> Entry {

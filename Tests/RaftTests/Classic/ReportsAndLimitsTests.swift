@@ -4,7 +4,7 @@ import Testing
 /// Covers the etcd/raft features that its transcripts have no command for.
 @Suite("Snapshot reports, forwarding, flow control and bootstrap match etcd/raft's documentation") struct ReportsAndLimitsTests {
   /// A cluster in which node 1 leads and node 2 is waiting for a snapshot at index 6.
-  private func waiting() throws -> Ensemble {
+  private func waiting() throws -> TestCluster {
     var cluster = try Classic.led(3)
     cluster.isolate(2)
     for number in UInt8(1)...4 { try cluster[1].propose([number]) }

@@ -6,13 +6,13 @@ import Testing
     Snapshot(confState: state, index: index, term: term)
   }
 
-  private func send(_ snapshot: Snapshot, to id: NodeID, of cluster: inout Ensemble) throws -> Message? {
+  private func send(_ snapshot: Snapshot, to id: NodeID, of cluster: inout TestCluster) throws -> Message? {
     try cluster.receive(.snapshot, from: 1, to: id, term: 2) { $0.snapshot = snapshot }
     return try cluster.outbox(.appendResponse).last
   }
 
   /// A cluster in which node 1 leads and node 2 needs entries that have been compacted.
-  private func behind(checkQuorum: Bool = false) throws -> Ensemble {
+  private func behind(checkQuorum: Bool = false) throws -> TestCluster {
     var cluster = try Classic.led(3) { $0.checkQuorum = checkQuorum }
     cluster.isolate(2)
     for number in UInt8(1)...4 { try cluster[1].propose([number]) }

@@ -14,7 +14,7 @@ struct AsynchronousServer {
   private(set) var leader: NodeID?
   private var drafts = SnapshotDrafts()
   private var isSnapshotWanted = false
-  private var follower = ProposalFollower()
+  private var tracker = ProposalTracker()
 
   init(config: Config, storage: RecordStorage) throws {
     let latest = try storage.snapshot()
@@ -22,10 +22,10 @@ struct AsynchronousServer {
     node = try RawNode(config: config, storage: storage)
   }
 
-  mutating func propose(_ payload: [UInt8]) throws -> UInt64 { follower.follow(try node.propose(payload), payload: payload) }
+  mutating func propose(_ payload: [UInt8]) throws -> UInt64 { tracker.follow(try node.propose(payload), payload: payload) }
 
   /// The `Ready` loop. It does not call `advance()`, and can take the next `Ready` immediately.
-  mutating func carryOut() {
+  mutating func processReady() {
     while node.hasReady() {
       let ready = node.ready()
       for message in ready.messages {
@@ -38,7 +38,7 @@ struct AsynchronousServer {
       // Handle the parts of the `Ready` that are not messages.
       if let state = ready.softState { leader = state.leader }
       reads += ready.readStates
-      answers += follower.outcomes(in: ready)
+      answers += tracker.outcomes(in: ready)
       if ready.snapshotRequest != nil { isSnapshotWanted = true }
     }
   }

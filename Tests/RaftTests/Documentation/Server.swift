@@ -12,7 +12,7 @@ struct Server {
   var reads: [ReadState] = []
   /// Snapshots that cannot be published yet.
   private var drafts = SnapshotDrafts()
-  private var follower = ProposalFollower()
+  private var tracker = ProposalTracker()
 
   /// Restores the application from the latest snapshot. The node then delivers the committed entries after it again.
   init(config: Config, storage: RecordStorage) throws {
@@ -22,12 +22,12 @@ struct Server {
   }
 
   /// Proposes a client's request, and returns the ID that will identify its outcome in `answers`.
-  mutating func propose(_ payload: [UInt8]) throws -> UInt64 { follower.follow(try node.propose(payload), payload: payload) }
+  mutating func propose(_ payload: [UInt8]) throws -> UInt64 { tracker.follow(try node.propose(payload), payload: payload) }
 
   /// Processes all pending `Ready`s. Call this after every tick, message and proposal.
   ///
   /// If a write fails, the `Ready` is lost and the node cannot continue. Discard it and create a new one from storage.
-  mutating func carryOut() throws {
+  mutating func processReady() throws {
     while node.hasReady() {
       let ready = node.ready()
       // 1. Persist everything in one atomic write, before sending any message that depends on it.
@@ -38,7 +38,7 @@ struct Server {
       if let snapshot = ready.snapshot, snapshot.index > application.appliedIndex { application = Notebook(restoring: snapshot) }
       for entry in ready.committedEntries { try application.apply(entry, by: &node) }
       // 4. Collect the results for waiting clients.
-      answers += follower.outcomes(in: ready)
+      answers += tracker.outcomes(in: ready)
       reads += ready.readStates
       // 5. Take a snapshot if a new member needs one or the log has grown too long.
       if ready.snapshotRequest != nil || (drafts.isEmpty && application.appliedIndex >= node.storage.firstIndex() + 100) {

@@ -21,7 +21,7 @@ import Testing
     while true {
       var messages: [Message] = []
       for place in servers.indices {
-        try servers[place].carryOut()
+        try servers[place].processReady()
         messages += servers[place].outbox
         servers[place].outbox = []
       }
@@ -98,7 +98,7 @@ import Testing
         try servers[0].node.proposeConfChange(.v1(ConfChange(kind: .addNode, node: 4)))
       }
       let place = random.below(servers.count)
-      servers[place].carryOut()
+      servers[place].processReady()
       if random.below(2) == 0 { try servers[place].writeOne() }
       if random.below(3) == 0 { try servers[place].applyOne() }
       if round % 20 == 0 { for place in servers.indices { servers[place].node.tick() } }

@@ -40,7 +40,7 @@ private struct FailingStorage: Storage {
     var noop = Entry(term: 1, index: 1, content: ContentID(node: 1, incarnation: 1, sequence: 1))
     noop.insertedBy = .leader
     let entries = ["2x", "3x"].map { name in
-      var entry = Stage.entry(name)
+      var entry = ScriptedCluster.entry(name)
       entry.term = 1
       entry.insertedBy = .leader
       return entry

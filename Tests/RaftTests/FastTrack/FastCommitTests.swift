@@ -4,10 +4,10 @@ import Testing
 @Suite("The fast track on a reliable network") struct FastCommitTests {
   @Test("a follower's proposal commits at the leader after two message delays, everywhere after three")
   func uncontended() throws {
-    var ensemble = try Ensemble(5)
+    var ensemble = try TestCluster(5)
     try ensemble[1].campaign()
     try ensemble.settle()
-    #expect(ensemble[1].fastStatus.closure == nil)
+    #expect(ensemble[1].fastStatus.closedReason == nil)
     try ensemble[2].propose(Array("x".utf8))
     try ensemble.drain()
     try ensemble.hop()
@@ -26,7 +26,7 @@ import Testing
 
   @Test("The leader's own proposal takes the classic track")
   func leaderProposes() throws {
-    var ensemble = try Ensemble(5)
+    var ensemble = try TestCluster(5)
     try ensemble[1].campaign()
     try ensemble.settle()
     try ensemble[1].propose([1])
@@ -36,7 +36,7 @@ import Testing
 
   @Test("Of two concurrent proposals, one wins the index and the other is proposed again and commits after it")
   func contention() throws {
-    var ensemble = try Ensemble(5)
+    var ensemble = try TestCluster(5)
     try ensemble[1].campaign()
     try ensemble.settle()
     try ensemble[2].propose(Array("x".utf8))
@@ -52,7 +52,7 @@ import Testing
 
   @Test("If the leader crashes after a fast commit, the new leader recovers the value from its voters")
   func leaderCrashes() throws {
-    var ensemble = try Ensemble(5)
+    var ensemble = try TestCluster(5)
     try ensemble[1].campaign()
     try ensemble.settle()
     try ensemble[2].propose(Array("x".utf8))

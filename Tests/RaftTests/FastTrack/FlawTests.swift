@@ -4,44 +4,44 @@ import Testing
 /// Tests for bugs 1 to 10 of earlier Fast Raft implementations. Each title describes the bug that the test rules out.
 @Suite("Bugs of earlier implementations, 1 to 10") struct FlawTests {
   @Test("1: reports lack the payload or the voter, so the new leader cannot rebuild the entry") func hintsRebuildTheEntry() throws {
-    var stage = try Stage(5)
-    try stage.propose("2x", to: .a, .b, .c, .d)
-    try stage.votes(from: .b, .c, .d, to: .a)
-    #expect(stage.fast(.a) == 2)
-    try stage.campaign(.e)
-    try stage.ask(.b, for: .e)
-    try stage.ask(.c, for: .e)
-    let grants = stage.sent.filter { $0.kind == .voteResponse && $0.to == .e }
+    var script = try ScriptedCluster(5)
+    try script.propose("2x", to: .a, .b, .c, .d)
+    try script.votes(from: .b, .c, .d, to: .a)
+    #expect(script.fast(.a) == 2)
+    try script.campaign(.e)
+    try script.ask(.b, for: .e)
+    try script.ask(.c, for: .e)
+    let grants = script.sent.filter { $0.kind == .voteResponse && $0.to == .e }
     #expect(grants.map(\.from) == [.b, .c] && grants.allSatisfy { $0.entries.map(\.data) == [Array("2x".utf8)] })
-    try stage.win(.e, with: .b, .c)
-    #expect(stage.log(.e) == "1:N 2x 3:N")
-    #expect(stage[.e].replica.log.entry(at: 2)?.content == Stage.entry("2x").content)
+    try script.win(.e, with: .b, .c)
+    #expect(script.log(.e) == "1:N 2x 3:N")
+    #expect(script[.e].replica.log.entry(at: 2)?.content == ScriptedCluster.entry("2x").content)
   }
 
   @Test("2: a fast proposal takes an index that the leader has given to a classic one") func classicKeepsItsIndex() throws {
-    var stage = try Stage(3)
-    try stage.campaign(.b)
-    try stage.ask(.c, for: .b)
-    try stage.win(.b, with: .c)
-    try stage.lead(.b, appends: "3z")
-    try stage.append(term: 2, through: 2, to: .c)
-    try stage.acknowledge(from: .c, to: .b)
-    #expect(stage.commit(.b) == 2 && stage[.b].fastStatus.closure == nil)
-    try stage.propose("3x", to: .b, .c)
-    try stage.votes(from: .c, to: .b)
-    #expect(stage.log(.b) == "1:N 2:N 3z" && stage.slots(.b) == "")
-    try stage.append(term: 2, through: 3, to: .c)
-    #expect(stage.log(.c) == "1:N 2:N 3z" && stage.slots(.c) == "")
+    var script = try ScriptedCluster(3)
+    try script.campaign(.b)
+    try script.ask(.c, for: .b)
+    try script.win(.b, with: .c)
+    try script.lead(.b, appends: "3z")
+    try script.append(term: 2, through: 2, to: .c)
+    try script.acknowledge(from: .c, to: .b)
+    #expect(script.commit(.b) == 2 && script[.b].fastStatus.closedReason == nil)
+    try script.propose("3x", to: .b, .c)
+    try script.votes(from: .c, to: .b)
+    #expect(script.log(.b) == "1:N 2:N 3z" && script.slots(.b) == "")
+    try script.append(term: 2, through: 3, to: .c)
+    #expect(script.log(.c) == "1:N 2:N 3z" && script.slots(.c) == "")
   }
 
   @Test("3: a self-approved entry is mistaken for the leader's, because its index and term match") func notMistakenForTheLeaders() throws {
-    var stage = try Stage(3)
-    try stage.propose("2x", to: .b, .c)
-    try stage.change(.a, .addLearnerNode, .d)
-    for node in [NodeID.b, .c] { try stage.append(term: 1, through: 2, to: node, commit: 2) }
+    var script = try ScriptedCluster(3)
+    try script.propose("2x", to: .b, .c)
+    try script.change(.a, .addLearnerNode, .d)
+    for node in [NodeID.b, .c] { try script.append(term: 1, through: 2, to: node, commit: 2) }
     for position in [1, 2] {
-      #expect(stage.cluster.applied[position].map(\.kind) == [.normal, .confChange])
-      #expect(stage.cluster.nodes[position].replica.tracker.learnerNodes == [.d])
+      #expect(script.cluster.applied[position].map(\.kind) == [.normal, .confChange])
+      #expect(script.cluster.nodes[position].replica.tracker.learnerNodes == [.d])
     }
   }
 
@@ -61,89 +61,89 @@ import Testing
     #expect(disk.node.storage.lastIndex() == 3)
     try disk.writeOne()
     let stored = try disk.node.storage.entries(from: 1, to: disk.node.storage.lastIndex() + 1, sizeInBytesMax: .max)
-    #expect(stored == disk.node.replica.log.allEntries && Stage.text(stored) == "1:N Y")
-    #expect(Stage.text(disk.node.storage.slots) == "Z")
+    #expect(stored == disk.node.replica.log.allEntries && ScriptedCluster.text(stored) == "1:N Y")
+    #expect(ScriptedCluster.text(disk.node.storage.slots) == "Z")
   }
 
   @Test("5: the up-to-date check uses an index that classic appends do not maintain") func upToDateAfterClassicAppend() throws {
-    var stage = try Stage(3)
-    try stage.propose("2x", to: .a, .b, .c)
-    try stage.votes(from: .b, .c, to: .a)
-    for node in [NodeID.b, .c] { try stage.append(term: 1, through: 2, to: node, fast: 2) }
-    try stage.lead(.a, appends: "3z")
-    try stage.append(term: 1, through: 3, to: .b)
-    try stage.acknowledge(from: .b, to: .a)
-    #expect(stage.commit(.a) == 3)
-    try stage.campaign(.c)
-    try stage.ask(.b, for: .c)
-    try stage.deliver(.voteResponse, from: .b, to: .c)
-    #expect(stage.role(.c) != .leader)
+    var script = try ScriptedCluster(3)
+    try script.propose("2x", to: .a, .b, .c)
+    try script.votes(from: .b, .c, to: .a)
+    for node in [NodeID.b, .c] { try script.append(term: 1, through: 2, to: node, fast: 2) }
+    try script.lead(.a, appends: "3z")
+    try script.append(term: 1, through: 3, to: .b)
+    try script.acknowledge(from: .b, to: .a)
+    #expect(script.commit(.a) == 3)
+    try script.campaign(.c)
+    try script.ask(.b, for: .c)
+    try script.deliver(.voteResponse, from: .b, to: .c)
+    #expect(script.role(.c) != .leader)
   }
 
   @Test("6: a node votes for an entry that it does not have, or has not persisted") func votesForWhatItStores() throws {
-    var stage = try Stage(3)
-    try stage.propose("2x", to: .b)
-    try stage.propose("2y", to: .b)
-    try stage.votes(from: .b, to: .a)
-    #expect(stage[.a].fastStatus.tallies.flatMap(\.candidates).map(\.content) == [Stage.entry("2x").content])
+    var script = try ScriptedCluster(3)
+    try script.propose("2x", to: .b)
+    try script.propose("2y", to: .b)
+    try script.votes(from: .b, to: .a)
+    #expect(script[.a].fastStatus.tallies.flatMap(\.candidates).map(\.content) == [ScriptedCluster.entry("2x").content])
 
     // A crash after deciding to vote but before the write must leave neither a slot nor a vote.
-    var node = stage[.c]
-    try node.step(Message(kind: .fastProposal, to: .c, from: .client, entries: [Stage.entry("2x")], fastPath: true))
+    var node = script[.c]
+    try node.step(Message(kind: .fastProposal, to: .c, from: .client, entries: [ScriptedCluster.entry("2x")], fastPath: true))
     let ready = node.ready()
     #expect(ready.messages.contains { $0.kind == .fastVote } && ready.slotWrites.count == 1)
     #expect(node.storage.slots.isEmpty, "the slot and the vote are in one Ready, and the slot is written first")
   }
 
   @Test("7: a voter changes its vote and is counted for both values") func firstVoteIsFinal() throws {
-    var stage = try Stage(5)
-    try stage.propose("2x", to: .a, .b, .c)
-    try stage.votes(from: .b, .c, to: .a)
-    #expect(stage.log(.a) == "1:N 2x")
-    try stage.propose("2y", to: .d, .e)
+    var script = try ScriptedCluster(5)
+    try script.propose("2x", to: .a, .b, .c)
+    try script.votes(from: .b, .c, to: .a)
+    #expect(script.log(.a) == "1:N 2x")
+    try script.propose("2y", to: .d, .e)
     for voter in [NodeID.c, .d, .e] {
-      try stage.step(Message(kind: .fastVote, from: voter, term: 1, entries: [Stage.entry("2y")]), at: .a)
+      try script.step(Message(kind: .fastVote, from: voter, term: 1, entries: [ScriptedCluster.entry("2y")]), at: .a)
     }
-    let candidates = try #require(stage[.a].fastStatus.tallies.first?.candidates)
-    #expect(candidates.map(\.voters) == [[.a, .b, .c], [.d, .e]] && stage.fast(.a) == 0)
+    let candidates = try #require(script[.a].fastStatus.tallies.first?.candidates)
+    #expect(candidates.map(\.voters) == [[.a, .b, .c], [.d, .e]] && script.fast(.a) == 0)
     for voter in [NodeID.d, .e] {
-      try stage.step(Message(kind: .fastVote, from: voter, term: 1, entries: [Stage.entry("2x")]), at: .a)
+      try script.step(Message(kind: .fastVote, from: voter, term: 1, entries: [ScriptedCluster.entry("2x")]), at: .a)
     }
-    #expect(stage.fast(.a) == 0, "a node that voted for y cannot also vote for x")
+    #expect(script.fast(.a) == 0, "a node that voted for y cannot also vote for x")
   }
 
   @Test("8: truncation drops a voted entry while its tally survives") func talliesEndWithTheTerm() throws {
-    var stage = try Stage(3)
-    try stage.propose("2x", "3x", to: .a, .b)
-    try stage.votes(from: .b, to: .a)
-    #expect(stage[.a].fastStatus.tallies.map(\.index) == [2, 3] && stage.fast(.a) == 0)
-    try stage.campaign(.c)
-    try stage.ask(.b, for: .c)
-    try stage.win(.c, with: .b)
-    try stage.append(term: 2, through: 2, to: .a)
-    #expect(stage.slots(.a) == "3x")
-    try stage.campaign(.a)
-    try stage.ask(.b, for: .a)
-    try stage.win(.a, with: .b)
-    #expect(stage.log(.a) == "1:N 2x 3x 4:N")
-    try stage.votes(from: .b, to: .a)
-    #expect(stage[.a].fastStatus.tallies.isEmpty && stage.fast(.a) == 0)
+    var script = try ScriptedCluster(3)
+    try script.propose("2x", "3x", to: .a, .b)
+    try script.votes(from: .b, to: .a)
+    #expect(script[.a].fastStatus.tallies.map(\.index) == [2, 3] && script.fast(.a) == 0)
+    try script.campaign(.c)
+    try script.ask(.b, for: .c)
+    try script.win(.c, with: .b)
+    try script.append(term: 2, through: 2, to: .a)
+    #expect(script.slots(.a) == "3x")
+    try script.campaign(.a)
+    try script.ask(.b, for: .a)
+    try script.win(.a, with: .b)
+    #expect(script.log(.a) == "1:N 2x 3x 4:N")
+    try script.votes(from: .b, to: .a)
+    #expect(script[.a].fastStatus.tallies.isEmpty && script.fast(.a) == 0)
   }
 
   @Test("9: buffered proposals survive a term change or a snapshot, and are appended after newer entries") func noFlush() throws {
-    var stage = try Stage(3)
-    try stage.propose("4x", to: .c)
-    try stage.campaign(.b)
-    try stage.ask(.a, for: .b)
-    try stage.win(.b, with: .a)
-    try stage.lead(.b, appends: "3z")
-    try stage.append(term: 2, through: 3, to: .c)
-    #expect(stage.log(.c) == "1:N 2:N 3z" && stage.slots(.c) == "4x")
-    try stage.lead(.b, appends: "4z")
-    try stage.append(term: 2, through: 4, to: .c)
-    #expect(stage.log(.c) == "1:N 2:N 3z 4z" && stage.slots(.c) == "")
+    var script = try ScriptedCluster(3)
+    try script.propose("4x", to: .c)
+    try script.campaign(.b)
+    try script.ask(.a, for: .b)
+    try script.win(.b, with: .a)
+    try script.lead(.b, appends: "3z")
+    try script.append(term: 2, through: 3, to: .c)
+    #expect(script.log(.c) == "1:N 2:N 3z" && script.slots(.c) == "4x")
+    try script.lead(.b, appends: "4z")
+    try script.append(term: 2, through: 4, to: .c)
+    #expect(script.log(.c) == "1:N 2:N 3z 4z" && script.slots(.c) == "")
 
-    var other = try Stage(3)
+    var other = try ScriptedCluster(3)
     try other.propose("4x", "7x", to: .c)
     var message = Message(kind: .snapshot, from: .b, term: 2)
     message.snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 5, term: 2)
@@ -153,7 +153,7 @@ import Testing
 
   @Test("10: a lost proposal or vote is never sent again", arguments: [MessageKind.fastProposal, .fastVote])
   func lostOnce(_ kind: MessageKind) throws {
-    var cluster = try Ensemble(5)
+    var cluster = try TestCluster(5)
     try cluster[1].campaign()
     try cluster.settle()
     cluster.isLost = { $0.kind == kind }
@@ -165,7 +165,7 @@ import Testing
   }
 
   @Test("10: a 2-2-1 split is never resolved") func splitVote() throws {
-    var cluster = try Ensemble(5)
+    var cluster = try TestCluster(5)
     try cluster[1].campaign()
     try cluster.settle()
     for id in NodeID(3)...5 { try cluster[id].propose([UInt8(id.value)]) }

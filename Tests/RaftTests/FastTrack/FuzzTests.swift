@@ -42,7 +42,7 @@ import Testing
 
 /// A small cluster that runs normally while also receiving malformed messages.
 struct FuzzEpisode {
-  var ensemble: Ensemble
+  var ensemble: TestCluster
   private var peer: BrokenPeer
   private var random: SeededRandom
   private var recent: [Message] = []
@@ -57,7 +57,7 @@ struct FuzzEpisode {
     let limit = random.pick([0, 5, 100])
     let window = random.pick([1, 4, 256])
     let stepsDown = random.chance(50)
-    ensemble = try Ensemble(3, learners: 1, fast: fast) { config in
+    ensemble = try TestCluster(3, learners: 1, fast: fast) { config in
       config.asyncStorageWrites = isAsync
       config.preVote = preVote
       config.checkQuorum = checkQuorum

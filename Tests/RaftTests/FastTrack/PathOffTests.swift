@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test("Storage written with the other setting is rejected") func settingCannotChange() throws {
-    var fast = try Ensemble(1)
+    var fast = try TestCluster(1)
     try fast[1].campaign()
     try fast.settle()
     var config = Config(id: 1)
@@ -29,7 +29,7 @@ import Testing
     stripped.setHardState(state)
     #expect(throws: RaftError.self) { try RawNode(underTest: config, storage: stripped) }
 
-    var classic = try Ensemble(1, fast: false)
+    var classic = try TestCluster(1, fast: false)
     try classic[1].campaign()
     try classic.settle()
     config.enableFastPath = true
@@ -37,7 +37,7 @@ import Testing
   }
 
   @Test("An applied index beyond the commit index is rejected") func appliedBeyondCommit() throws {
-    let ensemble = try Ensemble(1, fast: false)
+    let ensemble = try TestCluster(1, fast: false)
     var config = Config(id: 1)
     config.applied = 9
     #expect(throws: RaftError.self) { try RawNode(underTest: config, storage: ensemble[1].storage) }
@@ -46,8 +46,8 @@ import Testing
 
 /// Two identical clusters. The second also receives fast-track messages, and fast-track fields in ordinary messages.
 private struct Twins {
-  private var plain: Ensemble
-  private var teased: Ensemble
+  private var plain: TestCluster
+  private var teased: TestCluster
   private var random: SeededRandom
   private var readies: [(Ready, Ready)] = []
   private(set) var decorated = 0
@@ -61,8 +61,8 @@ private struct Twins {
       $0.checkQuorum = checkQuorum
       $0.seed = $0.id.value &+ seed
     }
-    plain = try Ensemble(3, fast: false, configure: configure)
-    teased = try Ensemble(3, fast: false, configure: configure)
+    plain = try TestCluster(3, fast: false, configure: configure)
+    teased = try TestCluster(3, fast: false, configure: configure)
   }
 
   var differs: Bool { readies.contains { $0.0 != $0.1 } || teased.inFlight != plain.inFlight }
@@ -88,7 +88,7 @@ private struct Twins {
     try collect()
   }
 
-  private mutating func both(_ action: (inout Ensemble) throws -> Void) throws {
+  private mutating func both(_ action: (inout TestCluster) throws -> Void) throws {
     let first = Result { try action(&plain) }.map { true }
     let second = Result { try action(&teased) }.map { true }
     #expect((try? first.get()) == (try? second.get()))
@@ -100,15 +100,15 @@ private struct Twins {
         let pair = (plain[id].ready(), teased[id].ready())
         readies.append(pair)
         if pair.0 != pair.1 { return }
-        try carryOut(pair.0, &plain[id])
-        try carryOut(pair.1, &teased[id])
+        try processReady(pair.0, &plain[id])
+        try processReady(pair.1, &teased[id])
         plain.inFlight += pair.0.messages
         teased.inFlight += pair.1.messages
       }
     }
   }
 
-  private func carryOut(_ ready: Ready, _ node: inout RawNode<MemoryStorage>) throws {
+  private func processReady(_ ready: Ready, _ node: inout RawNode<MemoryStorage>) throws {
     try node.storage.write(ready.storageWrite)
     node.advance()
   }
@@ -167,7 +167,7 @@ private struct Twins {
       var payloads: [[[[UInt8]]]] = []
       for fast in [false, true] {
         var random = SeededRandom(seed: seed)
-        var cluster = try Ensemble(3 + Int(seed % 3), fast: fast)
+        var cluster = try TestCluster(3 + Int(seed % 3), fast: fast)
         try cluster[1].campaign()
         try cluster.settle()
         for step in 0..<40 {

@@ -37,7 +37,7 @@ struct Chaos {
     }
   }
 
-  private var stage: Stage
+  private var script: ScriptedCluster
   private var random: SeededRandom
   private let changesMembers: Bool
   private(set) var sometimes = Sometimes()
@@ -47,7 +47,7 @@ struct Chaos {
     self.changesMembers = changesMembers
     let isAsync = random.chance(30)
     let sizeMax = UInt64(random.pick([0, 1 << 20]))
-    stage = try Stage(count, learners: changesMembers ? 1 : 0) {
+    script = try ScriptedCluster(count, learners: changesMembers ? 1 : 0) {
       $0.asyncStorageWrites = isAsync
       $0.yieldsUnderContention = seed % 2 == 0
       $0.appendsEagerly = seed % 5 >= 3
@@ -56,18 +56,18 @@ struct Chaos {
       $0.mergesMessages = seed % 13 >= 7
       $0.sizePerMessageMax = sizeMax
     }
-    stage.cluster.isForgiving = true
+    script.cluster.isForgiving = true
   }
 
-  private mutating func anyNode() -> NodeID { NodeID(1 + random.below(stage.cluster.nodes.count)) }
+  private mutating func anyNode() -> NodeID { NodeID(1 + random.below(script.cluster.nodes.count)) }
 
   mutating func step() throws {
     let node = anyNode()
     switch random.below(100) {
-    case 0..<1: try stage.campaign(node)
+    case 0..<1: try script.campaign(node)
     case 1..<3: try elect(node)
-    case 3..<6: for _ in 0..<3 { stage[node].tick() }
-    case 6..<8: try stage.lead(node, appending: Array("own".utf8))
+    case 3..<6: for _ in 0..<3 { script[node].tick() }
+    case 6..<8: try script.lead(node, appending: Array("own".utf8))
     case 8..<9: try restart(node)
     case 9..<11: compact(node)
     case 11..<12: if changesMembers { try changeMembers(node) }
@@ -76,78 +76,78 @@ struct Chaos {
     case 42..<46: try round(node)
     default: try deliverSomething()
     }
-    try stage.observe()
+    try script.observe()
   }
 
   /// Runs an election in which most, but not all, of the other nodes take part.
   private mutating func elect(_ node: NodeID) throws {
-    try stage.campaign(node)
-    for voter in 1...NodeID(stage.cluster.nodes.count) where voter != node && random.chance(75) {
-      try stage.ask(voter, for: node)
-      try stage.deliver(.voteResponse, from: voter, to: node)
+    try script.campaign(node)
+    for voter in 1...NodeID(script.cluster.nodes.count) where voter != node && random.chance(75) {
+      try script.ask(voter, for: node)
+      try script.deliver(.voteResponse, from: voter, to: node)
     }
   }
 
   private mutating func proposeSomewhere(_ node: NodeID) throws {
-    let index = stage[node].replica.log.lastIndex + 1 + UInt64(random.pick([0, 0, 0, 1, 2]))
+    let index = script[node].replica.log.lastIndex + 1 + UInt64(random.pick([0, 0, 0, 1, 2]))
     let name = "\(index)\(random.pick(["x", "x", "x", "y"]))"
-    for other in 1...NodeID(stage.cluster.nodes.count) where other == node || random.chance(60) { try stage.propose(name, to: other) }
+    for other in 1...NodeID(script.cluster.nodes.count) where other == node || random.chance(60) { try script.propose(name, to: other) }
   }
 
   /// Exchanges recent messages between the leader and a random subset of the other nodes.
   private mutating func round(_ leader: NodeID) throws {
-    guard stage.role(leader) == .leader else { return }
-    for other in 1...NodeID(stage.cluster.nodes.count) where other != leader && random.chance(70) {
-      let recent = stage.sent.suffix(80)
-      for message in recent where message.from == leader && message.to == other { try? stage[other].step(message) }
-      try stage.observe()
-      for message in stage.sent.suffix(80) where message.from == other && message.to == leader { try? stage[leader].step(message) }
-      try stage.observe()
+    guard script.role(leader) == .leader else { return }
+    for other in 1...NodeID(script.cluster.nodes.count) where other != leader && random.chance(70) {
+      let recent = script.sent.suffix(80)
+      for message in recent where message.from == leader && message.to == other { try? script[other].step(message) }
+      try script.observe()
+      for message in script.sent.suffix(80) where message.from == other && message.to == leader { try? script[leader].step(message) }
+      try script.observe()
     }
   }
 
   private mutating func anyMessage() -> Message? {
-    if stage.sent.isEmpty { return nil }
-    if random.chance(15) { return random.pick(stage.sent) }
-    return stage.sent[max(0, stage.sent.count - 1 - random.below(25))]
+    if script.sent.isEmpty { return nil }
+    if random.chance(15) { return random.pick(script.sent) }
+    return script.sent[max(0, script.sent.count - 1 - random.below(25))]
   }
 
   private mutating func deliverSomething() throws {
-    guard let message = anyMessage(), message.to <= NodeID(stage.cluster.nodes.count) else { return }
-    try? stage[message.to].step(message)
+    guard let message = anyMessage(), message.to <= NodeID(script.cluster.nodes.count) else { return }
+    try? script[message.to].step(message)
   }
 
   private mutating func partOfAppend() throws {
-    let appends = stage.sent.suffix(200).filter { $0.kind == .append && $0.entries.count > 1 }
+    let appends = script.sent.suffix(200).filter { $0.kind == .append && $0.entries.count > 1 }
     guard !appends.isEmpty else { return try deliverSomething() }
     var message = random.pick(appends)
     message.entries.removeLast(1 + random.below(message.entries.count - 1))
-    try? stage[message.to].step(message)
+    try? script[message.to].step(message)
   }
 
   private mutating func restart(_ node: NodeID) throws {
     sometimes.restarts += 1
-    try stage.cluster.restart(Int(node) - 1, keepsApplied: !changesMembers && random.chance(50))
+    try script.cluster.restart(Int(node) - 1, keepsApplied: !changesMembers && random.chance(50))
   }
 
   private mutating func compact(_ node: NodeID) {
-    let index = stage[node].compactionIndexMax
-    guard index == stage[node].basicStatus.applied, stage[node].storage.hardState.commit >= index else { return }
-    let state = stage[node].replica.tracker.confState
-    guard (try? stage[node].storage.createSnapshot(at: index, confState: state, data: [])) != nil else { return }
-    try? stage[node].storage.compact(to: index)
+    let index = script[node].compactionIndexMax
+    guard index == script[node].basicStatus.applied, script[node].storage.hardState.commit >= index else { return }
+    let state = script[node].replica.tracker.confState
+    guard (try? script[node].storage.createSnapshot(at: index, confState: state, data: [])) != nil else { return }
+    try? script[node].storage.compact(to: index)
   }
 
   private mutating func changeMembers(_ node: NodeID) throws {
     let kind = random.pick([ConfChangeKind.addNode, .removeNode, .addLearnerNode])
     let member = anyNode()
-    try? stage.change(node, kind, member)
+    try? script.change(node, kind, member)
   }
 
   mutating func check() {
-    for (position, node) in stage.cluster.nodes.enumerated() {
+    for (position, node) in script.cluster.nodes.enumerated() {
       #expect(node.haltReason == nil)
-      for decision in stage.cluster.decisions[position] {
+      for decision in script.cluster.decisions[position] {
         switch decision {
         case .committedFast: sometimes.fastCommits += 1
         case .recovered: sometimes.recoveries += 1
@@ -157,7 +157,7 @@ struct Chaos {
         }
       }
     }
-    let contents = stage.committed.values.filter { !$0.isNone }
+    let contents = script.committed.values.filter { !$0.isNone }
     #expect(Set(contents).count == contents.count, "a value was committed at two indexes")
   }
 }

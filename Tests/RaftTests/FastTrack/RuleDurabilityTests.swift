@@ -12,14 +12,14 @@ import Testing
     return disk
   }
 
-  private func proposal(_ name: String) -> Message { Message(kind: .fastProposal, from: .client, entries: [Stage.entry(name)]) }
+  private func proposal(_ name: String) -> Message { Message(kind: .fastProposal, from: .client, entries: [ScriptedCluster.entry(name)]) }
 
   @Test("A vote is sent only after its slot is persisted") func voteWaits() throws {
     var disk = try follower()
     try disk.step(proposal("2x"))
     #expect(disk.node.fastStatus.slots.count == 1 && disk.sent.isEmpty)
     try disk.writeAll()
-    #expect(disk.node.storage.slots.map(\.content) == [Stage.entry("2x").content])
+    #expect(disk.node.storage.slots.map(\.content) == [ScriptedCluster.entry("2x").content])
     #expect(disk.sent.map(\.kind) == [.fastVote])
   }
 
@@ -46,7 +46,7 @@ import Testing
     try disk.writeAll()
     #expect(disk.sent.map(\.kind) == [.fastVote, .voteResponse])
     #expect(disk.sent.map(\.term) == [1, 2])
-    #expect(disk.sent.last?.entries.map(\.content) == [Stage.entry("2x").content])
+    #expect(disk.sent.last?.entries.map(\.content) == [ScriptedCluster.entry("2x").content])
   }
 
   @Test("Slots survive a restart, and their votes are resent once the leader is known") func slotsSurvive() throws {
@@ -54,7 +54,7 @@ import Testing
     try disk.step(proposal("2x"))
     try disk.writeAll()
     try disk.crash()
-    #expect(disk.node.fastStatus.slots.map(\.content) == [Stage.entry("2x").content])
+    #expect(disk.node.fastStatus.slots.map(\.content) == [ScriptedCluster.entry("2x").content])
     try disk.step(Message(kind: .heartbeat, from: 1, term: 1, commit: 1))
     try disk.writeAll()
     #expect(disk.sent.contains { $0.kind == .fastVote && $0.to == 1 && $0.index == 2 && $0.term == 1 })
@@ -64,7 +64,7 @@ import Testing
     var disk = try follower()
     try disk.step(proposal("2x"))
     try disk.writeAll()
-    var entry = Stage.entry("2y")
+    var entry = ScriptedCluster.entry("2y")
     entry.term = 1
     entry.insertedBy = .leader
     try disk.step(Message(kind: .append, from: 1, term: 1, logTerm: 1, index: 1, entries: [entry]))
@@ -73,19 +73,19 @@ import Testing
     #expect(disk.queue[0].entries.count == 1 && disk.queue[0].slotWrites == [.remove(2)])
     var crashed = disk
     try crashed.crash()
-    #expect(crashed.node.fastStatus.slots.map(\.content) == [Stage.entry("2x").content])
+    #expect(crashed.node.fastStatus.slots.map(\.content) == [ScriptedCluster.entry("2x").content])
     try disk.writeAll()
     #expect(disk.node.storage.slots.isEmpty && disk.node.storage.lastIndex() == 2)
   }
 
   @Test("truncation, append and demotion are one write, and must be synced") func demotionIsAtomic() throws {
-    var stage = try Stage(3)
-    for name in ["2z", "3z"] { try stage.lead(.a, appends: name) }
+    var script = try ScriptedCluster(3)
+    for name in ["2z", "3z"] { try script.lead(.a, appends: name) }
     let noop = Entry(term: 2, index: 2, insertedBy: .leader, content: ContentID(node: 2, incarnation: 1, sequence: 1))
     var message = Message(kind: .append, to: .a, from: .b, term: 2, logTerm: 1, index: 1, entries: [noop], fastPath: true)
     message.to = .a
-    try stage[.a].step(message)
-    let ready = stage[.a].ready()
+    try script[.a].step(message)
+    let ready = script[.a].ready()
     #expect(ready.storageWrite.entries.map(\.term) == [2])
     #expect(ready.slotWrites.count == 1 && ready.mustSync)
     guard case .insert(let kept)? = ready.slotWrites.first else {
@@ -96,9 +96,9 @@ import Testing
   }
 
   @Test("A write of only slots must be synced") func slotWritesSync() throws {
-    var stage = try Stage(3)
-    try stage[.b].step(Message(kind: .fastProposal, to: .b, from: .client, entries: [Stage.entry("2x")], fastPath: true))
-    let ready = stage[.b].ready()
+    var script = try ScriptedCluster(3)
+    try script[.b].step(Message(kind: .fastProposal, to: .b, from: .client, entries: [ScriptedCluster.entry("2x")], fastPath: true))
+    let ready = script[.b].ready()
     #expect(ready.entries.isEmpty && ready.hardState == nil && ready.slotWrites.count == 1 && ready.mustSync)
   }
 
@@ -123,9 +123,9 @@ import Testing
     try disk.writeAll()
     try disk.step(Message(kind: .appendResponse, from: 2, term: 1, index: 1))
     try disk.writeAll()
-    #expect(disk.node.fastStatus.closure == nil)
+    #expect(disk.node.fastStatus.closedReason == nil)
     for voter in [NodeID(2), 3] {
-      try disk.step(Message(kind: .fastVote, from: voter, term: 1, index: 2, entries: [Stage.entry("2x")]))
+      try disk.step(Message(kind: .fastVote, from: voter, term: 1, index: 2, entries: [ScriptedCluster.entry("2x")]))
     }
     #expect(disk.node.replica.log.lastIndex == 2 && disk.sent.contains { $0.kind == .append && $0.entries.first?.index == 2 })
     #expect(disk.node.fastStatus.fast == 0)

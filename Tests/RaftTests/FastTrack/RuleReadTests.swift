@@ -4,38 +4,38 @@ import Testing
 /// Rules R16 and R17: when reads may be served, and that the fast path setting is cluster-wide.
 @Suite("Rules R16 and R17: reads and the cluster-wide setting") struct RuleReadTests {
   /// B leads term 2 and has recovered 2x and 3x. Only 2x is classically committed.
-  private func recovering(_ option: ReadOnlyOption) throws -> Stage {
-    var stage = try Stage(3) {
+  private func recovering(_ option: ReadOnlyOption) throws -> ScriptedCluster {
+    var script = try ScriptedCluster(3) {
       $0.readOnlyOption = option
       $0.checkQuorum = option == .leaseBased
     }
-    try stage.propose("2x", "3x", to: .a, .b, .c)
-    try stage.votes(from: .b, .c, to: .a)
-    #expect(stage.fast(.a) == 3)
-    for node in [NodeID.b, .c] { for _ in 0..<10 { stage[node].tick() } }
-    try stage.observe()
-    try stage.campaign(.b)
-    try stage.ask(.c, for: .b)
-    try stage.win(.b, with: .c)
-    try stage.append(term: stage[.b].basicStatus.hardState.term, through: 2, to: .c)
-    try stage.acknowledge(from: .c, to: .b)
-    #expect(stage.commit(.b) == 2 && stage[.b].replica.log.entry(at: 2)?.term == stage[.b].basicStatus.hardState.term)
-    return stage
+    try script.propose("2x", "3x", to: .a, .b, .c)
+    try script.votes(from: .b, .c, to: .a)
+    #expect(script.fast(.a) == 3)
+    for node in [NodeID.b, .c] { for _ in 0..<10 { script[node].tick() } }
+    try script.observe()
+    try script.campaign(.b)
+    try script.ask(.c, for: .b)
+    try script.win(.b, with: .c)
+    try script.append(term: script[.b].basicStatus.hardState.term, through: 2, to: .c)
+    try script.acknowledge(from: .c, to: .b)
+    #expect(script.commit(.b) == 2 && script[.b].replica.log.entry(at: 2)?.term == script[.b].basicStatus.hardState.term)
+    return script
   }
 
   @Test("R16: a read waits for the leader's no-op, not for any entry of its term", arguments: [ReadOnlyOption.safe, .leaseBased])
   func waitsForNoop(_ option: ReadOnlyOption) throws {
-    var stage = try recovering(option)
-    stage[.b].readIndex(context: [1])
-    try stage.observe()
-    try stage.deliver(.heartbeat, from: .b, to: .c)
-    try stage.deliver(.heartbeatResponse, from: .c, to: .b)
-    #expect(stage.cluster.readStates[1].isEmpty)
-    try stage.append(term: stage[.b].basicStatus.hardState.term, through: 4, to: .c)
-    try stage.acknowledge(from: .c, to: .b)
-    try stage.deliver(.heartbeat, from: .b, to: .c)
-    try stage.deliver(.heartbeatResponse, from: .c, to: .b)
-    #expect(stage.cluster.readStates[1].map(\.index) == [4])
+    var script = try recovering(option)
+    script[.b].readIndex(context: [1])
+    try script.observe()
+    try script.deliver(.heartbeat, from: .b, to: .c)
+    try script.deliver(.heartbeatResponse, from: .c, to: .b)
+    #expect(script.cluster.readStates[1].isEmpty)
+    try script.append(term: script[.b].basicStatus.hardState.term, through: 4, to: .c)
+    try script.acknowledge(from: .c, to: .b)
+    try script.deliver(.heartbeat, from: .b, to: .c)
+    try script.deliver(.heartbeatResponse, from: .c, to: .b)
+    #expect(script.cluster.readStates[1].map(\.index) == [4])
   }
 
   @Test("R16: a single node waits for its no-op too") func singleNode() throws {
@@ -51,15 +51,15 @@ import Testing
   }
 
   @Test("R16: the read index is the higher of the two frontiers") func readsSeeFastCommits() throws {
-    var stage = try Stage(3)
-    try stage.propose("2x", to: .a, .b, .c)
-    try stage.votes(from: .b, .c, to: .a)
-    #expect(stage.fast(.a) == 2 && stage.commit(.a) == 1)
-    stage[.a].readIndex(context: [7])
-    try stage.observe()
-    try stage.deliver(.heartbeat, from: .a, to: .b)
-    try stage.deliver(.heartbeatResponse, from: .b, to: .a)
-    #expect(stage.cluster.readStates[0] == [ReadState(index: 2, requestContext: [7])])
+    var script = try ScriptedCluster(3)
+    try script.propose("2x", to: .a, .b, .c)
+    try script.votes(from: .b, .c, to: .a)
+    #expect(script.fast(.a) == 2 && script.commit(.a) == 1)
+    script[.a].readIndex(context: [7])
+    try script.observe()
+    try script.deliver(.heartbeat, from: .a, to: .b)
+    try script.deliver(.heartbeatResponse, from: .b, to: .a)
+    #expect(script.cluster.readStates[0] == [ReadState(index: 2, requestContext: [7])])
   }
 
   @Test(
@@ -69,27 +69,27 @@ import Testing
       .timeoutNow, .fastProposal, .fastVote,
     ])
   func refused(_ kind: MessageKind) throws {
-    var stage = try Stage(3)
-    let before = stage[.b].replica.hardState
+    var script = try ScriptedCluster(3)
+    let before = script[.b].replica.hardState
     var message = Message(kind: kind, to: .b, from: .c, term: 8, logTerm: 7, index: 5)
     message.snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 5, term: 7)
-    try stage[.b].step(message)
-    try stage.observe()
-    #expect(stage[.b].replica.hardState == before && stage.role(.b) == .follower && stage.slots(.b) == "")
-    #expect(stage.decisions(.b).contains { if case .messageIgnored(kind, .c, _) = $0 { true } else { false } })
+    try script[.b].step(message)
+    try script.observe()
+    #expect(script[.b].replica.hardState == before && script.role(.b) == .follower && script.slots(.b) == "")
+    #expect(script.decisions(.b).contains { if case .messageIgnored(kind, .c, _) = $0 { true } else { false } })
   }
 
   @Test("R17: suspending fast proposals affects nothing else") func liveSwitch() throws {
-    var stage = try Stage(3)
-    for node in [NodeID.a, .b, .c] { stage[node].fastProposalsSuspended = true }
-    try stage[.b].propose([1])
-    try stage.observe()
-    #expect(stage.sent.contains { $0.kind == .propose && $0.from == .b } && !stage.sent.contains { $0.kind == .fastProposal })
-    try stage.propose("2x", to: .a, .b, .c)
-    try stage.votes(from: .b, .c, to: .a)
-    #expect(stage.fast(.a) == 2)
-    try stage.campaign(.b)
-    try stage.ask(.c, for: .b)
-    #expect(stage.hints(of: .c, to: .b) == "2x")
+    var script = try ScriptedCluster(3)
+    for node in [NodeID.a, .b, .c] { script[node].fastProposalsSuspended = true }
+    try script[.b].propose([1])
+    try script.observe()
+    #expect(script.sent.contains { $0.kind == .propose && $0.from == .b } && !script.sent.contains { $0.kind == .fastProposal })
+    try script.propose("2x", to: .a, .b, .c)
+    try script.votes(from: .b, .c, to: .a)
+    #expect(script.fast(.a) == 2)
+    try script.campaign(.b)
+    try script.ask(.c, for: .b)
+    #expect(script.hints(of: .c, to: .b) == "2x")
   }
 }

@@ -2,8 +2,8 @@ import Raft
 import Testing
 
 @Suite("Avoiding stalls (E3)") struct StallAvoidanceTests {
-  private func cluster(_ configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
-    var cluster = try Ensemble(3) { config in
+  private func cluster(_ configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
+    var cluster = try TestCluster(3) { config in
       (config.appendsEagerly, config.avoidsStalls) = (true, true)
       configure(&config)
     }
@@ -13,7 +13,7 @@ import Testing
   }
 
   /// Node 3 receives no entries, and the leader has committed `count` values that it lacks, from index 3 on.
-  private func lagging(by count: UInt8, _ configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
+  private func lagging(by count: UInt8, _ configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
     var cluster = try cluster(configure)
     cluster.isLost = { $0.to == 3 && ($0.kind == .append || $0.kind == .snapshot) }
     for number in 0..<count { try cluster[1].propose([number]) }
@@ -21,13 +21,13 @@ import Testing
     return cluster
   }
 
-  private func proposeFast(_ cluster: inout Ensemble) throws -> ContentID {
+  private func proposeFast(_ cluster: inout TestCluster) throws -> ContentID {
     let receipt = try cluster[3].propose([99])
     let content: ContentID? = if case .fast(let content) = receipt { content } else { nil }
     return try #require(content)
   }
 
-  private func compact(_ cluster: inout Ensemble) throws {
+  private func compact(_ cluster: inout TestCluster) throws {
     for id in NodeID(1)...2 {
       let (index, members) = (cluster[id].compactionIndexMax, cluster[id].replica.tracker.confState)
       try cluster[id].storage.createSnapshot(at: index, confState: members, data: [])
@@ -95,10 +95,10 @@ import Testing
   }
 
   @Test("The leader fills a gap below a proposal immediately, with a voted value if there is one") func fillsGaps() throws {
-    var stage = try Stage(5) { ($0.appendsEagerly, $0.avoidsStalls) = (true, true) }
-    try stage.propose("3y", to: .b)
-    try stage.votes(from: .b, to: .a)
-    try stage.propose("4x", to: .a)
-    #expect(stage.log(.a) == "1:N 2:N 3y 4x")
+    var script = try ScriptedCluster(5) { ($0.appendsEagerly, $0.avoidsStalls) = (true, true) }
+    try script.propose("3y", to: .b)
+    try script.votes(from: .b, to: .a)
+    try script.propose("4x", to: .a)
+    #expect(script.log(.a) == "1:N 2:N 3y 4x")
   }
 }

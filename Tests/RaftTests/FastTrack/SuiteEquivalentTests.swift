@@ -3,19 +3,19 @@ import Testing
 
 /// Equivalents of the fast-track tests in other implementations.
 @Suite("Cases from other implementations' fast-track tests") struct SuiteEquivalentTests {
-  private func led(_ count: Int, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
-    var cluster = try Ensemble(count, learners: learners, configure: configure)
+  private func led(_ count: Int, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
+    var cluster = try TestCluster(count, learners: learners, configure: configure)
     try cluster[1].campaign()
     try cluster.settle()
     return cluster
   }
 
-  private func payloads(_ cluster: Ensemble, _ id: NodeID) -> [[UInt8]] {
+  private func payloads(_ cluster: TestCluster, _ id: NodeID) -> [[UInt8]] {
     cluster.applied[Int(id) - 1].filter { $0.kind == .normal && !$0.data.isEmpty }.map(\.data)
   }
 
   @Test("fast commit at bootstrap") func bootstrap() throws {
-    var cluster = try Ensemble(0)
+    var cluster = try TestCluster(0)
     for id in NodeID(1)...3 {
       var config = Config(id: id)
       config.enableFastPath = true
@@ -74,7 +74,7 @@ import Testing
   }
 
   @Test("A member with the fast path off is ignored, and does not disrupt the others") func memberWithFastPathOff() throws {
-    var cluster = try Ensemble(3) { $0.enableFastPath = $0.id != 3 }
+    var cluster = try TestCluster(3) { $0.enableFastPath = $0.id != 3 }
     try cluster[1].campaign()
     try cluster.settle()
     try cluster[2].propose([7])

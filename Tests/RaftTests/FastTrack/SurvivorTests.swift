@@ -5,41 +5,41 @@ import Testing
 /// makes no difference if all peers are correct.
 @Suite("Safety checks whose mutants survived other tests") struct SurvivorTests {
   @Test("R9: a repeated grant to the same candidate repeats its reports") func repeatedGrant() throws {
-    var stage = try Stage(4)
-    try stage.propose("2x", to: .b, .c)
-    try stage.campaign(.d)
-    try stage.ask(.b, for: .d)
-    try stage.ask(.c, for: .d)
-    let first = stage.sent.count
-    try stage.ask(.b, for: .d)
-    try stage.ask(.c, for: .d)
-    let grants = stage.sent[first...].filter { $0.kind == .voteResponse && !$0.reject }
-    #expect(grants.map { Stage.text($0.entries) } == ["2x", "2x"])
+    var script = try ScriptedCluster(4)
+    try script.propose("2x", to: .b, .c)
+    try script.campaign(.d)
+    try script.ask(.b, for: .d)
+    try script.ask(.c, for: .d)
+    let first = script.sent.count
+    try script.ask(.b, for: .d)
+    try script.ask(.c, for: .d)
+    let grants = script.sent[first...].filter { $0.kind == .voteResponse && !$0.reject }
+    #expect(grants.map { ScriptedCluster.text($0.entries) } == ["2x", "2x"])
     // The first grants are lost.
-    for grant in grants { try stage.step(grant, at: .d) }
-    #expect(stage.log(.d) == "1:N 2x 3:N")
+    for grant in grants { try script.step(grant, at: .d) }
+    #expect(script.log(.d) == "1:N 2x 3:N")
   }
 
   @Test("R7: a leader that decided against its own vote demotes the decided value after a conflict") func decidedAgainstOwnVote() throws {
-    var stage = try Stage(4)
-    try stage.propose("2x", to: .a, .b, .c, .d)
-    try stage.propose("3x", to: .b, .c)
-    try stage.propose("3y", to: .a, .d)
-    try stage.votes(from: .b, .c, to: .a)
-    #expect(stage.log(.a) == "1:N 2x 3x" && stage.fast(.a) == 3)
-    try stage.campaign(.b)
-    try stage.ask(.c, for: .b)
-    try stage.ask(.d, for: .b)
-    try stage.win(.b, with: .c, .d)
-    try stage.append(term: 2, through: 2, to: .a)
-    try stage.append(term: 2, through: 2, to: .c)
-    #expect(stage.log(.a) == "1:N 2x" && stage.slots(.a) == "3x")
-    try stage.campaign(.c)
-    try stage.ask(.a, for: .c)
-    try stage.ask(.d, for: .c)
-    #expect(stage.hints(of: .a, to: .c) == "3x" && stage.hints(of: .d, to: .c) == "3y")
-    try stage.win(.c, with: .a, .d)
-    #expect(stage.log(.c) == "1:N 2x 3x 4:N")
+    var script = try ScriptedCluster(4)
+    try script.propose("2x", to: .a, .b, .c, .d)
+    try script.propose("3x", to: .b, .c)
+    try script.propose("3y", to: .a, .d)
+    try script.votes(from: .b, .c, to: .a)
+    #expect(script.log(.a) == "1:N 2x 3x" && script.fast(.a) == 3)
+    try script.campaign(.b)
+    try script.ask(.c, for: .b)
+    try script.ask(.d, for: .b)
+    try script.win(.b, with: .c, .d)
+    try script.append(term: 2, through: 2, to: .a)
+    try script.append(term: 2, through: 2, to: .c)
+    #expect(script.log(.a) == "1:N 2x" && script.slots(.a) == "3x")
+    try script.campaign(.c)
+    try script.ask(.a, for: .c)
+    try script.ask(.d, for: .c)
+    #expect(script.hints(of: .a, to: .c) == "3x" && script.hints(of: .d, to: .c) == "3y")
+    try script.win(.c, with: .a, .d)
+    #expect(script.log(.c) == "1:N 2x 3x 4:N")
   }
 
   @Test("R14.2: a new leader stays off the fast track until an inherited configuration change is applied") func inheritedConfChange() throws
@@ -59,7 +59,7 @@ import Testing
     for voter: NodeID in [3, 4] { try disk.step(Message(kind: .appendResponse, from: voter, term: 2, index: 3)) }
     try disk.writeAll()
     #expect(disk.node.basicStatus.softState.role == .leader && disk.node.basicStatus.hardState.commit == 3)
-    #expect(disk.node.fastStatus.closure == .confChangePending(2))
+    #expect(disk.node.fastStatus.closedReason == .confChangePending(2))
   }
 
   @Test("R11: completing an older term's write does not mark its replacement as stable") func olderWrite() throws {
@@ -78,12 +78,12 @@ import Testing
   }
 
   @Test("R15: both frontiers are capped at the last index that an append shows to match, even if the log is longer") func clamp() throws {
-    var stage = try Stage(3)
-    try stage.lead(.a, appends: "2x")
-    try stage.deliver(.append, from: .a, to: .b)
-    #expect(stage.log(.b) == "1:N 2x")
+    var script = try ScriptedCluster(3)
+    try script.lead(.a, appends: "2x")
+    try script.deliver(.append, from: .a, to: .b)
+    #expect(script.log(.b) == "1:N 2x")
     // A correct leader never sends this: its log would extend beyond the append, and its next entry would be from its own term.
-    try stage.step(Message(kind: .append, from: .c, term: 2, logTerm: 1, index: 1, commit: 2, fastCommit: 2), at: .b)
-    #expect(stage.commit(.b) == 1 && stage.fast(.b) <= 1)
+    try script.step(Message(kind: .append, from: .c, term: 2, logTerm: 1, index: 1, commit: 2, fastCommit: 2), at: .b)
+    #expect(script.commit(.b) == 1 && script.fast(.b) <= 1)
   }
 }

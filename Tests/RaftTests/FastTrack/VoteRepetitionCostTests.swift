@@ -4,8 +4,8 @@ import Testing
 /// L4: vote repetition is bounded by `Config.fastVoteRepeatsMax`. Its cost does not depend on the window size, yet it still recovers every
 /// lost vote.
 @Suite("Rule L4: the cost and benefit of repeated votes") struct VoteRepetitionCostTests {
-  private func cluster(_ count: Int, window: Int, configure: (inout Config) -> Void = { _ in }) throws -> Ensemble {
-    var cluster = try Ensemble(count) {
+  private func cluster(_ count: Int, window: Int, configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
+    var cluster = try TestCluster(count) {
       $0.recordsDecisions = false
       $0.fastWindow = UInt64(window)
       $0.fastProposalsMax = window
@@ -47,10 +47,10 @@ import Testing
   }
 
   @Test("L4: a vote carries the lowest slots, followed by the slot that it is for") func shape() throws {
-    var stage = try Stage(3) { $0.fastVoteRepeatsMax = 2 }
-    for name in ["2x", "3x", "4x", "5x", "6x"] { try stage.propose(name, to: .b) }
-    try stage.propose("5x", "6x", to: .b)  // Duplicates, delivered one at a time.
-    let votes = stage.sent.filter { $0.kind == .fastVote && $0.from == .b }.map { Stage.text($0.entries) }
+    var script = try ScriptedCluster(3) { $0.fastVoteRepeatsMax = 2 }
+    for name in ["2x", "3x", "4x", "5x", "6x"] { try script.propose(name, to: .b) }
+    try script.propose("5x", "6x", to: .b)  // Duplicates, delivered one at a time.
+    let votes = script.sent.filter { $0.kind == .fastVote && $0.from == .b }.map { ScriptedCluster.text($0.entries) }
     #expect(votes == ["2x", "2x 3x", "2x 3x 4x", "2x 3x 5x", "2x 3x 6x", "2x 3x 5x", "2x 3x 6x"])
   }
 

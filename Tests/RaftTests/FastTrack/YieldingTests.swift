@@ -2,15 +2,15 @@ import Raft
 import Testing
 
 @Suite("Yielding under contention") struct YieldingTests {
-  private func cluster(_ count: Int = 5) throws -> Ensemble {
-    var cluster = try Ensemble(count) { $0.yieldsUnderContention = true }
+  private func cluster(_ count: Int = 5) throws -> TestCluster {
+    var cluster = try TestCluster(count) { $0.yieldsUnderContention = true }
     try cluster[1].campaign()
     try cluster.settle()
     return cluster
   }
 
   /// The track that each of a node's proposals took, in order: `c` for classic and `f` for fast.
-  private func tracks(_ cluster: Ensemble, _ id: NodeID) -> String {
+  private func tracks(_ cluster: TestCluster, _ id: NodeID) -> String {
     cluster.decisions[Int(id) - 1].compactMap { decision in
       switch decision {
       case .classicProposed: "c"

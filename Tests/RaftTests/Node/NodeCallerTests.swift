@@ -8,7 +8,7 @@ import Testing
     return config
   }
 
-  private func carryOut(_ ready: Ready, _ node: Node<MemoryStorage>) async throws {
+  private func processReady(_ ready: Ready, _ node: Node<MemoryStorage>) async throws {
     try await node.persist(ready)
     for entry in ready.committedEntries {
       if let change = try entry.confChange() { try await node.applyConfChange(change) }
@@ -20,9 +20,9 @@ import Testing
   private func leader() async throws -> Node<MemoryStorage> {
     let node = try Node.start(config: config(), storage: MemoryStorage(), peers: [Peer(id: 1)])
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     try await node.campaign()
-    while await node.basicStatus.applied < 2 { try await carryOut(try #require(try await readies.next()), node) }
+    while await node.basicStatus.applied < 2 { try await processReady(try #require(try await readies.next()), node) }
     return node
   }
 
@@ -38,7 +38,7 @@ import Testing
     try await node.propose([0])
     let first = try #require(try await readies.next())
     for payload in 1...100 { try await node.propose([UInt8(payload)]) }
-    try await carryOut(first, node)
+    try await processReady(first, node)
     let second = try #require(try await readies.next())
     #expect(second.entries.map(\.data) == (1...100).map { [UInt8($0)] })
     #expect(second.committedEntries.map(\.data) == [[0]])
@@ -48,7 +48,7 @@ import Testing
   func cancelledAmongOthers() async throws {
     let node = try Node.start(config: config(), storage: MemoryStorage(), peers: [Peer(id: 1)])
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     var proposals: [Task<Void, any Error>] = []
     for payload in UInt8(1)...5 {
       proposals.append(Task { try await node.propose([payload]) })
@@ -63,7 +63,7 @@ import Testing
     while applied.count < 3 {
       let ready = try #require(try await readies.next())
       applied += ready.committedEntries.map(\.data).filter { $0.count == 1 }
-      try await carryOut(ready, node)
+      try await processReady(ready, node)
     }
     #expect(applied == [[1], [3], [5]])
   }
@@ -84,7 +84,7 @@ import Testing
     let (ready, next) = try await consumer.value
     #expect(ready?.entries.map(\.data) == [[7]])
     #expect(next == nil)
-    try await carryOut(try #require(ready), node)
+    try await processReady(try #require(ready), node)
     var readies = node.readies.makeAsyncIterator()
     #expect(try await readies.next()?.committedEntries.map(\.data) == [[7]])
   }
@@ -103,11 +103,11 @@ import Testing
     #expect(await again.storage.lastIndex() == 3)
     var later = again.readies.makeAsyncIterator()
     // The membership is in the log, so it is applied again after the restart.
-    try await carryOut(try #require(try await later.next()), again)
+    try await processReady(try #require(try await later.next()), again)
     try await again.campaign()
     while true {
       let ready = try #require(try await later.next())
-      try await carryOut(ready, again)
+      try await processReady(ready, again)
       if ready.committedEntries.contains(where: { $0.data == [7] }) { break }
     }
   }
@@ -143,7 +143,7 @@ import Testing
   func incarnations() async throws {
     let node = try Node.start(config: config { $0.enableFastPath = true }, storage: MemoryStorage(), peers: [Peer(id: 1)])
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     #expect(await node.storage.hardState.incarnation == 1)
     await node.stop()
     let again = try Node.restart(config: config { $0.enableFastPath = true }, storage: await node.storage)

@@ -119,19 +119,19 @@ import Testing
   }
 }
 
-@Suite("Tracking the outcomes of proposals") struct ProposalFollowerTests {
+@Suite("Tracking the outcomes of proposals") struct ProposalTrackerTests {
   private static func ready(_ entries: Entry...) -> Ready {
     var ready = Ready()
     ready.committedEntries = entries
     return ready
   }
 
-  private func outcomes(_ follower: inout ProposalFollower, _ ready: Ready) -> [String] {
+  private func outcomes(_ follower: inout ProposalTracker, _ ready: Ready) -> [String] {
     follower.outcomes(in: ready).map { "\($0.0) \($0.1)" }
   }
 
   @Test("A fast proposal is tracked by content ID, whichever index it ends up at") func fast() {
-    var follower = ProposalFollower()
+    var follower = ProposalTracker()
     let content = ContentID(node: 1, incarnation: 1, sequence: 4)
     _ = follower.follow(.fast(content), payload: [7])
     var ready = Ready()
@@ -143,7 +143,7 @@ import Testing
   }
 
   @Test("An appended proposal is tracked by index and term, or by content ID") func appended() {
-    var follower = ProposalFollower()
+    var follower = ProposalTracker()
     _ = follower.follow(.appended(index: 5, term: 2, content: .none), payload: [1])
     _ = follower.follow(.appended(index: 5, term: 4, content: .none), payload: [2])
     #expect(outcomes(&follower, Self.ready(Entry(term: 2, index: 5, data: [1]))) == ["1 committed(5)", "2 lost"])
@@ -154,7 +154,7 @@ import Testing
   }
 
   @Test("A forwarded proposal is tracked by payload, and equal payloads complete in order") func forwarded() {
-    var follower = ProposalFollower()
+    var follower = ProposalTracker()
     for _ in 0..<2 { _ = follower.follow(.forwarded(leader: 2), payload: [1]) }
     #expect(outcomes(&follower, Self.ready(Entry(term: 2, index: 5, data: [9]), Entry(term: 2, index: 6, data: [1]))) == ["1 committed(6)"])
     var ready = Ready()

@@ -13,7 +13,7 @@ import Testing
   }
 
   /// Persists a `Ready`, applies its configuration changes, and advances.
-  private func carryOut(_ ready: Ready, _ node: Node<MemoryStorage>) async throws {
+  private func processReady(_ ready: Ready, _ node: Node<MemoryStorage>) async throws {
     try await node.persist(ready)
     for entry in ready.committedEntries {
       if let change = try entry.confChange() { try await node.applyConfChange(change) }
@@ -24,7 +24,7 @@ import Testing
   /// Processes `Ready`s until the payload is committed.
   private func apply(until payload: [UInt8], _ node: Node<MemoryStorage>) async throws {
     for try await ready in node.readies {
-      try await carryOut(ready, node)
+      try await processReady(ready, node)
       if ready.committedEntries.contains(where: { $0.data == payload }) { return }
     }
     Issue.record("the Ready stream ended before \(payload) was applied")
@@ -42,9 +42,9 @@ import Testing
     let first = try #require(try await readies.next())
     #expect(first.committedEntries.map(\.kind) == [.confChange])
     #expect(first.hardState == HardState(term: 1, commit: 1))
-    try await carryOut(first, node)
+    try await processReady(first, node)
     try await node.campaign()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     #expect(await node.basicStatus.softState == SoftState(leader: 1, role: .leader))
     try await node.propose([7])
     try await apply(until: [7], node)
@@ -55,9 +55,9 @@ import Testing
   func restart() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     try await node.campaign()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     try await node.propose([7])
     try await apply(until: [7], node)
     await node.stop()
@@ -82,7 +82,7 @@ import Testing
   func proposalWaits() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     let first = Task { try await node.propose([1]) }
     await wait { await node.waitingProposalCount == 1 }
     let second = Task { try await node.propose(batch: [[2], [3]]) }
@@ -90,14 +90,14 @@ import Testing
     try await node.campaign()
     #expect(await node.waitingProposalCount == 2)
     // The node becomes leader once its own vote is durable.
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     _ = try await first.value
     _ = try await second.value
     var applied: [[UInt8]] = []
     while applied.count < 3 {
       let ready = try #require(try await readies.next())
       applied += ready.committedEntries.map(\.data).filter { !$0.isEmpty }
-      try await carryOut(ready, node)
+      try await processReady(ready, node)
     }
     #expect(applied == [[1], [2], [3]])
   }
@@ -117,11 +117,11 @@ import Testing
     late.cancel()
     await #expect(throws: CancellationError.self) { try await late.value }
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     try await node.campaign()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     #expect(await node.storage.lastIndex() == 1)
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     // Only the configuration change and the no-op were appended, not the proposals.
     #expect(await node.storage.lastIndex() == 2)
   }
@@ -130,7 +130,7 @@ import Testing
   func oneReadyAtATime() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     try await node.campaign()
     let ready = try #require(try await readies.next())
     try await node.persist(ready)
@@ -152,7 +152,7 @@ import Testing
     let node = try single()
     await node.advance()
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     await node.advance()
     #expect(await node.basicStatus.applied == 1)
   }
@@ -163,7 +163,7 @@ import Testing
     let storage = MemoryStorage(snapshot: voter, hardState: HardState(term: 1, commit: 1))
     let node = try Node.restart(config: config { $0.asyncStorageWrites = true }, storage: storage)
     var readies = node.readies.makeAsyncIterator()
-    func carryOut(_ messages: [Message]) async throws {
+    func processReady(_ messages: [Message]) async throws {
       for message in messages {
         if message.to == .localAppendThread { try await node.persist(message) }
         for response in message.responses { try await node.step(response) }
@@ -174,11 +174,11 @@ import Testing
     try await node.campaign()
     let second = try #require(try await readies.next())
     #expect(second.messages.map(\.term) == [3])
-    try await carryOut(first.messages)
+    try await processReady(first.messages)
     #expect(await node.basicStatus.softState.role == .candidate)
-    try await carryOut(second.messages)
+    try await processReady(second.messages)
     #expect(await node.basicStatus.softState.role == .leader)
-    while await node.basicStatus.applied < 2 { try await carryOut(try #require(try await readies.next()).messages) }
+    while await node.basicStatus.applied < 2 { try await processReady(try #require(try await readies.next()).messages) }
     #expect(await node.storage.hardState.vote == 1)
   }
 
@@ -186,7 +186,7 @@ import Testing
   func stop() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     let consumer = Task {
       for try await _ in node.readies { Issue.record("unexpected Ready") }
     }
@@ -210,7 +210,7 @@ import Testing
   func consumerCancelled() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     let consumer = Task {
       for try await _ in node.readies { Issue.record("unexpected Ready") }
     }
@@ -245,9 +245,9 @@ import Testing
       try await node.step(Message(kind: .propose, to: 1, from: 1, entries: [Entry(data: [9])]))
     }
     var readies = node.readies.makeAsyncIterator()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     try await node.campaign()
-    try await carryOut(try #require(try await readies.next()), node)
+    try await processReady(try #require(try await readies.next()), node)
     try await node.propose([1, 2])
     await #expect(throws: RaftError.proposalDropped(.uncommittedTailFull(sizeInBytesMax: 1))) { try await node.propose([3]) }
   }

@@ -19,7 +19,7 @@ import Testing
   }
 
   /// The distinct kinds among the reported flaws.
-  private func kinds(_ flaws: [StorageFlaw]) -> Set<StorageFlaw.Kind> { Set(flaws.map(\.kind)) }
+  private func kinds(_ flaws: [ConformanceFailure]) -> Set<ConformanceFailure.Kind> { Set(flaws.map(\.kind)) }
 
   @Test("It accepts correct storages") func sound() throws {
     #expect(try StorageConformance.flaws(of: SoundStorage.self).isEmpty)

@@ -11,12 +11,12 @@ import Testing
     "RawNode<MemoryStorage>", "Replica", "RaftLog", "FastProposer", "ProgressTracker", "SelfApprovedSlots",
   ]
 
-  @Test("By macro steps and by single messages, with slow disks and applications", arguments: [Grain.macroSteps, .singleMessages])
-  func fields(grain: Grain) throws {
+  @Test("By macro steps and by single messages, with slow disks and applications", arguments: [Granularity.macroSteps, .singleMessages])
+  func fields(granularity: Granularity) throws {
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 4, termMax: 2, valuesPerIndex: 2, crashesMax: 1, compactionsMax: 1)
     bounds.hasSlowDisks = true
     bounds.hasSlowApplication = true
-    var explorer = Explorer(bounds: bounds, grain: grain)
+    var explorer = Explorer(bounds: bounds, granularity: granularity)
     explorer.explore(states: 300)
     let nodes = explorer.nodeStates
     let samples = stride(from: 0, to: nodes.count, by: max(nodes.count / 40, 1)).map { nodes[$0] }

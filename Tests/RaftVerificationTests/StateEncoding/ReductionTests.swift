@@ -17,7 +17,7 @@ import Testing
     (bounds.isClassic, bounds.hasSlowDisks, bounds.keepsFingerprints) = (mode == .classic, mode == .slowDisks, true)
     let prefix = try #require(ScheduleStep.schedule(mode == .laterLeader ? "P(S1,2y)\nP(S2,2x)\nS3 campaigns\nS2→S3" : ""))
     var reduced = Explorer(bounds: bounds, prefix: prefix)
-    bounds.tellsEncodingsApart = true
+    bounds.distinguishesEncodings = true
     var whole = Explorer(bounds: bounds, prefix: prefix)
     reduced.explore(states: .max)
     whole.explore(states: .max)

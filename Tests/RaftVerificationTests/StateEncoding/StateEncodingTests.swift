@@ -42,7 +42,7 @@ struct StateEncodingTests {
   /// A `ContentionDetector` with forwarded proposals outstanding, which is rare between events.
   private static var passedProposals: ContentionDetector {
     var watch = ContentionDetector()
-    watch.pass(2)
+    watch.noteForwarded(2)
     return watch
   }
 

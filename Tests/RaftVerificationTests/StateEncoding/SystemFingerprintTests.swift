@@ -7,20 +7,20 @@ import Testing
 /// representation.
 @Suite("A cluster's search fingerprint covers every field") struct SystemFingerprintTests {
   private static let always = [
-    "crashes": spent, "compactions": spent,
+    "crashes": budgetUsed, "compactions": budgetUsed,
     "introduced": "values that nobody holds are all alike",
     "ledTerms": "by macro steps a term has one candidate; by single messages it has a log from its election until every node has left it",
     "asleep": "tells of the way here",
   ]
 
-  private static let reasons: [Grain: [String: String]] = [
+  private static let reasons: [Granularity: [String: String]] = [
     .macroSteps: ["requests": "a request tells of its candidate's log; those of earlier lives are among the messages in flight"],
     .singleMessages: [
       "requests": unused, "commits": unused, "fasts": unused, "origins": unused, "electing": unused, "grants": unused, "votes": unused,
     ],
   ]
 
-  private static let spent = "kept beside the fingerprint: with fewer, a state is looked into again"
+  private static let budgetUsed = "kept beside the fingerprint: with fewer, a state is looked into again"
   private static let unused = "only macro steps read it; here the messages themselves are in flight"
 
   /// Returns the fields that never affect the fingerprint, whichever sample value they are set to.
@@ -38,13 +38,13 @@ import Testing
     return Set(fields.map(\.name))
   }
 
-  @Test(arguments: [Grain.macroSteps, .singleMessages]) func fields(grain: Grain) throws {
+  @Test(arguments: [Granularity.macroSteps, .singleMessages]) func fields(granularity: Granularity) throws {
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 5, termMax: 3, valuesPerIndex: 2, crashesMax: 2, compactionsMax: 1)
     // Votes from older terms are only stored with this mutant.
     let mutants = Mutant.all.filter { [$0].broken == [.votesOfOlderTermsCount] }
-    let withOldVotes = try unnoticed(by: Explorer(bounds: bounds, mutants: mutants, grain: grain))
+    let withOldVotes = try unnoticed(by: Explorer(bounds: bounds, mutants: mutants, granularity: granularity))
     bounds.hasSlowDisks = true
-    let excepted = Set(Self.always.keys).union(try #require(Self.reasons[grain]).keys)
-    #expect(try unnoticed(by: Explorer(bounds: bounds, grain: grain)).intersection(withOldVotes) == excepted)
+    let excepted = Set(Self.always.keys).union(try #require(Self.reasons[granularity]).keys)
+    #expect(try unnoticed(by: Explorer(bounds: bounds, granularity: granularity)).intersection(withOldVotes) == excepted)
   }
 }

@@ -14,7 +14,7 @@ import Testing
     if settings.preVote || settings.checkQuorum || settings.hasSlowDisks { return nil }
     schedule.run(eventCount: 250)
     var run = Run(settings: settings)
-    for input in schedule.inputs { run.act(input) }
+    for input in schedule.inputs { run.apply(input) }
     let count = settings.nodeCount
     let orders = [
       "campaign 1", "learner \(count + 1)", "compact 1", "add \(count + 2)", "remove 2", "propose \(count + 1) late", "crash 3",
@@ -139,7 +139,7 @@ import Testing
   }
 
   @Test("A run that diverges with bootstrapped members is reported, but its commands can still be traced")
-  func otherCourse() throws {
+  func diverged() throws {
     let text = "cluster nodes=3 classic message=0\ncampaign 1\nsettle\nadd 4\nsettle\npropose 4 a\nsettle\n"
     let scenario = try Scenario.parse(text, file: "f")
     var runner = ScenarioRunner(scenario: scenario, file: "f")

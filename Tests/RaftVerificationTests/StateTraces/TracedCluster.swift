@@ -17,7 +17,7 @@ struct TracedCluster {
         try nodes[nodes.count - 1].bootstrap(peers: (1...NodeID(self.members)).map { Peer(id: $0) })
       }
     }
-    for position in nodes.indices { try carryOut(position) }
+    for position in nodes.indices { try processReady(position) }
   }
 
   private static func config(_ id: NodeID) -> Config {
@@ -29,10 +29,10 @@ struct TracedCluster {
   /// Calls `body` on a node and then processes its `Ready`s.
   mutating func at(_ id: NodeID, _ body: (inout RawNode<MemoryStorage>) throws -> Void) throws {
     try body(&nodes[Int(id) - 1])
-    try carryOut(Int(id) - 1)
+    try processReady(Int(id) - 1)
   }
 
-  private mutating func carryOut(_ position: Int) throws {
+  private mutating func processReady(_ position: Int) throws {
     while nodes[position].hasReady() {
       let ready = nodes[position].ready()
       try nodes[position].storage.write(ready.storageWrite)
@@ -67,7 +67,7 @@ struct TracedCluster {
   mutating func restart(_ id: NodeID) throws {
     let disk = nodes[Int(id) - 1].storage
     nodes[Int(id) - 1] = try RawNode(config: Self.config(id), storage: disk, traceLogger: recorder, broken: [])
-    try carryOut(Int(id) - 1)
+    try processReady(Int(id) - 1)
   }
 
   /// The names of a node's events, in order.

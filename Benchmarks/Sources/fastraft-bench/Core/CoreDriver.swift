@@ -59,9 +59,9 @@ struct CoreDriver<Store: MeasuredStorage> {
       for message in inbox.indices { try nodes[position].step(inbox[message]) }
       if !inbox.isEmpty { inbox.removeAll(keepingCapacity: true) }
       swap(&inbox, &inboxes[position])
-      try results.carryOut(&nodes[position], position)
+      try results.processReady(&nodes[position], position)
       try refill(&nodes[position], position)
-      try results.carryOut(&nodes[position], position)
+      try results.processReady(&nodes[position], position)
     }
     swap(&inboxes, &results.outboxes)
   }

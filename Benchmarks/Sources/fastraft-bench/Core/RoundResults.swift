@@ -15,7 +15,7 @@ struct RoundResults {
   }
 
   /// Runs one turn of a node, handling each `Ready` until there are none left.
-  mutating func carryOut<Store: MeasuredStorage>(_ node: inout RawNode<Store>, _ position: Int) throws {
+  mutating func processReady<Store: MeasuredStorage>(_ node: inout RawNode<Store>, _ position: Int) throws {
     traffic?.beginTurn()
     while node.hasReady() {
       let ready = node.ready()

@@ -6,10 +6,10 @@ enum ParentInput {
   /// Executes the fault commands that arrive. At the end of the input, the process shuts down, so nodes do not outlive their supervisor.
   ///
   /// - Parameter awaitingInitialFaults: whether to block until an empty line, so that existing faults apply before the node sends.
-  static func follow(awaitingInitialFaults: Bool = false, _ execute: @escaping @Sendable (ClusterOrder) -> Void = { _ in }) {
-    while awaitingInitialFaults, let order = nextLine().flatMap(ClusterOrder.init) { execute(order) }
+  static func follow(awaitingInitialFaults: Bool = false, _ execute: @escaping @Sendable (FaultCommand) -> Void = { _ in }) {
+    while awaitingInitialFaults, let order = nextLine().flatMap(FaultCommand.init) { execute(order) }
     Thread.detachNewThread {
-      while let line = nextLine() { ClusterOrder(line).map(execute) }
+      while let line = nextLine() { FaultCommand(line).map(execute) }
       kill(getpid(), SIGTERM)
     }
   }

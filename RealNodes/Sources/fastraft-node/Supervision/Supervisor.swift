@@ -19,7 +19,7 @@ actor Supervisor {
   private var processes: [NodeID: NodeProcess] = [:]
   private var restarted: Set<NodeID> = []
   /// The network faults, which survive a restart.
-  private var links: [ClusterOrder.Direction: LinkFaults] = [:]
+  private var links: [FaultCommand.Direction: LinkFaults] = [:]
   private let events = AsyncStream.makeStream(of: Event.self)
 
   init(nodeCount: Int, port: Int, directory: String, options: [String], faults: FaultAPI?) {
@@ -93,7 +93,7 @@ actor Supervisor {
     }
     if processes.updateValue(process, forKey: node) != nil { restarted.insert(node) }
     for (link, faults) in links where link.from == node {
-      for change in faults.changes { try process.send(line: "\(ClusterOrder.links([link], change))") }
+      for change in faults.changes { try process.send(line: "\(FaultCommand.links([link], change))") }
     }
     try process.send(line: "")
   }
@@ -116,7 +116,7 @@ extension Supervisor {
     }
   }
 
-  private func execute(_ order: ClusterOrder) throws {
+  private func execute(_ order: FaultCommand) throws {
     switch order {
     case .node(let node, let act): return try execute(act, at: node)
     case .links(let directions, let change):
@@ -127,7 +127,7 @@ extension Supervisor {
     for process in processes.values { try process.send(line: "\(order)") }
   }
 
-  private func execute(_ act: ClusterOrder.Act, at node: NodeID) throws {
+  private func execute(_ act: FaultCommand.Act, at node: NodeID) throws {
     guard let process = processes[node], process.isRunning else {
       if act == .restart { return try start(node) }
       throw NodeError("node \(node) is down; restart \(node) starts it")
@@ -142,7 +142,7 @@ extension Supervisor {
     case (.restart, false), (.resume, false): throw NodeError("node \(node) runs already")
     case (_, false):
       if act == .fail { process.isStoppedOnPurpose = true }
-      try process.send(line: "\(ClusterOrder.node(node, act))")
+      try process.send(line: "\(FaultCommand.node(node, act))")
     }
   }
 }

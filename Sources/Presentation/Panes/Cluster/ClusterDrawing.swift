@@ -6,7 +6,7 @@ import TerminalUI
 struct ClusterDrawing {
   let view: ClusterView
   var selectedNode: NodeID?
-  var travel: Travel?
+  var travel: MessagePosition?
   var highlights: Set<Highlight> = []
 
   /// With more messages than this, a broadcast gets one label instead of one per receiver.

@@ -4,12 +4,12 @@ import TerminalUI
 /// The cluster as it is now. It takes clicks, but never the focus.
 struct ClusterPane: Component, Hashable {
   static let place: String = "the cluster"
-  static let sees: Scene.Aspects = [.node, .travel]
-  static let allOffers: [KeyOffer] = []
+  static let sees: RenderContext.Aspects = [.node, .travel]
+  static let allKeyHints: [KeyHintSpec] = []
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? { nil }
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
 
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     switch target {
     case .node(let node): [.select(node)]
     case .message(let number): [.selectMessage(number)]
@@ -17,8 +17,9 @@ struct ClusterPane: Component, Hashable {
     }
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    ClusterDrawing(view: scene.cluster, selectedNode: scene.selectedNode, travel: scene.travel, highlights: scene.highlights).drawPane(
-      in: rect, on: &canvas)
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    ClusterDrawing(view: context.cluster, selectedNode: context.selectedNode, travel: context.travel, highlights: context.highlights)
+      .drawPane(
+        in: rect, on: &canvas)
   }
 }

@@ -7,27 +7,27 @@ import TerminalUI
 /// Each node's log. It is never hidden.
 struct LogsPane: Component, Hashable {
   static let place: String = "the logs"
-  static let sees: Scene.Aspects = .node
-  static let allOffers: [KeyOffer] = [KeyOffer(.olderIndexes, .newerIndexes, label: "indexes", place: .help).asInTable]
+  static let sees: RenderContext.Aspects = .node
+  static let allKeyHints: [KeyHintSpec] = [KeyHintSpec(.olderIndexes, .newerIndexes, label: "indexes", place: .help).asInTable]
 
   /// The last index that is shown. Nil follows the end of the logs.
   private var lastShown: LogIndex?
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     guard press.action == .olderIndexes || press.action == .newerIndexes else { return nil }
-    let last: LogIndex = scene.trace?.view.lastIndex ?? scene.run.indexLast
+    let last: LogIndex = context.trace?.view.lastIndex ?? context.run.indexLast
     let target: Int = max(Int(lastShown ?? last) + (press.count ?? 1) * (press.action == .olderIndexes ? -1 : 1), 1)
     lastShown = target >= Int(last) ? nil : LogIndex(target)
     return []
   }
 
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     switch target {
     // Pointing at the answer to a lesson's question must not take the focus from the lesson.
-    case .node(let node) where scene.isQuestionOpen, .cell(let node, _) where scene.isQuestionOpen: [.select(node)]
+    case .node(let node) where context.isQuestionOpen, .cell(let node, _) where context.isQuestionOpen: [.select(node)]
     case .node(let node): [.select(node), .focus(.logs)]
     case .cell(let node, let index):
-      [.select(node), .focus(.logs), .say(Notice(text: Self.describe(node, index, in: scene.cluster), kind: .information))]
+      [.select(node), .focus(.logs), .showNotice(Notice(text: Self.describe(node, index, in: context.cluster), kind: .information))]
     default: []
     }
   }
@@ -42,9 +42,9 @@ struct LogsPane: Component, Hashable {
     return (last > count ? last - count + 1 : 1)...last
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    LogsDrawing(view: scene.cluster, selectedNode: scene.selectedNode, isFocused: scene.isFocused, highlights: scene.highlights)
-      .drawPane(in: rect, hasFrame: scene.layout?[.cluster].isEmpty == false, on: &canvas)
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    LogsDrawing(view: context.cluster, selectedNode: context.selectedNode, isFocused: context.isFocused, highlights: context.highlights)
+      .drawPane(in: rect, hasFrame: context.layout?[.cluster].isEmpty == false, on: &canvas)
   }
 
   /// One sentence about a cell.

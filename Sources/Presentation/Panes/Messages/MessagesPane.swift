@@ -8,18 +8,18 @@ import TerminalUI
 /// The sequence diagram. While it has the focus, the selected message's row is unfolded and keys act on that message.
 struct MessagesPane: Component, Hashable {
   static let place: String = "the messages"
-  private static let messageOffers: [KeyOffer] = [
-    KeyOffer(.deliver, label: "deliver"), KeyOffer(.drop, label: "drop"), KeyOffer(.duplicate, label: "duplicate"),
-    KeyOffer(.hold, label: "hold"), KeyOffer.rows("select"), KeyOffer(.reorder, label: "last", place: .help),
-    KeyOffer(.delay, label: "delay", place: .help),
+  private static let messageKeyHints: [KeyHintSpec] = [
+    KeyHintSpec(.deliver, label: "deliver"), KeyHintSpec(.drop, label: "drop"), KeyHintSpec(.duplicate, label: "duplicate"),
+    KeyHintSpec(.hold, label: "hold"), KeyHintSpec.rows("select"), KeyHintSpec(.reorder, label: "last", place: .help),
+    KeyHintSpec(.delay, label: "delay", place: .help),
   ]
-  private static let viewOffers: [KeyOffer] = [
-    KeyOffer(.cause, label: "cause", place: .help), KeyOffer(.enlarge, label: "enlarge", place: .help),
-    KeyOffer(.changeLook, label: "unfold all"), KeyOffer(.zoomOut, .zoomIn, label: "zoom", place: .help),
+  private static let viewKeyHints: [KeyHintSpec] = [
+    KeyHintSpec(.cause, label: "cause", place: .help), KeyHintSpec(.enlarge, label: "enlarge", place: .help),
+    KeyHintSpec(.changeLook, label: "unfold all"), KeyHintSpec(.zoomOut, .zoomIn, label: "zoom", place: .help),
   ]
-  static let allOffers: [KeyOffer] =
-    (messageOffers + viewOffers).map(\.asInTable) + [
-      KeyOffer(.olderIndexes, .newerIndexes, label: "Go back or forward by a page.", place: .help)
+  static let allKeyHints: [KeyHintSpec] =
+    (messageKeyHints + viewKeyHints).map(\.asInTable) + [
+      KeyHintSpec(.olderIndexes, .newerIndexes, label: "Go back or forward by a page.", place: .help)
     ]
   private static let delayStepMicroseconds: UInt64 = 10_000
   private static let pageEventCount: Int = 20
@@ -33,11 +33,11 @@ struct MessagesPane: Component, Hashable {
   private var selected: SequenceItem? { chosen ?? next }
   var selectedMessage: MessageNumber? { if case .message(let number)? = selected { number } else { nil } }
 
-  var offers: [KeyOffer] {
-    var offers: [KeyOffer] = Self.allOffers
-    guard let position = offers.firstIndex(where: { $0.actions == [.changeLook] }) else { return offers }
-    offers[position].label = mode == .grouped ? "unfold all" : mode == .unfolded ? "queue" : "fold"
-    return offers
+  var keyHints: [KeyHintSpec] {
+    var keyHints: [KeyHintSpec] = Self.allKeyHints
+    guard let position = keyHints.firstIndex(where: { $0.actions == [.changeLook] }) else { return keyHints }
+    keyHints[position].label = mode == .grouped ? "unfold all" : mode == .unfolded ? "queue" : "fold"
+    return keyHints
   }
 
   mutating func select(_ number: MessageNumber?) { chosen = number.map { .message($0) } }
@@ -53,27 +53,27 @@ struct MessagesPane: Component, Hashable {
     next = run.firstArriving.map { .message($0) } ?? writer.map { .write($0, position: 0) } ?? pending.first.map { .message($0) }
   }
 
-  mutating func handle(_ press: Press, _ scene: Scene) -> [Order]? {
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let steps: Int = press.count ?? 1
     switch press.action {
-    case .rowDown: move(by: steps, scene.cluster)
-    case .rowUp: move(by: -steps, scene.cluster)
+    case .rowDown: move(by: steps, context.cluster)
+    case .rowUp: move(by: -steps, context.cluster)
     case .deliver, .drop, .duplicate, .hold, .reorder, .delay:
       chosen = selected
-      return press.action.map { act($0, count: steps, scene) }
-    case .cause: return selectCause(scene)
+      return press.action.map { screenActions($0, count: steps, context) }
+    case .cause: return selectCause(context)
     case .changeLook: mode = mode == .grouped ? .unfolded : mode == .unfolded ? .queue : .grouped
     case .zoomIn: if isDense { isDense = false } else { mode = .unfolded }
     case .zoomOut: if mode == .grouped { isDense = true } else { mode = .grouped }
-    case .olderIndexes: return [.seek(scene.cursor - steps * Self.pageEventCount)]
-    case .newerIndexes: return [.seek(scene.cursor + steps * Self.pageEventCount)]
+    case .olderIndexes: return [.seek(context.cursor - steps * Self.pageEventCount)]
+    case .newerIndexes: return [.seek(context.cursor + steps * Self.pageEventCount)]
     default: return nil
     }
     return []
   }
 
   /// The first click on a message selects it, and the second delivers it.
-  mutating func click(_ target: Hit.Target, _ scene: Scene) -> [Order] {
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     let item: SequenceItem
     switch target {
     case .message(let number): item = .message(number)
@@ -81,7 +81,7 @@ struct MessagesPane: Component, Hashable {
     case .node(let node): return [.select(node)]
     default: return []
     }
-    if scene.isFocused && selected == item { return [.main(.deliver)] }
+    if context.isFocused && selected == item { return [.main(.deliver)] }
     chosen = item
     return [.focus(.messages)]
   }
@@ -97,48 +97,52 @@ struct MessagesPane: Component, Hashable {
     view.sequence.lazy.compactMap(\.group).flatMap(\.messages).first { $0.number == selectedMessage }
   }
 
-  private mutating func selectCause(_ scene: Scene) -> [Order] {
-    guard let message = message(in: scene.cluster) else { return [.problem("No message is selected.")] }
-    guard case .delivered(let cause)? = scene.run.record(of: message.sentIn)?.facts.first else {
+  private mutating func selectCause(_ context: RenderContext) -> [ScreenAction] {
+    guard let message = message(in: context.cluster) else { return [.problem("No message is selected.")] }
+    guard case .delivered(let cause)? = context.run.record(of: message.sentIn)?.facts.first else {
       return [.problem("Message \(message.number) was caused by event \(message.sentIn), not by another message.")]
     }
     chosen = .message(cause.number)
-    return [.say(Notice(text: "Message \(cause.number) caused message \(message.number).", kind: .information))]
+    return [.showNotice(Notice(text: "Message \(cause.number) caused message \(message.number).", kind: .information))]
   }
 
-  private func act(_ action: Action, count: Int, _ scene: Scene) -> [Order] {
+  private func screenActions(_ action: Action, count: Int, _ context: RenderContext) -> [ScreenAction] {
     if case .write(let node, let position)? = selected {
       // A disk writes in order, so the earlier writes complete too.
-      if action == .deliver { return [.act(.persist(node), times: position + 1)] }
-      return [.problem("A write can only be completed. Press \(scene.keys.name(of: .deliver)).")]
+      if action == .deliver { return [.apply(.persist(node), times: position + 1)] }
+      return [.problem("A write can only be completed. Press \(context.keys.name(of: .deliver)).")]
     }
-    guard let message = message(in: scene.cluster) else {
-      return [.problem("Nothing is in flight. Press \(scene.keys.name(of: .propose)) to propose or \(scene.keys.name(of: .tick)) to tick.")]
+    guard let message = message(in: context.cluster) else {
+      return [
+        .problem("Nothing is in flight. Press \(context.keys.name(of: .propose)) to propose or \(context.keys.name(of: .tick)) to tick.")
+      ]
     }
     if let event = message.endedIn {
       return action == .deliver ? [.seek(event)] : [.problem("Message \(message.number) ended in event \(event). Go back to change that.")]
     }
     switch action {
     case .deliver:
-      let obstacle: String? = scene.view.flow.first { $0.number == message.number }?.obstacleText
-      return [obstacle.map { .problem("Message \(message.number) cannot arrive: \($0).") } ?? .act(.deliver(message.number))]
-    case .drop: return [.act(.drop(message.number))]
-    case .duplicate: return [.act(.duplicate(message.number))]
-    case .hold: return [.act(message.status == .held ? .release(message.number) : .hold(message.number))]
-    case .reorder: return [.act(.reorder(message.number, .last))]
-    default: return [.act(.delay(message.number, microseconds: UInt64(min(count, 1000)) * Self.delayStepMicroseconds))]
+      let obstacle: String? = context.view.flow.first { $0.number == message.number }?.obstacleText
+      return [obstacle.map { .problem("Message \(message.number) cannot arrive: \($0).") } ?? .apply(.deliver(message.number))]
+    case .drop: return [.apply(.drop(message.number))]
+    case .duplicate: return [.apply(.duplicate(message.number))]
+    case .hold: return [.apply(message.status == .held ? .release(message.number) : .hold(message.number))]
+    case .reorder: return [.apply(.reorder(message.number, .last))]
+    default: return [.apply(.delay(message.number, microseconds: UInt64(min(count, 1000)) * Self.delayStepMicroseconds))]
     }
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ scene: Scene) {
-    var drawing: SequenceDrawing = SequenceDrawing(scene)
-    (drawing.mode, drawing.selected, drawing.allowsSpacers) = (mode, scene.isFocused ? selected : nil, !isDense)
-    drawing.drawPane(in: rect, isFocused: scene.isFocused, on: &canvas)
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    var drawing: SequenceDrawing = SequenceDrawing(context)
+    (drawing.mode, drawing.selected, drawing.allowsSpacers) = (mode, context.isFocused ? selected : nil, !isDense)
+    drawing.drawPane(in: rect, isFocused: context.isFocused, on: &canvas)
   }
 }
 
 extension SequenceDrawing {
-  init(_ scene: Scene) {
-    self.init(view: scene.cluster, names: scene.names, prefersNames: scene.prefersNames, travel: scene.travel, highlights: scene.highlights)
+  init(_ context: RenderContext) {
+    self.init(
+      view: context.cluster, names: context.names, prefersNames: context.prefersNames, travel: context.travel,
+      highlights: context.highlights)
   }
 }

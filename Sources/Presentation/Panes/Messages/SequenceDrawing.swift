@@ -13,7 +13,7 @@ struct SequenceDrawing {
   var selected: SequenceItem?
   var allowsSpacers: Bool = true
   var dimsOldRows: Bool = true
-  var travel: Travel?
+  var travel: MessagePosition?
   var highlights: Set<Highlight> = []
 
   /// The columns of the lifelines.

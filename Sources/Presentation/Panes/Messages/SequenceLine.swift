@@ -74,7 +74,7 @@ struct SequenceLines {
     let present: [SequenceLine.Content] = (mode == .queue ? view.messages.map { .message($0) } : []) + writes
     lines = present.reversed().map { SequenceLine(content: $0, downNodes: down, hasWall: hasWall) }
 
-    let start: Int = Self.storyStart(view.sequence)
+    let start: Int = Self.firstRelevantRow(view.sequence)
     let queue: [Int: Int] = Dictionary(view.messages.enumerated().map { ($1.number, $0) }) { first, _ in first }
     // Walk backwards from the present to learn who was down at each row.
     for (position, row) in view.sequence.enumerated().reversed() where mode != .queue {
@@ -101,7 +101,7 @@ struct SequenceLines {
   }
 
   /// The row of the latest proposal or election. Proposals that overlap belong together.
-  private static func storyStart(_ rows: [SequenceRow]) -> Int {
+  private static func firstRelevantRow(_ rows: [SequenceRow]) -> Int {
     guard var start = rows.lastIndex(where: { $0.note?.kind.isOpening == true }) else { return 0 }
     let event: Int = rows[start].note?.event ?? 0
     let overlapping: Int? = rows[..<start].firstIndex { $0.group?.messages.contains { $0.endedIn ?? 0 > event } == true }

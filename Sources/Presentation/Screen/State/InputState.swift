@@ -8,8 +8,8 @@ struct InputState: Sendable {
     case mark
     case jump
 
-    var offers: [KeyOffer] {
-      [KeyOffer(fixed: "a-z", label: self == .mark ? "set mark" : "jump to mark"), KeyOffer(fixed: "Esc", label: "cancel")]
+    var keyHints: [KeyHintSpec] {
+      [KeyHintSpec(fixed: "a-z", label: self == .mark ? "set mark" : "jump to mark"), KeyHintSpec(fixed: "Esc", label: "cancel")]
     }
   }
 
@@ -19,8 +19,8 @@ struct InputState: Sendable {
   var searchText: String = ""
   var commandHistory: [String] = []
   /// The clickable areas of the last frame.
-  var hits: [Hit] = []
-  var dragged: Hit?
+  var hits: [HitArea] = []
+  var dragged: HitArea?
 
   /// The pane under the pointer.
   func pane(at position: Point) -> Pane? {

@@ -2,7 +2,7 @@
 struct LessonState: Sendable {
   var pane: LessonPane?
   /// The events that are playing between two pages.
-  var passage: LessonPlayhead?
+  var playhead: LessonPlayhead?
   var progress: LessonProgress = LessonProgress()
   /// Whether the executable has yet to save the progress.
   var hasNewProgress: Bool = false

@@ -25,8 +25,8 @@ enum Contrast: Hashable, Sendable {
     guard event <= Self.eventCountMax, !run.settings.isRecorded else { return nil }
     var broken: Run = Run(settings: run.settings)
     let commands: [Command] = (1...event).compactMap(run.input).map { input in
-      defer { broken.act(input) }
-      return broken.lastingCommand(for: input)
+      defer { broken.apply(input) }
+      return broken.stableCommand(for: input)
     }
     var settings: ClusterSettings = run.settings
     settings.mutants = []
@@ -44,7 +44,7 @@ enum Contrast: Hashable, Sendable {
   private static func divergence(_ broken: Run, _ safe: Run, impossible: Int?) -> Divergence? {
     for event in 1...broken.eventCount {
       let (own, other): (EventRecord?, EventRecord?) = (broken.record(of: event), event == impossible ? nil : safe.record(of: event))
-      if own?.facts == other?.facts && own?.circumstances.sent == other?.circumstances.sent { continue }
+      if own?.facts == other?.facts && own?.context.sent == other?.context.sent { continue }
       // A disabled rule changes the wording of the same facts, so both runs are compared in the words of one.
       let (here, there): ([String], [String]) = (texts(own, broken), texts(other, broken))
       let divergence: Divergence = Divergence(
@@ -65,6 +65,6 @@ enum Contrast: Hashable, Sendable {
   private static func texts(_ record: EventRecord?, _ run: Run) -> [String] {
     guard let record else { return [] }
     return run.lines(of: record).filter { $0.kind != .violation }.map(\.sentence)
-      + record.circumstances.sent.map { "\(nodeName($0.link.from)) sends \($0.kind) to \(nodeName($0.link.to))" }
+      + record.context.sent.map { "\(nodeName($0.link.from)) sends \($0.kind) to \(nodeName($0.link.to))" }
   }
 }

@@ -7,7 +7,7 @@ struct EventAnalysis {
   let run: Run
   let record: EventRecord
 
-  private var context: Circumstances { record.circumstances }
+  private var context: EventContext { record.context }
 
   /// The input, then its effects, then any violations.
   var lines: [LineClaims] {
@@ -21,7 +21,7 @@ struct EventAnalysis {
       case .committedOtherwise, .decision(_, .classicProposed(nil, .noLeader)): break
       // The simulation records a reason that applies only to followers.
       case .denied(let node, _)
-      where record.delivered?.message.kind == .timeoutNow && [.candidate, .preCandidate].contains(context.standing(of: node)?.role):
+      where record.delivered?.message.kind == .timeoutNow && [.candidate, .preCandidate].contains(context.summary(of: node)?.role):
         lines.append(LineClaims(subject: .alreadyCampaigning(node: node)))
       // No message waits for a write that holds only the commit index.
       case .writeWaits(_, let write, _) where !write.promises: break
@@ -60,7 +60,7 @@ struct EventAnalysis {
   /// The term of the election whose votes are counted in the event.
   private var term: Term {
     for case .decision(_, .campaignStarted(let term, false, _)) in record.facts { return term }
-    for case .decision(let node, .pollCounted) in record.facts { return context.standing(of: node)?.term ?? 0 }
+    for case .decision(let node, .pollCounted) in record.facts { return context.summary(of: node)?.term ?? 0 }
     return 0
   }
 
@@ -75,7 +75,7 @@ struct EventAnalysis {
     case .decision(let node, .confChangeApplied): return [.configured(node: node, source: source(at: position, of: node))]
     case .decision(let node, .appendAccepted(_, _, let last, 1...)):
       let isChanged: Bool = record.facts.contains { if case .decision(node, .entriesCut) = $0 { true } else { false } }
-      return !isChanged && context.standing(of: node)?.last ?? 0 >= last ? [.alreadyHad(node: node, last: last)] : []
+      return !isChanged && context.summary(of: node)?.last ?? 0 >= last ? [.alreadyHad(node: node, last: last)] : []
     case .decision(let node, .committedClassic(let from, let to, _)):
       for case .committedOtherwise(node, _, _) in record.facts { return [] }
       let isFast: Bool = from < to && (from + 1...to).allSatisfy { run.cluster.commits[$0]?.track == .fast }
@@ -89,13 +89,13 @@ struct EventAnalysis {
       return receivers.isEmpty ? [] : [.proposalSent(node: node, index: index, only: attempt > 1 && most.count == 1 ? most[0] : nil)]
     case .decision(_, .fastVoteIgnored(_, let index, .outOfRange)) where isCommitted(index): return [.alreadyCommitted(index: index)]
     case .decision(let node, .fastVoteCounted(let index, _, let content, let votesForContent, let votes, let voters)):
-      guard let counted = context.counted.first(where: { $0.leader == node && $0.index == index }), let own = context.standing(of: node)
+      guard let counted = context.counted.first(where: { $0.leader == node && $0.index == index }), let own = context.summary(of: node)
       else { return [] }
       let broken: BrokenRules = run.settings.mutants.broken
       let isEnough: Bool =
         counted.placed.map { $0 == content && votesForContent >= QuorumSize.fast(voters: voters, broken: broken) }
         ?? (votes >= QuorumSize.classic(voters: voters, broken: broken))
-      let blocker: CountedIndex.Blocker? = isEnough && !isCommitted(index) ? counted.hindrance : nil
+      let blocker: CountedIndex.Blocker? = isEnough && !isCommitted(index) ? counted.blocker : nil
       let placed: ContentID? = index <= own.last ? counted.placed : nil
       return [
         placed.map { .placed(leader: node, position: EntryPosition(term: own.term, index: index), content: $0) },
@@ -109,7 +109,7 @@ struct EventAnalysis {
     switch fact {
     case .ticked: return sent
     case .delivered(let item):
-      guard item.message.kind == .heartbeat, let own = context.standing(of: item.message.to), own.term <= item.message.term,
+      guard item.message.kind == .heartbeat, let own = context.summary(of: item.message.to), own.term <= item.message.term,
         survives(item.message.to)
       else { return sent }
       return [own.isVoter ? .resetsTimer(node: item.message.to) : .nonVoter(node: item.message.to, isLearner: own.isLearner)] + sent
@@ -125,14 +125,14 @@ struct EventAnalysis {
       return replaced(node)
     case .decision(let node, .frontiersLearned(_, let commit, let fast)) where survives(node):
       let last: LogIndex = max(commit, fast)
-      if context.standing(of: node)?.applied ?? 0 >= last { return [.appliedBefore(node: node, index: last)] }
+      if context.summary(of: node)?.applied ?? 0 >= last { return [.appliedBefore(node: node, index: last)] }
       guard let backlog = context.backlogs[node], backlog.applied < last else { return [.appliesNow(node: node, index: last)] }
       if backlog.isHeld { return [.afterwards(.fault(fault: .pausedApplication(node)))] }
       return backlog.written < last ? [.unwritten(node: node, last: backlog.written)] : []
     case .decision(let node, .messageIgnored(_, let leader, _)):
       // With pre-vote or check-quorum, a node answers the leader of an older term.
       guard let reply = context.sent.first(where: { $0.link == Link(from: node, to: leader) }) else { return [] }
-      if context.standing(of: leader) == nil { return [.afterwards(.fault(fault: .down(leader)))] }
+      if context.summary(of: leader) == nil { return [.afterwards(.fault(fault: .down(leader)))] }
       if context.isReceiverMember == false { return [.afterwards(.notMember(node: node, viewer: leader))] }
       let former: [EventClaim] = formerLeader(leader)
       return former.isEmpty ? [.wouldStepDown(leader: leader, reply: reply.number)] : former
@@ -150,7 +150,7 @@ struct EventAnalysis {
 
   private func formerLeader(_ node: NodeID) -> [EventClaim] {
     guard let term = record.delivered?.message.term, record.delivered?.sender == node else { return [] }
-    return context.standing(of: node).map { $0.role == .leader && $0.term == term } == true ? [] : [.formerLeader(node: node, term: term)]
+    return context.summary(of: node).map { $0.role == .leader && $0.term == term } == true ? [] : [.formerLeader(node: node, term: term)]
   }
 
   /// The messages of the event, grouped by sender and kind.
@@ -167,7 +167,7 @@ struct EventAnalysis {
   /// A leader or candidate counts itself once its own write is complete.
   private func ownCount(of node: NodeID, _ write: StorageWrite) -> [EventClaim] {
     for case .decision(node, .pollCounted(node, true, false, _)) in record.facts { return [.countsOwnVote(node: node)] }
-    guard let own = context.standing(of: node), own.isVoter, own.role == .leader, let last = write.entries.last, last.term == own.term
+    guard let own = context.summary(of: node), own.isVoter, own.role == .leader, let last = write.entries.last, last.term == own.term
     else { return [] }
     return [.countsOwnEntries(node: node, index: last.index)]
   }

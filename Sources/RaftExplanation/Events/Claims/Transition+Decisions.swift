@@ -105,7 +105,7 @@ extension Transition {
     case .recoveryEnded(let index, let grants):
       return !answers.contains { grants.contains($0.voter) && $0.indexes.contains(index) } && now(id) { $0.leadership?.fast.noop == index }
     case .fastTrackOpened(let commit, let barrier): return barrier <= commit && now(id) { $0.log.committed >= commit }
-    case .fastTrackClosed: return ever(id) { $0.fastTrackClosure != nil } || after.commits.lastIndex > before.commits.lastIndex
+    case .fastTrackClosed: return ever(id) { $0.fastTrackClosedReason != nil } || after.commits.lastIndex > before.commits.lastIndex
     case .proposalSettled(.committed(let content, let index)): return after.commits[index]?.entry.content == content
     case .proposalSettled(.reproposed(let content, let from, _)): return after.commits[from].map { $0.entry.content != content } == true
     case .proposalSettled(.unknown(_, let index)):
@@ -201,7 +201,7 @@ extension Transition {
     case .overdue(let ticks): ticks >= leader.config.fastDecisionTicks && message == nil
     case .classicFollows: now(leader.id) { $0.log.lastIndex > leader.log.lastIndex + 1 || $0.config.uncommittedEntriesSizeMax > 0 }
     case .askedAlone: message?.kind == .fastProposal && message?.context.isEmpty == false
-    case .fastTrackClosed: ever(leader.id) { $0.fastTrackClosure != nil }
+    case .fastTrackClosed: ever(leader.id) { $0.fastTrackClosedReason != nil }
     }
   }
 }

@@ -27,7 +27,7 @@ extension Transition {
     case .restarted(let node, let applied): return state(node) { !$0.isAlive && $1.isAlive && $1.application.appliedIndex >= applied }
     case .joined(let node): return before.node(node) == nil && after.node(node)?.lastLogIndex == 0
     case .linksCut(let links): return links.allSatisfy { !old.isCut($0) && new.isCut($0) }
-    case .linksMended(let links): return links.allSatisfy { old.isCut($0) && !new.isCut($0) }
+    case .linksHealed(let links): return links.allSatisfy { old.isCut($0) && !new.isCut($0) }
     case .kindBlocked(let links, let kind, let isOn): return links.allSatisfy { after.faults.contains(.blocked($0, kind)) == isOn }
     case .everythingPasses: return !old.blocked.isEmpty && new.blocked.isEmpty
     case .lossSet(let links, let percent): return links.allSatisfy { new.lossPercent(on: $0) == percent }

@@ -73,7 +73,7 @@ struct Transition {
     case .cause(let event, let fact, let number):
       guard event < record.number, let earlier = run.record(of: event) else { return false }
       guard let item = number.flatMap(before.network.message) else { return earlier.facts.contains(fact) }
-      return record.facts.contains(fact) && earlier.circumstances.sent.contains { $0.number == item.copyOf ?? item.number }
+      return record.facts.contains(fact) && earlier.context.sent.contains { $0.number == item.copyOf ?? item.number }
     case .guaranteed(let assumptions):
       // The safety checkers test the general statements themselves.
       return !after.settings.mutants.contains(where: assumptions.areBroken) && !after.diskFaults.contains(where: assumptions.areBroken)
@@ -94,7 +94,7 @@ struct Transition {
     case .uncommitted(let earlier): leader.log.frontier < earlier && earlier < index
     case .handingOver(let successor): leader.transferee == successor && leader.log.lastIndex < index
     case .tailFull: leader.config.uncommittedEntriesSizeMax > 0 && leader.log.lastIndex + 1 == index
-    case .closed(let closure): leader.fastTrackClosure == closure
+    case .closed(let closure): leader.fastTrackClosedReason == closure
     }
   }
 }

@@ -66,7 +66,7 @@ extension EventWording {
     case .delayed(let item, let time):
       return network("\(name(item)) is delayed by \(milliseconds(time)) and now arrives at \(milliseconds(item.dueAt))")
     case .linksCut(let links): return network("\(noun(links)) cut: \(names(links))")
-    case .linksMended(let links): return network("\(noun(links)) restored: \(names(links))", .heal)
+    case .linksHealed(let links): return network("\(noun(links)) restored: \(names(links))", .heal)
     case .kindBlocked(let links, let kind, true): return network("\(kind) is blocked on \(names(links))")
     case .kindBlocked(let links, let kind, false): return network("\(kind) is unblocked on \(names(links))", .heal)
     case .everythingPasses: return network("all kinds of message are unblocked", .heal)
@@ -130,7 +130,7 @@ extension EventWording {
         .inGeneral("Every node applies the same entries in the same order, so they all reach the same state.")
     case .applicationHeld(let node, let isHeld):
       return host(node, "\(isHeld ? "stops" : "resumes") applying committed entries", isHeld ? .fault : .heal)
-    case .snapshotTaken(let node, let index, .order), .snapshotTaken(let node, let index, .compaction):
+    case .snapshotTaken(let node, let index, .command), .snapshotTaken(let node, let index, .compaction):
       return line(node, "takes a snapshot at index \(index)", .neutral, .r12)
         .because("The snapshot contains the result of all entries up to index \(index), so \(nodeName(node)) may now compact them.")
     case .snapshotTaken(let node, let index, let cause):
@@ -290,7 +290,7 @@ extension EventWording {
     case .unreachable(let other): line(node, "learns that a message to \(nodeName(other)) was lost", .fault)
     case .fastProposalsSwitched(let isOn): line(node, isOn ? "may use the fast track again" : "proposes on the classic track from now on")
     case .snapshotRead(let index): line(node, "reads its snapshot at index \(index) in order to send it")
-    case .ordered(let command): line(nil, "the real nodes execute the command: \(command)")
+    case .faultApplied(let command): line(nil, "the real nodes execute the command: \(command)")
     case .worked: line(node, "finishes its pending writes, sends and applies")
     case .lost(let count, _): line(node, "is assumed to have missed \(counted(count, "message")) that did not arrive within 2 s", .fault)
     }

@@ -45,7 +45,7 @@ extension CountBuilder {
       let messages: [InFlightMessage] = cluster.network.messages
       return positions[Link(from: from, to: to)]?.first { matches(messages[$0].message) }.map { messages[$0] }
     }
-    if let item = first(from: voter, to: counter, where: answer), cluster.network.passage(of: item) == .inFlight {
+    if let item = first(from: voter, to: counter, where: answer), cluster.network.linkStatus(of: item) == .inFlight {
       return .answers(item.number, agrees: !item.message.reject)
     }
     guard let node = cluster.node(voter), node.isAlive else {

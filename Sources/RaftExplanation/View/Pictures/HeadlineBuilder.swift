@@ -72,7 +72,7 @@ struct HeadlineBuilder {
       let side: NetworkView.Side? = view.network.sides.first(where: \.hasQuorum)
       let detail: String = side.map { "Only the side with \(nodeNames($0.nodes)) has a quorum." } ?? "No side has a quorum."
       return Headline(.fault, "The network splits: \(partition).", detail)
-    case .linksMended where cluster.network.cutLinks.isEmpty: return Headline(.neutral, "The network is healed.")
+    case .linksHealed where cluster.network.cutLinks.isEmpty: return Headline(.neutral, "The network is healed.")
     case .requested(let request, let value):
       return Headline(.neutral, "A client proposes \(label(value)) at \(nodeName(request.client)).", first(route)?.lead ?? "")
     default: return nil

@@ -15,7 +15,7 @@ extension Run {
     var sections: [InspectorView.Section] = details.rows.filter { $0.id == node }.map(builder.section)
     if let item = cluster.network.messages.first(where: { $0.number == message }) {
       let flow: FlowItem = FlowItem(
-        item: item, text: text(of: item), status: cluster.network.status(of: item), passage: cluster.network.passage(of: item))
+        item: item, text: text(of: item), status: cluster.network.status(of: item), passage: cluster.network.linkStatus(of: item))
       sections.append(builder.section(flow))
     } else if let message,
       let event = view.sequence.lazy.compactMap(\.group).flatMap(\.messages).first(where: { $0.number == message })?.endedIn,

@@ -91,7 +91,7 @@ public struct MessageHistory: Hashable, Sendable {
     case .restarted(let node, _): Note(kind: .restart, node: node, text: "\(nodeName(node)) restarts")
     case .joined(let node): Note(kind: .restart, node: node, text: "\(nodeName(node)) joins")
     case .linksCut(let links): Note(kind: .cut, text: run.splitsCluster(links) ? "the network splits" : "links are cut")
-    case .linksMended: Note(kind: .heal, text: "links are healed")
+    case .linksHealed: Note(kind: .heal, text: "links are healed")
     case .decision(let node, let decision): note(for: decision, at: node)
     default: nil
     }

@@ -10,11 +10,11 @@ extension Claim {
     case .unrecorded(let node): return cluster.node(node)?.isUnknown == true
     case .fault(let fault): return cluster.faults.contains(fault)
     case .ruleOff(let mutant): return cluster.settings.mutants.contains(mutant)
-    case .inFlight(let item): return cluster.network.message(item.number) == item && cluster.network.passage(of: item) == .inFlight
-    case .undeliverable(let item): return cluster.network.message(item.number) == item && cluster.network.passage(of: item) != .inFlight
+    case .inFlight(let item): return cluster.network.message(item.number) == item && cluster.network.linkStatus(of: item) == .inFlight
+    case .undeliverable(let item): return cluster.network.message(item.number) == item && cluster.network.linkStatus(of: item) != .inFlight
     case .nothingInFlight(let node, let receiver, let quorum):
       return !cluster.network.messages.contains {
-        quorum.concerns($0, of: node, at: receiver, in: cluster) && cluster.network.passage(of: $0) == .inFlight
+        quorum.concerns($0, of: node, at: receiver, in: cluster) && cluster.network.linkStatus(of: $0) == .inFlight
       }
     case .pendingWrites(let id, let count, let first):
       guard let node = cluster.node(id), count > 0, node.waitingWrites.count == count else { return false }
@@ -143,7 +143,7 @@ extension Claim {
     case .fastPathOff: return !cluster.settings.fastPath
     case .fastProposalsOff: return !cluster.fastProposalsOn
     case .fastTrack(let leader, let closure):
-      return cluster.settings.fastPath && cluster.running(leader).map { $0.fastStatus.closure == closure } == true
+      return cluster.settings.fastPath && cluster.running(leader).map { $0.fastStatus.closedReason == closure } == true
     case .undecided(let leader, let index, let voted, let needed):
       guard let replica = cluster.replica(of: leader), replica.log.lastIndex < index else { return false }
       return (cluster.tally(at: index, of: leader)?.candidates.flatMap(\.voters) ?? []).sorted() == voted

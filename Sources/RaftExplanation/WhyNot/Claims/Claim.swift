@@ -91,7 +91,7 @@ indirect enum Claim: Hashable, Sendable {
 
   case fastPathOff
   case fastProposalsOff
-  case fastTrack(leader: NodeID, closure: FastTrackClosure?)
+  case fastTrack(leader: NodeID, closure: FastTrackClosedReason?)
   case undecided(leader: NodeID, index: LogIndex, voted: [NodeID], needed: Int)
   case fastVoted(node: NodeID, leader: NodeID, index: LogIndex, value: EntryValue)
   case fastQuorumLost(leader: NodeID, index: LogIndex)

@@ -13,7 +13,7 @@ struct Goal: Hashable, Sendable {
     case .commit(let index, let content): return cluster.commits[index].map { content == nil || $0.entry.content == content } ?? false
     case .elect(let node): return cluster.running(node)?.role == .leader
     case .fastTrack:
-      return cluster.settings.fastPath && cluster.actingLeader.flatMap(cluster.running).map { $0.fastStatus.closure == nil } == true
+      return cluster.settings.fastPath && cluster.actingLeader.flatMap(cluster.running).map { $0.fastStatus.closedReason == nil } == true
     case .read(let number): return cluster.readAnswers.contains { $0.request.number == number }
     case .lag(let id):
       guard let leader = cluster.actingLeader, let log = cluster.replica(of: leader)?.log else { return false }

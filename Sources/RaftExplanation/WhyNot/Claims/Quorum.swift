@@ -59,7 +59,7 @@ enum Quorum: Hashable, Sendable {
     guard concerns(item.message), item.link.joins(voter, receiver) || item.message.kind == .fastProposal && item.link.to == voter else {
       return false
     }
-    return item.message.kind != .heartbeatResponse || cluster.network.passage(of: item) != .inFlight
+    return item.message.kind != .heartbeatResponse || cluster.network.linkStatus(of: item) != .inFlight
       || hasCounted(voter, at: receiver, in: cluster.applying([.deliver(item.number)]))
   }
 

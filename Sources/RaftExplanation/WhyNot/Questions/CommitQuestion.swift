@@ -91,7 +91,7 @@ struct CommitQuestion: Question {
       // A proposal can only end up at the next free index.
       if cluster.node(leader)?.lastLogIndex == index - 1 { findings.summary += lostProposal }
       let forwarded: InFlightMessage? = cluster.network.messages.first {
-        $0.message.kind == .propose && cluster.network.passage(of: $0) == .inFlight
+        $0.message.kind == .propose && cluster.network.linkStatus(of: $0) == .inFlight
       }
       if let forwarded { findings.add([.inFlight(message: forwarded)], to: forwarded.sender) }
       return findings
@@ -113,7 +113,7 @@ struct CommitQuestion: Question {
   /// - Returns: whether nodes are voting on the index. They do not vote on what the leader appends by itself.
   private func addFastTrack(at leader: NodeID, to findings: inout Findings) -> Bool {
     guard cluster.settings.fastPath else { return false }
-    if let closure = cluster.running(leader)?.fastStatus.closure {
+    if let closure = cluster.running(leader)?.fastStatus.closedReason {
       findings.needs.append(.fastTrack(leader: leader, closure: closure))
       findings.rule = closure.rule
       return false
@@ -139,7 +139,7 @@ struct CommitQuestion: Question {
   }
 
   private var stuckProposal: InFlightMessage? {
-    cluster.network.messages.first { $0.message.kind == .propose && cluster.network.passage(of: $0) != .inFlight }
+    cluster.network.messages.first { $0.message.kind == .propose && cluster.network.linkStatus(of: $0) != .inFlight }
   }
 
   /// A forwarded proposal that cannot arrive, or the latest proposal if it has been lost.

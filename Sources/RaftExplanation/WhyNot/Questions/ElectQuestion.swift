@@ -64,7 +64,7 @@ struct ElectQuestion: Question {
     guard let leader, timeoutNow != nil || cluster.replica(of: leader)?.transferee == id else { return false }
     findings.rule = .leadershipTransfer
     findings.summary += transfer(at: leader) + (timeoutNow.map(claims(about:)) ?? facts(.timeoutNowLost(leader: leader, node: id)))
-    if let timeoutNow, cluster.network.passage(of: timeoutNow) == .inFlight { return false }
+    if let timeoutNow, cluster.network.linkStatus(of: timeoutNow) == .inFlight { return false }
     let search: SearchResult = goal.search(in: cluster)
     let isEnough: Bool = !search.ways.isEmpty || search.wait?.ticks ?? .max <= cluster.settings.electionTicks
     if isEnough { findings.search = search }
@@ -76,7 +76,7 @@ struct ElectQuestion: Question {
   private var opening: Script {
     var script: Script = Script(cluster)
     if cluster.running(id)?.role == .follower {
-      let order: InFlightMessage? = timeoutNow.flatMap { cluster.network.passage(of: $0) == .inFlight ? $0 : nil }
+      let order: InFlightMessage? = timeoutNow.flatMap { cluster.network.linkStatus(of: $0) == .inFlight ? $0 : nil }
       let start: Input = order.map { .deliver($0.number) } ?? .campaign(id)
       // A node may have to finish writing, for example a snapshot, before it can campaign.
       if cluster.applying([start]).running(id)?.role == .follower { script.flushDisk(of: id) }
@@ -141,7 +141,7 @@ struct ElectQuestion: Question {
           && (candidate.role == .preCandidate) == [.preVote, .preVoteResponse].contains($0.message.kind)
       }
       let reply: InFlightMessage? = isRunning ? messages.first { $0.sender == voter } : nil
-      if let reply, !reply.message.reject, cluster.network.passage(of: reply) == .inFlight {
+      if let reply, !reply.message.reject, cluster.network.linkStatus(of: reply) == .inFlight {
         findings.add([.inFlight(message: reply)], to: voter)
         continue
       }
@@ -169,7 +169,7 @@ struct ElectQuestion: Question {
     }
     let inOrder: Verdict? = responses(forecast).last
     var claims: [Claim] = inOrder.map { [$0.claim(about: voter, in: state)] } ?? []
-    if inOrder?.isGrant != true, let request, state.network.passage(of: request) == .inFlight,
+    if inOrder?.isGrant != true, let request, state.network.linkStatus(of: request) == .inFlight,
       state.nextStepInput != .deliver(request.number),
       let first = responses(Forecast(state, first: request.number)).first, first.isGrant
     {

@@ -11,7 +11,7 @@ struct FastTrackQuestion: Question {
     guard let leader = cluster.actingLeader, let raft = cluster.running(leader) else {
       return leaderless(Findings(goal: goal, summary: [.notYet(subject: .fastTrack)], rule: .r3))
     }
-    let closure: FastTrackClosure? = raft.fastStatus.closure
+    let closure: FastTrackClosedReason? = raft.fastStatus.closedReason
     var findings: Findings = Findings(goal: goal, summary: [.fastTrack(leader: leader, closure: closure)], rule: closure?.rule ?? .r3)
     guard let closure else {
       findings.status = .happened

@@ -33,7 +33,7 @@ extension Question {
       $0.sender == voter && $0.message.term >= term && $0.message.kind != .fastProposal
     }
     // A reply that is in flight counts, whatever has happened to its sender since.
-    if let reply, cluster.network.passage(of: reply) == .inFlight { return [.inFlight(message: reply)] }
+    if let reply, cluster.network.linkStatus(of: reply) == .inFlight { return [.inFlight(message: reply)] }
     let rejections: [Claim] = forecast.verdicts(of: voter).filter {
       if case .rejectsAppend(receiver, _) = $0 { quorum.requests.contains(.append) } else { false }
     }.prefix(1).map { .wouldRespond(node: voter, verdict: $0, overtaking: nil) }
@@ -48,7 +48,7 @@ extension Question {
     let obstacles: [Claim] =
       (reply.map { [.undeliverable(message: $0)] } ?? []) + obstacles(at: voter, quorum, receiver: receiver, term: term)
     if !obstacles.isEmpty { return obstacles }
-    let item: InFlightMessage? = related.first { cluster.network.passage(of: $0) == .inFlight } ?? related.first
+    let item: InFlightMessage? = related.first { cluster.network.linkStatus(of: $0) == .inFlight } ?? related.first
     return item.map(claims(about:)) ?? [.nothingInFlight(node: voter, receiver: receiver, quorum: quorum)]
   }
 

@@ -68,7 +68,7 @@ extension Question {
 
   /// A message in flight, with the faults that stop it if it cannot arrive.
   func claims(about item: InFlightMessage) -> [Claim] {
-    cluster.network.passage(of: item) == .inFlight
+    cluster.network.linkStatus(of: item) == .inFlight
       ? [.inFlight(message: item)] : [.undeliverable(message: item)] + claims(cluster.faults(stopping: item))
   }
 

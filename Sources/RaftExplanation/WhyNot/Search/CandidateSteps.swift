@@ -69,7 +69,7 @@ struct CandidateSteps {
 
   private func step(_ item: InFlightMessage) -> WhyNot.Step? {
     let isDirect: Bool = item.message.to == receiver
-    guard cluster.network.passage(of: item) == .inFlight, (isDirect ? direct : answered).contains(item.message.kind) else { return nil }
+    guard cluster.network.linkStatus(of: item) == .inFlight, (isDirect ? direct : answered).contains(item.message.kind) else { return nil }
     if isFollowed || isDirect { return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, isFollowed: isFollowed) }
     if cluster.network.isCut(Link(from: item.message.to, to: receiver)) { return nil }
     return WhyNot.Step(message: item.number, kind: item.message.kind, link: item.link, answerTo: receiver)
@@ -89,7 +89,7 @@ struct CandidateSteps {
         write: node.waitingWrites.count == 1 ? node.news(inWrite: 0) : nil)
     }
     return writes
-      + cluster.network.messages.filter { cluster.network.passage(of: $0) == .inFlight && sources.contains($0.message.to) }.map {
+      + cluster.network.messages.filter { cluster.network.linkStatus(of: $0) == .inFlight && sources.contains($0.message.to) }.map {
         WhyNot.Step(message: $0.number, kind: $0.message.kind, link: $0.link, isFollowed: true)
       }
   }

@@ -150,7 +150,7 @@ struct Script: StepTaker {
 extension Run: StepTaker {
   var state: Cluster { cluster }
 
-  mutating func take(_ input: Input) { act(input) }
+  mutating func take(_ input: Input) { apply(input) }
 
   /// Applies a way. Each delivery and each write becomes an event.
   public mutating func carryOut(_ way: WhyNot.Way) {

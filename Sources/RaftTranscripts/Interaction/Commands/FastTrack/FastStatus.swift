@@ -9,7 +9,7 @@ extension InteractionEnvironment {
     let basic = node.basicStatus
     output.write("commit=\(basic.hardState.commit) fast=\(status.fast) applied=\(basic.applied)\n")
     if basic.softState.role == .leader {
-      output.write(status.closure.map { "closed: \($0.reason)\n" } ?? "open since no-op \(status.noop)\n")
+      output.write(status.closedReason.map { "closed: \($0.reason)\n" } ?? "open since no-op \(status.noop)\n")
     }
     for tally in status.tallies { output.write(text(of: tally)) }
     for pending in status.pending {
@@ -37,7 +37,7 @@ extension InteractionEnvironment {
   }
 }
 
-extension FastTrackClosure {
+extension FastTrackClosedReason {
   /// A description that includes the relevant indexes.
   fileprivate var reason: String {
     switch self {

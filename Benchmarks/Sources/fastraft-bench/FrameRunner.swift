@@ -1,0 +1,71 @@
+import Foundation
+import NcursesTerminal
+import Presentation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import UserFiles
+
+/// Plays key scripts on a terminal and measures each key press.
+enum FrameRunner {
+  /// Returns one result per script. Every script starts at the end of the run.
+  static func play(_ scripts: [FrameScript], on run: Run, size: Size) throws -> [FrameResult] {
+    try withTerminal(size) { session, terminal in scripts.map { play($0, on: run, session, terminal) } }
+  }
+
+  private static func play(_ script: FrameScript, on run: Run, _ session: TerminalSession, _ terminal: PseudoTerminal) -> FrameResult {
+    var application = ClusterScreen(run: run)
+    session.paint(application.frame(size: session.size, glyphs: session.glyphs))
+    // The first event triggers a copy-on-write of the shared run. The real program never pays for that, so do it before measuring.
+    application.handle(.character("."))
+    session.paint(application.frame(size: session.size, glyphs: session.glyphs))
+    _ = terminal.takeByteCount()
+    var result = FrameResult(name: script.name)
+    for key in script.keys {
+      let start = (clock: ContinuousClock.now, processor: Meter.threadNanoseconds)
+      application.handle(key)
+      let handled = Meter.threadNanoseconds
+      session.paint(application.frame(size: session.size, glyphs: session.glyphs))
+      let end = Meter.threadNanoseconds
+      let processor = Double(end - start.processor) / 1e6
+      let clock = (ContinuousClock.now - start.clock) / .milliseconds(1)
+      result.add(
+        key: key, processor: processor, painting: Double(end - handled) / 1e6, clock: clock, bytes: Double(terminal.takeByteCount()))
+      _ = application.takeEffects()
+    }
+    return result
+  }
+
+  /// Measures animation by proposing and stepping continuously, letting each animation finish.
+  static func move(on run: Run, stepCount: Int, size: Size) throws -> MotionResult {
+    try withTerminal(size) { session, terminal in
+      var application = ClusterScreen(run: run)
+      application.hasMotion = true
+      var result = MotionResult()
+      for step in 0..<stepCount {
+        for key in step % 20 == 0 ? [KeyEvent.character("p"), .enter] : [.character("l")] { application.handle(key) }
+        session.paint(application.frame(size: session.size, glyphs: session.glyphs))
+        _ = terminal.takeByteCount()
+        while let wait = application.wakeAfterMilliseconds {
+          let start = Meter.threadNanoseconds
+          _ = application.elapse(milliseconds: wait)
+          session.paint(application.frame(size: session.size, glyphs: session.glyphs))
+          let processor = Double(Meter.threadNanoseconds - start) / 1e6
+          result.add(processor: processor, duration: wait, bytes: terminal.takeByteCount())
+        }
+        _ = application.takeEffects()
+      }
+      return result
+    }
+  }
+
+  /// Runs `body` with a pseudo-terminal of the given size as the process's only terminal.
+  private static func withTerminal<Result>(_ size: Size, _ body: (TerminalSession, PseudoTerminal) throws -> Result) throws -> Result {
+    let theme = try ThemeLibrary { _ in nil }.theme(named: ThemeLibrary.defaultName)
+    let terminal = try PseudoTerminal(columns: size.width, rows: size.height)
+    defer { terminal.close() }
+    let session = try TerminalSession(theme: theme, color: .indexed256) { $0 == "TERM" ? "xterm-256color" : nil }
+    defer { session.close() }
+    return try body(session, terminal)
+  }
+}

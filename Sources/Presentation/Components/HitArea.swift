@@ -1,0 +1,58 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// A clickable area of the last frame.
+struct HitArea: Hashable, Sendable {
+  /// The component that drew the area.
+  enum Owner: Hashable, Sendable {
+    case main
+    case pane(Pane)
+    /// An overlay, by its position in the stack. The bottom one is 0.
+    case top(Int)
+  }
+
+  enum Target: Hashable, Sendable {
+    case node(NodeID)
+    /// A cell in a node's log.
+    case cell(NodeID, LogIndex)
+    case event(Int)
+    /// The timeline, with the event at each column. It supports dragging.
+    case timeline([Int])
+    case pane(Pane)
+    case action(Action)
+    /// The same as pressing a key.
+    case key(KeyEvent)
+    /// The area outside the open overlay.
+    case beside
+    case message(MessageNumber)
+    /// A write that is waiting for a slow disk.
+    case write(NodeID, position: Int)
+    /// A row of a list.
+    case choice(Int)
+    /// One direction of a link in the link matrix.
+    case link(row: Int, column: Int)
+    /// Absorbs the click, so that it doesn't reach what is underneath.
+    case nothing
+  }
+
+  var rect: Rect
+  var target: Target
+  var owner = Owner.main
+}
+
+extension KeyActionHint {
+  /// The clickable area of each key in a hint drawn at `place`. The label counts as part of the last key.
+  func hits(in place: Rect) -> [HitArea] {
+    var hits: [HitArea] = []
+    var column = 0
+    for (position, key) in keys.enumerated() {
+      let isLast = position == keys.count - 1
+      let width = isLast ? place.width - column : key.map { KeyName.text($0).columns } ?? 0
+      if let key { hits.append(HitArea(rect: place.columns(column, count: width), target: .key(key))) }
+      column += width + 1
+    }
+    return hits
+  }
+}

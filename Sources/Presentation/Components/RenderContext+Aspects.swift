@@ -1,0 +1,25 @@
+import Raft
+
+extension RenderContext {
+  /// The parts of a scene that change more often than the run does: on every key press or animation frame.
+  struct Aspects: OptionSet, Sendable {
+    let rawValue: Int
+
+    /// The selected node.
+    static let node = Aspects(rawValue: 1)
+    /// The selected message.
+    static let message = Aspects(rawValue: 2)
+    /// The message that is being animated.
+    static let travel = Aspects(rawValue: 4)
+    static let all: Aspects = [.node, .message, .travel]
+  }
+}
+
+extension RenderContext.UIState {
+  /// Clears the aspects that a pane doesn't use, so that changes to them can't invalidate its cached output.
+  mutating func hideAll(but aspects: RenderContext.Aspects) {
+    if !aspects.contains(.node) { selectedNode = noNode }
+    if !aspects.contains(.message) { selectedMessage = nil }
+    if !aspects.contains(.travel) { travel = nil }
+  }
+}

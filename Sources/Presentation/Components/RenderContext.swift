@@ -1,0 +1,96 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import RaftTraces
+import TerminalUI
+
+/// The read-only state that components draw from.
+@dynamicMemberLookup
+struct RenderContext: Sendable {
+  /// Everything other than the run that affects drawing. It is part of the cache key, so any new state that components read belongs here.
+  struct UIState: Hashable, Sendable {
+    var selectedNode: NodeID
+    var selectedMessage: MessageNumber?
+    var glyphs = GlyphSet.unicode
+    var names: MessageNames = .etcd
+    /// Whether the user chose the message names.
+    var prefersNames: Bool = false
+    var layout: ScreenLayout?
+    /// Whether the component being drawn has the focus.
+    var isFocused = false
+    /// Whether presenter mode is on.
+    var isPresented = false
+    /// The message that is being animated, if any.
+    var travel: MessagePosition?
+    /// The latest events of a live cluster, while the view is following it.
+    var liveLines: [EventLine]?
+    /// The run's title, if it was opened by name.
+    var title: String?
+    /// The repeat count that was typed before the key.
+    var repeats: Int?
+    /// The user's progress in each lesson.
+    var lessonProgress = LessonProgress()
+    /// Whether a lesson is playing the events that lead to its next page.
+    var isReadingOn = false
+    /// Whether autoplay is on.
+    var isPlayingByItself = false
+    /// Whether a lesson question is unanswered. Anything that would reveal the answer is hidden until then.
+    var isQuestionOpen = false
+    /// What the lesson's text points at.
+    var highlights: Set<Highlight> = []
+  }
+
+  /// Another program's run at one step.
+  struct Trace: Sendable {
+    let run: TraceRun
+    let step: Int
+    let view: ClusterView
+  }
+
+  let run: Run
+  /// If set, it is shown instead of the simulation, which is then empty.
+  @Boxed var trace: Trace? = nil
+  /// The key bindings, which never change during the screen's lifetime.
+  let keys: KeyMap
+  @Boxed var uiState: UIState
+  private let viewModel: CachedViewModel?
+
+  /// - Parameter viewModel: The run's view model, if it has already been computed.
+  init(run: Run, viewModel: CachedViewModel? = nil, selectedNode: NodeID, keys: KeyMap) {
+    self.run = run
+    self.viewModel = viewModel
+    self.keys = keys
+    uiState = UIState(selectedNode: selectedNode)
+  }
+
+  subscript<Value>(dynamicMember path: WritableKeyPath<UIState, Value>) -> Value {
+    get { uiState[keyPath: path] }
+    set { uiState[keyPath: path] = newValue }
+  }
+
+  /// The view model of the cluster at the cursor.
+  var cluster: ClusterView { trace?.view ?? viewModel?.cluster ?? run.clusterView(indexes: 1...1) }
+
+  /// The number of the current event.
+  var cursor: Int { trace?.step ?? run.cursor }
+
+  var headline: Headline? { viewModel?.headline }
+
+  /// The details of the selection. Computed on every call.
+  func inspector(isBrief: Bool) -> InspectorView {
+    if let trace { return trace.run.inspector(at: trace.step, node: self.selectedNode, message: self.selectedMessage) }
+    return run.inspectorView(node: self.selectedNode, message: self.selectedMessage, in: cluster, isBrief: isBrief)
+  }
+
+  /// The simulation's details, for commands. Computed on every call.
+  var view: ClusterDetails { run.view(indexes: viewModel?.source.indexes ?? 1...1) }
+
+  /// The notice to show instead of an action that would reveal the answer to a lesson question. Nil if no question is open.
+  func refusal(of action: Action) -> [ScreenAction]? {
+    guard self.isQuestionOpen else { return nil }
+    let text = "That would reveal the answer. Answer first, or press \(keys.name(of: .choose)) to see it."
+    return [.showNotice(Notice(text: text, kind: .information))]
+  }
+}

@@ -1,0 +1,58 @@
+import Raft
+import RaftExplanation
+import RaftRecording
+import RaftSession
+import RaftSimulation
+import RaftVerification
+
+/// An action that a component asks the screen to perform.
+enum ScreenAction: Sendable {
+  /// Apply an input to the simulation, possibly several times.
+  case apply(Input, times: Int = 1)
+  /// Run a command. If a live cluster doesn't support it, `atRealNodes` is the closest equivalent.
+  case perform(Command, atRealNodes: FaultCommand? = nil)
+  /// Run a line from the command palette.
+  case line(String)
+  /// Run several palette lines, stopping at the first failure.
+  case lines([String])
+  /// Add a line to the command history.
+  case remember(String)
+  /// Replace the current run.
+  case replaceRun(RunSource, asksBeforeLosing: Bool = true)
+  /// Go to an event on this branch.
+  case seek(Int)
+  /// Go to the end of another branch.
+  case checkout(Branch.ID)
+  /// Compare this branch with another.
+  case compare(Branch.ID)
+  /// Apply the `opening` inputs, then deliver a set of messages.
+  case applySolution(WhyNot.Way, opening: [Input])
+  /// Replay the counterexample that a search found.
+  case follow(OnwardReport.Counterexample)
+  case select(NodeID)
+  /// Select a message and focus the messages pane.
+  case selectMessage(MessageNumber)
+  /// Focus a pane.
+  case focus(Pane)
+  /// Show a page of the lesson.
+  case turn(toStop: Int)
+  /// Move through the lesson.
+  case read(LessonNavigation)
+  /// Pause playback.
+  case pause
+  /// Perform an action of the main screen.
+  case main(Action)
+  /// Search later events for a string.
+  case search(String)
+  /// Open an overlay.
+  case open(any Component)
+  /// Close the topmost overlay.
+  case close
+  /// Show a notice.
+  case showNotice(Notice)
+  /// Ask the executable to perform an effect.
+  case ask(ScreenEffect)
+
+  /// Shows an error notice.
+  static func problem(_ text: String) -> ScreenAction { .showNotice(Notice(text: text, kind: .problem)) }
+}

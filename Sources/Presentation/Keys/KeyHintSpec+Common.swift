@@ -1,0 +1,33 @@
+extension KeyHintSpec {
+  /// The keys that close an overlay, including the one that opened it.
+  static func close(_ label: String = "close", opener: Action? = nil) -> [KeyHintSpec] {
+    [KeyHintSpec(.close, label: label)] + (opener.map { [KeyHintSpec($0, label: "close", place: .help)] } ?? [])
+      + [KeyHintSpec(.help, label: "help", place: .bar)]
+  }
+
+  /// The keys that move up and down in a text or a list.
+  static func rows(_ label: String, place: Place = .everywhere) -> KeyHintSpec { KeyHintSpec(.rowDown, .rowUp, label: label, place: place) }
+
+  /// The keys that scroll by a page.
+  static func pages(_ place: Place = .help) -> [KeyHintSpec] {
+    [KeyHintSpec(.pageDown, label: "scroll", place: place), KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
+  }
+
+  /// The keys that every read-only dialog supports.
+  static func reading(opener: Action? = nil) -> [KeyHintSpec] {
+    [rows("scroll")] + close(opener: opener) + pages()
+      + [KeyHintSpec(.start, label: "go to the top", place: .help), KeyHintSpec(.choose, label: "close", place: .help)]
+  }
+}
+
+extension KeyBinding {
+  /// The bindings shared by list and text dialogs.
+  static let common = [
+    KeyBinding(onTop: [.enter], .choose, "Choose the selected item or the default action."),
+    KeyBinding(onTop: [.escape, .character("q")], .close, "Close the dialog."),
+    KeyBinding(onTop: [.character(" "), .pageDown], .pageDown, "Scroll down one page."),
+    KeyBinding(onTop: [.pageUp], .pageUp, "Scroll up one page."),
+    KeyBinding(onTop: [.character("h"), .left], .columnLeft, "Move left to the previous link or election."),
+    KeyBinding(onTop: [.character("l"), .right], .columnRight, "Move right to the next link or election."),
+  ]
+}

@@ -1,0 +1,52 @@
+/// Actions that a component handles, with their description. Hints, help entries and click targets are generated from it.
+struct KeyHintSpec: Sendable {
+  /// Where the hint is shown.
+  enum Place: Hashable, Sendable {
+    /// On the component's frame and in the footer.
+    case everywhere
+    /// On the component only.
+    case frame
+    /// In the footer only.
+    case bar
+    /// In the help only.
+    case help
+  }
+
+  /// The hint shows one key for each of these actions.
+  var actions: [Action]
+  /// A short label. Changing it also resets the help text, which would otherwise be out of date.
+  var label: String {
+    didSet { help = label }
+  }
+  /// A sentence for the help. Defaults to the label.
+  var help: String
+  /// The display text for keys that can't be rebound, such as `1-9`.
+  var fixedKeys: String
+  var place: Place
+  /// Whether the key table already describes these keys, so that the main help doesn't need to list them twice.
+  private(set) var isAsInTable = false
+
+  init(_ actions: Action..., label: String, help: String? = nil, place: Place = .everywhere) {
+    self.actions = actions
+    self.label = label
+    self.help = help ?? label
+    self.place = place
+    fixedKeys = ""
+  }
+
+  /// Creates a hint for keys that can't be rebound.
+  init(fixed keys: String, label: String, place: Place = .everywhere) {
+    actions = []
+    fixedKeys = keys
+    self.label = label
+    help = label
+    self.place = place
+  }
+
+  /// A copy for a pane in which the keys have their standard meaning.
+  var asInTable: KeyHintSpec {
+    var spec = self
+    spec.isAsInTable = true
+    return spec
+  }
+}

@@ -1,0 +1,40 @@
+import TerminalUI
+
+extension KeyMap {
+  /// The name of an action's first key for messages, or a placeholder if it has none.
+  func name(of action: Action) -> String {
+    guard let key = keys(of: action).first else { return "[\(action.name): no key]" }
+    return KeyName.text(key)
+  }
+
+  /// The first of the offered actions that is bound to the key.
+  func action(for key: KeyEvent, among keyHints: [KeyHintSpec]) -> Action? {
+    for spec in keyHints {
+      if let action = spec.actions.first(where: { keys(of: $0).contains(key) }) { return action }
+    }
+    return nil
+  }
+
+  /// The first key of an action that no earlier offer shadows.
+  private func shownKey(of action: Action, among keyHints: [KeyHintSpec]) -> KeyEvent? {
+    keys(of: action).first { self.action(for: $0, among: keyHints) == action }
+  }
+
+  /// The hint for an spec, such as `j k scroll`. Nil if none of its actions has a key.
+  func hint(for spec: KeyHintSpec, among keyHints: [KeyHintSpec]) -> KeyActionHint? {
+    if !spec.fixedKeys.isEmpty { return KeyActionHint(keyText: spec.fixedKeys, label: spec.label, keys: [KeyName.key(spec.fixedKeys)]) }
+    let keys = spec.actions.compactMap { shownKey(of: $0, among: keyHints) }
+    if keys.isEmpty { return nil }
+    return KeyActionHint(keyText: keys.map(KeyName.text).joined(separator: " "), label: spec.label, keys: keys)
+  }
+}
+
+/// A key hint as it is displayed.
+struct KeyActionHint: Sendable {
+  var keyText: String
+  var label: String
+  /// The key that a click on each word of `keyText` presses.
+  var keys: [KeyEvent?]
+
+  var text: String { "\(keyText) \(label)" }
+}

@@ -1,0 +1,53 @@
+import TerminalUI
+
+/// Asks for confirmation before the user discards unsaved changes or leaves a lesson.
+struct ConfirmLeaveOverlay: Component {
+  static let place = "the quit confirmation"
+  static let allKeyHints = [
+    KeyHintSpec(.quitAnyway, label: "quit"), KeyHintSpec(.saveFirst, label: "save first"), KeyHintSpec(.stay, label: "cancel"),
+    KeyHintSpec(.help, label: "help", place: .bar),
+  ]
+  static let bindings = [
+    KeyBinding(onTop: [.character("q"), .enter], .quitAnyway, "With unsaved changes: quit anyway."),
+    KeyBinding(onTop: [.character("s")], .saveFirst, "With unsaved changes: save first."),
+    KeyBinding(onTop: [.escape, .character("n")], .stay, "In a confirmation: answer no."),
+  ]
+
+  /// The action to perform if the user confirms, or nil to quit.
+  let opening: ScreenAction?
+  let unsavedCount: Int
+  /// The title of the open lesson, if any.
+  var lesson: String?
+
+  var keyHints: [KeyHintSpec] {
+    var keyHints = Self.allKeyHints
+    if lesson != nil { keyHints[1] = KeyHintSpec(.gallery, label: "open the gallery") }
+    if opening != nil { keyHints[0] = KeyHintSpec(.choose, label: "open") }
+    return keyHints
+  }
+
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    switch press.action {
+    case .quitAnyway, .choose: [.close, opening ?? .ask(.quit)]
+    case .saveFirst: [.close, .open(PromptOverlay(.command, text: "save "))]
+    case .gallery where lesson != nil: [.close, .open(GalleryOverlay())]
+    case .stay: [.close]
+    default: nil
+    }
+  }
+
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    var line = 0
+    if let lesson {
+      let lines = [StyledText("You are leaving the lesson \"\(lesson)\".", .text), StyledText("Your progress is saved.", .explanation)]
+      canvas.text("Leave?", lines, from: &line, width: 66, keyHints)
+      return
+    }
+    let isOne = unsavedCount == 1
+    let lines = [
+      StyledText("You have \(unsavedCount) unsaved change\(isOne ? "" : "s").", .text), StyledText(),
+      StyledText("Save the run as a scenario to reopen or share it later.", .explanation),
+    ]
+    canvas.text("Leave?", lines, from: &line, width: 66, keyHints)
+  }
+}

@@ -1,0 +1,38 @@
+import RaftLessons
+import RaftSession
+
+extension ClusterScreen {
+  /// Carries the user's settings over from the previous screen when another run is opened.
+  mutating func copySettings(of other: ClusterScreen) {
+    presenter = other.presenter
+    hasMotion = other.hasMotion
+    preferences = other.preferences
+    remember(other.lesson.progress)
+    lesson.hasNewProgress = lesson.hasNewProgress || other.lesson.hasNewProgress
+    input.commandHistory = other.input.commandHistory
+  }
+
+  /// The naming scheme for messages. Lessons default to the Raft paper's names, which readers are more likely to know.
+  var names: MessageNames { preferences.messageNames ?? (lesson.pane == nil ? .etcd : .paper) }
+
+  /// Sets the naming scheme for messages.
+  public mutating func use(_ names: MessageNames) { preferences.messageNames = names }
+
+  /// Toggles the naming scheme and shows a notice.
+  mutating func changeNames() {
+    use(names == .paper ? .etcd : .paper)
+    notice = Notice(
+      text: "Messages now use \(names == .paper ? "the Raft paper" : "etcd/raft")'s names, such as \(names.name(of: .append)).",
+      kind: .information)
+  }
+
+  /// Merges in lesson progress from this session or an earlier one.
+  public mutating func remember(_ progress: LessonProgress) { lesson.progress.add(progress) }
+
+  /// Records the progress in a lesson, if it is built in.
+  mutating func saveProgress(in lesson: LessonPane) {
+    guard let number = BuiltInLesson.number(ofTitle: lesson.title) else { return }
+    let name = BuiltInLesson.all[number - 1].name
+    if self.lesson.progress.reach(lesson.position + 1, of: lesson.stops.count, in: name) { self.lesson.hasNewProgress = true }
+  }
+}

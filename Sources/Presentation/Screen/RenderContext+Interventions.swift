@@ -1,0 +1,69 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// Key actions that depend on the cluster's current state.
+extension RenderContext {
+  private var selectedNode: NodeID { uiState.selectedNode }
+  private var repeats: Int? { uiState.repeats }
+
+  private var selectedRow: NodeRow? { view.rows.first { $0.id == selectedNode } }
+
+  /// The repeat count for small steps such as ticks, capped at 1000.
+  var repeatsAtOnce: Int { min(repeats ?? 1, 1000) }
+
+  /// Prompts for a value to propose at the selected node.
+  var valuePrompt: [ScreenAction] { [.open(PromptOverlay(.propose(selectedNode), suggestion: run.suggestedValue))] }
+
+  /// Prompts for a key to read at the selected node.
+  var readKeyPrompt: [ScreenAction] { [.open(PromptOverlay(.read(selectedNode), suggestion: selectedRow?.keyValues.first?.key ?? "k"))] }
+
+  /// Starts an election at the selected node.
+  var campaign: [ScreenAction] {
+    atSelected(.campaign(selectedNode), whileAlive: true, "is down and cannot campaign. Press \(keys.name(of: .restart)) to restart it.")
+  }
+
+  var crash: [ScreenAction] {
+    atSelected(.crash(selectedNode, .now), whileAlive: true, "is already down. Press \(keys.name(of: .restart)) to restart it.")
+  }
+
+  /// Restarts the selected node. If it is running and exactly one other node is down, restarts that one instead.
+  var restart: [ScreenAction] {
+    let down = view.rows.filter { !$0.isAlive }
+    if selectedRow?.isAlive == true, down.count == 1 { return [.apply(.restart(down[0].id))] }
+    return atSelected(.restart(selectedNode), whileAlive: false, "is already running. Press \(keys.name(of: .crash)) to crash it.")
+  }
+
+  /// Applies `input` if the selected node is up or down as `isAlive` requires. Otherwise, shows `objection`.
+  private func atSelected(_ input: Input, whileAlive isAlive: Bool, _ problem: String) -> [ScreenAction] {
+    (selectedRow?.isAlive ?? !isAlive) == isAlive ? [.apply(input)] : [.problem("S\(selectedNode) \(problem)")]
+  }
+
+  var crashOfLeader: [ScreenAction] {
+    guard let leader = run.leaderID else {
+      return [.problem("There is no leader to crash. Press \(keys.name(of: .campaign)) to start an election.")]
+    }
+    return [.apply(.crash(leader, .now))]
+  }
+
+  /// Switches new proposals between the fast track and the classic track.
+  var trackSwitch: [ScreenAction] {
+    guard view.fastPath else {
+      return [.problem("This cluster has no fast track (R17). Start fastraft without --classic.")]
+    }
+    return [.apply(.fastProposals(!view.fastProposalsOn))]
+  }
+
+  /// Makes the selected node and the next running follower propose at the same time, so that they compete for one index.
+  var contention: [ScreenAction] {
+    let view = view
+    let followers = view.rows.filter { $0.isAlive && $0.id != view.leader }.map(\.id)
+    let first = followers.contains(selectedNode) ? selectedNode : followers.first
+    guard let first, let second = followers.first(where: { $0 > first }) ?? followers.first(where: { $0 != first }) else {
+      return [.problem("Contention needs two running followers.")]
+    }
+    let values = run.suggestedValues(count: 2)
+    return [.perform(.contend(zip([first, second], values).map { Contender(node: .id($0), value: $1) }))]
+  }
+}

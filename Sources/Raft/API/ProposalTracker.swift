@@ -1,0 +1,104 @@
+/// Tracks proposals and determines their outcomes from a node's ``Ready`` values.
+///
+/// ```swift
+/// let number = follower.follow(try node.propose(payload), payload: payload)
+/// // …
+/// for (number, outcome) in follower.outcomes(in: ready) { answer(number, outcome) }
+/// ```
+///
+/// A proposal that was forwarded to the leader can only be recognized by its payload, so make every payload unique, for example with a
+/// client ID and a sequence number. The state machine needs this anyway to detect duplicates (rule L2).
+public struct ProposalTracker: Sendable {
+  private struct Appended {
+    var number: UInt64
+    var term: Term
+    var content: ContentID
+  }
+
+  private var fast: [ContentID: UInt64] = [:]
+  /// An index can have several proposals if this node was deposed and re-elected. Any of them may still commit there.
+  private var appended: [LogIndex: [Appended]] = [:]
+  private var forwarded: [[UInt8]: [UInt64]] = [:]
+  /// The tracking number of the latest proposal.
+  private var count: UInt64 = 0
+  /// Outcomes that are already known but have not been returned yet.
+  private var known: [(UInt64, ProposalOutcome)] = []
+
+  /// Creates a tracker with no proposals.
+  public init() {}
+
+  /// Starts tracking a proposal.
+  ///
+  /// - Returns: A tracking number, which increases by one with each call.
+  public mutating func follow(_ receipt: ProposalReceipt, payload: [UInt8]) -> UInt64 {
+    count += 1
+    switch receipt {
+    case .fast(let content): fast[content] = count
+    case .appended(let index, let term, let content):
+      appended[index, default: []].append(Appended(number: count, term: term, content: content))
+    // An empty payload is indistinguishable from a leader's no-op.
+    case .forwarded where payload.isEmpty: known.append((count, .unknown))
+    case .forwarded: forwarded[payload, default: []].append(count)
+    case .replaced: known.append((count, .lost))
+    }
+    return count
+  }
+
+  /// Returns the outcomes that `ready` resolves, with their tracking numbers, in proposal order.
+  public mutating func outcomes(in ready: Ready) -> [(UInt64, ProposalOutcome)] {
+    var outcomes: [(UInt64, ProposalOutcome)] = []
+    swap(&outcomes, &known)
+    for outcome in ready.fastOutcomes {
+      switch outcome {
+      case .committed(let content, let index): end(content, .committed(index), &outcomes)
+      case .unknown(let content, _): end(content, .unknown, &outcomes)
+      case .reproposed: break
+      }
+    }
+    if let snapshot = ready.snapshot { hide(through: snapshot.index, &outcomes) }
+    if !appended.isEmpty || !forwarded.isEmpty {
+      for position in ready.committedEntries.indices { compare(ready.committedEntries[position], &outcomes) }
+    }
+    return outcomes.count > 1 ? outcomes.sorted { $0.0 < $1.0 } : outcomes
+  }
+
+  /// Stops tracking a proposal.
+  public mutating func forget(_ number: UInt64) {
+    fast = fast.filter { $0.value != number }
+    appended = appended.mapValues { $0.filter { $0.number != number } }.filter { !$0.value.isEmpty }
+    forwarded = forwarded.mapValues { $0.filter { $0 != number } }.filter { !$0.value.isEmpty }
+    known.removeAll { $0.0 == number }
+  }
+
+  private mutating func end(_ content: ContentID, _ outcome: ProposalOutcome, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
+    if let number = fast.removeValue(forKey: content) { outcomes.append((number, outcome)) }
+  }
+
+  /// Reports the proposals that a snapshot may cover as unknown, because a snapshot doesn't record which entries it contains.
+  private mutating func hide(through index: LogIndex, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
+    for (place, entries) in appended where place <= index {
+      outcomes += entries.map { ($0.number, .unknown) }
+      appended[place] = nil
+    }
+    for numbers in forwarded.values { outcomes += numbers.map { ($0, .unknown) } }
+    forwarded = [:]
+  }
+
+  private mutating func compare(_ entry: Entry, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
+    if let own = appended.removeValue(forKey: entry.index) {
+      outcomes += own.map { own in
+        // Recovery gives an entry the new leader's term but preserves its content ID (rule R10).
+        let isSame = own.content.isNone ? entry.term == own.term : entry.content == own.content
+        return (own.number, isSame ? .committed(entry.index) : .lost)
+      }
+    }
+    if !forwarded.isEmpty, var numbers = forwarded.removeValue(forKey: entry.data) {
+      outcomes.append((numbers.removeFirst(), .committed(entry.index)))
+      if !numbers.isEmpty { forwarded[entry.data] = numbers }
+    }
+  }
+}
+
+/// The former name of ``ProposalTracker``.
+@available(*, deprecated, renamed: "ProposalTracker")
+public typealias ProposalFollower = ProposalTracker

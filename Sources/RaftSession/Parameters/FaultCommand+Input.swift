@@ -1,0 +1,43 @@
+import Raft
+import RaftRecording
+import RaftSimulation
+
+extension FaultCommand {
+  /// The equivalent of a simulation input for real nodes, if there is one.
+  init?(_ input: Input) {
+    func of(_ links: [Link], _ change: LinkChange) -> FaultCommand { .links(links.map { Direction(from: $0.from, to: $0.to) }, change) }
+    switch input {
+    case .cut(let links): self = of(links, .cut(true))
+    case .mend(let links): self = of(links, .cut(false))
+    case .block(let links, let kind): self = of(links, .block(kind, true))
+    case .unblock(let links, let kind): self = of(links, .block(kind, false))
+    case .loseMessages(let links, let percent): self = of(links, .loss(percent: percent))
+    case .setLatency(let links, let microseconds): self = of(links, .latency(milliseconds: Int(microseconds / 1000)))
+    case .heal: self = .heal
+    case .crash(let node, .now): self = .node(node, .crash)
+    case .restart(let node): self = .node(node, .restart)
+    case .campaign(let node): self = .node(node, .campaign)
+    case .transfer(let node): self = .node(node, .transfer)
+    case .propose(let node, let value): self = .node(node, .propose(value))
+    case .put(let node, let key, let value) where !key.unicodeScalars.contains(" "): self = .node(node, .put(key: key, value: value))
+    // Everything else is refused, so a new verb can't reach a real node by accident.
+    default: return nil
+    }
+  }
+
+  /// The event that records this command in a run.
+  package var event: RecordedStep.Event { .faultApplied(description, links: linkInput) }
+
+  /// Nodes report their own state but not that of their links, so link faults are mirrored as inputs.
+  private var linkInput: Input? {
+    guard case .links(let directions, let change) = self else { return self == .heal ? .heal : nil }
+    let links = directions.map { Link(from: $0.from, to: $0.to) }
+    return switch change {
+    case .cut(let isCut): isCut ? .cut(links) : .mend(links)
+    case .block(let kind, let isBlocked): isBlocked ? .block(links, kind) : .unblock(links, kind)
+    case .loss(let percent): .loseMessages(links, percent: percent)
+    case .latency(let milliseconds): .setLatency(links, microseconds: UInt64(milliseconds) * 1000)
+    case .hold: nil
+    }
+  }
+}

@@ -1,0 +1,53 @@
+import Raft
+
+/// The context needed to explain an event, such as the current leader, any lying disks and the messages sent. Collected only when decisions
+/// are recorded.
+public struct EventContext: Hashable, Sendable {
+  /// A message sent during the event.
+  public struct Sending: Hashable, Sendable {
+    public var number: MessageNumber
+    public var kind: MessageKind
+    public var link: Link
+  }
+
+  /// A node and the term in which it was elected.
+  public struct Leader: Hashable, Sendable {
+    public var node: NodeID
+    public var term: Term
+  }
+
+  struct NodeState: Hashable, Sendable {
+    var node: NodeID
+    var summary: NodeStateSummary?
+  }
+
+  /// The state of each node before the event. An array rather than a dictionary, because it is stored for every event and rarely read.
+  var summaries: [NodeState] = []
+  /// The leader with the highest term before the event, even if it is down.
+  public internal(set) var newestLeader: Leader?
+  /// The nodes whose disks were acknowledging writes without persisting them when the event began.
+  public internal(set) var lyingDisks: [NodeID] = []
+  /// The writes that those disks have acknowledged but not persisted by the end of the event. The next crash loses them.
+  public internal(set) var lies: [DiskFault] = []
+  /// The messages sent during the event, in order.
+  public internal(set) var sent: [Sending] = []
+  /// The subset of `sent` that was waiting for a disk write that completed during the event.
+  public internal(set) var released: [Sending] = []
+  /// The indexes at which leaders counted fast votes during the event, with their state at the end of it.
+  public internal(set) var counted: [CountedIndex] = []
+  /// The nodes that have committed but unapplied entries at the end of the event.
+  public internal(set) var backlogs: [NodeID: Backlog] = [:]
+  /// Whether the receiver of the delivered message is in the sender's configuration, or nil if the sender is down.
+  public internal(set) var isReceiverMember: Bool?
+
+  package init() {}
+
+  /// Returns the node's state before the event, or nil if it was down.
+  public func summary(of node: NodeID) -> NodeStateSummary? { summaries.first { $0.node == node }?.summary }
+
+  /// Returns the newest leader if it is another node and its term is higher than this node's.
+  public func successor(of node: NodeID) -> Leader? {
+    guard let newestLeader, newestLeader.node != node, let term = summary(of: node)?.term, newestLeader.term > term else { return nil }
+    return newestLeader
+  }
+}

@@ -1,0 +1,136 @@
+import Raft
+
+/// Crash and restart patterns. A crashed node forgets its unpersisted state, while the messages it sent earlier are still delivered and
+/// answered.
+extension RandomSchedule {
+  /// Makes a node campaign, crash, restart and campaign again while responses to its first campaign are in flight. Sometimes an entry that
+  /// it holds only in memory is committed first, and sometimes it wins the first campaign. This exposes messages sent before their state is
+  /// durable (rule R18).
+  mutating func campaignAcrossRestart() -> Input? {
+    guard let node = forgetful() else { return nil }
+    if happens(.isCommittedBeside, 500), let leader = cluster.leader, leader != node { commitWhileUnpersisted(node, leader) }
+    add(.campaign(node))
+    if happens(.isFirstCampaignDurable, 300) { persistAll(of: node) }
+    exchange(.vote) { $0.from == node }
+    if happens(.isElectedBeforeRestart, 400) {
+      exchange(.voteResponse) { $0.to == node }
+      leadBriefly(node)
+    }
+    for input in [Input.crash(node, .now), .restart(node), .campaign(node)] { add(input) }
+    if happens(.isSecondCampaignDurable, 800) { persistAll(of: node) }
+    if happens(.isFirstCampaignAnswered, 700) { exchange(.voteResponse) { $0.to == node } }
+    exchange(.vote) { $0.from == node }
+    persistAll(of: node)
+    exchange(.voteResponse) { $0.to == node }
+    leadBriefly(node)
+    return failure == nil && isAlive(node) ? .tick(node) : nil
+  }
+
+  /// Elects a follower whose own proposal reached no other node, isolates it while it accepts more proposals, then elects another leader.
+  /// The first proposal loses its index, and a long log suffix is truncated and moved to slots (rules R7, L1, L5).
+  mutating func isolatedLeader() -> Input? {
+    let followers = cluster.nodes.filter { $0.isAlive && $0.id != cluster.leader }
+    guard followers.count > 1 else { return nil }
+    let node = any(followers, .risingNode).id
+    let successor = any(followers.filter { $0.id != node }, .successor).id
+    add(.propose(node: node, value: nextValue()))
+    dropAllMessages(from: node)
+    elect(node)
+    let links = cluster.nodes.filter { $0.id != node }.flatMap { Link.both(node, $0.id) }.filter { !cluster.network.isCut($0) }
+    if !links.isEmpty { add(.cut(links.sorted())) }
+    for _ in 0...drawn(.proposalsAlone, below: 8) { add(.propose(node: node, value: nextValue())) }
+    elect(successor)
+    leadBriefly(successor)
+    exchange(.appendResponse) { $0.to == successor }
+    if !links.isEmpty { add(.mend(links.sorted())) }
+    return failure == nil ? .tick(nil) : nil
+  }
+
+  /// Starts a campaign and delivers most of its requests and responses.
+  private mutating func elect(_ node: NodeID) {
+    add(.campaign(node))
+    for kinds in [(MessageKind.preVote, MessageKind.preVoteResponse), (.vote, .voteResponse)] {
+      persistAll(of: node)
+      exchange(kinds.0) { $0.from == node }
+      persistAll(of: node)
+      exchange(kinds.1) { $0.to == node }
+    }
+  }
+
+  /// Drops all in-flight messages from a node.
+  private mutating func dropAllMessages(from node: NodeID) {
+    for item in cluster.network.messages where item.message.from == node { add(.drop(item.number)) }
+  }
+
+  /// Picks a live non-leader, preferring one with queued writes that a crash would lose.
+  private func forgetful() -> NodeID? {
+    let live = cluster.nodes.filter { $0.isAlive && $0.id != cluster.leader }
+    let forgetful = live.filter { !$0.waitingWrites.isEmpty }
+    let choice = forgetful.isEmpty || happens(.hasForgetfulNode, 300) ? live : forgetful
+    return choice.isEmpty ? nil : any(choice, .forgetfulNode).id
+  }
+
+  /// Has the leader commit an entry that `node` holds only in memory.
+  private mutating func commitWhileUnpersisted(_ node: NodeID, _ leader: NodeID) {
+    persistAll(of: leader)
+    add(.propose(node: leader, value: nextValue()))
+    exchange(.append, sparing: node) { $0.from == leader }
+    persistAll(of: leader)
+    exchange(.appendResponse) { $0.to == leader && $0.from != node }
+  }
+
+  /// If the node is the leader, proposes a value and replicates it to some followers.
+  private mutating func leadBriefly(_ node: NodeID) {
+    guard failure == nil, let replica = cluster.running(node)?.replica, replica.role == .leader else { return }
+    add(.propose(node: node, value: nextValue()))
+    exchange(.append) { $0.from == node }
+  }
+
+  /// Crashes a node that sent a promise in the last event, and usually restarts it immediately.
+  mutating func crashAfterPromise() -> Input? {
+    let event = cluster.eventCount
+    let promises = cluster.network.messages.filter { $0.sentByEvent == event && $0.message.kind.isPromise && isAlive($0.message.from) }
+    guard !promises.isEmpty else { return nil }
+    let node = any(promises, .promise).message.from
+    coverage[.crashAfterPromise] += 1
+    guard happens(.isRestartedAfterPromise, 700) else { return .crash(node, .now) }
+    add(.crash(node, .now))
+    return failure == nil ? .restart(node) : nil
+  }
+
+  /// Delivers most of the matching deliverable messages and completes the writes of each receiver except `spared`.
+  private mutating func exchange(_ kind: MessageKind, sparing spared: NodeID = noNode, where matches: (Message) -> Bool) {
+    for item in cluster.network.messages where item.message.kind == kind && matches(item.message) {
+      guard failure == nil, cluster.network.status(of: item) == .inFlight, happens(.isExchanged, 800, of: UInt64(item.number)) else {
+        continue
+      }
+      apply(.deliver(item.number))
+      if item.message.to != spared { persistAll(of: item.message.to) }
+    }
+  }
+
+  /// Completes the node's queued writes.
+  mutating func persistAll(of node: NodeID) {
+    var most = 64
+    while failure == nil, most > 0, cluster.node(node)?.waitingWrites.isEmpty == false {
+      apply(.persist(node))
+      most -= 1
+    }
+  }
+
+  func isAlive(_ node: NodeID) -> Bool { cluster.node(node)?.isAlive == true }
+
+  mutating func add(_ input: Input) {
+    if failure == nil { apply(input) }
+  }
+}
+
+extension MessageKind {
+  /// Whether other nodes rely on the sender remembering a message of this kind.
+  fileprivate var isPromise: Bool {
+    switch self {
+    case .voteResponse, .appendResponse, .fastVote, .vote: true
+    default: false
+    }
+  }
+}

@@ -1,0 +1,14 @@
+import Raft
+
+extension FastTrackClosedReason {
+  /// Describes why the fast track is closed. "It" in the text is the node being described.
+  package var words: String {
+    switch self {
+    case .notLeader: "it does not lead"
+    case .noopUncommitted(let noop, let commit): "its no-op at \(noop) is not committed yet, commit is \(commit)"
+    case .confChangePending(let index): "the membership change at \(index) is not applied yet"
+    case .jointConfiguration: "the configuration is joint"
+    case .barrierUncommitted(let barrier, let commit): "the barrier at \(barrier) is not committed yet, commit is \(commit)"
+    }
+  }
+}

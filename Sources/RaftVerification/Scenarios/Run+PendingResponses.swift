@@ -1,0 +1,28 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+extension Run {
+  /// Delivers votes and acknowledgements to leaders that are still in the message's term, as a macro step does.
+  ///
+  /// - Returns: Whether any message was delivered.
+  @discardableResult
+  mutating func deliverPendingResponses(nodeCount: Int) -> Bool {
+    var isAny = false
+    while let next = cluster.network.messages.first(where: { isPendingResponse($0.message, nodeCount) }) {
+      apply(.deliver(next.number))
+      isAny = true
+    }
+    return isAny
+  }
+
+  private func isPendingResponse(_ message: Message, _ nodeCount: Int) -> Bool {
+    guard message.from <= NodeID(nodeCount), message.to <= NodeID(nodeCount) else { return false }
+    guard let leader = cluster.node(message.to)?.raft?.replica, leader.role == .leader else { return false }
+    switch message.kind {
+    case .appendResponse: return leader.term == message.term
+    case .fastVote: return !message.reject && (leader.term == message.term || leader.broken.acceptsOlderTerm(of: .fastVote))
+    default: return false
+    }
+  }
+}

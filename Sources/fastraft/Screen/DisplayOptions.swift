@@ -1,0 +1,52 @@
+import ArgumentParser
+import TerminalUI
+import TextFormats
+import UserFiles
+
+/// The display options of every command that opens a screen.
+struct DisplayOptions: ParsableArguments {
+  @Flag(name: .long, help: "Draw with ASCII characters only.")
+  var ascii = false
+
+  @Option(
+    name: .long,
+    help: ArgumentHelp(
+      "A theme: auto, dark, light, colorblind, high-contrast, mono, one of your own, or a path. (default: auto)", valueName: "name|path"),
+    completion: .file())
+  var theme: String?
+
+  @Option(
+    name: .long, help: ArgumentHelp("How many colours: \(colorNames). auto respects NO_COLOR. (default: auto)", valueName: "when"),
+    completion: .list(ColorChoice.allCases.map(\.rawValue)), transform: color)
+  var color: ColorChoice?
+
+  @Flag(name: .long, help: "Use the mouse. To select text in the terminal, hold Shift.")
+  var mouse = false
+
+  /// Whether any of these options was given.
+  var isGiven: Bool { ascii || mouse || theme != nil || color != nil }
+
+  /// Fills in missing options from the configuration.
+  func with(_ configuration: Configuration) throws -> DisplayOptions {
+    var options = self
+    options.theme = theme ?? configuration.theme ?? ThemeLibrary.automaticName
+    options.ascii = ascii || configuration.ascii == true
+    options.mouse = mouse || configuration.mouse == true
+    if color == nil, let word = configuration.color {
+      do { options.color = try Self.color(word) } catch {
+        throw Failure.unusable(configuration.error(of: "color", "color is \"\(word)\"; expected one of \(Self.colorNames)").description)
+      }
+    }
+    return options
+  }
+
+  private static func color(_ text: String) throws -> ColorChoice {
+    let names: [String] = ColorChoice.allCases.map(\.rawValue)
+    guard let choice: ColorChoice = Keyword.match(text, in: names).flatMap(ColorChoice.init) else {
+      throw ValidationError(Keyword.hint(for: text, in: names))
+    }
+    return choice
+  }
+
+  private static let colorNames = ColorChoice.allCases.map(\.rawValue).joined(separator: ", ")
+}

@@ -1,0 +1,39 @@
+import ArgumentParser
+import Platform
+import Presentation
+import UserFiles
+
+/// Options for presenting a scenario or a lesson.
+struct PresentationOptions: ParsableArguments {
+  @Flag(name: .long, help: "Presenter mode: large text, fewer panes, and your key presses on screen.")
+  var present = false
+
+  @Flag(
+    name: .long,
+    help: "Play a scenario or a lesson automatically, with pauses. Without a file, play the scenario first-steps.")
+  var autoplay = false
+
+  @Flag(name: .long, help: "Turn off the animation of messages.")
+  var noMotion = false
+
+  @OptionGroup var naming: NamesOption
+
+  /// Whether the screen is being shown to an audience.
+  var isGiven: Bool { present || autoplay }
+}
+
+extension ClusterScreen {
+  /// Applies the options and the saved lesson progress.
+  mutating func begin(with options: PresentationOptions, _ configuration: Configuration) throws {
+    hasMotion = !options.noMotion
+    if let names = try options.naming.with(configuration) { use(names) }
+    remember(LessonProgress(text: StateFile.lessons.read()))
+    if options.present { present(true) }
+    if options.autoplay { autoplay(true) }
+  }
+}
+
+extension StateFile {
+  /// The user's progress in each lesson.
+  static var lessons: StateFile { StateFile(named: "lessons") { ProcessInfo.processInfo.environment[$0] } }
+}

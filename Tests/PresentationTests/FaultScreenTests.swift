@@ -1,0 +1,79 @@
+import Presentation
+import Raft
+import RaftRecording
+import RaftSession
+import RaftSimulation
+import Testing
+
+@Suite("The screen of real nodes that take orders") struct FaultScreenTests {
+  private let driver: ScreenDriver
+
+  /// Three nodes. S1 leads, and S2 is selected.
+  init() throws {
+    var settings = ClusterSettings(nodeCount: 3)
+    settings.isRecorded = true
+    let steps = try ScreenDriver(nodes: 3).application.run.cluster.nodes.map {
+      RecordedStep(node: $0.id, time: 0, event: .begins(RecordedNode(try #require($0.raft?.raw)), .first))
+    }
+    driver = ScreenDriver(ClusterScreen(run: Run(settings: settings)))
+    _ = driver.application.follow(steps, LiveState(lagMilliseconds: 0, missingInputCount: 0, acceptsFaults: true))
+    driver.type("j")
+  }
+
+  private func faults(after keys: String) -> [String] {
+    if keys.hasPrefix(":") { driver.command(String(keys.dropFirst())) } else { driver.type(keys) }
+    return driver.effects().compactMap { if case .fault(let fault) = $0 { "\(fault)" } else { nil } }
+  }
+
+  @Test(
+    "The same keys and the same words become orders, and nothing is simulated",
+    arguments: [
+      ("K", ["crash 1"]), ("x", ["crash 2"]), ("t", ["campaign 2"]), ("C", ["heal"]), ("P", ["propose 2 x", "propose 3 y"]),
+      (":isolate 3", ["cut 1>3 2>3 3>1 3>2"]), (":cut 1>3 MsgApp", ["block 1>3 MsgApp"]), (":latency 1-2 40", ["latency 1>2 2>1 40"]),
+      (":pause leader", ["pause 1"]), (":stall S3 on", ["stall 3 on"]), (":hold all 1>2", ["hold 1>2"]),
+      (":put 2 k \"two words\"", ["put 2 k two words"]), ("cs", ["hold 1>2"]), ("cS", ["release 1>2"]),
+    ])
+  func translated(keys: String, expected: [String]) {
+    #expect(faults(after: keys) == expected)
+    #expect(expected.map { FaultCommand($0)?.description } == expected)
+    #expect(driver.application.run.branches.map(\.eventCount) == [3])
+  }
+
+  @Test(
+    "What the real world do not support is refused with the reason",
+    arguments: [
+      (":deliver 1>2", "already delivered"), (".", "do not support \"tick"), (":settle", "do not support"),
+      (":cut 1-77", "there is no S77"),
+      (":pause", "Usage: pause NODE"), (":open fast-commit", "in another terminal"), (":lesson reads", "in another terminal"),
+      ("F", "needs a simulated cluster"), ("u", "cannot be undone"),
+    ])
+  func refused(keys: String, reason: String) {
+    #expect(faults(after: keys).isEmpty && driver.shows(reason), "\(driver.picture(120, 36))")
+  }
+
+  @Test("In the past, and while the picture stands, keys act in a simulation", arguments: ["hx", " x"]) func past(keys: String) {
+    #expect(faults(after: keys).isEmpty && driver.application.run.branch == 1)
+  }
+
+  @Test("A link is shown as cut once the nodes have obeyed, and is so in a shared run") func faultApplied() throws {
+    _ = faults(after: ":cut 1>2")
+    #expect(driver.application.run.cluster.network.cutLinks.isEmpty)
+    driver.application.faultApplied(try #require(FaultCommand("cut 1>2")))
+    driver.type("Y")
+    #expect(driver.shows("real nodes execute the command: cut 1>2") && driver.application.run.isAtLiveHead)
+    let opened = try ShareToken.open(ShareToken(driver.application.run).text)
+    #expect(opened.run.cluster.network.cutLinks == [Link(from: 1, to: 2)])
+  }
+
+  @Test("A node that is paused says nothing, so the first line says it") func paused() {
+    driver.application.faultApplied(.node(3, .pause))
+    #expect(driver.picture(80, 24).contains("live, S3 paused"))
+    driver.application.faultApplied(.node(3, .crash))
+    #expect(driver.picture(80, 24).contains("live, faults on"))
+  }
+
+  @Test(
+    "What is no order is none",
+    arguments: ["", "cut", "cut 1-1", "cut 0>1", "loss 1>2 101", "latency 1>2 -1", "crash 1 2", "propose 1 a\nheal"])
+  func malformed(line: String) { #expect(FaultCommand(line) == nil) }
+}
