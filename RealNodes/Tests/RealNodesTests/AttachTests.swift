@@ -1,14 +1,14 @@
 import Foundation
 import Testing
 
-/// The program of the main package. It is built by itself; without it there is nothing to test.
+/// The `fastraft` executable from the main package. It is built separately, and these tests are skipped without it.
 let fastraft = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../.build/debug/fastraft").standardized
 
 @Suite("fastraft attach", .serialized, .enabled(if: FileManager.default.isExecutableFile(atPath: fastraft.path), "fastraft is not built"))
 struct AttachTests {
   private struct Status: Decodable { var leader: Int }
 
-  /// The program with lines instead of a screen, which writes them to a file.
+  /// Runs `fastraft attach --plain` and writes its output to a file.
   private struct Observer {
     let process = Process()
     let output: URL
@@ -23,7 +23,7 @@ struct AttachTests {
       try process.run()
     }
 
-    /// Ends it. It may have come into the world with all other signals blocked, as the threads of this process are.
+    /// Uses SIGKILL, because the child may have inherited this process's mask, which blocks the other signals.
     func end() {
       kill(process.processIdentifier, SIGKILL)
       process.waitUntilExit()
@@ -31,7 +31,7 @@ struct AttachTests {
 
     var text: String { (try? String(contentsOf: output, encoding: .utf8)) ?? "" }
 
-    /// Waits until it has seen something, behind something else.
+    /// Waits until the output contains one text after another.
     func see(_ words: String, behind earlier: String = "") async throws {
       for _ in 0..<600 {
         let text = text
@@ -47,7 +47,8 @@ struct AttachTests {
     }
   }
 
-  @Test("sees the leader die, the election, its return and how it catches up", .timeLimit(.minutes(2))) func killedLeader() async throws {
+  @Test("shows the leader's crash, the election, and the old leader restarting and catching up", .timeLimit(.minutes(2)))
+  func killedLeader() async throws {
     let servers = try ServerProcesses(.node)
     do {
       for node in 1...3 { try await servers.start(node) }
@@ -66,7 +67,7 @@ struct AttachTests {
       try await observer.see("third=value", behind: death)
       try await servers.start(leader)
       try await observer.see("S\(leader) is recorded again", behind: death)
-      // It may have caught up before the observer was back. It can apply a further value only behind all that it has missed.
+      // The node may have caught up before the observer reconnected. Applying a new value proves that it has applied everything it missed.
       _ = try await servers.insist(leader, "keys/fourth", put: "value")
       try await observer.see("S\(leader) applies", behind: "S\(leader) is recorded again")
       #expect(!observer.text.contains("violated"))
@@ -75,7 +76,8 @@ struct AttachTests {
   }
 
   @Test(
-    "shows a certificate where nodes ask for one", .timeLimit(.minutes(2)), .enabled(if: Certificates.openssl != nil, "there is no openssl")
+    "presents a certificate to nodes that require one", .timeLimit(.minutes(2)),
+    .enabled(if: Certificates.openssl != nil, "there is no openssl")
   )
   func certificates() async throws {
     let servers = try ServerProcesses(.node)

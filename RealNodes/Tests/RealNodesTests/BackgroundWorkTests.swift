@@ -55,7 +55,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("A snapshot that exceeds the frame limit reaches a joiner, despite lost chunks", arguments: [true, false])
+  @Test("A snapshot that exceeds the frame limit reaches a joining node, despite lost chunks", arguments: [true, false])
   func chunks(hasSnapshotDirectory: Bool) async throws {
     let servers = try ServerNodes {
       ($0.snapshotThresholdBytes, $0.requestTimeoutTicks, $0.raft.sizePerMessageMax) = (200_000, 3000, 200_000)

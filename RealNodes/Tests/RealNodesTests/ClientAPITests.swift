@@ -68,7 +68,7 @@ import Testing
     }
   }
 
-  @Test("A backup of a running node, or of a lone survivor, founds a new cluster", arguments: [false, true])
+  @Test("A backup of a running node, or of the only survivor, restores into a new cluster", arguments: [false, true])
   func backup(isOffline: Bool) async throws {
     try await ServerProcesses.with(founderCount: 2) { servers in
       let (file, program) = (servers.directory.appending(path: "backup"), ServerProcesses.Program.node.path)

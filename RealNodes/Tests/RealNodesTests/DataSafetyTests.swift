@@ -74,7 +74,7 @@ import Testing
     }
   }
 
-  @Test("An emptied node cannot form a quorum with a lagging one") func lostDirectory() async throws {
+  @Test("A node that lost its directory cannot form a quorum with a lagging one") func lostDirectory() async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1...3)
       let leader = try await servers.leader()
@@ -120,7 +120,7 @@ import Testing
     }
   }
 
-  @Test("A node from an earlier cluster at the same addresses cannot stop this one") func staleStranger() async throws {
+  @Test("A node from an earlier cluster at the same addresses cannot stop this one") func staleNode() async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1...3)
       try await servers.leader()

@@ -8,7 +8,7 @@ import Testing
 @Suite("Faults on real nodes", .serialized) struct FaultTests {
   private static let hasProgram = FileManager.default.isExecutableFile(atPath: fastraft.path)
 
-  /// - Returns: the status and the text of the answer; nil where nobody listens.
+  /// - Returns: the response's status and body, or nil if the connection is refused.
   private func order(_ line: String, port: Int, token: String) async throws -> String? {
     var request = URLRequest(url: try #require(URL(string: "http://127.0.0.1:\(port)/orders")))
     (request.httpMethod, request.httpBody) = ("POST", Data(line.utf8))
@@ -17,7 +17,7 @@ import Testing
     return "\((response as? HTTPURLResponse)?.statusCode ?? 0) \(String(decoding: data, as: UTF8.self).prefix(24))"
   }
 
-  @Test("A node obeys only if it was started so, only who has the token, and ends no process", .timeLimit(.minutes(2)))
+  @Test("A node accepts faults only if they are enabled and the token is right, and never kills a process", .timeLimit(.minutes(2)))
   func faultPort() async throws {
     let servers = try ServerProcesses(.node)
     do {
@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test(
-    "On the screen: a fast commit, the death of its leader and the recovery; a pause; a link cut one way", .timeLimit(.minutes(5)),
+    "The screen shows a fast commit, a leader crash and the recovery, a paused node, and a one-way cut", .timeLimit(.minutes(5)),
     .enabled(if: hasProgram && Shell.has("tmux"), "fastraft is not built, or there is no tmux"))
   func screen() async throws {
     let screen = try await ServedScreen()
@@ -54,10 +54,10 @@ import Testing
       let first = try await leader()
       let (one, other) = (first % 3 + 1, (first + 1) % 3 + 1)
       try await screen.see(#"(?s)(no-op t\d ?✓.*){3}"#)
-      // A node's first proposal goes through the leader, which shows it that nobody else proposes.
+      // A node's first proposal goes through the leader, which lets the node see that there is no contention.
       try await screen.type(":propose \(one) w\r")
       try await screen.see(#"(?s)(w t\d ?✓.*){3}"#)
-      // Without appends only the fast track can commit, and only the leader knows of it.
+      // With appends blocked, only the fast track can commit, and only the leader learns of the commit.
       try await screen.type(":block \(first)>\(one) \(first)>\(other) MsgApp\r:propose \(one) x\r")
       try await screen.see("commits x FAST")
       try await screen.type("K")
@@ -78,7 +78,7 @@ import Testing
   }
 
   @Test(
-    "Under every kind of fault the clients see one order of things, and the recordings agree", .timeLimit(.minutes(5)),
+    "Under every kind of fault, the client history is linearizable and the recordings are consistent", .timeLimit(.minutes(5)),
     .enabled(if: hasProgram, "fastraft is not built"))
   func chaos() async throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "chaos-\(UUID().uuidString)")

@@ -4,10 +4,10 @@ import RaftCoding
 import RaftServer
 import Testing
 
-@Suite("A node among strangers", .serialized, .timeLimit(.minutes(2))) struct HostilityTests {
+@Suite("A node with misbehaving peers", .serialized, .timeLimit(.minutes(2))) struct HostilityTests {
   private let greeting = Array("fastraft 1 fastraft 2 1 127.0.0.1:9".utf8)
 
-  /// Runs a body against the port of a node, which has to answer afterwards.
+  /// Runs `body` against a node's peer port, then checks that the node still responds.
   private func withNode(_ body: (Int) throws -> Void) async throws {
     let servers = try ServerNodes()
     let node = try await servers.start(1, members: 1...1)
@@ -17,7 +17,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("says why it hangs up on those who greet wrongly, and takes no long greeting") func greetings() async throws {
+  @Test("reports why it rejects a bad handshake, and rejects an oversized one") func handshakes() async throws {
     try await withNode { port in
       let refused = [
         "fastraft 1 other 2 1 127.0.0.1:9": "it belongs to cluster \"other\", not \"fastraft\"",
@@ -31,17 +31,17 @@ import Testing
       for (text, reason) in refused {
         let peer = try #require(HostilePeer(port: port))
         peer.sendFrame(Array(text.utf8))
-        #expect(peer.lastWords() == reason)
+        #expect(peer.closingReason() == reason)
         peer.hangUp()
       }
       let peer = try #require(HostilePeer(port: port))
       peer.send([0, 0, 2, 1])
-      #expect(peer.lastWords() == "")
+      #expect(peer.closingReason() == "")
       peer.hangUp()
     }
   }
 
-  @Test("hangs up on those who speak for others, for its own threads, or of things inside a node") func lies() async throws {
+  @Test("disconnects peers that spoof a sender, address its storage threads, or send local messages") func spoofing() async throws {
     try await withNode { port in
       let lies = [
         Message(kind: .heartbeat, to: 1, from: 3, term: 1), Message(kind: .storageAppendResponse, to: 1, from: .localAppendThread, term: 1),
@@ -52,27 +52,27 @@ import Testing
         let peer = try #require(HostilePeer(port: port))
         peer.sendFrame(greeting)
         peer.sendFrame(lie.encoded())
-        #expect(peer.lastWords()?.hasPrefix("node 2 sends ") == true)
+        #expect(peer.closingReason()?.hasPrefix("node 2 sends ") == true)
         peer.hangUp()
       }
     }
   }
 
-  @Test("forgets strangers when they hang up, and takes no more than so many connections") func crowds() async throws {
+  @Test("forgets unknown peers when they disconnect, and limits the number of connections") func connectionLimit() async throws {
     try await withNode { port in
       var peers: [HostilePeer] = []
       for number in 2..<40 {
         let peer = try #require(HostilePeer(port: port))
-        // Each wants to be called back at a port where nobody listens.
+        // Each peer advertises an address that nothing listens on.
         peer.sendFrame(Array("fastraft 1 fastraft \(number) 1 127.0.0.1:9".utf8))
         peers.append(peer)
       }
-      #expect(peers.last?.lastWords() == "")
+      #expect(peers.last?.closingReason() == "")
       for peer in peers { peer.hangUp() }
     }
   }
 
-  @Test("goes on whatever bytes come") func noise() async throws {
+  @Test("survives random bytes") func noise() async throws {
     var random = SeededNumbers(state: 1)
     let append = Message(kind: .append, to: 1, from: 2, term: 1, entries: [Entry(term: 1, index: 9, data: Array("text".utf8))]).encoded()
     try await withNode { port in
@@ -81,7 +81,8 @@ import Testing
         if round % 3 > 0 { peer.sendFrame(greeting) }
         if round % 3 == 2 {
           var bytes = append
-          // Not the term: whoever is taken for a member may begin one, and this node would lead again only after a while.
+          // The term is left intact: any peer accepted as a member can start a new term, and this node would need time to become leader
+          // again.
           for _ in 0..<3 { bytes[Int.random(in: 12..<bytes.count, using: &random)] = .random(in: 0...255, using: &random) }
           peer.sendFrame(bytes)
         } else {

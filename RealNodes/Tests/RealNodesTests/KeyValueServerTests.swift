@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 @Suite("The key-value server of the manual, as three processes", .serialized) struct KeyValueServerTests {
-  /// Runs a test against three processes, and shows what they have told if it fails.
+  /// Runs a test against three processes, and prints their logs if it fails.
   private func withServers(_ body: (ServerProcesses) async throws -> Void) async throws {
     let servers = try ServerProcesses()
     for node in 1...3 { try await servers.start(node) }
@@ -12,7 +12,7 @@ import Testing
     await servers.end()
   }
 
-  /// A client that writes one value after the other until it is cancelled, at another node whenever one does not answer.
+  /// A client that writes values in sequence until it is cancelled, switching nodes whenever one does not respond.
   private func write(_ client: Int, to servers: ServerProcesses, _ count: Counter) async -> [String: String] {
     var acknowledged: [String: String] = [:]
     var (node, number) = (client, 0)
@@ -29,7 +29,7 @@ import Testing
     return acknowledged
   }
 
-  @Test("loses no write that it has acknowledged when its leader is killed, and ends with equal states", .timeLimit(.minutes(2)))
+  @Test("loses no acknowledged write when the leader is killed, and all nodes converge", .timeLimit(.minutes(2)))
   func killedLeader() async throws {
     try await withServers { servers in
       _ = try await servers.insist(1, "first", put: "write")
@@ -55,13 +55,13 @@ import Testing
     }
   }
 
-  @Test("hands its leadership over when it is asked to end", .timeLimit(.minutes(1))) func handOver() async throws {
+  @Test("transfers leadership on shutdown", .timeLimit(.minutes(1))) func handOver() async throws {
     try await withServers { servers in
       _ = try await servers.insist(1, "key", put: "value")
       let leader = try #require(Int(try await servers.insist(1, "?leader")))
       #expect(try await servers.stop(leader) == 0)
       let others = (1...3).filter { $0 != leader }
-      // At once, without an election timeout: a follower knows its new leader already.
+      // A follower already knows the new leader, without waiting for an election timeout.
       let successor = try await servers.insist(others[0], "?leader")
       #expect(others.contains { "\($0)" == successor })
       #expect(try await servers.insist(others[1], "key") == "value")

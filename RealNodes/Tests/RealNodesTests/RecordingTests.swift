@@ -2,15 +2,15 @@ import Foundation
 import RaftRecording
 import Testing
 
-@Suite("What the processes of fastraft serve record", .serialized) struct RecordingTests {
+@Suite("Recordings written by fastraft serve", .serialized) struct RecordingTests {
   private struct Status: Decodable { var leader: Int }
 
-  /// Writes some values, each at the next of the nodes that are up.
+  /// Writes values to the running nodes in round-robin order.
   private func write(_ numbers: ClosedRange<Int>, to nodes: [Int], of servers: ServerProcesses) async throws {
     for number in numbers { _ = try await servers.insist(nodes[number % nodes.count], "keys/key-\(number)", put: "value \(number)") }
   }
 
-  @Test("agrees with the protocol after writes, a killed leader, and its return", .timeLimit(.minutes(2)))
+  @Test("replay correctly after writes, a leader crash and its restart", .timeLimit(.minutes(2)))
   func killedLeader() async throws {
     let servers = try ServerProcesses(.node)
     for node in 1...3 { try await servers.start(node) }

@@ -6,14 +6,14 @@ import Testing
 @Suite("A replicated node", .serialized, .timeLimit(.minutes(2))) struct ReplicatedNodeTests {
   private func command(_ number: Int) -> [UInt8] { Array("command \(number)".utf8) }
 
-  @Test("answers each command once, and gives all nodes the same order") func order() async throws {
+  @Test("answers each command once, and applies commands in the same order on every node") func order() async throws {
     let servers = try ServerNodes()
     let nodes = [try await servers.start(1), try await servers.start(2), try await servers.start(3)]
     let answers = try await withThrowingTaskGroup(of: Int.self) { group in
       for number in 0..<300 { group.addTask { try await nodes[number % 3].propose(command(number)) } }
       return try await group.reduce(into: []) { $0.append($1) }
     }
-    // Each answer is the place that the command has got.
+    // Each answer is the command's position in that order.
     #expect(answers.sorted() == Array(1...300))
     let states = try await servers.states(count: 300)
     #expect(states[0] == states[1] && states[1] == states[2] && Set(states[0]).count == 300)
@@ -21,7 +21,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("brings in new members by a snapshot, two at once, and lets others go") func membership() async throws {
+  @Test("adds two members at once from a snapshot, and removes others") func membership() async throws {
     let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.trailingEntries, $0.requestTimeoutTicks) = (2_000, 5, 1000) }
     let first = try await servers.start(1)
     for id: NodeID in 2...3 { try await servers.start(id) }
@@ -29,7 +29,7 @@ import Testing
     for id: NodeID in 4...5 { try await servers.start(id, members: nil) }
     try await first.changeMembership([4, 5].map { .add($0, at: servers.address(of: $0)) })
     #expect(await first.members == ConfState(voters: [1, 2, 3, 4, 5]))
-    // A snapshot would hide the answer from a node that is still empty.
+    // A new node that received this command inside a snapshot would not see its answer.
     _ = try await servers.states(count: 80)
     #expect(try await servers.nodes[5]?.propose(command(81)) == 81)
     let states = try await servers.states(count: 81)
@@ -54,7 +54,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("starts again from its log and its snapshot, and has its state before anybody speaks to it") func restart() async throws {
+  @Test("restores its state from its log and snapshot before any peer contacts it") func restart() async throws {
     let servers = try ServerNodes { ($0.logByteCountMax, $0.leadingEntries) = (2_000, 5) }
     var node = try await servers.start(1, members: 1...1)
     for number in 1...60 { _ = try await node.propose(command(number)) }
@@ -65,7 +65,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("stands still while its disk is full, so that others lead, and goes on when there is room") func fullDisk() async throws {
+  @Test("stalls while its disk is full, so that another node takes over, and resumes when there is space") func fullDisk() async throws {
     let servers = try ServerNodes()
     let disks = [DiskFaults(), DiskFaults(), DiskFaults()]
     for id in 1...3 { try await servers.start(NodeID(id), disk: disks[id - 1]) }
@@ -73,7 +73,7 @@ import Testing
     let leader = try #require(await servers.nodes[1]?.status.softState.leader)
     disks[Int(leader) - 1].isStalled = true
     let other = try #require(await servers.nodes[NodeID(leader.value % 3 + 1)])
-    // What waits at the old leader may end unknown; a new one takes over.
+    // Commands pending at the old leader may end with an unknown outcome while a new leader takes over.
     while await other.status.softState.leader == leader { _ = try? await other.propose(command(2)) }
     disks[Int(leader) - 1].isStalled = false
     let count = await other.readLocally { $0.commands.count }
@@ -82,7 +82,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("says that a command was not made where there is no majority") func noMajority() async throws {
+  @Test("reports that a command was not applied when there is no majority") func noMajority() async throws {
     let servers = try ServerNodes { $0.answerTicksMax = 30 }
     let node = try await servers.start(1)
     await #expect(throws: ServerError.notProposed("there is no leader")) { try await node.propose(command(1)) }
@@ -91,7 +91,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("tells a recorder all that it needs to compute the node again, without the payloads if it is asked so")
+  @Test("gives a recorder everything needed to replay the node, optionally without payloads")
   func recorder() async throws {
     let servers = try ServerNodes { ($0.logByteCountMax, $0.leadingEntries) = (2_000, 5) }
     var options = RecorderOptions()

@@ -4,7 +4,7 @@ import Testing
 @testable import RaftServer
 
 @Suite("Choosing tracks, snapshots and writes") struct SchedulingTests {
-  /// Sends lone proposals, and returns how many took the fast track.
+  /// Sends proposals one at a time, and returns how many took the fast track.
   private func propose(_ count: Int, fast: Int, classic: Int, _ chooser: inout TrackChooser) -> Int {
     (0..<count).count { _ in
       let isFast = chooser.choose(waitingCount: 1, byteCount: 64, at: 0)
@@ -56,7 +56,7 @@ import Testing
     #expect(order.count == 3 && zip(order, order.dropFirst()).allSatisfy { $0 + 30 <= $1 })
   }
 
-  @Test("Waiting for a peer or a laggard ends when the log gets too large") func limits() {
+  @Test("A snapshot stops waiting for a peer or a lagging follower when the log gets too large") func limits() {
     var schedule = SnapshotSchedule(thresholdBytes: 1000, latest: Snapshot())
     schedule.peerIsBusy(at: 0)
     let turns = [(1400, false), (1600, false), (2900, true), (3100, true)].map {

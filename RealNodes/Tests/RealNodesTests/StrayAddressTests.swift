@@ -1,17 +1,17 @@
 import Raft
 import Testing
 
-@Suite("A node that somebody has mistaken for one of another cluster") struct StrayAddressTests {
-  /// What a node says to one of a cluster that was founded with other addresses.
+@Suite("A node contacted by a member of another cluster") struct StrayAddressTests {
+  /// Returns a node's reply to a peer whose cluster was bootstrapped with other addresses.
   private func answer(to stray: String, from node: NodeID, of servers: ServerNodes) throws -> String? {
     let port = try #require(Int(servers.address(of: node).split(separator: ":")[1]))
     let peer = try #require(HostilePeer(port: port))
     defer { peer.hangUp() }
     peer.sendFrame(Array("fastraft 1 fastraft#\(stray) 9 \(node) 127.0.0.1:9".utf8))
-    return peer.lastWords()
+    return peer.closingReason()
   }
 
-  @Test("refuses it, also after a restart, and when it has joined later", .timeLimit(.minutes(1))) func refusal() async throws {
+  @Test("rejects the peer, even after a restart or if the node joined later", .timeLimit(.minutes(1))) func refusal() async throws {
     let (stray, reason) = ("0123456789abcdef", "it belongs to another cluster, which was founded with other members or addresses")
     let servers = try ServerNodes { $0.requestTimeoutTicks = 1000 }
     for count in 1...2 {

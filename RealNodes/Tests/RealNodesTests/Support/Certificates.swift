@@ -2,7 +2,7 @@ import Foundation
 import RaftTLS
 import Testing
 
-/// Certificates that openssl makes for a test.
+/// Test certificates, generated with openssl.
 enum Certificates {
   static let openssl = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map { "\($0)/openssl" }
     .first { FileManager.default.isExecutableFile(atPath: $0) }
@@ -18,13 +18,13 @@ enum Certificates {
     try #require(process.terminationStatus == 0, "openssl \(arguments)")
   }
 
-  /// A node's files, signed by an authority of this name.
+  /// Returns a node's TLS files, signed by the named authority.
   static func files(of node: Int, authority: String, uri: String? = nil, in directory: URL) throws -> TLSFiles {
     let paths = try options(of: node, authority: authority, uri: uri, in: directory)
     return try TLSFiles(certificate: paths[1], key: paths[3], authority: paths[5])
   }
 
-  /// The same as options of a program.
+  /// The same files as command-line options.
   static func options(of node: Int, authority: String, uri: String? = nil, in directory: URL) throws -> [String] {
     let curve = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes"
     let (root, own) = ("\(authority).pem", "\(authority)-\(node)")

@@ -8,7 +8,7 @@ final class Counter: Sendable {
 
   func add() { count.add(1, ordering: .relaxed) }
 
-  /// Waits until so many more have been counted.
+  /// Waits until the counter has grown by the given amount.
   func wait(for more: Int) async throws {
     let end = count.load(ordering: .relaxed) + more
     while count.load(ordering: .relaxed) < end { try await Task.sleep(for: .milliseconds(10)) }

@@ -19,7 +19,7 @@ final class Gate: Sendable {
   }
 }
 
-/// A log whose syncs take as long as a test wants.
+/// A log whose syncs block until the test releases them.
 struct GatedLog: ServerStorage {
   var base: WriteAheadLog
   let hasSnapshotDirectory: Bool

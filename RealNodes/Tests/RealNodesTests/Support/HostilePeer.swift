@@ -40,7 +40,7 @@ struct HostilePeer {
   }
 
   /// The frame that the other side sends before it closes the connection, or nil if it stays open.
-  func lastWords() -> String? {
+  func closingReason() -> String? {
     let (bytes, isClosed) = read()
     return isClosed ? String(decoding: bytes.dropFirst(4), as: UTF8.self) : nil
   }

@@ -12,7 +12,7 @@ struct ServedScreen {
 
   init() async throws {
     try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-    // In the foreground, so that nothing outlives the commands below.
+    // Runs in the foreground, so that no process outlives the test.
     (server.executableURL, server.arguments) = (URL(filePath: "/usr/bin/env"), tmux + ["-D"])
     try server.run()
     while !FileManager.default.fileExists(atPath: "\(directory.path)/tmux") { try await Task.sleep(for: .milliseconds(20)) }
@@ -24,9 +24,9 @@ struct ServedScreen {
 
   func type(_ keys: String) async throws { try await Shell.run(tmux + ["send-keys", "-l", keys]) }
 
-  /// Waits until the screen shows something.
+  /// Waits until the screen matches a pattern.
   ///
-  /// - Returns: what the last group of the pattern matches.
+  /// - Returns: the pattern's last capture group.
   @discardableResult
   func see(_ pattern: String) async throws -> String {
     var screen = ""

@@ -9,7 +9,7 @@ import RaftStorage
 struct History: StateMachine {
   var commands: [String] = []
   let snapshotCount = Counter()
-  /// Snapshots wait here.
+  /// Blocks snapshots while closed.
   let gate = Gate()
 
   init() {}
@@ -58,7 +58,7 @@ actor ServerNodes {
   private let configure: @Sendable (inout ServerConfig) -> Void
   private var runs: [NodeID: Task<Void, any Error>] = [:]
   private(set) var nodes: [NodeID: Node] = [:]
-  /// Disk writes wait here.
+  /// Blocks disk writes while closed.
   private(set) var gates: [NodeID: Gate] = [:]
   private(set) var links: [NodeID: FaultyTransport] = [:]
 

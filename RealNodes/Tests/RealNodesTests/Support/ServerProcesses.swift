@@ -27,7 +27,7 @@ actor ServerProcesses {
   let directory: URL
   let port: Int
   private let program: Program
-  /// Nodes above this number join.
+  /// Nodes with higher IDs join the cluster later.
   private let founderCount: Int
   private var options: [String] = []
   private var processes: [Int: Process] = [:]

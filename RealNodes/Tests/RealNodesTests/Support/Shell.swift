@@ -1,6 +1,6 @@
 import Foundation
 
-/// Runs programs as a person would.
+/// Runs external programs.
 enum Shell {
   static func has(_ program: String) -> Bool {
     (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").contains {
@@ -8,7 +8,7 @@ enum Shell {
     }
   }
 
-  /// Runs a program to its end, on a thread of its own: other tests need those of the tasks.
+  /// Runs a program to completion on a dedicated thread, so that it does not block the cooperative thread pool.
   @discardableResult
   static func run(_ words: [String]) async throws -> (status: Int32, output: String) {
     try await withCheckedThrowingContinuation { waiter in
