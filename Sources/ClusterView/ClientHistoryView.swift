@@ -1,4 +1,4 @@
-/// What the clients of a run asked and were told, as plain values. Times only give an order.
+/// The clients' requests and responses in a run, as plain values. The times are logical: only their order is meaningful.
 public struct ClientHistoryView: Hashable, Sendable {
   public struct Operation: Hashable, Sendable {
     public var client: String

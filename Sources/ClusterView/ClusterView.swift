@@ -1,12 +1,12 @@
 import Raft
 
-/// Everything that the pictures of a cluster show at one moment, as plain values.
+/// Everything that the panes show about a cluster at one moment, as plain values.
 ///
 /// Renderers only lay these values out. They never compute a quorum or compare entries themselves.
 public struct ClusterView: Hashable, Sendable {
   /// The nodes in ascending order of ID.
   public var nodes: [NodeView] = []
-  /// The log indexes that the nodes' cells stand for, in ascending order.
+  /// The log indexes of the nodes' cells, in ascending order.
   public var columns: [LogColumn] = []
   /// The highest index at which any node has an entry.
   public var lastIndex: LogIndex = 0
@@ -29,7 +29,7 @@ public struct ClusterView: Hashable, Sendable {
 
   public init() {}
 
-  /// The running leader, unless a later term has had a leader.
+  /// The running leader, or nil if a later term has had a leader.
   public var leader: NodeID? { nodes.first { $0.role == .leader }?.id }
 
   /// The nodes with the sides of a partition kept together.
@@ -49,7 +49,7 @@ public struct ClusterView: Hashable, Sendable {
 public enum FastTrackState: Hashable, Sendable {
   /// The cluster runs classic Raft.
   case unsupported
-  /// The user has sent new proposals to the classic track.
+  /// The user has switched new proposals to the classic track.
   case switchedOff
   case open
   case closed(reason: String?)
@@ -85,7 +85,7 @@ public struct NetworkView: Hashable, Sendable {
   /// The sides of the partition, ordered by their lowest node ID. Empty if there is no partition.
   public var sides: [Side] = []
   public var cuts: [Cut] = []
-  /// How many directions drop, delay or filter messages without being cut.
+  /// The number of one-way links that drop, delay or filter messages but are not cut.
   public var impairedLinkCount: Int = 0
 
   public init() {}

@@ -1,6 +1,6 @@
 import Raft
 
-/// Something in the pictures that a text points at.
+/// An element on the screen that a text refers to.
 public enum Highlight: Hashable, Sendable {
   case node(NodeID)
   case cell(NodeID, LogIndex)

@@ -1,6 +1,6 @@
 import Raft
 
-/// One message and what has become of it.
+/// A message and its delivery status.
 public struct MessageView: Hashable, Sendable {
   public enum Status: Hashable, Sendable {
     case inFlight
@@ -20,7 +20,7 @@ public struct MessageView: Hashable, Sendable {
     case fastTrack, replication, election, other
   }
 
-  /// What a message says. Messages with equal content can share a row.
+  /// The summary of a message. Messages with equal summaries can share a row.
   public struct Content: Hashable, Sendable {
     public var kind: MessageKind
     /// The kind in ordinary words, such as `append` or `vote yes`.
@@ -30,7 +30,7 @@ public struct MessageView: Hashable, Sendable {
     /// The index or term, such as `index 2`.
     public var detail: String = ""
     public var purpose: Purpose
-    /// Whether the verb is another program's own name for the message. The kind is then only an approximation, and is not shown.
+    /// Whether `verb` is the traced program's own name for the message. If so, the kind is only an approximation and is not shown.
     public var isForeign: Bool = false
     /// Whether a different value was proposed for the same index first.
     public var isRival: Bool = false

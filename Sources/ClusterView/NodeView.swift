@@ -10,12 +10,12 @@ public struct NodeView: Hashable, Sendable {
     case preCandidate = "pre-candidate"
     case follower
     case learner
-    /// Runs, but is not in the leader's configuration.
+    /// Running, but not in the leader's configuration.
     case nonMember = "not a member"
     case crashed
     /// A recording has no data for the node at this time.
     case unknown
-    /// The node runs, but its trace does not report its role.
+    /// The node is running, but its trace does not report its role.
     case unreported = "role unknown"
   }
 

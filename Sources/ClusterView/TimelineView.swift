@@ -1,9 +1,9 @@
-/// A run as a line: its length, the cursor, and its most important milestones.
+/// The data for a run's timeline: its length, the cursor, and its most important milestones.
 public struct TimelineView: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
     case violation, election, fault, heal, fastCommit, classicCommit, membership, recovery, snapshot, decision
 
-    /// Decides which milestone is shown where several compete for a place.
+    /// Determines which milestone is shown if several fall in the same column.
     @inlinable
     public var importance: Int {
       switch self {

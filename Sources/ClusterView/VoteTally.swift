@@ -2,7 +2,7 @@ import Raft
 
 /// A count towards a quorum: fast votes for an index, copies of an entry, an election, its voters' reports, or a read.
 public struct VoteTally: Hashable, Sendable {
-  /// Where one voter stands.
+  /// The state of one voter's vote.
   public enum Mark: Hashable, Sendable {
     case counted
     /// The counting node's own vote, for which no message is sent.
@@ -57,7 +57,7 @@ public struct VoteTally: Hashable, Sendable {
   public var options: [Option] = []
   public var thresholds: [Threshold] = []
   public var outcome: Outcome = .open
-  /// What the numbers alone do not say, such as why enough copies have not committed an entry.
+  /// An explanation of the numbers, such as why an entry has enough copies but is not committed.
   public var note: String?
 
   public init(title: String, purpose: MessageView.Purpose) {

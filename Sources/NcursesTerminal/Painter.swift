@@ -8,11 +8,11 @@ struct Painter {
   private struct Rendition {
     var attributes: Int32
     var pair: Int32
-    /// Whether a space in this look is indistinguishable from a plain one.
+    /// Whether a space with this rendition is indistinguishable from a plain one.
     var isInkOnly: Bool
   }
 
-  /// A gap of up to this many spaces is painted in the look of the text before it. Resetting the colour would take more bytes.
+  /// A gap of up to this many spaces is painted with the rendition of the text before it. Resetting the colour would take more bytes.
   private static let gapLength: Int = 9
 
   /// A new theme takes effect with the next frame.
@@ -51,7 +51,7 @@ struct Painter {
     let cells: ArraySlice<Cell> = row.prefix(width)
     func isChanged(_ index: Int) -> Bool { before?[index] != cells[index] }
     guard let first = cells.indices.first(where: isChanged), let last = cells.indices.last(where: isChanged) else { return }
-    // A change can alter the look of the gaps on both sides of it.
+    // A change can alter the rendition of the gaps on both sides of it.
     let range: Range<Int> = (first - Self.gapLength - 1..<last + Self.gapLength + 2).clamped(to: cells.indices)
     // Adjacent cells usually share a style, so cache the last lookup.
     var cached: (style: Style, rendition: Rendition)?

@@ -71,7 +71,7 @@ struct RunScenario: ParsableCommand {
     }
   }
 
-  /// Whether standard output is for the trace.
+  /// Whether the trace is written to standard output.
   private var tracesToStandardOutput: Bool { trace == "-" }
 
   private func writeTrace(of run: Run, _ scenario: Scenario, file: String, to path: String) throws {

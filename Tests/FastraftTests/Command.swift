@@ -6,9 +6,7 @@ struct Command {
   struct Result {
     /// The exit status as a shell reports it: 128 plus the signal number if a signal killed the program.
     var status: Int32
-    /// Standard output.
     var output: String
-    /// Standard error.
     var errors: String
   }
 

@@ -50,7 +50,7 @@ struct ExploreFromTests {
     #expect(try Fastraft.run(["run", "--quiet", files.file("kept.fastraft").path]).status != 0)
   }
 
-  @Test("A search whose bounds the scenario already fills is exhausted; built-in scenarios work by name")
+  @Test("A search ends at once if the scenario already reaches its bounds; built-in scenarios work by name")
   func exhausted() throws {
     let files = try TemporaryFiles()
     try files.write("cluster nodes=2 fast\ncampaign 1\nsettle\npropose 2 x\nsettle\n", to: "start")

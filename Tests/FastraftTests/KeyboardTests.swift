@@ -132,7 +132,7 @@ struct KeyboardTests {
     #expect(try terminal.exitStatus() == 0)
   }
 
-  @Test("After a crash the session's file is named, and the next start offers to resume it")
+  @Test("After a crash the path of the saved session is printed, and the next start offers to resume it")
   func crash() throws {
     let screen = try LiveScreen()
     let terminal = screen.terminal

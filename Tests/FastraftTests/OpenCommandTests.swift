@@ -18,7 +18,7 @@ import Testing
     cluster.apply(.tick(nil))
   }
 
-  @Test("--check says what agrees, and prints JSON")
+  @Test("--check reports whether the recordings replay correctly, also as JSON")
   func check() throws {
     let files = try TemporaryFiles()
     let directory = files.file("recordings").path
@@ -32,7 +32,7 @@ import Testing
     #expect(object?["agrees"] as? Bool == true)
   }
 
-  @Test("--plain tells the story, and commands go on from its end")
+  @Test("--plain prints the events, and further commands continue from the last one")
   func plain() throws {
     let files = try TemporaryFiles()
     let directory = files.file("recordings").path
@@ -43,7 +43,7 @@ import Testing
     #expect(result.output.contains("‘apple’"))
   }
 
-  @Test("Each kind of bad input gets one line, and an exit status that is not 0")
+  @Test("Each kind of bad input gets a one-line error and a non-zero exit status")
   func badInput() throws {
     let files = try TemporaryFiles()
     let directory = files.file("recordings").path

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("Files and arguments as people save and type them") struct OrdinaryInputTests {
+@Suite("Files and arguments with common variations and typos") struct OrdinaryInputTests {
   private let files: TemporaryFiles
 
   init() throws { files = try TemporaryFiles() }

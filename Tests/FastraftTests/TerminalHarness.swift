@@ -64,7 +64,7 @@ final class TerminalHarness {
   /// The clipboard's contents.
   func clipboard() throws -> String { try tmux("show-buffer") }
 
-  /// A file in the terminal's own directory.
+  /// Returns the path of a file in the terminal's private directory.
   func file(_ name: String) -> URL { directory.appendingPathComponent(name) }
 
   private func path(_ name: String) -> String { Self.quoted(file(name).path) }

@@ -2,7 +2,7 @@ import Presentation
 import TerminalUI
 import Testing
 
-@Suite("What an audience sees is accurate") struct AudienceTests {
+@Suite("Presentations are accurate") struct AudienceTests {
   @Test("The result of a contended race is the sum of its rows, in both units", arguments: ["vFPL", "vFPLa"])
   func lostRace(keys: String) throws {
     let driver = try ScreenDriver()

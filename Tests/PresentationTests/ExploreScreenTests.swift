@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test("An unknown setting is reported, and the palette completes valid ones")
-  func objections() throws {
+  func invalidSettings() throws {
     let driver = try ScreenDriver()
     driver.command("explore deep")
     #expect(driver.shows("\"deep\": expected steps=N terms=N proposals=N crashes=N restarts=N heartbeats=N reads=N changes=N ticks=N"))

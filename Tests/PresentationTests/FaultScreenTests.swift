@@ -5,7 +5,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
-@Suite("The screen of real nodes that take orders") struct FaultScreenTests {
+@Suite("The screen of real nodes that accept faults") struct FaultScreenTests {
   private let driver: ScreenDriver
 
   /// Three nodes. S1 leads, and S2 is selected.
@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(
-    "The same keys and the same words become orders, and nothing is simulated",
+    "The usual keys and commands become fault commands, and nothing is simulated",
     arguments: [
       ("K", ["crash 1"]), ("x", ["crash 2"]), ("t", ["campaign 2"]), ("C", ["heal"]), ("P", ["propose 2 x", "propose 3 y"]),
       (":isolate 3", ["cut 1>3 2>3 3>1 3>2"]), (":cut 1>3 MsgApp", ["block 1>3 MsgApp"]), (":latency 1-2 40", ["latency 1>2 2>1 40"]),
@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test(
-    "What the real world do not support is refused with the reason",
+    "Commands that real nodes do not support are rejected with a reason",
     arguments: [
       (":deliver 1>2", "already delivered"), (".", "do not support \"tick"), (":settle", "do not support"),
       (":cut 1-77", "there is no S77"),
@@ -51,11 +51,11 @@ import Testing
     #expect(faults(after: keys).isEmpty && driver.shows(reason), "\(driver.picture(120, 36))")
   }
 
-  @Test("In the past, and while the picture stands, keys act in a simulation", arguments: ["hx", " x"]) func past(keys: String) {
+  @Test("In the past or while paused, keys act on a simulation", arguments: ["hx", " x"]) func past(keys: String) {
     #expect(faults(after: keys).isEmpty && driver.application.run.branch == 1)
   }
 
-  @Test("A link is shown as cut once the nodes have obeyed, and is so in a shared run") func faultApplied() throws {
+  @Test("A link is shown as cut once the nodes have applied the fault, also in a shared run") func faultApplied() throws {
     _ = faults(after: ":cut 1>2")
     #expect(driver.application.run.cluster.network.cutLinks.isEmpty)
     driver.application.faultApplied(try #require(FaultCommand("cut 1>2")))
@@ -65,7 +65,7 @@ import Testing
     #expect(opened.run.cluster.network.cutLinks == [Link(from: 1, to: 2)])
   }
 
-  @Test("A node that is paused says nothing, so the first line says it") func paused() {
+  @Test("A paused node sends nothing, so the first line reports that it is paused") func paused() {
     driver.application.faultApplied(.node(3, .pause))
     #expect(driver.picture(80, 24).contains("live, S3 paused"))
     driver.application.faultApplied(.node(3, .crash))
@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test(
-    "What is no order is none",
+    "Malformed fault commands are rejected",
     arguments: ["", "cut", "cut 1-1", "cut 0>1", "loss 1>2 101", "latency 1>2 -1", "crash 1 2", "propose 1 a\nheal"])
   func malformed(line: String) { #expect(FaultCommand(line) == nil) }
 }

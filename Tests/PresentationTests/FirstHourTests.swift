@@ -6,7 +6,7 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
-@Suite("A first hour without the manual: the screen says what to press next") struct FirstHourTests {
+@Suite("A new user needs no manual, because the screen shows what to press next") struct FirstHourTests {
   /// Whether the 80x24 screen shows a text.
   private func shows(_ driver: ScreenDriver, _ text: String) -> Bool { driver.picture(80, 24).contains(text) }
 
@@ -99,7 +99,7 @@ import Testing
     #expect(driver.shows("33.2   S1  commits ‘x’ at index 2") && driver.shows("(4 needed)") && driver.shows("R5, "))
   }
 
-  @Test("q asks before something is lost, s saves it first, Q never asks")
+  @Test("q asks before discarding work, s saves it first, and Q never asks")
   func leaving() throws {
     let driver = try ScreenDriver()
     driver.type("K")

@@ -88,7 +88,7 @@ import Testing
     #expect(throws: RecordedSession.Problem.self) { try observed((1...10).map { NodeID($0) }) }
   }
 
-  @Test("The label of a large value is cut between characters") func largeValue() {
+  @Test("The label of a large value is truncated at a character boundary") func largeValue() {
     let value = EntryValue(Entry(data: Array(String(repeating: "€", count: 50_000).utf8)))
     #expect(value.tag == String(repeating: "€", count: 341) + "…")
   }

@@ -51,7 +51,7 @@ import Testing
     #expect(driver.application.nameOnTop != nil && Self.sizes.map(logs) == before)
   }
 
-  @Test("the first screen offers three ways in, and any other key works at once") func welcome() throws {
+  @Test("the welcome screen offers three ways to start, and any other key works at once") func welcome() throws {
     let driver = try ScreenDriver()
     driver.application.welcome()
     for (width, height) in Self.sizes {

@@ -5,8 +5,8 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
-@Suite("The screen of a cluster that runs") struct LiveScreenTests {
-  /// A cluster of one node, which leads.
+@Suite("The screen of a live cluster") struct LiveScreenTests {
+  /// A single-node cluster whose node is the leader.
   private let driver: ScreenDriver
   private let node: RecordedNode
 
@@ -26,70 +26,70 @@ import Testing
     _ = driver.application.follow(steps, LiveState(lagMilliseconds: lag, missingInputCount: missing))
   }
 
-  private func letPass(ticks: Int) { for _ in 0..<ticks { follow([.takes([.tick])]) } }
+  private func advance(ticks: Int) { for _ in 0..<ticks { follow([.takes([.tick])]) } }
 
   private var status: String { driver.picture(120, 36).split(separator: "\n").first.map(String.init) ?? "" }
 
-  @Test("goes with the cluster, stays where a person looks, and returns") func lookingBack() {
-    letPass(ticks: 5)
+  @Test("follows the cluster, stays put while the user looks at the past, and returns to live") func lookingBack() {
+    advance(ticks: 5)
     #expect(status.contains("event 7/7") && status.contains("live"), "\(status)")
     driver.type("hh")
-    letPass(ticks: 3)
+    advance(ticks: 3)
     #expect(status.contains("event 5/10") && status.contains("   past "), "\(status)")
     driver.type("G")
-    letPass(ticks: 1)
+    advance(ticks: 1)
     #expect(status.contains("event 11/11") && status.contains("live"), "\(status)")
   }
 
-  @Test("stands still on Space, and plays on from there up to the newest event") func held() {
+  @Test("pauses on Space, and resumes from there up to the newest event") func held() {
     driver.type(" ")
-    letPass(ticks: 4)
+    advance(ticks: 4)
     #expect(status.contains("event 2/6"), "\(status)")
     driver.type(" ")
     _ = driver.application.elapse(milliseconds: 60_000)
     _ = driver.application.elapse(milliseconds: 60_000)
-    letPass(ticks: 1)
+    advance(ticks: 1)
     #expect(status.contains("event 7/7") && status.contains("live"), "\(status)")
     #expect(driver.application.run.branches.count == 1)
   }
 
-  @Test("does not make up what comes next", arguments: ["l", "L", "5l"]) func newest(keys: String) {
+  @Test("does not simulate events beyond the newest one", arguments: ["l", "L", "5l"]) func newest(keys: String) {
     driver.type(keys)
     #expect(driver.application.run.branches.count == 1)
     #expect(driver.shows("Waiting for the cluster"))
   }
 
-  @Test("lets a person act in the simulation only, and finds back to the cluster") func acting() {
+  @Test("applies the user's actions only to a simulation, and can return to the live cluster") func acting() {
     driver.type("t")
     #expect(driver.application.run.branch == 1 && status.contains("simulated"), "\(status)")
     #expect(driver.shows("simulated only; press G to return to the live cluster"))
-    letPass(ticks: 2)
+    advance(ticks: 2)
     #expect(driver.application.run.branch == 1)
     driver.type("G")
-    letPass(ticks: 1)
+    advance(ticks: 1)
     #expect(driver.application.run.branch == 0 && status.contains("live"), "\(status)")
   }
 
-  @Test("keeps what a person does, and not what the cluster does by itself") func keeping() {
+  @Test("autosaves the user's actions, but not the cluster's own events") func autosave() {
     #expect(driver.application.takeAutosaveUpdate() == .nothing)
     driver.type("t")
     guard case .whole(branch: 1, _) = driver.application.takeAutosaveUpdate() else {
-      Issue.record("what was done in the simulation is not kept")
+      Issue.record("the simulated branch was not autosaved")
       return
     }
     driver.type("G")
-    letPass(ticks: 5)
+    advance(ticks: 5)
     #expect(driver.application.takeAutosaveUpdate() == .more(""))
   }
 
-  @Test("says how late it is, and that something is missing") func trouble() {
+  @Test("reports its lag and any missing input") func trouble() {
     follow([.takes([.tick])], lag: 2340, missing: 12)
     #expect(status.contains("live, 2.3 s late"), "\(status)")
     #expect(driver.shows("missed 12 ticks, messages and requests"))
   }
 
-  @Test("keeps what has happened in sight while clocks and heartbeats pass") func news() {
-    letPass(ticks: 300)
+  @Test("keeps significant events visible while ticks and heartbeats arrive") func significantEvents() {
+    advance(ticks: 300)
     driver.type("Y")
     #expect(driver.shows("S1  is recorded from here on"))
     #expect(!driver.shows("advances its clock"))

@@ -6,7 +6,7 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
-/// A stage with a mouse. Clicks are aimed at text in the last frame.
+/// A screen driver with a mouse. Clicks target text in the last frame.
 private struct Pointer {
   let driver: ScreenDriver
   var size = Size(width: 120, height: 36)

@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test(
-    "autoplay goes through a scenario event by event, stays longer at milestones and shorter where nothing is told, and ends at its end")
+    "autoplay steps through a scenario, pauses longer at milestones and less at silent events, and stops at the end")
   func scenario() throws {
     let driver = try opened("fast-commit")
     driver.type("A")

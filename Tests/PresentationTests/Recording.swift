@@ -8,7 +8,7 @@ enum Recording {
   /// The package's root directory.
   static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-  /// Expects the text that was recorded as `Screens/NAME.txt`.
+  /// Compares a text with the one recorded in `Screens/NAME.txt`.
   static func expect(_ text: String, as name: String, sourceLocation: SourceLocation = #_sourceLocation) throws {
     let file = root.appendingPathComponent("Tests/PresentationTests/Screens/\(name).txt")
     if isOn {

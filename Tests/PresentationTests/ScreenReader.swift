@@ -61,7 +61,7 @@ struct ScreenReader {
     var to: NodeID
   }
 
-  /// Every message that has a pending mark and is named by its row's label, and the number that the frame says are hidden.
+  /// Returns the messages that are marked as pending in labelled rows, and the number of hidden messages shown in the pane's border.
   var pendingMessages: (drawn: [PendingMessage], hidden: Int) {
     guard let title = find("─ Messages: "), let right = rows[title.y][title.x...].firstIndex(of: "╮") else { return ([], 0) }
     let lanes = words(title.y + 1, title.x..<right).compactMap { word in NodeID(word.text.dropFirst()).map { (node: $0, x: word.x + 1) } }

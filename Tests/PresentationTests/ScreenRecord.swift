@@ -25,7 +25,7 @@ struct ScreenRecord {
     return parts.joined(separator: "\n") + "\n"
   }
 
-  /// The key to the letters, then the rows.
+  /// A legend of the style letters, followed by the rows.
   private func looks(_ theme: Theme, at depth: ColorDepth) -> [String] {
     var names: [String] = []
     var lines: [String] = []

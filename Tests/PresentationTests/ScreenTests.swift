@@ -8,7 +8,7 @@ import UserFiles
 @Suite("Whole screens as text") struct ScreenTests {
   static let sizes = [(80, 24), (120, 36), (200, 60)]
 
-  /// The moments of a first session that a reviewer wants to see.
+  /// Key moments of a first session.
   enum Moment: String, CaseIterable {
     case first, votes, fastCommit, contention, leaderKilled, partition, help, links, palette, inspector, branches, recovery, why, whyNot,
       race
@@ -240,7 +240,7 @@ import UserFiles
     #expect(panes == Set(Pane.allCases))
   }
 
-  @Test("in ASCII nothing but ASCII is drawn", arguments: Moment.allCases)
+  @Test("ASCII mode draws only ASCII", arguments: Moment.allCases)
   func ascii(_ moment: Moment) throws {
     for (width, height) in Self.sizes {
       let driver = try driver(at: moment)

@@ -31,7 +31,7 @@ import Testing
     #expect(driver.shows("S1 commits y FAST, 2 delays"))
   }
 
-  @Test("K kills the leader, t elects another one, which recovers what was committed")
+  @Test("K crashes the leader, and t elects a new one, which recovers the committed value")
   func killAndRecover() throws {
     let driver = try ScreenDriver()
     driver.type("p")
@@ -141,7 +141,7 @@ import Testing
     #expect(!driver.shows("Why, event"))
   }
 
-  @Test("W says what would be enough, and Enter does it: the index commits")
+  @Test("W lists the deliveries that would commit an index, and Enter performs them")
   func whyNot() throws {
     let driver = try ScreenDriver()
     driver.type("P5lW")

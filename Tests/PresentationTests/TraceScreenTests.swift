@@ -91,7 +91,7 @@ struct TraceScreenTests {
     }
   }
 
-  @Test("Text from the file stays text on the screen and in every export") func hostileText() throws {
+  @Test("Text from the file is escaped on the screen and in every export") func hostileText() throws {
     let bad = #"\u001b]0;x\u0007</script><b>\n%%end;\u202e"#
     let text = """
       === RUN \u{1B}[31m<b>

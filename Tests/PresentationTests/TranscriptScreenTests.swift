@@ -97,7 +97,7 @@ import Testing
   }
 
   @Test("the view scrolls to the difference, and lists the messages in flight")
-  func inSight() throws {
+  func differenceIsVisible() throws {
     let setup = "add-nodes 3 voters=(1,2,3) index=2\n----\n\ncampaign 1\n----\n\nprocess-ready 1\n----\n\n"
     let outputs = try TranscriptRunner.run(setup + "stabilize\n----\n", name: "t").outcomes.map(\.actual)
     let changed = outputs[3].split(separator: "\n").dropLast(2).joined(separator: "\n") + "\n"

@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test("any past event is reached by count, number, mark, milestone, search, and a drag along the timeline")
-  func everyWayBack() throws {
+  func navigation() throws {
     let driver = try ScreenDriver()
     let end = driver.application.run.eventCount
     driver.type("10h")
@@ -106,7 +106,7 @@ import Testing
   }
 
   @Test("S steps only the selected node, + delays a message, and each shows its command")
-  func surgery() throws {
+  func stepAndDelay() throws {
     let driver = try ScreenDriver()
     driver.type("p")
     driver.press(.enter)

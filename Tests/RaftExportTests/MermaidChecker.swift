@@ -115,7 +115,8 @@ struct MermaidChecker {
     return name.contains { "+->:;,#<".contains($0) } ? "\(name) is not a valid name" : nil
   }
 
-  /// A text may hold character references; a bare `#` begins one, and the bare word `end` may break the diagram, says the documentation.
+  /// Text may contain character references, so a bare `#` is invalid. According to Mermaid's documentation, the bare word `end` can also
+  /// break a diagram.
   private static func textProblem(_ text: String, isRequired: Bool = false) -> String? {
     if isRequired && text.trimmingCharacters(in: .whitespaces).isEmpty { return "expected text" }
     let bare = text.replacingOccurrences(of: "#([0-9]+|[a-z]+);", with: "", options: .regularExpression)

@@ -35,7 +35,7 @@ import Testing
     #expect(replay.stateDigest() == run.stateDigest())
   }
 
-  @Test("Text that JSON must escape comes back as it was") func escapes() throws {
+  @Test("Text that JSON must escape round-trips unchanged") func escapes() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 1))
     let value = "quote \" back \\ line \n tab \t bell \u{7} sep \u{2028} ∎ 🙂"
     run.apply(.campaign(1))
@@ -56,7 +56,7 @@ import Testing
     let expression = try NSRegularExpression(pattern: "(?<event>.*)\\n(?<host>\\S*) (?<clock>\\{.*\\})")
     let whole = NSRange(text.startIndex..., in: text)
     let matches = expression.matches(in: text, range: whole)
-    // Nothing is left between the matches, and each has two lines.
+    // The matches cover the whole log, and each spans two lines.
     #expect(matches.count * 2 == text.split(separator: "\n", omittingEmptySubsequences: false).count - 1)
     var last: [String: [String: Int]] = [:]
     var seen: [String: Int] = [:]
@@ -67,7 +67,7 @@ import Testing
       #expect(clock[host] == (last[host]?[host] ?? 0) + 1, "\(host) \(clock)")
       for (other, count) in clock {
         #expect(count >= last[host]?[other] ?? 0, "a clock went back")
-        // No clock is ahead of the host's own.
+        // No vector clock is ahead of the clock of the host that it refers to.
         if other != host { #expect(count <= seen[other] ?? 0, "\(host) knows the future of \(other)") }
       }
       last[host] = clock
@@ -95,7 +95,7 @@ import Testing
     return known
   }
 
-  @Test("asciicast: the header, outputs and markers are those of version 2, and times never go back") func asciicast() throws {
+  @Test("asciicast: the header, outputs and markers follow version 2, and timestamps never decrease") func asciicast() throws {
     var cast = Asciicast(width: 80, height: 24, title: "a \"title\"")
     cast.add(Asciicast.Event(atMilliseconds: 0, .output("\u{1B}[2Jhello\r\n")))
     cast.add(Asciicast.Event(atMilliseconds: 1205, .marker("7 commitFast")))

@@ -23,7 +23,7 @@ struct TraceRoundTripTests {
       guard own.isRunning else { continue }
       func describe(_ node: NodeView) -> [String] {
         node.cells.map { (cell: LogCell) -> String in
-          // Conflict marks are a judgement of the viewer, not a part of the log.
+          // Conflict marks are computed by the viewer and are not part of the log.
           let state: LogCell.State = cell.state != .conflict ? cell.state : cell.term == nil ? .selfApproved : .leaderApproved
           return "\(state) \(cell.value) \(cell.term?.value ?? 0)"
         }
@@ -60,7 +60,7 @@ struct TraceRoundTripTests {
     }
   }
 
-  @Test("Random schedules, with slow disks, snapshots and membership changes, are not accused", arguments: [false, true])
+  @Test("Random schedules with slow disks, snapshots and membership changes cause no false positives", arguments: [false, true])
   func random(isFast: Bool) throws {
     for seed in Seeds.range(usual: 12) {
       var schedule = RandomSchedule(seed: seed, fastPath: isFast)

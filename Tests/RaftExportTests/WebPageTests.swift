@@ -135,7 +135,7 @@ extension Trait where Self == ConditionTrait {
     #expect(perEvent[1] < 1200 && perEvent[1] < perEvent[0] * 115 / 100, "\(perEvent)")
   }
 
-  @Test("A value or a title creates no element, and the policy blocks other scripts", .needsBrowser) func textStaysText() throws {
+  @Test("A value or a title creates no element, and the policy blocks other scripts", .needsBrowser) func textIsEscaped() throws {
     let value = "\u{600}</script><b id=marker>x</b><!--<script>"
     let title = "\u{600}</title>{{data}} {{script}} <\u{338}"
     var run = try elected(then: [])

@@ -9,7 +9,7 @@ import Testing
     return try LessonPlayback(Lesson.parse(text, file: "l"), file: "l")
   }
 
-  @Test("A pane stays until the end of the page, and a pointer for one text") func scope() throws {
+  @Test("A pane choice lasts until the end of the page, and a pointer for one paragraph") func scope() throws {
     let stops = try play("show Votes\npoint at S2 index 2\n| one\nsettle\npoint 3\n| two\npage Q\npoint index 2\n| three").stops
     #expect(stops.map(\.pane) == [.votes, .votes, .messages])
     #expect(stops.map(\.highlights) == [[.cell(2, 2)], [.node(3)], [.cell(1, 2), .cell(2, 2), .cell(3, 2)]])

@@ -97,7 +97,7 @@ import Testing
     #expect(row.fast.fallBacks[0].text == "3 of 4 votes had come, and S4 and S5 could not be reached")
   }
 
-  @Test("Under loss both lanes lose alike, everything commits, and every fall-back has a reason", arguments: [UInt64(1), 2, 3, 4, 5])
+  @Test("Both lanes get the same message loss, everything commits, and every fallback has a reason", arguments: [UInt64(1), 2, 3, 4, 5])
   func loss(seed: UInt64) throws {
     var race = Race(settings: ClusterSettings(nodeCount: 5, seed: seed), lossPermille: 150)
     try race.perform(line: "campaign 1")
@@ -126,7 +126,7 @@ import Testing
     #expect(race.omissions.isEmpty)
   }
 
-  @Test("Rows equal the commits that the cores recorded and the paths of the messages, after every event of random races")
+  @Test("After every event of a random race, the rows match the cores' recorded commits and the message paths")
   func equalsCore() throws {
     var comparedCount = 0
     var fastCount = 0
@@ -195,7 +195,7 @@ import Testing
   }
 }
 
-/// A race of random proposals and faults, with a witness in each lane.
+/// A race with random proposals and faults, and an independent checker for each lane.
 private struct RandomRace {
   private(set) var race: Race
   private(set) var fast: RaceWitness

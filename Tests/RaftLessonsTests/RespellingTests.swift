@@ -18,7 +18,7 @@ private struct Respeller {
     return choices[Int(randomness.draw(.target, ordinal: ordinal, below: UInt64(choices.count)))]
   }
 
-  /// The text after it was respelt, saved in some encoding and read again.
+  /// Returns the text after respelling it, saving it in one of the supported encodings and reading it back.
   mutating func saved(_ text: String) throws -> String {
     let lines = try SourceText.lines(of: text).map { try line($0) + one(of: ["", " ", "\t"]) }
     let file = one(of: ["", "\u{FEFF}"]) + lines.joined(separator: one(of: ["\n", "\r\n", "\r"]))

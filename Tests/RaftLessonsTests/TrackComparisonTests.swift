@@ -9,7 +9,8 @@ import Testing
   }
 
   @Test(
-    "A follower's proposal is committed after two delays instead of three, known after three instead of four", arguments: NetworkPlan.all)
+    "A follower's proposal commits after two delays instead of three, and the follower learns of it after three instead of four",
+    arguments: NetworkPlan.all)
   func follower(plan: NetworkPlan) {
     let row = compare(plan, .node(5))
     #expect(row[.fast].committedCount == 12)
@@ -19,9 +20,9 @@ import Testing
     #expect(row[.classic].fastCount == 0)
     #expect(row[.fast].delaysAtLeader?.median == 2)
     #expect(row[.fast].delaysAtProposer?.median == 3)
-    // The first proposal goes through the leader, since nobody knows yet whether others propose too.
+    // The first proposal goes through the leader, because the proposer does not yet know whether there is contention.
     #expect(row[.fast].fastCount == 10)
-    // It costs more messages: everybody hears the proposal, and everybody votes.
+    // The fast track needs more messages, because every node receives the proposal and votes.
     #expect(row[.fast].messagesPerEntry > row[.classic].messagesPerEntry)
     #expect(row[.fast].bytesPerEntry > row[.classic].bytesPerEntry)
   }

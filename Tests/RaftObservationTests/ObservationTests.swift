@@ -5,7 +5,7 @@ import Raft
 import RaftObservation
 import Testing
 
-@Suite("What a node says of itself") struct ObservationTests {
+@Suite("A node's logs and metrics") struct ObservationTests {
   /// Returns a node that has elected itself and committed three payloads.
   private func node(logger: (any RaftLogger)? = nil) throws -> RawNode<MemoryStorage> {
     var config = Config(id: 1)
@@ -29,7 +29,7 @@ import Testing
     return node
   }
 
-  @Test("A decision is a name with values, and reads as a sentence") func events() {
+  @Test("A decision has a name, values and a readable description") func events() {
     let event = DecisionEvent(.readIndexed(index: 5, from: 2))
     #expect(event.name == "readIndexed" && event.values.map(\.name) == ["index", "from"] && event.values.map(\.text) == ["5", "2"])
     #expect("\(event)" == "read indexed: index 5, from 2")

@@ -93,7 +93,7 @@ import Testing
     #expect(throws: RecordingError.foreign) { try Recording([], name: "empty") }
     #expect(throws: RecordingError.otherFormat(7)) { try Recording(Self.file(record: [7, 1, 2, 3]), name: "future") }
     #expect(throws: RecordingError.otherBehaviour(9)) { try Recording(Self.file(record: [1, 9, 0, 0, 0, 0]), name: "other") }
-    // An earlier behaviour version is not a reason to refuse: this header fails only because it holds no node.
+    // An earlier behaviour version is accepted. This header is rejected only because it contains no node state.
     let earlier = #expect(throws: RecordingError.self) { try Recording(Self.file(record: [1, 0, 0, 0, 0, 0]), name: "earlier") }
     #expect(earlier?.description.hasPrefix("is damaged") == true)
   }
@@ -107,7 +107,7 @@ import Testing
   }
 
   @Test("A corrupt header with a valid checksum never traps")
-  func headings() throws {
+  func corruptHeaders() throws {
     let bytes = try recording()
     let length = (0..<4).reduce(0) { $0 | Int(bytes[8 + $1]) << (8 * $1) }
     let header = Array(bytes[16..<16 + length])

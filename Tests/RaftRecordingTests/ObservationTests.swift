@@ -159,7 +159,7 @@ import Testing
     #expect(throws: (any Error).self) { try session.take(RecordingFormat.magic + [UInt8](repeating: 0xff, count: 8), from: 0, at: 1) }
   }
 
-  @Test("Invalid inputs with valid checksums end that node's replay") func lies() throws {
+  @Test("Invalid inputs with valid checksums end that node's replay") func invalidInputs() throws {
     let bytes = try told(isLeader: true)
     let records = StreamRecords(bytes).records
     var followedCount = 0

@@ -28,7 +28,7 @@ import Testing
     }
   }
 
-  @Test("Files with a large state, whose headers are written in the background, continue each other")
+  @Test("Recording files stay contiguous when their large headers are written in the background")
   func largeHeaders() throws {
     let directory = try TemporaryDirectory()
     var options = RecorderOptions()
@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test("A write failure is reported without stopping the node, and recording resumes")
-  func trouble() throws {
+  func writeFailure() throws {
     let directory = try TemporaryDirectory()
     let path = "\(directory.path)/later"
     let reports = Mutex<[String]>([])

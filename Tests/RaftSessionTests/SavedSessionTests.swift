@@ -81,7 +81,7 @@ private struct RandomSession {
       try run.perform(line: line)
       verbs[String(line.prefix { $0 != " " }), default: 0] += 1
     } catch {
-      // What is impossible in this state does nothing.
+      // Commands that are impossible in this state have no effect.
     }
   }
 

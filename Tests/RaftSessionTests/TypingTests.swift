@@ -57,7 +57,7 @@ import Testing
     #expect(message.contains(cause) && message.count < 140, "\(message)")
   }
 
-  @Test("A doubtful value keeps its meaning and gets a warning", arguments: ["'x'", "`x`", "“x", "x,", "x.", "x\u{200B}", "x₁"])
+  @Test("A suspicious value is kept as typed and gets a warning", arguments: ["'x'", "`x`", "“x", "x,", "x.", "x\u{200B}", "x₁"])
   func doubtful(value: String) throws {
     let scenario = try Scenario.parse("settle\npropose 2 \(value)", file: "f")
     #expect(scenario.steps.last?.command == .propose(.id(NodeID(2)), value) && scenario.warnings.map(\.line) == [2])

@@ -59,13 +59,13 @@ import Testing
     #expect(broken(by: [committed, .elected(2, term: 2, firstIndex: 2, log: [entry(2, 2, "b", 2)])]) == ["leader-completeness"])
   }
 
-  @Test("A deposed leader commits what its successor does not have") func lateCommit() {
+  @Test("A deposed leader commits an entry that its successor lacks") func lateCommit() {
     let elected = Observation.elected(2, term: 2, firstIndex: 2, log: [entry(2, 2, "b", 2)])
     #expect(broken(by: [elected, .committed(1, entry(2, 1, "a", 1), term: 1)]) == ["leader-completeness"])
     #expect(broken(by: [elected, .committed(1, entry(2, 1, "b", 2), term: 1)]) == [])
   }
 
-  @Test("Two values at one index, committed or applied, in any terms; conf changes by their data") func oneValue() {
+  @Test("Two values committed or applied at one index, in any terms; configuration changes are compared by their data") func oneValue() {
     let first = Observation.committed(1, entry(2, 1, "a", 1), term: 1)
     #expect(broken(by: [first, .committed(2, entry(2, 5, "a", 1), term: 5)]) == [])
     #expect(broken(by: [first, .committed(2, entry(2, 1, "b", 2), term: 1)]) == ["one-value"])
@@ -75,7 +75,7 @@ import Testing
     #expect(broken(by: [.committed(1, change, term: 1), .committed(2, other, term: 2)]) == ["one-value"])
   }
 
-  @Test("One fast proposal at two indexes; a plain one is at-least-once") func oneIndex() {
+  @Test("One fast proposal at two indexes; classic proposals may be duplicated") func oneIndex() {
     let first = Observation.committed(1, entry(2, 1, "a", 1), term: 1)
     #expect(broken(by: [first, .committed(1, entry(3, 1, "a", 1), term: 1)]) == ["one-index"])
     #expect(broken(by: [.committed(1, entry(2, 1, "a"), term: 1), .committed(1, entry(3, 1, "a"), term: 1)]) == [])

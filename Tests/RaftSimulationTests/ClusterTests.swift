@@ -39,7 +39,7 @@ import Testing
     _ = try play(BuiltInScenario.named("crash-before-vote")?.text ?? "")
   }
 
-  @Test("A restarted node knows what its application had applied, or starts from the snapshot", arguments: ["", "volatile"])
+  @Test("A restarted node resumes from its applied index, or from the snapshot", arguments: ["", "volatile"])
   func restart(kind: String) throws {
     let run = try play(
       """

@@ -63,14 +63,14 @@ import Testing
     #expect(end.isSettled && end.interventions.isEmpty, "\(end.interventions)")
   }
 
-  @Test("The operator intervenes only after a long stall that follows a membership change") func patience() throws {
+  @Test("The operator intervenes only after a long stall that follows a membership change") func waitsBeforeIntervening() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: 3))
     for line in ["campaign 1", "settle", "propose 2 a", "crash all", "restart all"] { try run.perform(line: line) }
     let end = settle(&run, withHelp: true)
     #expect(end.isSettled && end.interventions.isEmpty)
   }
 
-  @Test("The operator stops removed nodes and leaves explicit joint configurations") func retires() throws {
+  @Test("The operator stops removed nodes and leaves explicit joint configurations") func removedNodes() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 4, seed: 3))
     for line in ["campaign 1", "settle", "joint add 5 remove 4 explicit"] { try run.perform(line: line) }
     let end = settle(&run, withHelp: true)

@@ -90,7 +90,7 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
   }
 
   @Test("An index that stays undecided for too long is reported, even if the cluster settles later (rule L3)")
-  func patience() throws {
+  func overdueIndex() throws {
     var settings = ClusterSettings(nodeCount: 5, seed: 1)
     settings.limits.fastDecisionTicks = 6
     var run = Run(settings: settings)

@@ -3,11 +3,11 @@ import Synchronization
 
 @testable import RaftStorage
 
-/// A disk that can be full, that can die in the middle of a write, and that remembers what was synced.
+/// A disk that can fill up or crash in the middle of a write, and that tracks which bytes were synced.
 final class FaultyDisk: Sendable {
   private struct State {
     var isFull = false
-    /// How many bytes still reach the disk before the process is dead.
+    /// The number of bytes that can still be written before the simulated crash.
     var bytesLeft: Int?
     /// The durable length of each file, by inode.
     var synced: [UInt64: Int] = [:]
@@ -26,13 +26,13 @@ final class FaultyDisk: Sendable {
 
   func failSyncs(_ fails: Bool) { state.withLock { $0.failsToSync = fails } }
 
-  /// Kills the process after so many more bytes.
+  /// Simulates a crash after the given number of further bytes.
   func kill(after count: Int) { state.withLock { $0.bytesLeft = count } }
 
-  /// The disk as the next process finds it.
+  /// Returns the disk as a restarted process would find it.
   func revive() { state.withLock { ($0.isFull, $0.bytesLeft, $0.failsToSync) = (false, nil, false) } }
 
-  /// Up to where a file is sure to survive a power failure.
+  /// The length of the file that is guaranteed to survive a power failure.
   func syncedByteCount(of path: String) throws -> Int {
     let number = try FileManager.default.attributesOfItem(atPath: path)[.systemFileNumber] as? Int
     return state.withLock { $0.synced[UInt64(number ?? 0)] ?? 0 }

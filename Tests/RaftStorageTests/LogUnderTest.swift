@@ -19,7 +19,7 @@ struct LogUnderTest: DurableStorage {
     log = try WriteAheadLog(directory: directory.path, node: 1, calls: disk.calls)
   }
 
-  /// What the next process finds.
+  /// Reopens the log as a restarted process would.
   func reopened() throws -> LogUnderTest {
     log.close()
     disk.revive()

@@ -43,7 +43,7 @@ import Testing
     #expect(try StateMachineConformance.flaws(of: Sum.self, on: LogUnderTest.self, seeds: 1...2, steps: 500).isEmpty)
   }
 
-  @Test("keeps a snapshot with the entries that led to it, and gets smaller") func snapshots() throws {
+  @Test("saves a snapshot with its trailing entries, and shrinks the file") func snapshots() throws {
     var log = try logWithEntries(100)
     let size = log.log.byteCount
     let members = ConfState(voters: [1, 2, 3])
@@ -57,7 +57,7 @@ import Testing
     }
   }
 
-  @Test("refuses to start where a record that was synced is damaged, and says what to do") func damaged() throws {
+  @Test("refuses to open if a synced record is damaged, and says what to do") func damaged() throws {
     let log = try logWithEntries(9)
     try damage(log, at: "value 5")
     #expect { try log.reopened() } throws: { error in
@@ -165,7 +165,7 @@ import Testing
     #expect(try Data(contentsOf: url).starts(with: "fastraft log 2, node 1\n".utf8))
   }
 
-  @Test("belongs to one process and one node") func owners() throws {
+  @Test("can be opened by only one process, and only for its own node") func owners() throws {
     let log = try logWithEntries(1)
     let path = log.directory.path
     #expect(throws: LogFileError.inUse(directory: path)) { try WriteAheadLog(directory: path, node: 1) }

@@ -42,7 +42,7 @@ struct PaperRaft {
     func term(at index: Int) -> Int { index == 0 ? 0 : log[index - 1].term }
   }
 
-  /// What one node did while it held its lock.
+  /// The events of one node's critical section.
   struct Step {
     var node: Int
     var before: Server

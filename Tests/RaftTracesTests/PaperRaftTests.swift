@@ -9,8 +9,8 @@ struct PaperRaftTests {
     .commitsOldTermByCount: .commitOwnTerm, .commitsBeyondLastNewEntry: .commitMatchedEntries,
   ]
 
-  /// Every fourth seed reports everything. The others draw which events they report, and in which order.
-  @Test("A correct Raft is never accused, however it prints", arguments: 0..<4)
+  /// Every fourth seed reports everything. The others choose at random which events to report, and in which order.
+  @Test("A correct implementation gets no false positives, whatever its logging style", arguments: 0..<4)
   func correct(part: UInt64) throws {
     var (committing, accused) = (0, 0)
     let seeds = Seeds.range(usual: 1000).filter { $0 / 4 % 4 == part }
@@ -49,7 +49,7 @@ struct PaperRaftTests {
     #expect(shown == 25)
   }
 
-  @Test("Damaged lines do not get a correct Raft accused")
+  @Test("Damaged lines cause no false positives")
   func damaged() throws {
     for seed: UInt64 in 1...60 {
       var random = SplitMix(seed)
@@ -61,7 +61,7 @@ struct PaperRaftTests {
     }
   }
 
-  @Test("A run that is still being written is not accused at any line")
+  @Test("A trace that is still being written gets no false positives, wherever it ends")
   func growing() throws {
     for seed: UInt64 in 1...4 {
       var style = PrintStyle()

@@ -62,7 +62,7 @@ struct ReaderTests {
     #expect(try read(whole, whole).runs().count == 2)
   }
 
-  @Test("What a run does not report is unknown")
+  @Test("State that a trace does not report is treated as unknown")
   func unknown() throws {
     let run = try #require(try read("0 log from:2 entries:[{term:1}]\n0 send id:1 to:1\n1 state term:1\n0 restart").runs().first)
     let view = run.view(at: 3, indexes: 1...3)
@@ -73,7 +73,7 @@ struct ReaderTests {
   }
 
   @Test(
-    "etcd/raft's example passes, and ambiguous receives say so",
+    "etcd/raft's example passes, and ambiguous receives are reported",
     .enabled(if: FileManager.default.fileExists(atPath: example), "no ../shared/etcd-raft"))
   func etcd() throws {
     let text = try String(contentsOfFile: Self.example, encoding: .utf8)

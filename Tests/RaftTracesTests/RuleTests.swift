@@ -79,7 +79,7 @@ struct RuleTests {
     // A leader raises its commit index one entry at a time.
     #"1 state term:2; 0 state role:"leader" term:2 commit:0; 0 log from:1 entries:[{term:1},{term:2}]; 0 state commit:1; 0 apply index:1; "#
       + "0 state commit:2",
-    // A snapshot covers what a leader's log lacks.
+    // A snapshot covers the entries that are missing from the leader's log.
     #"0 log from:1 entries:[{term:1}]; 0 state term:1 commit:1; 1 log from:1 entries:[]; 1 snapshot index:1 term:1; 1 state role:"leader" term:2"#,
     // Fast Raft gives a committed value a new term.
     "0 slot index:1 value:7; 0 log from:1 entries:[{term:1,value:7}]; 0 state commit:1; 0 apply index:1; 0 log from:1 entries:[{term:2,value:7}]",
@@ -87,7 +87,7 @@ struct RuleTests {
     #"0 state role:"leader" term:1; === RUN   TestB; 1 state role:"leader" term:1; 1 reset; 2 state role:"leader" term:1"#,
   ]
 
-  @Test("What a correct Raft may print is not accused", arguments: correctTraces)
+  @Test("Valid output of a correct implementation gets no findings", arguments: correctTraces)
   func allowed(text: String) throws { #expect(try Self.check(text) == []) }
 
   @Test("The report lists the checks that could not run, with what they need")

@@ -96,7 +96,7 @@ struct OnwardTests {
   }
 
   @Test("Two messages that arrive in either order lead to one state")
-  func ordersMeet() throws {
+  func deliveryOrdersConverge() throws {
     var search = OnwardSearch(from: try beating(), bounds: waiting())
     while search.search(transitions: 1_000) {}
     // Each of the two heartbeats is either delivered, along with its response, or not.
@@ -106,7 +106,7 @@ struct OnwardTests {
   }
 
   @Test("Cut links, held messages and crashed nodes stay that way", arguments: ["cut 1 2", "hold S1>S2 MsgHeartbeat", "crash 2"])
-  func handsAreRespected(line: String) throws {
+  func faultsPersist(line: String) throws {
     var run = try beating()
     _ = try run.perform(line: line)
     var search = OnwardSearch(from: run, bounds: waiting())
@@ -187,7 +187,7 @@ struct OnwardTests {
   }
 
   @Test("Bounds that are out of range are rejected by name")
-  func objections() {
+  func invalidBounds() {
     var bounds = OnwardBounds()
     bounds.stepsMax = 0
     #expect(bounds.validationError == "steps=0: expected a number from 1 to 64")

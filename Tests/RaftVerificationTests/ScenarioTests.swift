@@ -66,7 +66,7 @@ struct SoakTests {
   }
 
   @Test("Shards partition the seeds")
-  func shardsPartSeeds() throws {
+  func shardsPartitionSeeds() throws {
     let shards = try (1...3).map { try #require(Shard("\($0)/3")) }
     #expect(shards.map { $0.seedCount(of: 10) } == [4, 3, 3])
     let seeds = shards.flatMap { shard in (0..<shard.seedCount(of: 10)).map { shard.seed(at: $0, first: 5) } }

@@ -13,7 +13,7 @@ struct SeveralCoresTests {
   }
 
   @Test(
-    "one, two or three cores meet the same states and find the same counterexample",
+    "One, two and three cores visit the same states and find the same counterexample",
     arguments: [[], ["M9"], ["M22b-stored"], ["M7"]])
   func sameReport(mutants: [String]) {
     let bounds = ExplorationBounds(

@@ -27,7 +27,7 @@ struct SingleMessageTests {
     #expect(newestFirst.isExhausted && newestFirst.states == report.states)
   }
 
-  @Test("A crash and a compaction at any place: no violation in the first states")
+  @Test("With a crash and a compaction at any point, the first states searched have no violation")
   func faults() {
     let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2)
     let report = explore(bounds, coreCount: 2, statesMax: 3_000)

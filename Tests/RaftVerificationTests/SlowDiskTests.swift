@@ -39,7 +39,7 @@ struct SlowDiskTests {
     try replay(found, bounds(classic: classic), "leader-completeness")
   }
 
-  @Test("A leader of three that never made its own vote durable leads the same term again, with another log")
+  @Test("In a cluster of three, a leader whose own vote was never durable leads the same term again with a different log")
   func secondForm() throws {
     let twice = try #require(explore(bounds(classic: true), Self.withoutRule, [.oneLeader]).counterexample)
     #expect(twice.violation.description.contains("S2 leads term 2 twice, with 3x at 3 before a restart and nothing after it"))

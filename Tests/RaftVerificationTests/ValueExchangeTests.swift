@@ -28,7 +28,7 @@ struct ValueExchangeTests {
   }
 
   @Test(
-    "what breaks with them breaks without, in as many steps, and breaks the same",
+    "The reduction finds the same violations, in the same number of steps",
     arguments: ["M2", "M6", "M9", "M12", "M22c"])
   func sameViolations(name: String) {
     let (traded, whole) = (explore(bounds, [name]), explore(bounds, [name], swapsValues: false))

@@ -1,27 +1,28 @@
 import TestSupport
 import Testing
 
-/// Nobody here has every system at hand. So each place that is compiled for one of them only is known, and has its twin for the others.
-@Suite("What differs from system to system")
+/// The tests cannot run on every platform, so they check that all platform-specific code is listed here and has an alternative for the
+/// other platforms.
+@Suite("Platform-specific code")
 struct PortabilityTests {
-  /// The files with such places, and what is theirs.
+  /// The files with platform-specific code, and what differs in each.
   private static let places = [
-    "Benchmarks/Sources/CAllocationCounter/allocation_counter.c": "glibc lets itself be overridden; elsewhere nothing is counted",
+    "Benchmarks/Sources/CAllocationCounter/allocation_counter.c": "glibc's allocator can be interposed; elsewhere nothing is counted",
     "Benchmarks/Sources/CPseudoTerminal/pseudo_terminal.c": "the header of openpty",
-    "Sources/Platform/Platform.swift": "the small part of Foundation, where there is one, and the C library",
+    "Sources/Platform/Platform.swift": "FoundationEssentials where it exists, and the C library",
     "Sources/RaftRecording/Files/FileCalls.swift": "the C library",
     "Sources/RaftServer/Network/SocketLimits.swift": "the C library, and the TCP timeout option",
     "Sources/RaftStorage/DirectoryLock.swift": "the C library",
-    "Sources/RaftStorage/DiskCalls.swift": "the C library, and how bytes reach the platter",
+    "Sources/RaftStorage/DiskCalls.swift": "the C library, and the call that syncs a file",
     "Sources/RaftStorage/LogDirectory.swift": "the C library",
     "Sources/RaftStorage/LogFile.swift": "the C library",
     "Sources/RaftStorage/SystemError.swift": "the C library",
-    "Sources/UserFiles/Writing/SessionFiles.swift": "the name of a file's time",
-    "Sources/fastraft/Attach/StreamSocket.swift": "how sockets are named, and how a lost connection raises no signal",
+    "Sources/UserFiles/Writing/SessionFiles.swift": "the name of the modification time field",
+    "Sources/fastraft/Attach/StreamSocket.swift": "socket constants, and how SIGPIPE is suppressed",
     "Sources/fastraft/System/Subprogram.swift": "how a process is started",
     "Tests/FastraftTests/Command.swift": "how a process is started",
     "Tests/PresentationTests/Export/PictureExportTests.swift": "where the XML parser is",
-    "Tools/ScreenMonkey/main.swift": "how a timer is named",
+    "Tools/ScreenMonkey/main.swift": "the type of a timer constant",
   ]
   private static let conditions = ["os(", "canImport(", "__APPLE__", "__linux__", "__GLIBC__"]
 
@@ -36,33 +37,33 @@ struct PortabilityTests {
     return line.hasPrefix("#if") && conditions.contains { line.contains($0) }
   }
 
-  @Test("each file that is compiled differently is known")
+  @Test("every file with conditional compilation is listed")
   func known() throws {
     let found = try Self.sources().filter { try SourceTree.text($0).split(separator: "\n").contains(where: Self.isCondition) }
     #expect(found.sorted() == Self.places.keys.sorted())
   }
 
-  @Test("each such place has a twin for the other systems", arguments: places.keys.sorted())
-  func twins(file: String) throws {
+  @Test("every platform-specific branch has an alternative", arguments: places.keys.sorted())
+  func alternatives(file: String) throws {
     var open: [(condition: Substring, hasTwin: Bool)] = []
     for line in try SourceTree.text(file).split(separator: "\n").map({ $0.drop { $0 == " " } }) {
       if line.hasPrefix("#if") { open.append((line, !Self.isCondition(line))) }
       if line.hasPrefix("#el"), !open.isEmpty { open[open.count - 1].hasTwin = true }
-      // A module that a system has only inside of another one needs no twin.
+      // An optional import needs no alternative, because on other platforms the module is part of another one.
       if line.hasPrefix("#endif"), let last = open.popLast() {
         #expect(last.hasTwin || last.condition.contains("FoundationXML"), "\(last.condition)")
       }
     }
   }
 
-  /// Names that only Linux has.
+  /// Linux-only symbols.
   private static let onlyOnLinux = [
     "accept4", "epoll_create", "eventfd", "fallocate", "getrandom", "gettid", "inotify_init", "memfd_create", "mkostemp", "pipe2", "ppoll",
     "prctl",
     "secure_getenv", "signalfd", "sigtimedwait", "timerfd_create", "tiparm",
   ]
 
-  @Test("what only Linux has is called nowhere else")
+  @Test("Linux-only functions are not called anywhere else")
   func calls() throws {
     for file in try Self.sources() where file.hasPrefix("Sources") && Self.places[file] == nil {
       let text = try SourceTree.text(file)
@@ -70,7 +71,7 @@ struct PortabilityTests {
     }
   }
 
-  @Test("the program takes Foundation through Platform, which knows its small part")
+  @Test("the program imports Foundation only through Platform, which selects the minimal subset")
   func foundation() throws {
     let files = try ["Sources/fastraft", "Sources/UserFiles"].flatMap { try SourceTree.files(below: $0, suffix: ".swift") }
     for file in files { #expect(!(try SourceTree.text(file)).contains("import Foundation"), "\(file)") }

@@ -6,8 +6,8 @@ enum GrowthMeasurement {
 
   /// The milliseconds that one call of each job takes, where the jobs correspond to ``scales``.
   ///
-  /// Small jobs are repeated so that every sample covers the same amount of input, and the scales take turns. Otherwise only the small
-  /// jobs could fit between two disturbances from other processes. The result is the best of two rounds.
+  /// Small jobs are repeated so that every sample covers the same amount of input, and the scales are interleaved. Otherwise only the small
+  /// jobs could finish without being preempted by other processes. The result is the best of two rounds.
   static func milliseconds(of jobs: [() throws -> Void]) throws -> [Double] {
     var best: [Double] = Array(repeating: .infinity, count: scales.count)
     for _ in 0..<2 {

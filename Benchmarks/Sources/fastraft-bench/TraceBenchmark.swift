@@ -50,7 +50,7 @@ struct TraceBenchmark: ParsableCommand {
     return figures
   }
 
-  /// Prints the megabytes read, the seconds, and the peak megabytes. Making up the lines is not timed.
+  /// Prints the megabytes read, the seconds, and the peak megabytes. Generating the lines is not timed.
   private func measure(_ input: Input) throws {
     var generator: TraceGenerator = TraceGenerator(input: input)
     var reader: TraceReader = TraceReader(files: generator.files.indices.map { "n\($0).log" })
@@ -82,7 +82,7 @@ struct TraceBenchmark: ParsableCommand {
   }
 }
 
-/// Makes up the output of a correct Raft, one entry or one batch of client operations at a time.
+/// Generates the output of a correct Raft implementation, one entry or one batch of client operations at a time.
 private struct TraceGenerator {
   let input: TraceBenchmark.Input
   var files: [[UInt8]]

@@ -9,7 +9,7 @@ struct StatusLine {
   let eventCount: Int
   /// `paused`, `playing 5/s` or the state of a live cluster.
   let mode: String
-  /// Whether the mode describes real nodes. That keys act on them must never be cut off.
+  /// Whether the mode describes real nodes. If so it is never truncated, because it warns that keys act on them.
   let isLive: Bool
   /// The repeat count that is being typed.
   let count: Int?

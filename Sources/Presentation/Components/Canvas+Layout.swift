@@ -1,8 +1,8 @@
 import TerminalUI
 
-// What a small terminal says about the panes that do not fit.
+// The indicator for panes that do not fit in a small terminal.
 extension Canvas {
-  /// Names the hidden panes on the visible one's frame.
+  /// Lists the hidden panes on the border of the visible one.
   mutating func drawTabs(_ panes: [Pane] = [.messages, .votes, .events], besides visible: Pane, on frame: Rect) {
     let hidden: [Pane] = panes.filter { $0 != visible }
     let key: String = " \(keys.name(of: .nextPane)):"

@@ -31,7 +31,7 @@ struct Canvas: Sendable {
     buffer.write(glyphs.hasHalfBlocks ? symbol : glyphs.show(symbol), style, row: 0, column: column, in: rect)
   }
 
-  /// Points at a span of the first row of a rectangle, from the columns on either side of it.
+  /// Highlights a span in the first row of a rectangle by drawing pointers on both sides of it.
   mutating func point(at columns: Range<Int>, in rect: Rect) {
     put("»", .pointer, column: columns.lowerBound - 1, in: rect)
     put("«", .pointer, column: columns.upperBound, in: rect)

@@ -22,7 +22,7 @@ protocol Component: Sendable {
   var isWhole: Bool { get }
   /// What stays readable of the main screen while this overlay is open.
   var backdrop: Backdrop { get }
-  /// The frequently changing parts of the scene that the component depends on. Changes to the others don't redraw it.
+  /// The frequently changing parts of the context that the component depends on. Changes to the others don't redraw it.
   static var sees: RenderContext.Aspects { get }
   /// The time until the component next needs to update, in milliseconds, or nil if it is idle.
   var wakeAfterMilliseconds: Int? { get }
@@ -36,7 +36,7 @@ protocol Component: Sendable {
   /// Advances time. See ``ScreenModel/elapse(milliseconds:)``.
   mutating func elapse(milliseconds: Int) -> Bool
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext)
-  /// Whether `other` is in the same state, and so would draw the same output for the same scene.
+  /// Whether `other` is in the same state, and so would draw the same output for the same context.
   func isSame(as other: any Component) -> Bool
 }
 

@@ -11,7 +11,7 @@ struct PaneCache: Sendable {
     var component: any Component
     var rect: Rect
     var viewModel: CachedViewModel.Source
-    /// The rest of the scene.
+    /// The rest of the render context.
     var uiState: RenderContext.UIState
 
     /// Whether both keys produce the same output.

@@ -1,7 +1,7 @@
 import Raft
 
 extension RenderContext {
-  /// The parts of a scene that change more often than the run does: on every key press or animation frame.
+  /// The parts of the context that change more often than the run does: on every key press or animation frame.
   struct Aspects: OptionSet, Sendable {
     let rawValue: Int
 

@@ -80,7 +80,7 @@ enum SVGGlyph: Hashable {
       return parts.filter { edges.contains($0.arm) }.map { "M\(centerX) \(centerY)\($0.move)" }.joined()
     case .double(.across): return "M\(x) \(centerY - 2)H\(right)M\(x) \(centerY + 2)H\(right)"
     case .double(let edges):
-      // Each quadrant has one angle. Its legs go out along an arm, or in to close a side that has none.
+      // Each quadrant holds one corner. Its legs run outward to a connected edge, or inward to close a side that is not connected.
       var path: String = ""
       for (side, edgeX, cornerX) in [(Edges.left, x, centerX - 2), (Edges.right, right, centerX + 2)] {
         for (end, edgeY, cornerY) in [(Edges.up, y, centerY - 2), (Edges.down, bottom, centerY + 2)] {

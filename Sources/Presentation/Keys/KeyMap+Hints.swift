@@ -7,7 +7,7 @@ extension KeyMap {
     return KeyName.text(key)
   }
 
-  /// The first of the offered actions that is bound to the key.
+  /// The first action in the hints that is bound to the key.
   func action(for key: KeyEvent, among keyHints: [KeyHintSpec]) -> Action? {
     for spec in keyHints {
       if let action = spec.actions.first(where: { keys(of: $0).contains(key) }) { return action }
@@ -15,12 +15,12 @@ extension KeyMap {
     return nil
   }
 
-  /// The first key of an action that no earlier offer shadows.
+  /// The first key of an action that no earlier hint shadows.
   private func shownKey(of action: Action, among keyHints: [KeyHintSpec]) -> KeyEvent? {
     keys(of: action).first { self.action(for: $0, among: keyHints) == action }
   }
 
-  /// The hint for an spec, such as `j k scroll`. Nil if none of its actions has a key.
+  /// The hint for a spec, such as `j k scroll`. Nil if none of its actions has a key.
   func hint(for spec: KeyHintSpec, among keyHints: [KeyHintSpec]) -> KeyActionHint? {
     if !spec.fixedKeys.isEmpty { return KeyActionHint(keyText: spec.fixedKeys, label: spec.label, keys: [KeyName.key(spec.fixedKeys)]) }
     let keys = spec.actions.compactMap { shownKey(of: $0, among: keyHints) }

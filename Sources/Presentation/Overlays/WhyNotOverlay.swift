@@ -3,7 +3,7 @@ import RaftExplanation
 import RaftSimulation
 import TerminalUI
 
-/// What is missing for something to happen: the needs, who does not help yet and why, and what would be enough.
+/// Explains why something has not happened: what it needs, which nodes are blocked and why, and which deliveries would achieve it.
 struct WhyNotOverlay: Component {
   static let place = "what is missing"
   let backdrop: Backdrop = .logs
@@ -57,12 +57,12 @@ struct WhyNotOverlay: Component {
     if let rule = subject.rule { lines += [StyledText(), StyledText(rule.citation, .explanation)] }
     let wrapped = lines.flatMap(ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap)
     canvas.text(subject.hasHappened ? "It has happened" : "Why not yet", wrapped, from: &scrolling.line, width: width, keyHints)
-    // The tabs are clicked only while they are in sight.
+    // The tabs are clickable only while they are visible.
     if scrolling.line > 0 { return }
     hitTabs(in: canvas.dock ?? rect.centered(Size(width: width, height: min(wrapped.count + 2, rect.height - 2))), on: &canvas)
   }
 
-  /// Lets the subjects in the first line be clicked.
+  /// Makes the subjects in the first line clickable.
   private func hitTabs(in rect: Rect, on canvas: inout Canvas) {
     var column = rect.x + 2
     for (position, subject) in subjects.enumerated() {

@@ -1,7 +1,7 @@
 import ClusterView
 import TerminalUI
 
-/// Draws client operations as bars, one row per client, with time running to the right. Only the order of times is to scale.
+/// Draws client operations as bars, one row per client, with time running to the right. The axis shows the order of events, not durations.
 struct ClientHistoryDrawing: Sendable {
   private struct Bar: Sendable {
     let operation: ClientHistoryView.Operation

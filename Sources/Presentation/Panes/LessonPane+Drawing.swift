@@ -12,12 +12,12 @@ extension LessonPane {
     let room = canvas.panel(.lesson, title, note: note, isFocused: context.isFocused, in: rect)
     guard room.height > 1 else { return }
     let lines = lines(stop, width: max(room.width, 1), context, canvas.glyphs)
-    // The footer has the same keys, so a small terminal gives the row to the text.
+    // The footer shows the same keys, so a small terminal uses this row for text instead.
     let hasHints: Bool = context.layout?.kind != .compact
     let textRoom = room.rows(0, count: room.height - (hasHints ? 1 : 0))
     let first = min(scrolling.line, max(lines.count - textRoom.height, 0))
     for (row, line) in lines.dropFirst(first).prefix(textRoom.height).enumerated() { canvas.write(line, row: row, in: textRoom) }
-    // The text describes a moment that has passed.
+    // The user has moved away from the state that the text describes.
     if context.isReadingOn { canvas.buffer.restyle(textRoom) { $0 = Style(.dim, on: $0.surface) } }
     canvas.drawMore(first: first, count: lines.count, beside: textRoom)
     let end = first + textRoom.height

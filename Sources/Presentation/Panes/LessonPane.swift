@@ -58,7 +58,7 @@ struct LessonPane: Component, Hashable {
     nextPage = nil
   }
 
-  /// Whether the run has left the stretch between this stop and the next.
+  /// Whether the cursor is outside the events between this stop and the next.
   func isAway(_ run: Run) -> Bool {
     guard let stop else { return false }
     return run.branch != 0 || !(stop.event...max(nextStop?.event ?? stop.event, stop.event)).contains(run.cursor)

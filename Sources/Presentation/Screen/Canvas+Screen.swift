@@ -1,6 +1,6 @@
 import TerminalUI
 
-// What the screens of a simulation and of a trace draw alike.
+// Drawing code shared by the simulation and trace screens.
 extension Canvas {
   /// Draws an overlay over what is already there.
   ///

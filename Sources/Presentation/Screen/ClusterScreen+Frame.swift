@@ -36,7 +36,7 @@ extension ClusterScreen {
     return canvas.buffer
   }
 
-  /// - Returns: The scene that was drawn.
+  /// - Returns: The context that was drawn.
   private mutating func drawMain(on canvas: inout Canvas) -> RenderContext {
     let viewModel: CachedViewModel = viewModel(width: ScreenLayout.logsWidth(in: canvas.buffer.size))
     cache.viewModel = viewModel

@@ -77,7 +77,7 @@ extension ClusterScreen {
     let action = meant ?? keyMap.action(for: key, among: stack[top].keyHints)
     let press = KeyPress(key: key, action: action, count: input.count)
     input.count = nil
-    // Release the scene before the run changes, or the second reference would force a copy of the run.
+    // Release the context before the run changes, or the second reference would force a copy of the run.
     if let screenActions = stack[top].handle(press, context()) {
       perform(screenActions)
     } else if action == .help {

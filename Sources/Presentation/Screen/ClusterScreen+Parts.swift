@@ -40,7 +40,7 @@ extension ClusterScreen {
 }
 
 extension ScreenPart {
-  /// Draws a part that needs only the scene, cropped to its contents. The race is not one of them.
+  /// Draws a part that needs only the render context, cropped to its contents. The race is not one of them.
   ///
   /// - Parameter growsToFit: Whether the messages may be taller than `size`.
   func buffer(_ context: RenderContext, size: Size, growsToFit: Bool) -> CellBuffer {

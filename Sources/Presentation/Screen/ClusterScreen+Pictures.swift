@@ -6,7 +6,7 @@ import TerminalUI
 extension ClusterScreen {
   private static let millisecondsPerEvent: Int = 300
   private static let millisecondsPerMilestone: Int = 1200
-  /// A quarter of an hour or more of playing time.
+  /// Enough for at least 15 minutes of playback.
   private static let recordedEventCountMax: Int = 3000
 
   /// The screen or one of its parts. A recording covers the whole run.

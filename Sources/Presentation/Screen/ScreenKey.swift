@@ -15,10 +15,10 @@ extension KeyBinding {
   /// Attaches a handler that ignores the repeat count.
   func once(_ perform: @escaping @Sendable (inout ClusterScreen) -> Void) -> ScreenKey { performing { screen, _ in perform(&screen) } }
 
-  /// Attaches a handler that reads the scene and returns actions, as a component does.
+  /// Attaches a handler that reads the render context and returns actions, as a component does.
   func requesting(_ screenActions: @escaping @Sendable (RenderContext) -> [ScreenAction]) -> ScreenKey {
     performing { screen, press in
-      // Release the scene before the run changes, or the second reference would force a copy of the run.
+      // Release the context before the run changes, or the second reference would force a copy of the run.
       let asked = screenActions(screen.context(repeats: press.count))
       screen.perform(asked)
     }

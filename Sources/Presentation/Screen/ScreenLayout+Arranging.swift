@@ -57,7 +57,7 @@ extension ScreenLayout {
 
   private mutating func arrangeCompact(_ area: Rect, _ needs: Requirements) {
     var free: Rect = area
-    // The optional lines, the most useful first: the key of the logs, the headline's second line, the votes, the timeline.
+    // The optional lines, the most useful first: the legend of the logs, the headline's second line, the votes, the timeline.
     let spare: Int = free.height - needs.logRows - Self.lowerPaneRows - (needs.hasLesson ? 7 : 1)
     let extra: Int = max(spare - 4, 0) / 3
     self[.logs] = free.takeTop(needs.logRows + (spare >= 1 ? 1 : 0) + min(extra, 2))

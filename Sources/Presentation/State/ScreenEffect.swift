@@ -18,7 +18,7 @@ public enum ScreenEffect: Hashable, Sendable {
   case saveProgress(String)
   /// Copy a line to the clipboard, and also print it when the program exits.
   case copy(String)
-  /// Send a command to real nodes. The executable then calls ``ClusterScreen/obeyed(_:)`` or reports an error.
+  /// Send a command to real nodes. The executable then calls ``ClusterScreen/faultApplied(_:)`` or reports an error.
   case fault(FaultCommand)
   /// Read a scenario file and pass it to ``ClusterScreen/load(scenario:from:)``.
   case open(path: String)

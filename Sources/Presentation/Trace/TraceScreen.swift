@@ -7,7 +7,7 @@ import TerminalUI
 
 /// The main screen for another program's runs. It has the panes, overlays and keys of ``ClusterScreen``, but no simulation behind them.
 public struct TraceScreen: ScreenModel {
-  /// Components expect a simulation. They do not read it while the scene has a trace.
+  /// Components expect a simulation. They do not read it while the context has a trace.
   private static let emptyRun: Run = Run(settings: ClusterSettings(nodeCount: 1, seed: 1, fastPath: false))
 
   let title: String

@@ -19,7 +19,7 @@ struct LogReader {
     guard index >= log.firstIndex, index <= log.lastIndex else { return nil }
     let end: LogIndex = min(index + count, log.unstable.offset, log.lastIndex + 1)
     buffer = (try? log.slice(from: index, to: end, sizeInBytesMax: Self.readBytesMax)) ?? []
-    // A failure to read ahead says nothing about this entry.
+    // A failed read-ahead does not mean that this entry is unreadable.
     return buffer.first ?? (count > 1 ? log.entry(at: index) : nil)
   }
 }

@@ -15,7 +15,7 @@ public struct Lesson: Hashable, Sendable {
     case paragraph(Paragraph)
     /// A command or an expectation.
     case step(Scenario.Step)
-    /// The rest of the page answers it.
+    /// A question, which the rest of the page answers.
     case question(LessonQuestion)
     case cue(LessonCue)
   }

@@ -113,7 +113,7 @@ enum LessonSum {
       case "−": sign = -1
       default:
         guard let number = word.number else { return nil }
-        // Wrapping, because the numbers come from a file.
+        // Use wrapping arithmetic, because the numbers come from a file and could overflow.
         sum &+= sign &* number
       }
     }

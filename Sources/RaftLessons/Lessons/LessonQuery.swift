@@ -25,7 +25,7 @@ public enum LessonQuery: Hashable, Sendable {
   case committed(LogIndex)
   /// `track INDEX`: `fast`, `classic`, or `none`
   case track(LogIndex)
-  /// `aware INDEX`: the live nodes that know the commit of the index
+  /// `aware INDEX`: the live nodes that know that the index is committed
   case aware(LogIndex)
   /// `index VALUE`: where the value is committed, or `nowhere`
   case index(String)

@@ -26,7 +26,7 @@ public struct RepeatableRace: Sendable {
     lastStepTime = race.time
   }
 
-  /// Whether there is no proposal, and none is still to be repeated.
+  /// Whether the race has no proposals, including any that are still to be repeated.
   public var isEmpty: Bool { pending.isEmpty && race.rows.isEmpty }
   /// Whether only ticks remain.
   public var isFinished: Bool { pending.isEmpty && race.isAtRest }

@@ -5,7 +5,7 @@ public struct FallBack: Hashable, Sendable {
     case leaderProposed
     /// The proposer's fast track was closed.
     case notOpenToProposer
-    /// Another value got its index, and it was proposed again.
+    /// Another value won its index, so it was proposed again.
     case lostIndex
     /// Votes went to several values, so that none had a fast quorum.
     case splitVote
@@ -22,6 +22,6 @@ public struct FallBack: Hashable, Sendable {
   public var kind: Kind
   /// A description of the reason.
   public var text: String
-  /// The event that shows it.
+  /// The event in which the fallback happened.
   public var event: Int
 }

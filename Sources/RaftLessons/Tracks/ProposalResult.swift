@@ -14,9 +14,9 @@ public struct ProposalResult: Hashable, Sendable {
   public var committedByEvent: Int?
   /// The message delays until the leader committed it, or nil if a tick or another request caused the commit.
   public var delaysToCommit: Int?
-  /// The message delays until the proposer learned of the commit, or nil likewise.
+  /// The message delays until the proposer learned of the commit, or nil in the same cases.
   public var delaysAtProposer: Int?
-  /// The message delays until every live node learned of the commit, or nil likewise.
+  /// The message delays until every live node learned of the commit, or nil in the same cases.
   public var delaysEverywhere: Int?
   /// The time until the leader committed it, in microseconds.
   public var microseconds: UInt64?

@@ -26,7 +26,7 @@ struct NodeTimeline: Sendable {
   private(set) var report: MergeReport.NodeReport
   /// Whether a recording covers the current position.
   private(set) var isKnown = false
-  /// Whether a live stream has been fully consumed and is waiting for data. Stored because computing it would copy the track.
+  /// Whether a live stream has been fully consumed and is waiting for data. Stored because computing it would copy the timeline.
   private(set) var isDrained = false
 
   private var files: [Recording]

@@ -67,7 +67,7 @@ package struct RecordingMerge: Sendable {
     return MergedStep(node: timelines[position].id, time: time, event: next.event)
   }
 
-  /// The index of the track with the earliest event that isn't waiting for a message to be sent.
+  /// The index of the timeline with the earliest event that isn't waiting for a message to be sent.
   private var nextPosition: Int? {
     let isWaiting = timelines.indices.contains(where: isQuiet)
     var (best, waiting): ((position: Int, time: UInt64)?, (position: Int, time: UInt64)?) = (nil, nil)
@@ -86,11 +86,11 @@ package struct RecordingMerge: Sendable {
     }
   }
 
-  /// Returns whether a live node has no buffered records but is expected to send more soon. Takes an index because a track holds entire
+  /// Returns whether a live node has no buffered records but is expected to send more soon. Takes an index because a timeline holds entire
   /// nodes and is expensive to copy.
   private func isQuiet(_ position: Int) -> Bool { timelines[position].isDrained && !silent.contains(timelines[position].id) }
 
-  /// Returns whether the track's next event receives a message that the sender hasn't sent yet but still might.
+  /// Returns whether the timeline's next event receives a message that the sender hasn't sent yet but still might.
   private func waits(_ position: Int, _ time: UInt64) -> Bool {
     guard let (sender, key) = timelines[position].nextArrival, !inFlight.holds(key) else { return false }
     guard let source = timelines.indices.first(where: { timelines[$0].id == sender }) else { return false }

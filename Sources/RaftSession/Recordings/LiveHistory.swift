@@ -89,7 +89,8 @@ extension SimulatedNode {
       applied = max(applied, write.snapshot?.index ?? 0)
     }
     guard applied != node.replica.log.applied else { return [.begins(RecordedNode(node), .first)] }
-    // The application is ahead of what the node has been told. The first event positions the application, and the second the node.
+    // The application has applied more than the node knows. The first event restores the application's applied index, and the second
+    // restores the node.
     var ahead: RawNode<MemoryStorage> = node
     ahead.replica.log.applied = applied
     return [.begins(RecordedNode(ahead), .first), .begins(RecordedNode(node), .continues)]

@@ -3,13 +3,13 @@ import RaftRecording
 import RaftSimulation
 
 extension Run {
-  /// The commands for real nodes that a line amounts to. Nil if it doesn't act on any node.
+  /// Translates a line to commands for real nodes. Returns nil if it doesn't act on any node.
   ///
   /// - Throws: If the line is invalid, or real nodes don't support it.
   package func faultCommands(for line: String) throws(CommandFailure) -> [FaultCommand]? {
-    // The nodes know better than this run whether they are down or cut off, so these commands skip the local checks.
+    // This run's view of which nodes are down or cut off may be stale, so these commands skip the local checks.
     let canonical: String? = (try? Command.parse(line))?.description
-    // The nodes' own grammar knows neither quotes nor comments.
+    // The syntax of fault commands has no quotes or comments.
     let candidates: [String] = [line, canonical].compactMap(\.self).filter {
       !$0.unicodeScalars.contains(where: "\"#“”„‘‚".unicodeScalars.contains)
     }

@@ -73,7 +73,7 @@ struct LogBlocks {
   private struct Scanner {
     var rest: ArraySlice<Unicode.Scalar>
 
-    /// The screen pads its blocks, so spaces mean nothing.
+    /// The screen pads its blocks, so spaces are ignored.
     static func withoutSeparators(_ text: String) -> [Unicode.Scalar] {
       text.unicodeScalars.filter { !SourceText.isSpace($0) && $0 != "," }
     }

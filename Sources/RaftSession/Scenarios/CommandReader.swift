@@ -4,7 +4,7 @@ import TextFormats
 /// Reads the lines that scenarios and lessons have in common: the `cluster` line, commands and `repeat` blocks. It enforces the limits
 /// that apply to a whole file.
 package struct CommandReader {
-  /// What the commands read so far amount to, counting repetitions.
+  /// The total size of the commands read so far, counting repetitions.
   private struct Size {
     var commands: Int = 0
     var valueBytes: Int = 0
@@ -88,7 +88,7 @@ package struct CommandReader {
 }
 
 extension Command {
-  /// How many events the command asks for, as far as its text shows.
+  /// A lower bound on the number of events that the command produces, from its text alone.
   fileprivate var eventCountMin: Int {
     if let ticks = arguments as? (Int, NodeSelector?), [Self.tick.name, Self.step.name].contains(verb.name) { return ticks.0 }
     guard let played = Self.play.arguments(of: self) else { return 0 }

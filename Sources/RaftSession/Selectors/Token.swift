@@ -36,7 +36,7 @@ extension Token {
   package static func words(of line: String) throws(CommandSyntaxError) -> [Token] {
     var tokens: [Token] = []
     var rest: Scalars = Scalars(line.unicodeScalars).drop { SourceText.isSpace($0) || SourceText.isInvisible($0) }
-    // Remembering these keeps a line full of unclosed quotes linear.
+    // Remembering these keeps parsing linear for a line full of unclosed quotes.
     var unclosed: Set<Unicode.Scalar> = []
     while let first: Unicode.Scalar = rest.first, first != "#" {
       if tokens.count == InputLimits.wordsPerLine {
@@ -84,7 +84,7 @@ extension Token {
     return isListNumber || [">", ":", "$", "•", "-", "*"].contains(text)
   }
 
-  /// The index of the quote that closes the one at the start. A curly quote must end a word, which tells it from an apostrophe.
+  /// The index of the quote that closes the one at the start. A curly quote must end a word, which distinguishes it from an apostrophe.
   private static func closingQuote(in text: Scalars) -> Int? {
     func first(of quotes: String, endingWord: Bool, skippingEscapes: Bool = true) -> Int? {
       var index: Int = text.startIndex + 1

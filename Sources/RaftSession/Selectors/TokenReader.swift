@@ -198,7 +198,7 @@ extension TokenReader {
       guard take("to") else { throw unexpected("to and a node") }
       return [LinkSelector(from: from, to: try node(), isOneWay: true)]
     }
-    // Splitting goes no further than the links, so that a number such as 1,5 after them stays whole and is refused.
+    // Stop splitting after the links, so that a following number such as 1,5 stays whole and is rejected.
     let tail: [Token] =
       tokens.count - position > 1 && tokens.last?.keyword?.first?.isNumber == true && !endsInLink ? [tokens.removeLast()] : []
     split()

@@ -2,7 +2,7 @@ import Raft
 
 extension Cluster {
   /// Checks the outcomes that proposers reported in an event against what was really committed (rules L1, E3). With rule E3 a proposer
-  /// relies on another node's word, so checking its own log is not enough.
+  /// relies on another node's report, so checking its own log is not enough.
   package func wrongOutcome(in record: EventRecord) -> ScheduleFailure? {
     // A leader that crashed in this event may have committed an index without the simulation observing it.
     for case .decision(let node, .proposalSettled(let outcome)) in record.facts where running(node) != nil {

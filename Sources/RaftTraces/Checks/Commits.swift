@@ -1,8 +1,8 @@
-/// The committed entries. Collecting them checks that they never change, and that later leaders have them.
+/// The committed entries. Building this also checks that they never change, and that later leaders have them.
 struct Commits: Sendable {
   struct Commit: Sendable {
     var entry: TraceEntry
-    /// The lowest term in which a node knew it to be committed.
+    /// The lowest term in which any node knew that the entry was committed.
     @Compact var term: Int?
     let position: Int32
     let node: Node
@@ -14,7 +14,7 @@ struct Commits: Sendable {
   private(set) var firstPositions: Set<Int32> = []
 
   init(_ replay: Replay, _ findings: inout Findings) {
-    // For each node, the highest index that it has committed in this life and that has been compared.
+    // For each node, the highest index that it has committed in its current incarnation and that has already been checked.
     var checked: [Int] = replay.nodes.map { _ in 0 }
     var highest: Int = 0
     let seesEveryCommit: Bool =
@@ -36,7 +36,7 @@ struct Commits: Sendable {
     }
   }
 
-  /// Records the entries that a line commits, and returns the last of them. Nil if the rest of the step may still replace them.
+  /// Records the entries that a line commits, and returns the last index. Returns nil if the rest of the step may still replace them.
   private mutating func record(after checked: Int, _ node: Node, _ line: Int, isFirst: Bool, _ replay: Replay, _ findings: inout Findings)
     -> Int?
   {
@@ -48,7 +48,7 @@ struct Commits: Sendable {
     let isKnown: Bool = logs.entry(of: cell).term != nil && byIndex[top]?.entry == logs.entry(of: cell)
     let isSettled: Bool = !window.isCutShort && window.lines.allSatisfy { logs.cell(at: top, in: history[$0].log) == cell }
     guard isFirst || isKnown || isSettled else { return nil }
-    // The step may print its new term after the commit index.
+    // The program may print the step's new term after the commit index.
     let term: Int? = isFirst ? state.term : window.isCutShort ? nil : history[window.lines.upperBound].term
     for cell in logs.cells(from: checked + 1, to: top, in: state.log) where logs.entry(of: cell) != TraceEntry() {
       let (index, entry): (Int, TraceEntry) = (logs.index(of: cell), logs.entry(of: cell))
@@ -72,7 +72,7 @@ struct Commits: Sendable {
   private func checkUnchanged(_ indexes: ClosedRange<Int>, _ node: Node, _ line: Int, _ replay: Replay, _ findings: inout Findings) {
     let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
     let last: Int = logs.lastIndex(of: history[line].log) ?? 0
-    // A Fast Raft follower may briefly lose a committed value while it gets a new term.
+    // A Fast Raft follower may briefly drop a committed value while the entry is re-stamped with a new term.
     func isChanged(_ index: Int, in log: NodeLog) -> Bool {
       guard let known = byIndex[index], index > log.snapshotIndex else { return false }
       return logs.entry(at: index, in: log)?.differs(from: known.entry, comparingTerms: !replay.isFast)

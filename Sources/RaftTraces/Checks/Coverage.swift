@@ -6,7 +6,7 @@ public struct SkippedCheck: Hashable, Sendable {
 }
 
 extension Replay {
-  /// The checks of Raft's own rules that the run's events are not enough for.
+  /// The checks of Raft's rules that cannot run because the trace lacks the events that they need.
   var skippedChecks: [SkippedCheck] {
     let sentTerms: Bool = messages.messages.contains { $0.isAppend && $0.isNamed && $0.details.term != nil }
     let hasGrants: Bool = messages.messages.contains { $0.kind == .voteResponse && $0.details.granted != nil }
@@ -45,7 +45,7 @@ extension Replay {
     return history.lines.contains { (line: NodeLine) -> Bool in line.isOutput && line.state.incarnation > 0 && line.state.log.tip == nil }
   }
 
-  /// The nodes that the checks cannot fully cover, because they leave out what other nodes report.
+  /// The nodes that the checks cannot fully cover, because they omit events that other nodes report.
   var coverageNotes: [String] {
     let kinds: [(Reported, String)] = [(.term, "state.term"), (.role, "state.role"), (.log, "log"), (.commit, "state.commit")]
     var notes: [String] = kinds.compactMap { (kind: Reported, word: String) -> String? in

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// The leader of each term. Finding them checks that a term has only one.
+/// The leader of each term. Building this also checks that no term has two.
 struct Elections: Sendable {
   struct Election: Sendable {
     let node: Node
@@ -12,7 +12,7 @@ struct Elections: Sendable {
     let log: NodeLog
   }
 
-  /// In the order of the run.
+  /// The elections in trace order.
   private(set) var all: [Election] = []
   private var byTerm: [Int: Int] = [:]
 
@@ -46,7 +46,7 @@ struct Elections: Sendable {
   private static func termLed(by node: Node, at line: Int, _ replay: Replay) -> Int? {
     let history: NodeHistory = replay[node]
     if history.lines[line].kind == .send {
-      // Only a leader sends appends. It may print one ahead of its role.
+      // Only a leader sends appends, and it may print one before it prints its new role.
       guard let message = replay.message(node, at: line), message.isAppend, message.isNamed,
         message.details.prevIndex != nil || message.details.commit != nil
       else { return nil }
@@ -58,11 +58,12 @@ struct Elections: Sendable {
     if before.role != .leader, case .state(let report) = replay.events[Int(history.lines[line].position)].body, report.term != nil {
       return term
     }
-    // Otherwise the role or the term may be left over from before the step.
+    // The role and the term must hold at the end of the step, since either may still have its value from before the step.
     return replay.holds(node, after: line) { $0.role == .leader && $0.term == term } ? term : nil
   }
 
-  /// Checks that a majority granted each leader its vote. A voter counts unless it reports its sends and none of them can be that grant.
+  /// Checks that a majority voted for each leader. A voter is assumed to have voted, unless it reports its sends and none of them can be
+  /// that vote.
   func checkQuorums(_ replay: Replay, _ findings: inout Findings) {
     guard replay.messages.kinds.contains(.voteResponse) else { return }
     var grants: Set<[Int]> = []

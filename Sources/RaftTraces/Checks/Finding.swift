@@ -1,10 +1,10 @@
-/// A step that breaks a rule, or may have.
+/// A step that violates a rule, or may violate one.
 public struct Finding: Hashable, Sendable {
   public enum Certainty: String, Hashable, Sendable {
     case violation
-    /// It depends on something that the run does not report, such as its membership.
+    /// The verdict depends on something that the run does not report, such as its membership.
     case warning
-    /// A correct Raft can do this too, so it is only shown before a violation.
+    /// A correct implementation can do this too, so it is only reported if a violation follows.
     case suspicion
   }
 
@@ -34,7 +34,7 @@ struct Findings {
     earliest.append(Finding(rule: rule, certainty: certainty, step: Int(position) + 1, text: text(), node: node, index: index))
   }
 
-  /// In the order of the run, with a cause before a symptom in the same step.
+  /// The findings in trace order. Within a step, causes come before symptoms.
   var sorted: [Finding] {
     let violations: [Finding] = earliest.filter { $0.certainty == .violation }
     let first: Int = violations.map(\.step).min() ?? 0

@@ -1,11 +1,11 @@
 /// Checks that a follower commits only entries that are known to match its leader's.
 struct FollowerCommitCheck {
-  /// How far the appends that a node has received show its log to match.
+  /// The highest index at which the appends that a node has received prove that its log matches the leader's.
   private struct Match {
     /// The term of the latest leader that it has heard from.
     var term: Int = 0
     var index: Int?
-    /// What an earlier leader's appends showed, which counts until the node's next send.
+    /// The match index established by the previous leader. It stays valid until the node's next send.
     var earlierIndex: Int?
 
     var bound: Int? { index.map { max($0, earlierIndex ?? 0) } }
@@ -38,7 +38,7 @@ struct FollowerCommitCheck {
     if let message, let kind = message.kind, kind != .snapshot {
       let details: SendReport.Details = message.details
       guard message.isAppend || details.commit ?? 0 > 0 else { return }
-      // Like etcd/raft, a leader may send heartbeats without a position, and limit their commit index to what it knows to match.
+      // As in etcd/raft, a leader may send heartbeats without a log position, with the commit index capped at the follower's match index.
       let hasPosition: Bool = message.isAppend && (details.prevIndex ?? 0 > 0 || details.entryCount ?? 0 > 0)
       reach = isRejected(message, node, line) ? 0 : (hasPosition ? details.endIndex : details.commit) ?? .max
     }

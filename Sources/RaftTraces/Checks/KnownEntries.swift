@@ -1,6 +1,6 @@
 import Raft
 
-/// What has been seen of each entry, by index and term. The simulation's checker keeps whole entries, which takes too much memory for a
+/// The known facts about each entry, by index and term. The simulation's checker keeps whole entries, which takes too much memory for a
 /// million of them.
 struct KnownEntries {
   struct Facts {

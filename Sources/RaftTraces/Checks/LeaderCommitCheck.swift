@@ -3,7 +3,8 @@ struct LeaderCommitCheck {
   private let replay: Replay
   private let elections: Elections
   private let commits: Commits
-  /// For each node and term, how far the node's entries of that term have reached, and since when.
+  /// For each node and term, the highest index of that term that the node has stored, and the trace position at which it reached each
+  /// index.
   private var reaches: [[Int: [(index: Int, position: Int32)]]] = []
 
   init(replay: Replay, elections: Elections, commits: Commits) {
@@ -29,7 +30,7 @@ struct LeaderCommitCheck {
         let state: NodeState = history[line]
         guard let commit = state.commit, commit > history[line - 1].commit ?? .max, let term = state.term, state.role ?? .leader == .leader,
           let election = elections[term], election.node == node, election.line <= line, commit > state.log.snapshotIndex,
-          // It may have learned of a commit by an earlier leader.
+          // The leader may only have learned of a commit by an earlier leader.
           commits.byIndex[commit]?.term ?? term >= term, isOwnDecision(node, line)
         else { continue }
         checkTerm(node, line, term: term, &findings)
@@ -38,7 +39,7 @@ struct LeaderCommitCheck {
     }
   }
 
-  /// Whether the commit index cannot have come from an append that also ends the node's leadership.
+  /// Whether the leader advanced the commit index itself, as opposed to learning it from an append that also deposes it.
   private func isOwnDecision(_ node: Node, _ line: Int) -> Bool {
     let history: NodeHistory = replay[node]
     if commits.firstPositions.contains(history.lines[line].position) { return true }

@@ -39,7 +39,7 @@ struct LogCheck {
     for cell in logs.cells(from: first, to: .max, in: history[line].log) {
       let (index, entry): (Int, TraceEntry) = (logs.index(of: cell), logs.entry(of: cell))
       guard let term = entry.term else { continue }
-      // The snapshot that comes before the entry may be printed after it.
+      // The program may print an entry before the snapshot that precedes it in the log.
       let previous: TraceEntry? = logs.entry(at: index - 1, in: history[line].log)
       let isFirm: Bool =
         index > first || (!window.isCutShort && (settled.snapshotIndex != index - 1 || previous == logs.entry(at: index - 1, in: settled)))
@@ -80,7 +80,7 @@ struct LogCheck {
     }.map(logs.index)
     let index: Int = replaced ?? newLast + 1
     guard let removed = logs.entry(at: index, in: old), removed.term != nil, staysRemoved(removed, at: index, node, line) else { return }
-    // Without crash events, a shorter log may be a restart that lost what no message had revealed.
+    // If the trace has no restart events, a shorter log may come from a restart that lost entries before any message depended on them.
     if !replay.reported.contains(.restart) && history.reported.contains(.send) && lastOutput[Int(node)] < lastGrowth[Int(node)] { return }
     let position: Int32 = history.lines[line].position
     if let term = history[line].term, history[line].role == .leader, elections[term]?.node == node {
@@ -104,7 +104,7 @@ struct LogCheck {
     let hasReceives: Bool = history.reported.contains(.receive)
     var hasReplied: Bool = false
     for other in line...window.lines.upperBound {
-      // The receive after a reply begins another step, in whatever order the lines of a step are printed.
+      // A receive that follows a reply always starts a new step, whatever order the program prints a step's lines in.
       if history.lines[other].kind == .receive && hasReplied && hasReceives { break }
       hasReplied = hasReplied || history.lines[other].isReply
       let log: NodeLog = history[other].log
@@ -122,7 +122,7 @@ struct LogCheck {
     return (replay.events.isTotallyOrdered && isLatest) || replay.holds(node, after: line) { $0.role == .leader && $0.term == term }
   }
 
-  /// Why no append can have required a truncation. Nil if one may have.
+  /// Explains why no received append justifies a truncation, or returns nil if one might.
   private func unjustified(_ removed: TraceEntry, at index: Int, _ node: Node, _ line: Int) -> String? {
     let history: NodeHistory = replay[node]
     let end: Int = replay.window(of: node, from: line).lines.upperBound

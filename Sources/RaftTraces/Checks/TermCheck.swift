@@ -11,7 +11,7 @@ struct TermCheck {
 
   private func checkTerms(of node: Node, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
-    // A restart may lose a term that no message has revealed.
+    // A restart may lose a term if no message has been sent in it.
     var (floor, revealed): ((term: Int, line: Int), (term: Int, line: Int)) = ((0, 0), (0, 0))
     for line in history.lines.indices.dropFirst() {
       let (state, before): (NodeState, NodeState) = (history[line], history[line - 1])
@@ -34,7 +34,7 @@ struct TermCheck {
     }
   }
 
-  /// This is never proof, because the reply may have acknowledged only a part of the log.
+  /// This only raises a suspicion, because the reply may have acknowledged only part of the log.
   private func checkLogSurvives(of node: Node, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
     var acknowledged: Int?

@@ -24,7 +24,7 @@ struct VoteCheck {
 
   private let replay: Replay
   private let elections: Elections
-  /// The best log that a node may have campaigned with in a term.
+  /// The most up-to-date log that a node may have had when it campaigned in a term.
   private var campaigns: [Campaign: LogEnd] = [:]
   /// Whether grants may be pre-votes that look like votes.
   private let hasHiddenPreVotes: Bool
@@ -77,7 +77,8 @@ struct VoteCheck {
     guard let term = state.term, let vote = state.vote, vote != before.vote || term != before.term else { return }
     guard case .node(let candidate) = vote else {
       guard let former = ballots[term] else { return }
-      // Only a vote that is cleared ahead of a new term can be misplaced, and a restored one is not.
+      // A program may print a cleared vote before the new term, so look ahead for the term. That does not apply to a vote restored at a
+      // restart.
       let isRestored: Bool = before.vote == nil && history[former.line].incarnation != state.incarnation
       let window: NodeHistory.Window = isRestored ? replay.window(of: node, from: line) : replay.termWindow(of: node, from: line)
       let isSettled: Bool =
@@ -89,7 +90,7 @@ struct VoteCheck {
     }
     let window: NodeHistory.Window = replay.termWindow(of: node, from: line)
     let later: ClosedRange<Int> = line...window.lines.upperBound
-    // The vote may be printed ahead of its term, or be left over from the previous term.
+    // The program may print the vote before its term, or the vote may be left over from the previous term.
     let raise: Int? = later.first { history[$0].term != term }
     if let raise, history[raise].vote == nil || history[raise].vote == vote { return }
     if vote == before.vote && later.contains(where: { history[$0].term == term && history[$0].vote != vote }) { return }
@@ -97,7 +98,7 @@ struct VoteCheck {
     cast(for: candidate, term: term, node, line, isGrant: false, &findings)
   }
 
-  /// Whether the line is the state that the node loaded at a restart, and nothing completes it with the vote.
+  /// Whether the line is the state that the node loaded at a restart, and no following line adds the missing vote.
   private func isRestoredState(_ node: Node, _ line: Int, lacking candidate: Node) -> Bool {
     let history: NodeHistory = replay[node]
     guard replay.isInOrder, history.reported.contains(.receive), history[line - 1].vote == nil || history[line - 1].term == nil,
@@ -126,7 +127,7 @@ struct VoteCheck {
 
   private mutating func cast(for candidate: Node, term: Int, _ node: Node, _ line: Int, isGrant: Bool, _ findings: inout Findings) {
     if let former = ballots[term], former.candidate != candidate {
-      // Some programs store the leader as their vote. That grants nothing, since the election is over.
+      // Some programs store the leader as their vote. That is not a second vote, since the election is over.
       let isLeaderNoted: Bool = !isGrant && elections[term].map { $0.node == candidate && isBefore($0, node, line) } == true
       if isLeaderNoted { return }
       report(former, replacedBy: candidate, node, line, term: term, &findings)
@@ -149,7 +150,7 @@ struct VoteCheck {
   private func report(_ former: Ballot, replacedBy candidate: Node?, _ node: Node, _ line: Int, term: Int, _ findings: inout Findings) {
     let history: NodeHistory = replay[node]
     let isSameIncarnation: Bool = history[former.line].incarnation == history[line].incarnation
-    // A restart may lose a vote that no message has revealed, and restarts need not be reported.
+    // A restart may lose a vote that was never sent, and traces need not report restarts.
     let isCertain: Bool = former.revealedAt != nil || (isSameIncarnation && (!history.reported.contains(.send) || lastOutput > former.line))
     let isRestart: Bool = !isSameIncarnation && history.lines[former.line..<line].contains { $0.kind == .restart }
     findings.add(isRestart ? .durableVote : .oneVote, isCertain ? .violation : .suspicion, at: history.lines[line].position, node: node) {

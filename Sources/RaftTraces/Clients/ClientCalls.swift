@@ -75,7 +75,7 @@ struct ClientCalls: Sendable {
       let key: Int32 = call.report.key?.number ?? -1
       let kind: KeyOperation.Kind? = Self.kind(of: call, symbols)
       guard let kind, let value = kind == .get ? call.result : call.report.value, kind != .get || call.end != nil else {
-        // A get without a result says nothing, but an unknown write could explain any result.
+        // A get without a result can be ignored, but an unknown write could explain any result.
         if kind != .get { unknown.insert(key) }
         continue
       }
@@ -86,7 +86,7 @@ struct ClientCalls: Sendable {
     var earliest: [KeyOperation] = []
     for key in histories.keys.sorted() where !unknown.contains(key) {
       var history: [KeyOperation] = histories[key] ?? []
-      // Keys are taken in order of appearance. Once one is wrong, only what happened before that matters.
+      // Keys are checked in order of appearance. Once one has a violation, only earlier operations matter for the remaining keys.
       if let end = earliest.compactMap(\.end).max() { history = history.filter { $0.kind == .get ? $0.end ?? .max < end : $0.start < end } }
       let (verdict, time): (LinearizabilityVerdict, Int?) = KeySearch.check(history, budget: &budget)
       switch verdict {
@@ -135,7 +135,7 @@ struct ClientCalls: Sendable {
     }
   }
 
-  /// The operations with steps as their times. The caller adds the marks.
+  /// The operations, with step numbers as their times. The caller adds the marks.
   func view(_ replay: Replay) -> ClientHistoryView {
     var view: ClientHistoryView = ClientHistoryView()
     view.verdict = verdict

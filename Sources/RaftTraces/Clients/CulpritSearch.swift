@@ -1,6 +1,6 @@
 /// Shrinks a history that is not linearizable until no operation can be left out, or until its budget is used up.
 ///
-/// A write stays as long as a remaining get may have seen it. Without that rule any get alone would look wrong. With it, a subset of a
+/// A write is kept as long as a remaining get may have seen it. Without that rule any get alone would look wrong. With it, a subset of a
 /// linearizable history is linearizable, so the result proves the violation by itself.
 struct CulpritSearch {
   private var budget: Int = 3_000_000

@@ -2,10 +2,11 @@ import RaftSimulation
 
 /// Decides whether the operations on one key are linearizable.
 ///
-/// The simulation's checker knows no appends and needs quadratic memory, so it decides only short histories of gets and puts. For the rest,
-/// this sweeps over time and keeps every state that the key can be in (Lowe, Testing for linearizability, 2017, section 4).
+/// The simulation's checker does not support appends and needs quadratic memory, so it decides only short histories of gets and puts. For
+/// the rest, this sweeps over time and keeps every state that the key can be in (Lowe, Testing for linearizability, 2017, section 4).
 struct KeySearch {
-  /// A value, as the range of the sorted results of gets that start with it. All values that no get can extend are the same empty range.
+  /// A value, represented by the range of sorted get results that have it as a prefix. All values that are a prefix of no result share the
+  /// same empty range.
   private struct Value: Hashable {
     var results: Range<Int> = 0..<0
     var length: Int = 0
@@ -67,7 +68,7 @@ struct KeySearch {
         moments += [(operation.start, position, false), (end, position, true)]
         continue
       }
-      // An unanswered write that no get saw may as well never have happened.
+      // An unanswered write that no get observed can be ignored.
       budget -= operation.kind == .put ? 1 : longest.reduce(0) { $0 + 1 + $1.value.count / 256 }
       if budget < 0 { return (.undecided, nil) }
       let isSeen: Bool =
@@ -101,11 +102,11 @@ struct KeySearch {
     while var state = stack.popLast() {
       cost += 1 + pending.count / 4
       if cost > budget || seen.count > Self.stateCountMax {
-        // The cost so far depends on the order of a set, and must not reach the result.
+        // Charge a fixed cost. The actual cost depends on set iteration order, which must not affect the result.
         budget -= Self.stateCountMax
         return nil
       }
-      // A get that can return now loses nothing by doing so.
+      // Linearize every get that can return now. Doing so early never rules out a valid order.
       state.done += pending.filter { !state.done.contains($0) && isResult(operations[$0], of: state.value) }
       state.done.sort()
       if state.done.contains(target) {
@@ -114,7 +115,7 @@ struct KeySearch {
       }
       for write in pending where operations[write].kind != .get && !state.done.contains(write) {
         let next: State = State(value: applying(operations[write], to: state.value), done: (state.done + [write]).sorted())
-        // An unanswered write is only worth taking if a get can see it.
+        // Linearize an unanswered write only if some get can observe it.
         if operations[write].end == nil && next.value.results.isEmpty { continue }
         if seen.insert(next).inserted { stack.append(next) }
       }

@@ -5,7 +5,7 @@ enum EventDecoder {
   enum Name: String, CaseIterable {
     case state, log, slot, snapshot, send, receive, config, apply, crash, restart, call, `return`, reset, note
 
-    /// What is lost if such an event is damaged.
+    /// The information that is lost if an event of this kind is damaged.
     var loss: TraceEvent.Loss? {
       switch self {
       case .note, .apply: nil

@@ -191,7 +191,7 @@ public struct TraceReader: Sendable {
     var loss: TraceEvent.Loss? = .anything
     if let name = EventDecoder.name(in: fields) { loss = name.loss }
     if isCutOff {
-      // Nothing follows the line, so it only leaves its node in the middle of a step.
+      // This is the last line, so its only effect is to leave its node in the middle of a step.
       node = node ?? source.events.last?.node
       loss = loss == .anything ? .nodeState : loss
     }

@@ -1,11 +1,11 @@
 import Raft
 
-/// Works out what a message is from the program's name for it and from its fields.
+/// Determines a message's kind from the program's name for it and from its fields.
 ///
 /// The name comes first, because a Go program may print every field on every message.
 struct MessageClassifier {
   private struct Name {
-    /// The request of this family, or nil if the name says nothing.
+    /// The request kind of this family, or nil if the name is not recognized.
     var family: MessageKind?
     var isReply: Bool
   }
@@ -20,7 +20,7 @@ struct MessageClassifier {
   ]
 
   private var names: [Symbol: Name] = [:]
-  /// The families whose replies have a name of their own. In the others, the fields tell a reply from a request.
+  /// The families whose replies have a name of their own. In the others, the fields distinguish replies from requests.
   private var namedReplies: Set<MessageKind> = []
 
   mutating func learn(_ type: Symbol?, _ symbols: SymbolTable) {
@@ -34,7 +34,7 @@ struct MessageClassifier {
     if let family = name.family, name.isReply { namedReplies.insert(family) }
   }
 
-  /// - Returns: The kind, or nil if it is unknown, and whether the name says so.
+  /// - Returns: The kind, or nil if it is unknown, and whether it was determined by the name.
   func classify(_ send: SendReport) -> (kind: MessageKind?, isNamed: Bool) {
     let details: SendReport.Details = send.details
     let name: Name? = send.type.flatMap { names[$0] }

@@ -5,7 +5,7 @@ struct TraceMessage: Sendable {
   let position: Int32
   let from: Node
   let to: Node
-  /// Nil if neither the name nor the fields say what it is.
+  /// Nil if neither the name nor the fields identify the kind.
   let kind: MessageKind?
   let isNamed: Bool
   /// Whether a receive matches this send and others too.

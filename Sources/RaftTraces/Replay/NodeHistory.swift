@@ -64,7 +64,7 @@ struct Reported: OptionSet, Sendable {
 
 /// Every state of one node.
 struct NodeHistory: Sendable {
-  /// The lines among which a step ends. A rule is broken only if it is broken after every one of them.
+  /// The lines at which a step may end. A rule counts as violated only if it is violated after every one of them.
   struct Window {
     var lines: ClosedRange<Int>
     /// Whether a crash or the end of the input may have interrupted the step.
@@ -86,13 +86,13 @@ struct NodeHistory: Sendable {
   /// The last line at or before a position in the run.
   func line(at position: Int) -> Int { lines.partitionPoint { $0.position > position } - 1 }
 
-  /// Where the step of a line ends.
+  /// Returns the lines at which the step that contains a line may end.
   ///
   /// By the format's rules, that is the node's next send or apply. If none comes soon, or if the run prints changes after its sends, the
   /// step may end at any line up to a sign that another step has begun.
   func window(from first: Int, isInOrder: Bool, isComplete: Bool) -> Window {
     var (receives, replies, terms, changes, hasOutput): (Int, Int, Int, Int, Bool) = (0, 0, 0, 0, false)
-    // A log change, a commit and another log change do not fit into one step after its first line.
+    // One step cannot contain a log change, a commit and then another log change, so that sequence starts a new step.
     var phase: Int = 0
     for line in first + 1..<lines.count {
       switch lines[line].kind {
@@ -116,7 +116,7 @@ struct NodeHistory: Sendable {
     return isComplete ? Window(lines: last...last) : Window(lines: first...last, isCutShort: true)
   }
 
-  /// The nearest line of a kind before or after a line, within the same life and a bounded distance.
+  /// The nearest line of a kind before or after a line, within the same incarnation and a bounded distance.
   func nearest(_ kind: NodeLine.Kind, from line: Int, direction: Int) -> Int? {
     var other: Int = line + direction
     while lines.indices.contains(other) && abs(other - line) <= 8 * Self.changesPerStepMax

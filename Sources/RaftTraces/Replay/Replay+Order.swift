@@ -1,9 +1,9 @@
 extension Replay {
-  /// Whether the node ever prints a send or an apply ahead of a change or a receive that it depends on. Its sends then do not mark the
+  /// Whether the node ever prints a send or an apply before a state change or receive that it depends on. If so, its sends do not mark the
   /// ends of its steps.
   func printsLate(_ node: NodeHistory) -> Bool {
     var unanswered: [Int] = nodes.map { _ in 0 }
-    // Fast Raft answers one message with several.
+    // Replies are not counted in Fast Raft, where one message can have several.
     var countsReplies: Bool = node.reported.contains(.receive) && !isFast
     var hasReplied: Bool = false
     for line in node.lines.indices {

@@ -8,7 +8,7 @@ struct Replay: Sendable {
   private(set) var nodes: [NodeHistory]
   private(set) var logs: LogTree = LogTree()
   private(set) var memberships: [Membership<Node>] = []
-  /// What any node reports.
+  /// The kinds of event and field that at least one node reports.
   private(set) var reported: Reported
   /// Whether every node prints its changes before the sends and applies that depend on them, as the format asks.
   private(set) var isInOrder: Bool = true
@@ -63,7 +63,7 @@ struct Replay: Sendable {
     nodes[Int(node)].window(from: line, isInOrder: isInOrder, isComplete: isComplete)
   }
 
-  /// Whether the event belongs to the node's current life. Starts a new life if the event implies one.
+  /// Whether the event belongs to the node's current incarnation. Starts a new incarnation if the event implies a restart.
   private mutating func admit(_ event: TraceEvent, at position: Int, node: Int, _ incarnation: inout Incarnation) -> Bool {
     if let new = event.incarnation, let current = incarnation.number, new < current { return false }
     let isDown: Bool = nodes[node].lines[nodes[node].lines.count - 1].state.isDown
@@ -109,7 +109,7 @@ struct Replay: Sendable {
     case .send: (line.kind, line.isReply) = (.send, messages.message(at: line.position)?.kind?.isResponse == true)
     case .receive:
       line.kind = .receive
-      // The node may replace its log without saying so.
+      // A node that does not report snapshots may have replaced its log, which is therefore unknown.
       if !nodes[node].reported.contains(.snapshot) && messages.message(at: line.position)?.kind == .snapshot { line.state.log = NodeLog() }
     case .config(let membership):
       let voters: [Node] = Set(membership.voters.compactMap { numbers[$0] }).sorted()
@@ -123,7 +123,7 @@ struct Replay: Sendable {
     nodes[node].lines.append(line)
   }
 
-  /// Whether the node has just reported the entries after a snapshot, ahead of the snapshot itself.
+  /// Whether the node has just reported the entries after a snapshot, before reporting the snapshot itself.
   private func follows(logFrom index: Int, node: Int) -> Bool {
     guard let line = nodes[node].lines.suffix(TraceLimits.nodes).last(where: { $0.kind == .log }),
       case .log(let from, _) = events[Int(line.position)].body

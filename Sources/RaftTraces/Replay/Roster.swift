@@ -61,7 +61,7 @@ struct Roster {
     }
   }
 
-  /// Only for a vote that names no node of the run.
+  /// Whether the text stands for "no vote". Call it only if the text is not the name of a node.
   private static func meansNoVote(_ text: String) -> Bool {
     ["", "0", "none", "null", "nil", "false"].contains(text.lowercased()) || (Int(text) ?? 0) < 0
   }

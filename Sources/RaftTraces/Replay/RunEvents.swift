@@ -67,7 +67,7 @@ extension RunEvents {
 
   /// Keeps each file's order and puts a receive after its send. Times break ties; without them, the files advance evenly.
   private static func merge(_ segments: [Segment], _ source: TraceSource) -> [Int32] {
-    // Several files of one node are its successive lives, in the order given.
+    // Several files of one node are its successive incarnations, in the order given.
     var parts: [Segment] = []
     for segment in segments {
       if let same = parts.firstIndex(where: { !$0.nodes.isDisjoint(with: segment.nodes) }) {

@@ -66,7 +66,7 @@ public struct TraceReport {
 
   private static func coverageLines(of run: TraceRun) -> [String] {
     let skipped: [SkippedCheck] = run.skippedChecks
-    // The durable log is never more than a suspicion, so it is not a check of its own.
+    // A lost log entry is only ever reported as a suspicion, so it is not listed as a check.
     let checked: [TraceRule] = TraceRule.allCases.filter { rule in rule != .durableLog && !skipped.contains { $0.rule == rule } }
     return ["Checked: " + (checked.isEmpty ? "nothing" : checked.map(\.rawValue).joined(separator: ", "))]
       + skipped.map { "Not run: \($0.rule.rawValue) (\($0.reason))" } + run.replay.coverageNotes.map(oneLine)

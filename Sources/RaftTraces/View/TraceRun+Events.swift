@@ -1,7 +1,7 @@
 import ClusterView
 import Raft
 
-/// One event in words.
+/// The description of one event.
 public struct TraceEventLine: Hashable, Sendable {
   public var step: Int
   public var node: NodeID?

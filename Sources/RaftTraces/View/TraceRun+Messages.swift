@@ -20,7 +20,7 @@ extension TraceRun {
     let end: Int = all.partitionPoint { $0.position >= step }
     let start: Int = first.map { first in all.partitionPoint { $0.position >= first - 1 } } ?? max(end - Self.recentMessageCount, 0)
     var numbers: [Int] = Array(min(start, end)..<end)
-    // A late message is often the point, however long ago it was sent.
+    // Always include the current message, however long ago it was sent: a delayed message is often the cause of a bug.
     if first == nil, let number = currentMessage(at: step), number <= start { numbers.insert(number - 1, at: 0) }
     let current: Int? = currentMessage(at: step)
     var views: [MessageView] = []
@@ -41,7 +41,7 @@ extension TraceRun {
       } else if message.isAmbiguous || message.report.id == nil || !replay[message.to].reported.contains(.receive) {
         view.status = .unknown
       }
-      // A message that never arrives is shown as lost once a later one takes its place.
+      // A message that never arrives is shown as lost once a later one is sent on the same link.
       if let earlier = latestOnLink.updateValue(views.count, forKey: [message.from, message.to]), views[earlier].status == .inFlight,
         all[views[earlier].number - 1].receivedAt == nil, replay.isComplete
       {

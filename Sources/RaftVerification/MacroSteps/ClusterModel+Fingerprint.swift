@@ -2,7 +2,7 @@ import Raft
 
 extension ClusterModel where Steps == MacroSteps {
   /// Returns a fingerprint that is invariant under renaming nodes and swapping the two values that compete for an index. It excludes the
-  /// crash and compaction counts, which ``SystemState/spent`` tracks.
+  /// crash and compaction counts, which ``SystemState/budgetUsed`` tracks.
   ///
   /// Nodes are referred to only by their role in a term, and the per-node fingerprints are summed so that their order does not matter. The
   /// result is the lowest fingerprint over all value swaps (``ValueSwap``). If an index has only one value, that value is renamed to

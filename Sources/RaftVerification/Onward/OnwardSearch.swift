@@ -27,7 +27,7 @@ public struct OnwardSearch: Sendable {
   /// Creates a search from the state at a run's cursor. Violations that have already occurred are ignored.
   ///
   /// - Parameter coreCount: The number of CPU cores to use. It does not affect the result.
-  /// - Precondition: ``OnwardBounds/objection`` is nil.
+  /// - Precondition: ``OnwardBounds/validationError`` is nil.
   public init(from run: Run, bounds: OnwardBounds = OnwardBounds(), coreCount: Int = 1) {
     precondition(bounds.validationError == nil, "bounds out of range")
     self.bounds = bounds

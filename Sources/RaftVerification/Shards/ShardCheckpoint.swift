@@ -25,8 +25,8 @@ struct ShardCheckpoint: Sendable {
 }
 
 extension ShardCheckpoint {
-  /// Reads a shard's ledger, which is empty if the shard has not started. The ledger stores the search's title in full, so that a mismatch
-  /// can be reported by name.
+  /// Reads a shard's checkpoint, which is empty if the shard has not started. The checkpoint stores the search's full title, so that a
+  /// mismatch can be reported by name.
   init(of shard: Int, at place: ShardPlace) throws {
     guard var file = try ShardFile(Self.name(shard), ifIn: place.files, title: "") else { return }
     var title: [UInt8] = []

@@ -5,14 +5,14 @@ import RaftSimulation
 /// Runs the same random faults and proposals with and without the fast track, in simulated time. Whatever classic Raft commits, the fast
 /// track must commit too, or report as unknown, at most one election timeout later.
 ///
-/// The faults happen first and then persist. Two cases are not judged:
+/// The faults happen first and then persist. Two cases are not compared:
 /// - The clusters have different leaders, so the same faults mean different things.
 /// - The link from the leader to the proposer is cut. A fast proposal may only move once its proposer learns that it lost its index (rule
 ///   L1), whereas a classic proposal needs no reply.
 public struct DifferentialTrial: Sendable {
   /// The first problem found, if any.
   public private(set) var failure: ScheduleFailure?
-  /// The number of proposals that classic Raft committed and that were judged.
+  /// The number of proposals that classic Raft committed and that were compared.
   public private(set) var comparedCount: Int = 0
 
   private var classic: TimedCluster
@@ -94,7 +94,7 @@ extension DifferentialTrial {
       propose(at: node)
       dropMessages(exceptTo: noNode)
     case 7:
-      // The proposer dies, leaving its value in at most one other node's slot.
+      // The proposer crashes, leaving its value in at most one other node's slot.
       let doomed: NodeID = follower()
       propose(at: doomed)
       dropMessages(exceptTo: node)

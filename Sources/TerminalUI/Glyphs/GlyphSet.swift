@@ -62,7 +62,7 @@ public struct GlyphSet: Hashable, Sendable {
   public var branchTee: String { show("├") }
   /// The frame of the leader's box.
   public var doubleBorder: BorderGlyphs { isASCII ? .heavyASCII : .double }
-  /// A check mark that cannot be mistaken for a value. Its stand-in is two columns wide.
+  /// A check mark that cannot be mistaken for a value. Its ASCII fallback is two columns wide.
   public var tick: String { hasHalfBlocks ? "✓" : "ok" }
 
   /// Converts text to characters in this set. Unicode keeps every character. ASCII uses replacements (`⌈3·5/4⌉` becomes `ceil(3*5/4)`), or

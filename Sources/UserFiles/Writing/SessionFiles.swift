@@ -2,7 +2,7 @@ import Platform
 
 /// Autosave: one scenario file per branch in `$XDG_STATE_HOME/fastraft`, so that a crash or a closed terminal loses nothing.
 ///
-/// Each file is locked while its process runs, which tells it from a file that was left behind.
+/// Each file is locked while its process runs, which distinguishes it from a file that was left behind.
 public struct SessionFiles {
   private let directory: String?
   private let stem: String

@@ -12,7 +12,7 @@ struct ChaosClients {
     var retryCount: Int = 0
   }
 
-  /// Something that happened to a node, on the clients' logical clock.
+  /// An event at a node, such as a crash, timed by the clients' logical clock.
   struct Mark {
     enum Kind {
       case crash
@@ -26,7 +26,7 @@ struct ChaosClients {
   }
 
   private static let requestsPerKey: Int = 40
-  /// The checker tries every order of concurrent requests.
+  /// Kept small, because the checker tries every order of concurrent requests.
   private static let concurrencyPerKeyMax: Int = 8
   private static let retryCountMax: Int = 2
   /// Percent-encoded: both spellings of é, combining and prepending marks, the delimiters of commands, a byte order mark, and NUL.

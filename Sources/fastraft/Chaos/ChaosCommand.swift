@@ -58,7 +58,8 @@ struct ChaosCommand: ParsableCommand {
 
   /// Runs the nodes under faults, checks their final state, and returns the clients with their histories.
   private func runCluster(_ program: String) throws -> ChaosClients {
-    // A short log, so that nodes that were down need snapshots. Left to measure, nodes on one machine would avoid the fast track.
+    // Keep the log short, so that nodes that were down need snapshots. Force the fast track, because nodes on one machine would measure it
+    // as slower and avoid it.
     let options: [String] = ["--nodes", "\(nodes)", "--port", "\(port)", "--data=\(data)", "--allow-faults", "--log-bytes", "16384"]
     let cluster: ServedCluster = try ServedCluster(program: program, options: options + [classic ? "--classic" : "--fast"])
     defer { cluster.end() }

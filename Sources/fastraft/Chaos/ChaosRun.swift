@@ -11,9 +11,9 @@ struct ChaosRun {
     var voters: [UInt64]
   }
 
-  /// How long a fault lasts, and the calm after it. Longer than an election timeout.
+  /// The duration of a fault, and of the quiet period after it. Longer than an election timeout.
   private static let phase: Duration = .milliseconds(1500)
-  /// How long anything that must happen may take.
+  /// The timeout for anything that must eventually happen.
   private static let timeout: Duration = .seconds(60)
 
   /// The client address of each node.
@@ -30,7 +30,7 @@ struct ChaosRun {
   /// The latest term in which a leader was seen.
   var leaderTerm: UInt64 = 0
 
-  /// Goes through the kinds of faults in turn. Two in three hit the leader.
+  /// Cycles through the kinds of fault. Two out of three target the leader.
   mutating func run(for duration: Duration) throws {
     let (end, nodes): (ContinuousClock.Instant, [NodeID]) = (.now + duration, Array(1...NodeID(addresses.count)))
     var round: Int = 0

@@ -45,7 +45,7 @@ extension OpenCommand {
     let setting: ScreenSetting = try ScreenSetting(look)
     var (runs, warnings, isComplete): ([TraceRun], [String], Bool) = try waitForEvents(input)
     if readsStandardInput {
-      // The keys have to come from the terminal itself.
+      // Keys must be read from the terminal, not from the piped input.
       let terminal: Int32 = open("/dev/tty", O_RDWR)
       guard terminal >= 0, dup2(terminal, STDIN_FILENO) >= 0 else {
         throw Failure.unusable("no terminal for the keys; use --check or --plain")
@@ -68,7 +68,7 @@ extension OpenCommand {
         if try input.read(waits: false) { (isStale, lastInput) = (true, .now) }
         let isQuiet: Bool = !input.hasOpenPipe && .now - lastInput >= Self.quietTime
         guard .now >= nextCheck, isStale || (isQuiet && !isComplete) else { return .same }
-        // The checks look ahead, so they run again from the start. They get at most a fifth of the time.
+        // The checks look ahead, so they are rerun from the start. They may use at most a fifth of the elapsed time.
         let (start, known): (ContinuousClock.Instant, Int) = (.now, warnings.count)
         (runs, warnings) = try input.check(isComplete: isQuiet)
         (isStale, isComplete, nextCheck) = (false, isQuiet, .now + (.now - start) * 4)

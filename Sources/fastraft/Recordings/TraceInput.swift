@@ -112,7 +112,7 @@ extension TraceInput {
     return fstat(STDIN_FILENO, &entry) == 0 && entry.st_mode & S_IFMT != S_IFCHR && size(of: STDIN_FILENO) != 0
   }
 
-  /// The trace files that some paths name. Nil if they are recordings, or are left to the recordings' error messages.
+  /// The trace files at the given paths. Nil if the paths are recordings, or are invalid and should be reported as bad recordings.
   static func files(in paths: [String]) -> [String]? {
     var files: [String] = paths.isEmpty ? [standardInput] : []
     for path in paths {
@@ -135,7 +135,7 @@ extension TraceInput {
     return stat(path, &entry) == 0 && entry.st_mode & S_IFMT == S_IFREG
   }
 
-  /// A pipe is not looked into, because that would consume its first bytes.
+  /// Pipes are not inspected, because that would consume their first bytes.
   private static func isRecording(_ path: String) -> Bool {
     guard path != standardInput, isRegular(path), let head = SystemFile.bytes(of: path, countMax: RecordingFormat.magic.count) else {
       return path.hasSuffix(".frlog")

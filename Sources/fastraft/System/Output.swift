@@ -38,7 +38,7 @@ enum Output {
     return options.contains("--ascii") || !localeHasMore
   }
 
-  /// Whether the locale goes beyond ASCII. With no locale at all, as in a container or cron job, files and pipes still get Unicode.
+  /// Whether the locale supports Unicode. With no locale at all, as in a container or cron job, files and pipes still get Unicode.
   private static var localeHasMore: Bool {
     let environment = ProcessInfo.processInfo.environment
     let name = ["LC_ALL", "LC_CTYPE", "LANG"].lazy.compactMap { environment[$0] }.first { !$0.isEmpty }

@@ -9,7 +9,7 @@ import TerminalUI
 import Testing
 
 /// Puts combining, prepending, control and noncharacter scalars next to every delimiter, as a value and as the title of each export.
-@Suite("A user's text stays text in every export") struct ExportedTextTests {
+@Suite("User-supplied text is escaped in every export") struct ExportedTextTests {
   private static let delimiters = [
     "</script>", "<b id=marker>", "<!--", "</title>", "]]>", "&amp;", "\"", "'", "\\", "{{data}}", "{{script}}", "$$x$$", ";", "#", "%%",
     "```", " end ", "style:", "\nS1 {\"S1\":9}", "\r\n", "\u{1B}[31m",
@@ -49,7 +49,7 @@ import Testing
     return ((json as? [String: Any]).map { Array($0.values) } ?? json as? [Any] ?? []).flatMap(strings)
   }
 
-  /// The tags of a page are all in its markup and its script, so their number shows whether text has added any.
+  /// All of a page's tags come from its own markup and script, so counting them detects tags injected by user text.
   private func tagCount(_ page: String) -> Int { page.utf8.count { $0 == UInt8(ascii: "<") } }
 
   @Test(arguments: delimiters.indices) func runFormats(seed: Int) throws {

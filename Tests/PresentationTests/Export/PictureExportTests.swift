@@ -24,7 +24,7 @@ import Testing
     return buffer
   }
 
-  @Test("SVG: well-formed, every character of the screen in it, columns fixed, colours those of the theme") func svg() throws {
+  @Test("SVG: it is well-formed, contains every character in its column, and uses the theme's colours") func svg() throws {
     let text = SVGExport.text(of: buffer("<a&b> (x1)"), theme: theme, ground: .dark, title: "T & U")
     let reader = SVGReader()
     #expect(reader.read(text))
@@ -83,7 +83,7 @@ import Testing
     }
   }
 
-  @Test("SVG: no line, block or arrowhead of the screen is left to the font") func svgGlyphs() {
+  @Test("SVG: lines, blocks and arrowheads are drawn as shapes, not as glyphs") func svgGlyphs() {
     let reader = SVGReader()
     let glyphs = "─━│┃┄┆┊┌┐└┘├┤┬┴┼╌╍═║╔╗╚╝╠╣╦╩╬╭╮╯╰╴╶▀▄▅█▏░▒▓▔■▶▷◀◁◆○●"
     #expect(reader.read(SVGExport.text(of: buffer(glyphs, width: 60), theme: theme, ground: .dark, title: "t")))

@@ -3,7 +3,7 @@ import Testing
 
 /// Checks details where etcd/raft made one of several reasonable choices. The transcript tests compare whole clusters, and these tests
 /// cover what transcripts cannot express.
-@Suite("Agreement with etcd/raft in the details") struct AgreementTests {
+@Suite("Details that match etcd/raft") struct AgreementTests {
   @Test("Entry sizes match etcd/raft's encoding, which omits the kind of a normal entry") func sizes() {
     let plain = Entry(term: 1, index: 127)
     #expect(plain.sizeInBytes == 4)

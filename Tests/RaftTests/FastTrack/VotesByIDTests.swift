@@ -53,7 +53,7 @@ import Testing
     #expect(script.log(.a) == "1:N 2x" && script.fast(.a) == 2)
   }
 
-  @Test("A voter ignores a payload request from a node that is not its leader") func requestFromStranger() throws {
+  @Test("A voter ignores a payload request from a node that is not its leader") func requestFromNonLeader() throws {
     var script = try script(3)
     try script.propose("2x", to: .b)
     try script.step(Message(kind: .fastVote, from: .c, index: 2, entries: votes(script, from: .b), reject: true), at: .b)

@@ -75,7 +75,7 @@ import Testing
     #expect(reproposed == 1)
   }
 
-  @Test("Each loss doubles the backoff, and each uncontended fast commit lowers it by one") func caution() {
+  @Test("Each loss doubles the backoff, and each uncontended fast commit lowers it by one") func backoff() {
     var watch = ContentionDetector()
     #expect(watch.caution == 1)
     for _ in 0..<3 { watch.lose() }

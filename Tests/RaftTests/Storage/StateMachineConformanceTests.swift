@@ -3,8 +3,8 @@ import RaftTesting
 import Testing
 
 @Suite("The conformance suite for state machines") struct StateMachineConformanceTests {
-  /// A state machine that sums its inputs. `Habit` selects which bug it has.
-  private struct Sum<Habit: SumHabit>: StateMachineUnderTest {
+  /// A state machine that sums its inputs. `Behavior` selects which bug it has.
+  private struct Sum<Behavior: SumBehavior>: StateMachineUnderTest {
     private var sum = 0
     private var count = 0
 
@@ -12,11 +12,11 @@ import Testing
 
     init(restoring data: [UInt8]) throws {
       let numbers = String(decoding: data, as: UTF8.self).split(separator: " ").compactMap { Int($0) }
-      (sum, count) = (numbers[0], Habit.forgetsCount ? 0 : numbers[1])
+      (sum, count) = (numbers[0], Behavior.forgetsCount ? 0 : numbers[1])
     }
 
     mutating func apply(_ payload: [UInt8]) {
-      sum += Int(payload[0]) + Habit.chance()
+      sum += Int(payload[0]) + Behavior.noise()
       count += 1
     }
 
@@ -25,24 +25,24 @@ import Testing
     static func payload(_ number: Int) -> [UInt8] { [UInt8(number % 100), 0, UInt8(number / 100)] }
   }
 
-  private protocol SumHabit {
+  private protocol SumBehavior {
     static var forgetsCount: Bool { get }
-    static func chance() -> Int
+    static func noise() -> Int
   }
 
-  private enum Good: SumHabit {
+  private enum Good: SumBehavior {
     static let forgetsCount = false
-    static func chance() -> Int { 0 }
+    static func noise() -> Int { 0 }
   }
 
-  private enum Forgetful: SumHabit {
+  private enum Forgetful: SumBehavior {
     static let forgetsCount = true
-    static func chance() -> Int { 0 }
+    static func noise() -> Int { 0 }
   }
 
-  private enum Moody: SumHabit {
+  private enum Nondeterministic: SumBehavior {
     static let forgetsCount = false
-    static func chance() -> Int { Int.random(in: 0...1_000) }
+    static func noise() -> Int { Int.random(in: 0...1_000) }
   }
 
   @Test("It accepts a correct state machine on either track and any correct storage", arguments: [false, true]) func sound(fast: Bool)
@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test("It detects a non-deterministic state machine") func nondeterministic() throws {
-    let flaws = try StateMachineConformance.flaws(of: Sum<Moody>.self, seeds: 1...3)
+    let flaws = try StateMachineConformance.flaws(of: Sum<Nondeterministic>.self, seeds: 1...3)
     #expect(flaws.count == 3 && flaws.allSatisfy { $0.kind == .statesDiffer })
   }
 

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 @Suite(
-  "State traces beside the one that etcd/raft recorded",
+  "State traces compared with the one that etcd/raft recorded",
   .enabled(if: TranscriptData.exampleTrace != nil, "etcd/raft's example is not here: set FASTRAFT_ETCD_DATA to its directory"))
 struct ExampleTraceTests {
   @Test("Five nodes start, and one is elected, with the same events and the same states")
@@ -22,7 +22,7 @@ struct ExampleTraceTests {
     }
   }
 
-  @Test("Every line of a run with losses, a restart and membership changes has a shape that occurs there")
+  @Test("Every line of a run with losses, a restart and membership changes has a shape that occurs in etcd/raft's trace")
   func sameShapes() throws {
     let known = Set(try #require(TranscriptData.exampleTrace).split(separator: "\n").map { Self.shape($0) })
     var cluster = try TracedCluster(4, members: 3)

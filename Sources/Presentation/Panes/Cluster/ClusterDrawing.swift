@@ -14,7 +14,7 @@ struct ClusterDrawing {
   /// More labels than this could not be read, even if they fit.
   private static let labelLimit: Int = 24
 
-  /// Draws the pane with its frame and key.
+  /// Draws the pane with its border and legend.
   func drawPane(in rect: Rect, on canvas: inout Canvas) {
     Panel(StyledText("Cluster", .title, .bold)).draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
     canvas.hit(rect, .pane(.logs))
@@ -24,7 +24,7 @@ struct ClusterDrawing {
     canvas.writeLegend(key + [StyledText("▸ selected", .dim)], below: rect)
   }
 
-  /// - Returns: How many messages in flight found no room.
+  /// - Returns: The number of in-flight messages that did not fit.
   func draw(in room: Rect, on canvas: inout Canvas) -> Int {
     guard let geometry = ClusterGeometry(view, in: room) else {
       drawList(in: room, on: &canvas)
@@ -93,7 +93,7 @@ struct ClusterDrawing {
   }
 
   private func drawMessages(_ geometry: ClusterGeometry, _ placer: inout LabelPlacer, in room: Rect, on canvas: inout Canvas) -> Int {
-    // Blocked messages pile up behind a wall, so only the messages pane shows them.
+    // Blocked messages accumulate at a partition, so only the messages pane shows them.
     let messages: [MessageView] = view.messages.filter { $0.status != .blocked }
     let groups: [MessageGroup] =
       messages.count <= Self.singleLabelLimit

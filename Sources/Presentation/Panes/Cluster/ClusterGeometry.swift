@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Places the nodes' boxes: in a ring, or on the sides of a wall while the network is partitioned.
+/// Places the nodes' boxes: in a ring, or on either side of a dividing wall while the network is partitioned.
 struct ClusterGeometry {
   private(set) var boxes: [NodeID: Rect] = [:]
   /// The area of each side of a partition, with a wall between neighbours.

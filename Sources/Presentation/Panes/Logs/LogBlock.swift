@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Formats one log cell. Its shape repeats its colour, so nothing is lost in monochrome.
+/// Formats one log cell. The brackets convey the same state as the colour, so nothing is lost in monochrome.
 struct LogBlock {
   let cell: LogCell
   /// The value, shortened.

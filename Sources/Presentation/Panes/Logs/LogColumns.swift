@@ -59,7 +59,7 @@ struct LogColumns {
     }
   }
 
-  /// Whether all entries of the column have the same term as those that follow, so that the reader can tell it from them.
+  /// Whether all entries of the column have the same term as those that follow, so that the reader can infer it.
   private static func continuesTerm(at position: Int, _ view: ClusterView) -> Bool {
     let next: Int? = view.columns.indices[(position + 1)...].first { later in view.nodes.contains { $0.cells[later].term != nil } }
     let terms: [Term] = next.map { next in view.nodes.compactMap { $0.cells[next].term } } ?? [view.term]

@@ -13,7 +13,7 @@ struct LogsDrawing {
 
   private static let timerWidth: Int = 4
 
-  /// The fewest rows that show every node, the walls and the notes on faults, without the key.
+  /// The fewest rows that show every node, the walls and the notes on faults, without the legend.
   static func height(for view: ClusterView) -> Int { 1 + view.nodes.count + wallCount(view) + notes(view).count }
 
   /// With many sides, walls would push nodes off the screen. The status line still lists the sides.
@@ -47,7 +47,7 @@ struct LogsDrawing {
     let labelWidth: Int = max(labels.map(\.columns).max() ?? 0, 10) + 1
     let columns: LogColumns = LogColumns(view, width: rect.width - labelWidth, glyphs: canvas.glyphs)
 
-    // Spare rows go to the key first, then to the header, then between the nodes.
+    // Spare rows go to the legend first, then to the header, then between the nodes.
     var spare: Int = rect.height - Self.height(for: view)
     let hasKey: Bool = spare >= 1
     let gapCount: Int = view.nodes.count - 1 - Self.wallCount(view)
@@ -165,7 +165,7 @@ struct LogsDrawing {
     canvas.write(StyledText(" ╍╍ partition " + wall, .linkCut), row: 0, in: row)
   }
 
-  /// Explains the shapes. Those that are rare are listed only while they are on the screen.
+  /// Draws the legend. Rare symbols are listed only while they are on the screen.
   private func key(width: Int, _ glyphs: GlyphSet) -> StyledText {
     let cells: [LogCell] = view.nodes.flatMap(\.cells)
     let isClassic: Bool = view.fastTrack == .unsupported

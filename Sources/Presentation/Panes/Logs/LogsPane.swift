@@ -23,7 +23,7 @@ struct LogsPane: Component, Hashable {
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     switch target {
-    // Pointing at the answer to a lesson's question must not take the focus from the lesson.
+    // Clicking a node to answer a lesson's question must not take the focus from the lesson.
     case .node(let node) where context.isQuestionOpen, .cell(let node, _) where context.isQuestionOpen: [.select(node)]
     case .node(let node): [.select(node), .focus(.logs)]
     case .cell(let node, let index):

@@ -2,7 +2,7 @@ import ClusterView
 import RaftSession
 import TerminalUI
 
-/// Words a row of messages: both ends, the content, and which messages have not arrived.
+/// Formats the label of a row of messages: both ends, the content, and which messages have not arrived.
 struct SequenceLabel {
   let view: ClusterView
   let names: MessageNames

@@ -109,7 +109,7 @@ struct SequenceLines {
     return start
   }
 
-  /// The lines to draw in a height. Messages in flight go before blocked ones, those before finished ones, and new before old.
+  /// The lines that fit in a height. The order of priority is in-flight messages, blocked ones and then finished ones, newest first.
   func visible(height: Int, selected: SequenceItem?, highlights: Set<Highlight> = [], allowsSpacers: Bool) -> [SequenceLine] {
     guard height > 0 else { return [] }
     let lines: [SequenceLine] = allowsSpacers ? spaced(height: height) : lines
@@ -132,7 +132,7 @@ struct SequenceLines {
     }
   }
 
-  /// Adds an empty line before each new delay and each new story, if the current story still fits.
+  /// Adds an empty line before each new message delay and each new proposal or election, if the current one still fits.
   private func spaced(height: Int) -> [SequenceLine] {
     var result: [SequenceLine] = []
     var delay: Int?

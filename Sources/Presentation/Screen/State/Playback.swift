@@ -1,4 +1,4 @@
-/// Everything that moves without a key press.
+/// The state of playback and animations.
 struct Playback: Sendable {
   var play: PlayState = PlayState()
   var autoplay: Autoplay = Autoplay()
