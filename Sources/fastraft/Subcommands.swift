@@ -49,7 +49,7 @@ struct Subcommands: ParsableCommand {
     var arguments: [String] = []
     for argument in typed {
       let token: String? = argument.hasPrefix("--") || TextFile.exists(argument) ? nil : ShareToken.find(in: argument)
-      // The screen offers the whole command `fastraft TOKEN` for copying.
+      // The screen copies the whole command `fastraft TOKEN`, so the user may paste both words.
       if token != nil && arguments.last == "fastraft" { arguments.removeLast() }
       arguments.append(token ?? argument)
     }

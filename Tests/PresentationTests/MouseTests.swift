@@ -291,7 +291,7 @@ private struct Pointer {
 }
 
 extension String {
-  /// The parts between runs of two or more spaces.
+  /// Splits the text at runs of two or more spaces.
   fileprivate var hints: [String] {
     var parts: [String] = [""]
     var spaces = 0

@@ -221,7 +221,7 @@ import Testing
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
     #expect(text.contains("committed: fast 3, classic 3 of 3   overall, classic leads by"))
     #expect(text.contains("the last 2 of 3") && text.contains("CLASSIC by 47 ms") && driver.shows("FAST by 11 ms"))
-    // The same in message delays, then a rerun from the start.
+    // Show the same race in message delays, then rerun it from the start.
     driver.type("a")
     #expect(driver.picture(80, 24).contains("Message delays until") && driver.shows("FAST by 1 delay"))
     driver.type("ag")

@@ -78,7 +78,7 @@ import Testing
   @Test("Marking the wrong option as right fails the check", arguments: names) func wrongOption(name: String) throws {
     let lines = try lines(of: name)
     for (position, line) in lines.enumerated() where line.hasPrefix("- ") {
-      // A neighbouring option of the same question.
+      // Mark an adjacent option of the same question as right.
       var wrong = lines
       var other = position
       while lines[other].hasPrefix("-") || lines[other].hasPrefix("+") { other -= 1 }

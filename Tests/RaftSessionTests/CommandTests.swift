@@ -149,7 +149,7 @@ import Testing
     #expect((config.inflightMessagesMax, config.inflightBytesMax, config.uncommittedEntriesSizeMax) == (7, 32, 8))
     #expect(throws: ScenarioError.self) { try Scenario.parse("cluster window=0\n", file: "f") }
     #expect(throws: ScenarioError.self) { try Scenario.parse("cluster inflight=x\n", file: "f") }
-    // Not even one message would fit.
+    // This limit is too small for even one message.
     #expect(throws: ScenarioError.self) { try Scenario.parse("cluster message=64 inflight-bytes=32\n", file: "f") }
   }
 

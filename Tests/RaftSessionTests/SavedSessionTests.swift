@@ -95,7 +95,7 @@ private struct RandomSession {
 
   private mutating func node() -> Int { 1 + draw(5) }
 
-  /// Commands that only work in this order.
+  /// These commands only succeed in this order.
   private mutating func sequence() -> [String] {
     let node = node()
     switch draw(4) {

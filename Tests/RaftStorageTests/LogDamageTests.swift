@@ -9,7 +9,7 @@ import Testing
     case appended, unsyncedCommits, snapshotOnly, snapshotWithEntries, receivedSnapshot, appendedAfterSnapshot, metadata
   }
 
-  /// Everything that a log returns.
+  /// All the readable contents of a log.
   private struct Contents: Equatable {
     let state: InitialState
     let snapshot: Snapshot

@@ -59,12 +59,12 @@ struct RuleTests {
     // A restart loses a term, a vote and an entry that no message has revealed.
     "0 state term:1; 0 send id:1 to:1 term:1; 0 state term:2 vote:1; 0 log from:1 entries:[{term:2}]; 0 crash; 0 restart; "
       + "0 state term:1 vote:null; 0 log from:1 entries:[]; 0 state term:2 vote:2; 0 send id:2 to:2 term:2 granted:true",
-    // The constructor prints before it has read the disk.
+    // The node's constructor prints its state before reading the disk.
     "0 state term:2 vote:1; 0 send id:1 to:1 term:2 granted:true; 0 restart; 0 state term:0 vote:-1; 0 state term:2; 0 state vote:1",
     // An old incarnation keeps printing.
     "0 state term:5 incarnation:1; 0 restart incarnation:2; 0 state term:6 incarnation:2; 0 state term:5 incarnation:1",
     "0 state term:1; 0 crash; 0 state term:9; 0 send id:1 to:1 term:9; 0 restart; 0 state term:1",
-    // Zero is no vote where there is no node 0.
+    // A vote of 0 means no vote, unless there is a node 0.
     "1 state term:1 vote:0; 1 send id:1 to:2; 1 state vote:2; 1 send id:2 to:2",
     // Pre-votes are not votes.
     #"0 send id:1 to:1 type:"PreVoteReply" term:2 granted:true; 0 send id:2 to:2 type:"PreVoteReply" term:2 granted:true"#,

@@ -98,7 +98,7 @@ import Testing
       for (key, value) in pairs { try await servers.insist(1, "keys/\(key)", put: value) }
       let (listing, backup) = (servers.directory.appending(path: "keys"), servers.directory.appending(path: "backup"))
       let host = servers.address(of: 101)
-      // One connection serves both.
+      // Both requests use the same connection.
       let fetched = try await Shell.run([
         "curl", "-sf", "--noproxy", "*", "-o", listing.path, "\(host)/keys", "-o", backup.path, "\(host)/backup",
       ])

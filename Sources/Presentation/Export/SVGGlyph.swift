@@ -70,7 +70,7 @@ enum SVGGlyph: Hashable {
 
   private func path(x: Int, y: Int, width: Int) -> String {
     let (right, bottom): (Int, Int) = (x + width, y + Self.cellHeight)
-    // Half a pixel keeps a line of odd width sharp.
+    // Offset by half a pixel, so that a line of odd width stays sharp.
     let (centerX, centerY): (Double, Double) = (Double(x) + 4.5, Double(y) + 8.5)
     switch self {
     case .line(.across, _, _): return "M\(x) \(centerY)H\(right)"

@@ -30,7 +30,7 @@ extension Replica {
       let lacksPayload: Bool = message.entries[position].lacksPayload
       let isKnown = leadership.fast.possibleEntries.contains(message.entries[position].content, at: index, of: message.from)
       let countsRepeats = broken.contains(.repeatedVoteCounts)
-      // A repeated vote may bring a payload that the leader asked for (rule E2).
+      // A repeated vote may carry a payload that the leader asked for (rule E2).
       if isKnown && !countsRepeats && (lacksPayload || !config.votesByContentID) {
         record(.fastVoteIgnored(voter: message.from, index: index, reason: index > log.frontier ? .repeated : .outOfRange))
         continue

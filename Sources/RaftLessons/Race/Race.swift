@@ -20,7 +20,7 @@ public struct Race: Sendable {
   public init(settings: ClusterSettings, lossPermille: Int = 0) {
     var settings = settings
     settings.fastPath = true
-    // The library's default. Scenarios default to the paper's rule, which backs off for much longer.
+    // Use the library's default. Scenarios default to the paper's rule, which backs off for much longer.
     (settings.yieldsUnderContention, settings.startsUncontended) = (true, true)
     fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     settings.fastPath = false
@@ -136,7 +136,7 @@ extension Race {
     case _ where Command(for: input).verb.isForOneRun:
       omissions.append("event \(state.eventCount + 1) acts on a single message")
     case .transfer, .member, .joint, .leaveJoint:
-      // Both need a leader, which the other lane may not have at that moment.
+      // Both inputs need a leader, which the other lane may not have at that moment.
       apply(input) { $0.leader != nil }
     default: apply(input) { _ in true }
     }

@@ -13,7 +13,7 @@ package struct NodeParameter: InputParameter {
     /// Any node, provided that there is a leader to transfer from.
     case successor
     case known
-    /// Has a pending write.
+    /// The node has a pending write.
     case writing
   }
 

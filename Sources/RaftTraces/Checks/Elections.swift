@@ -89,7 +89,7 @@ extension Replay {
   struct QuorumVerdict {
     var isReached: Bool
     var certainty: Finding.Certainty
-    /// The end of a sentence: `2 of 5 voters.`
+    /// Formats a vote count for the end of a sentence, such as `2 of 5 voters.`
     var text: String
   }
 

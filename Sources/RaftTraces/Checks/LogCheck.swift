@@ -96,7 +96,7 @@ struct LogCheck {
     }
   }
 
-  /// Whether the rest of the step neither puts the entry back nor covers it with a snapshot.
+  /// Whether the entry stays deleted for the rest of the step, instead of being re-appended or covered by a snapshot.
   private func staysRemoved(_ entry: TraceEntry, at index: Int, _ node: Node, _ line: Int) -> Bool {
     let history: NodeHistory = replay[node]
     let window: NodeHistory.Window = replay.window(of: node, from: line)
@@ -131,7 +131,7 @@ struct LogCheck {
     let received: [TraceMessage?] = (first...end).filter { history.lines[$0].kind == .receive }.map { replay.message(node, at: $0) }
     if received.contains(where: { $0?.kind == nil || $0?.kind == .snapshot }) { return nil }
     let appends: [TraceMessage] = received.compactMap(\.self).filter(\.isAppend)
-    // An append that reaches the index either conflicts there or fails its consistency check, and both allow deleting the entry.
+    // An append that covers the index either conflicts there or fails its consistency check. Either justifies deleting the entry.
     let mayConflict: Bool = appends.contains { $0.details.endIndex ?? .max >= index }
     if !mayConflict, let append = appends.last(where: { $0.details.endIndex == index - 1 }) {
       return

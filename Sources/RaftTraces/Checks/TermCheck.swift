@@ -44,7 +44,7 @@ struct TermCheck {
       acknowledged = nil
       guard history[reply].incarnation != history[line].incarnation, let last = replay.logs.lastIndex(of: history[reply].log),
         replay.holds(node, after: line, { replay.logs.log($0.log, lacks: last) }),
-        // The node may have come back with the entry, and then truncated it on a conflict before its first send.
+        // The node may have restarted with the entry, and then truncated it on a conflict before its first send.
         (line...replay.window(of: node, from: line).lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: last) })
       else { continue }
       findings.add(.durableLog, .suspicion, at: history.lines[line].position, node: node, index: last) {

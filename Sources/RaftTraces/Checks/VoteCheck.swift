@@ -45,7 +45,7 @@ struct VoteCheck {
       for line in history.lines.indices.dropFirst() {
         guard let term = history[line].term, term != history[line - 1].term else { continue }
         for other in [line, replay.window(of: node, from: line).lines.upperBound] {
-          // Entries of the term itself were added after the campaign.
+          // Ignore entries from the term itself, which were appended after the campaign.
           if let end = end(of: history[other].log), end.term < term { note(end, for: Campaign(node: node, term: term)) }
         }
       }

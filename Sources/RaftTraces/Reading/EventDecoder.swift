@@ -95,10 +95,10 @@ enum EventDecoder {
     throw LineError("unknown role \(SourceText.excerpt(word)); \(Keyword.hint(for: word, in: TraceRole.allCases.map(\.rawValue)))")
   }
 
-  /// A send may carry anything, so a field of another type is unknown rather than an error.
+  /// A `send` event may have arbitrary fields, so a field of an unexpected type is treated as unknown, not as an error.
   private static func details(_ fields: Fields) -> SendReport.Details {
     var details: SendReport.Details = SendReport.Details()
-    // No message is sent in term 0. Go prints it for a field that was not set.
+    // Treat term 0 as unknown: no message is sent in it, and Go prints 0 for an unset field.
     details.term = (try? fields.number(.term)).flatMap { $0 == 0 ? nil : $0 }
     (details.prevIndex, details.prevTerm) = (try? fields.number(.prevIndex), try? fields.number(.prevTerm))
     (details.lastIndex, details.lastTerm) = (try? fields.number(.lastIndex), try? fields.number(.lastTerm))

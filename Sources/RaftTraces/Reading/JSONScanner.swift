@@ -87,7 +87,7 @@ struct JSONScanner {
     case "null": span.kind = .null
     case "true": span.kind = .true
     case "false": span.kind = .false
-    // Python writes these.
+    // Python's JSON encoder writes these, although they are not valid JSON.
     case "NaN", "Infinity": break
     default: throw expected("a value", at: position == bytes.count ? position : start)
     }

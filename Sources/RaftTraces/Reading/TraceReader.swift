@@ -119,7 +119,7 @@ public struct TraceReader: Sendable {
 
   private mutating func takeEvents(_ scanner: JSONScanner, startingAt first: Int?) {
     var (next, errorCount): (Int?, Int) = (first, 0)
-    // Each error may have scanned the whole line, so their number is limited.
+    // Limit the number of errors per line, because each may have scanned the whole line.
     while let start = next, errorCount < 8 {
       let fields: Fields = Fields(scanner, at: start)
       decode(fields)

@@ -86,7 +86,7 @@ struct LogTree: Sendable {
     let held: Cell? = cell(at: index, in: log)
     let tipIndex: Int = log.tip.map(self.index) ?? 0
     let heldTerm: Int? = held.flatMap { entry(of: $0).term }
-    // If the entry at the index is unknown, the entries after it were reported without it, and stay.
+    // If the entry at the index is unknown, keep the entries after it, which were reported separately.
     if tipIndex > index && heldTerm == nil { return }
     if heldTerm != nil && heldTerm == last.term { return }
     if tipIndex > index && last.term == nil { log.hasKnownEnd = false }

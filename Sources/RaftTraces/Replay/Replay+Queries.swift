@@ -29,7 +29,7 @@ extension Replay {
 
   func message(_ node: Node, at line: Int) -> TraceMessage? { messages.message(at: nodes[Int(node)].lines[line].position) }
 
-  /// The voters that a node counts, and whether it reports them. Nil if the run reports memberships, but not this one.
+  /// A node's membership, and whether it was reported or assumed. Nil if the trace reports memberships but this node's is unknown.
   func membership(of state: NodeState) -> (value: Membership<Node>, isReported: Bool)? {
     if let number = state.membership { return (memberships[Int(number)], true) }
     return reported.contains(.config) ? nil : (Membership(voters: allNodes.filter { !self[$0].reported.contains(.learner) }), false)

@@ -7,7 +7,7 @@ extension Replay {
     return Int(name) == nil ? name : "node \(name)"
   }
 
-  /// The same at the start of a sentence. Other names keep their case.
+  /// A node's name at the start of a sentence: `Node 2`. Names that are not numbers keep their case.
   func subject(_ node: Node) -> String { Int(self[node].name) == nil ? name(node) : "Node \(self[node].name)" }
 
   func text(_ symbol: Symbol) -> String {

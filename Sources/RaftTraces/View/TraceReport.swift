@@ -13,7 +13,7 @@ public struct TraceReport {
     var (lines, coverage): ([String], [String]) = ([], [])
     for (number, run) in runs.enumerated() {
       lines += ["Run \(number + 1): " + Self.summary(of: run)] + Self.findingLines(of: run)
-      // Most runs of a file report the same events.
+      // The runs in a file usually report the same kinds of event.
       if Self.coverageLines(of: run) != coverage { lines += Self.coverageLines(of: run) }
       coverage = Self.coverageLines(of: run)
       lines.append("")

@@ -85,7 +85,7 @@ extension TraceRun {
         starts.append(1)
       }
       if new.commit != old.commit { starts.append(min(new.commit ?? 0, old.commit ?? 0) + 1) }
-      // The leader's log decides which entries conflict.
+      // Conflicts are determined by comparing with the leader's log.
       if (new.role == .leader) != (old.role == .leader) { starts.append((new.commit ?? 0) + 1) }
     }
     if let (node, line) = nodeLine(of: step), let changed = replay[node].lines[line].changedIndex { starts.append(changed) }

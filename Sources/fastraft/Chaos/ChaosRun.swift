@@ -80,7 +80,7 @@ struct ChaosRun {
     let start: ContinuousClock.Instant = .now
     var count: Int = 0
     while ContinuousClock.now - start < Self.phase {
-      // Two at a time, so that they contend.
+      // Start two requests at a time, so that they contend.
       while .seconds(count / 2 * 2) / requestsPerSecond <= ContinuousClock.now - start {
         clients.startRequest()
         count += 1

@@ -46,7 +46,7 @@ struct TestProgram {
     if result.isTrap { return "trap" }
     if result.status == 0 { return nil }
     let failed = result.output.split(separator: "\n").count {
-      // The mark may be wrapped in colour codes.
+      // The failure marker may be wrapped in colour codes.
       $0.contains("✘") && $0.contains(" Test ") && !$0.contains(" Test run ") && $0.contains(" failed after")
     }
     return failed == 1 ? "1 test" : "\(failed) tests"

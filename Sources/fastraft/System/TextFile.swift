@@ -20,7 +20,7 @@ enum TextFile {
       throw Failure.unusable("\(name): cannot be read; expected \(expected)")
     }
     if bytes.count > bytesMax {
-      // Not even UTF-16 has three zero bytes in a row.
+      // Three consecutive zero bytes mean a binary file. Even UTF-16 text never has them.
       let problem: String = bytes.prefix(1024).contains([0, 0, 0]) ? "not a text file" : "is larger than \(bytesMax >> 20) MiB"
       throw Failure.unusable("\(name): \(problem); expected \(expected)")
     }

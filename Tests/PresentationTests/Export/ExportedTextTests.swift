@@ -22,7 +22,8 @@ import Testing
   private let theme = Theme(name: "test", styles: [:])
   private let size = Size(width: 120, height: 36)
 
-  /// Every delimiter between two scalars. The pictures shorten a value, so each seed starts with a different delimiter.
+  /// Returns a text with every delimiter placed between two awkward scalars. Pictures truncate long values, so each seed starts with a
+  /// different delimiter.
   private func text(seed: Int) -> String {
     let random = Randomness(seed: UInt64(seed))
     func scalar(_ ordinal: Int) -> String {

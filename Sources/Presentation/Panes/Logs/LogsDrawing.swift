@@ -138,10 +138,10 @@ struct LogsDrawing {
       }
       (x, index) = (x + column.width + 1, header.index)
     }
-    // Without a row for the delays, the latest count takes the place of the empty columns.
+    // If there is no row for message delays, show the latest delay count in the empty columns.
     if height < 3, let last = view.columns.last(where: { $0.delays != nil }), let delays = last.delays {
       let count: String = "\(delays) delay\(delays == 1 ? "" : "s") "
-      // Directly after its own column, the count needs no index.
+      // If the count directly follows its own column, it needs no index label.
       let forms: [String] = ["index \(last.index) took " + count] + (last.index == index ? ["took " + count, count] : [])
       if let text = forms.first(where: { x + $0.columns < rect.width }) {
         return canvas.buffer.write(StyledText(text, .dim), row: 0, aligned: .right, in: rect)

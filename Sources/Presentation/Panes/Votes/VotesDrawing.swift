@@ -93,7 +93,7 @@ struct VotesDrawing {
       for node in view.nodes { text += mark(option.marks[node.id], role: role) }
       parts.append(text + StyledText(" \(option.count) of \(option.marks.count)", .text, .bold))
     }
-    // The last threshold is the one that decides.
+    // The last threshold determines the outcome.
     return StyledText.joining(parts + tally.thresholds.reversed().map(text), within: width, glyphs)
   }
 }
