@@ -19,10 +19,10 @@ public enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
     case .outputIsNotATerminal: "standard output is not a terminal; the screen needs one to draw on"
     case .typeNotSet: "TERM is not set; set it to the terminal's type, such as xterm-256color"
     case .typeUnknown(let name):
-      "TERM is '\(Self.shown(name))', which the terminal database does not know; set it to the terminal's type, such as xterm-256color"
+      "TERM is '\(Self.shown(name))', which is not in the terminfo database; set it to the terminal's type, such as xterm-256color"
     case .typeCannotBeDrawnOn(let name):
-      "TERM is '\(Self.shown(name))', a terminal that cannot be drawn on; set it to the terminal's type, such as xterm-256color"
-    case .cannotBeSetUp(let name): "the terminal cannot be set up as '\(Self.shown(name))', the value of TERM"
+      "TERM is '\(Self.shown(name))', which lacks cursor addressing; set it to the terminal's type, such as xterm-256color"
+    case .cannotBeSetUp(let name): "cannot initialize the terminal with TERM set to '\(Self.shown(name))'"
     }
   }
 

@@ -10,7 +10,7 @@ struct Fastraft: ParsableCommand {
       \(runUsage)
       """,
     discussion: """
-      Without arguments the program opens a cluster of five nodes with the fast track on. On the screen ? shows every key, and q quits.
+      Without arguments, fastraft opens a cluster of five nodes with the fast track on. Press ? to list the keys, and q to quit.
 
       <file> is a scenario file or the name of a built-in scenario. fastraft run --list lists the built-in ones. The screen steps through \
       the scenario. fastraft run checks scenarios without a screen.

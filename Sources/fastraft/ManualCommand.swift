@@ -11,7 +11,7 @@ struct ManualCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "manual",
     abstract: "Print the manual page in roff.",
-    discussion: "Save it as fastraft.1 where man looks for pages, or read it at once: fastraft manual | man -l -")
+    discussion: "Save it as fastraft.1 in your MANPATH, or read it directly: fastraft manual | man -l -")
 
   func run() throws { try Output.document(try Self.page().text) }
 
@@ -83,9 +83,9 @@ struct ManualCommand: ParsableCommand {
   private static func addPlaces(to page: inout RoffPage) {
     page.section("environment")
     page.item("TERM, COLORTERM", "The type of the terminal, and whether it shows 24-bit colour.")
-    page.item("NO_COLOR", "If this is set and not empty, the program uses no colours, unless --color says otherwise.")
-    page.item("LC_ALL, LC_CTYPE, LANG", "If these do not name UTF-8, the program draws with ASCII characters only.")
-    page.item("XDG_CONFIG_HOME, HOME", "Where your configuration and themes are.")
+    page.item("NO_COLOR", "If set and not empty, disables colour. --color overrides it.")
+    page.item("LC_ALL, LC_CTYPE, LANG", "If the locale is not UTF-8, only ASCII characters are drawn.")
+    page.item("XDG_CONFIG_HOME, HOME", "The base directory of your configuration and themes.")
     page.section("files")
     page.item("$XDG_CONFIG_HOME/fastraft/config.toml", "Your defaults and keys. fastraft config prints a template.")
     page.item("$XDG_CONFIG_HOME/fastraft/themes/NAME.toml", "Your own themes.")

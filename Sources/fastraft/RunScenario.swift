@@ -12,8 +12,9 @@ struct RunScenario: ParsableCommand {
     abstract: "Run scenarios without a screen, and check their expectations.",
     usage: Fastraft.runUsage,
     discussion: """
-      Prints each event with its explanation. If an expectation or a safety property fails, the program names the first one with file and \
-      line, and the exit status is 1. --trace writes a trace for validation against a TLA+ specification. The form etcd is for etcd/raft's specification, and covers classic Raft only. The form full covers everything, and fastraft traces checks it.
+      Prints each event with its explanation. If an expectation or a safety property fails, it reports the first failure with its file and \
+      line, and exits with status 1. --trace writes a trace for validation against a TLA+ specification. The etcd format is for \
+      etcd/raft's specification, and covers only classic Raft. The full format covers everything, and can be checked with fastraft traces.
       """)
 
   @Argument(help: ArgumentHelp("Scenario files, or names of built-in scenarios.", valueName: "file"), completion: Completions.scenarios)
@@ -34,13 +35,14 @@ struct RunScenario: ParsableCommand {
   var trace: String?
 
   @Option(
-    name: .long, help: ArgumentHelp("The form of the trace. (default: etcd if it supports the cluster, otherwise full)", valueName: "form"))
+    name: .long,
+    help: ArgumentHelp("The format of the trace. (default: etcd if it supports the cluster, otherwise full)", valueName: "form"))
   var traceForm: TraceForm?
 
   func run() throws {
     if files.isEmpty && !list { throw ValidationError("run: expected a scenario file, the name of a built-in scenario, or --list") }
     if trace != nil && files.count != 1 { throw ValidationError("run --trace: expected one scenario, because a trace covers one cluster") }
-    if traceForm != nil && trace == nil { throw ValidationError("run --trace-form: expected --trace too") }
+    if traceForm != nil && trace == nil { throw ValidationError("run --trace-form requires --trace") }
     if list { try printList() }
     var hasFailed = false
     for name in files {
@@ -81,7 +83,7 @@ struct RunScenario: ParsableCommand {
       throw Failure.unusable("\(file): \(error)")
     }
     for word in form == .etcd ? StateTrace.undescribed(in: run) : [] {
-      Output.error("fastraft: \(file): etcd/raft's specification does not model \(word), and may refuse the trace; see --trace-form full")
+      Output.error("fastraft: \(file): etcd/raft's specification does not model \(word), and may reject the trace; see --trace-form full")
     }
     if tracesToStandardOutput { try Output.document(text) } else { try TextFile.write(path, text, overAny: StateTrace.isTrace) }
   }

@@ -11,9 +11,8 @@ struct TextsCommand: ParsableCommand {
     commandName: "texts",
     abstract: "Print the text of the help, glossary, lessons, scenarios and events, or check its readability.",
     discussion: """
-      Each line begins with the place of the text. The check refuses habits that make a text hard to read: two ideas in one sentence, \
-      sentences of more than 32 words, roundabout wordings, and values without quotation marks. It names the place and says what to write. \
-      A line of the events is in a notation of its own: it may have several parts, and values without quotation marks.
+      Each line begins with the text's location. The check rejects two ideas in one sentence, sentences of more than 32 words, roundabout \
+      phrases and unquoted values, and suggests a fix for each. Event lines may have several parts and unquoted values.
 
       Exit status: 0 all texts are plain; 1 one is not; 2 a file is unusable.
       """,

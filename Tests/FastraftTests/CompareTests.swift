@@ -34,7 +34,7 @@ import Testing
     "A bad argument is reported with what was expected",
     arguments: [
       (["--network", "moon"], "--network moon: expected one of datacenter regions far"),
-      (["--loss", "1,x"], "--loss 1,x: expected percents from 0 to 50, such as 0,1,5,10"),
+      (["--loss", "1,x"], "--loss 1,x: expected percentages from 0 to 50, such as 0,1,5,10"),
       (["--seeds", "0"], "--seeds 0: expected a number from 1 to 1000"),
     ])
   func badArguments(arguments: [String], error: String) throws {

@@ -68,7 +68,7 @@ struct ExploreCommandTests {
     let bounded = try Fastraft.run(["explore", "--fine", "--steps", "2", "--markdown", "row"] + Self.small)
     #expect(bounded.status == 0 && bounded.output.contains(" | ≤ 2, single messages | "))
     let from = try Fastraft.run(["explore", "--fine", "--from", "break-m16"])
-    #expect(from.errors.hasPrefix("fastraft: --fine: expected without --from, which is for macro steps\n"))
+    #expect(from.errors.hasPrefix("fastraft: --fine: cannot be used with --from, which is for macro steps\n"))
     #expect(from.status == 64)
   }
 

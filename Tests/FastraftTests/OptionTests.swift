@@ -25,7 +25,7 @@ struct OptionTests {
     }
     #expect(try happened("3") != happened("7"))
     #expect(try Fastraft.run(["soak", "--seeds", "1", "--events", "50", "--quiet", "--fast"]).status == 0)
-    #expect(try Fastraft.run(["soak", "--fast", "--classic"]).errors.contains("--fast and --classic: expected one of them"))
+    #expect(try Fastraft.run(["soak", "--fast", "--classic"]).errors.contains("--fast cannot be used with --classic"))
     let wrong = try Fastraft.run(["soak", "--nodes", "12"])
     #expect(wrong.errors == "fastraft: --nodes 12: expected a number from 1 to 9\n")
     #expect(wrong.status == 64)

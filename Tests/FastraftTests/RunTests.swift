@@ -84,6 +84,6 @@ struct RunTraceTests {
     #expect(preVote.status == 0)
     #expect(
       preVote.errors
-        == "fastraft: /dev/stdin: etcd/raft's specification does not model prevote, and may refuse the trace; see --trace-form full\n")
+        == "fastraft: /dev/stdin: etcd/raft's specification does not model prevote, and may reject the trace; see --trace-form full\n")
   }
 }

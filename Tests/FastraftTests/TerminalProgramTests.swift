@@ -85,10 +85,10 @@ struct TerminalProgramTests {
   @Test(
     "An unusable terminal gets a one-line error and status 2, and nothing is drawn",
     arguments: [
-      ("nonsense", "TERM is 'nonsense', which the terminal database does not know; set it to the terminal's type, such as xterm-256color"),
+      ("nonsense", "TERM is 'nonsense', which is not in the terminfo database; set it to the terminal's type, such as xterm-256color"),
       (
         "dumb",
-        "TERM is 'dumb', a terminal that cannot be drawn on; set it to the terminal's type, such as xterm-256color; "
+        "TERM is 'dumb', which lacks cursor addressing; set it to the terminal's type, such as xterm-256color; "
           + "use --plain for text output"
       ),
       ("", "TERM is not set; set it to the terminal's type, such as xterm-256color"),

@@ -141,8 +141,8 @@ struct TerminalSessionTests {
   @Test(
     "An unusable terminal gets a one-line error, and nothing is drawn",
     arguments: [
-      ("nonsense", "TERM is 'nonsense', which the terminal database does not know; set it to the terminal's type, such as xterm-256color"),
-      ("dumb", "TERM is 'dumb', a terminal that cannot be drawn on; set it to the terminal's type, such as xterm-256color"),
+      ("nonsense", "TERM is 'nonsense', which is not in the terminfo database; set it to the terminal's type, such as xterm-256color"),
+      ("dumb", "TERM is 'dumb', which lacks cursor addressing; set it to the terminal's type, such as xterm-256color"),
       ("", "TERM is not set; set it to the terminal's type, such as xterm-256color"),
     ])
   func unusable(term: String, message: String) throws {

@@ -12,7 +12,7 @@ import Testing
     #expect(driver.shows("remove S2") && !driver.shows("S10"))
     var run = driver.application.run
     let record = run.apply(.member(MemberChange(kind: .add, node: 10)))
-    #expect(record.facts == [.impossible(reason: "a simulated cluster has the nodes S1 to S9 only")])
+    #expect(record.facts == [.impossible(reason: "a simulated cluster can only have the nodes S1 to S9")])
   }
 
   @Test("Ticks cannot pile up messages without bound, and W does not search a huge backlog") func pile() throws {

@@ -331,7 +331,7 @@ import Testing
     for node in 1...3 { driver.command("crash \(node)") }
     let crashed = driver.application.run.eventCount
     driver.type("L")
-    #expect(driver.shows("Nothing new is going to happen. Press p to propose a value."))
+    #expect(driver.shows("The cluster is idle. Press p to propose a value."))
     #expect(driver.application.run.eventCount == crashed, "heartbeats and timeouts of a cluster that gets nowhere are no part of the run")
     driver.type("gH")
     #expect(driver.shows("There is no earlier milestone"))

@@ -61,7 +61,7 @@ final class ObservedRun {
     for (id, stream) in streams.sorted(by: { $0.key < $1.key }) {
       guard let bytes = stream.next() else {
         streams[id] = nil
-        session.lose(Int(id) - 1, because: "the connection to it has ended")
+        session.lose(Int(id) - 1, because: "the connection was closed")
         continue
       }
       var rest = bytes[...]

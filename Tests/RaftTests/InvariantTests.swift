@@ -21,14 +21,14 @@ import Testing
     #expect(violation(unstable.checkInvariants) == "entries before index 8 are being written, but those in memory are from 5 to before 7")
     unstable.offsetInProgress = 5
     unstable.entries[1].index = 9
-    #expect(violation(unstable.checkInvariants) == "the entry at index 6 says that it stands at 9")
+    #expect(violation(unstable.checkInvariants) == "the entry at index 6 claims to be at index 9")
     unstable.entries[1] = entry(6, 1)
     #expect(violation(unstable.checkInvariants) == "the entry at index 6 has term 1, below that of the entry before it")
     unstable.entries = []
     unstable.snapshotInProgress = true
     #expect(violation(unstable.checkInvariants) == "a snapshot is being written, but there is none")
     unstable.snapshot = Snapshot(confState: ConfState(), index: 7, term: 1)
-    #expect(violation(unstable.checkInvariants) == "the entry at index 5 stands in memory before the snapshot of index 7")
+    #expect(violation(unstable.checkInvariants) == "the entry at index 5 is in memory but precedes the snapshot at index 7")
   }
 
   @Test("The log's frontiers") func log() throws {
@@ -45,7 +45,7 @@ import Testing
 
   @Test("Slots") func slots() {
     #expect(violation(SelfApprovedSlots(stored: [entry(2), entry(4)]).checkInvariants) == nil)
-    #expect(violation(SelfApprovedSlots(stored: [entry(4), entry(2)]).checkInvariants) == "the slot at index 2 comes behind the one at 4")
+    #expect(violation(SelfApprovedSlots(stored: [entry(4), entry(2)]).checkInvariants) == "the slot at index 2 comes after the one at 4")
     let approved = SelfApprovedSlots(stored: [entry(2, by: .leader)])
     #expect(violation(approved.checkInvariants) == "the slot at index 2 holds an entry that a leader has approved")
     let change = SelfApprovedSlots(stored: [Entry(term: 1, index: 2, kind: .confChange, insertedBy: .self)])

@@ -42,9 +42,9 @@ import Testing
     }
     let value = ScriptedCluster.entry("2x").content
     #expect(try violation(to: tally) == nil)
-    #expect(try violation(to: tampered(tally, "index", LogIndex(3)), tally) == "the votes at index 2 come behind those at a higher one")
+    #expect(try violation(to: tampered(tally, "index", LogIndex(3)), tally) == "the votes at index 2 come after those at a higher index")
     #expect(try violation(to: tampered(tally, "values", [Entry]())) == "node 2 votes at index 2 for \(value), which is not known there")
-    #expect(try violation(to: tampered(tally, "votes", [PossibleEntries.Vote]())) == "nobody votes at index 2 for \(value)")
+    #expect(try violation(to: tampered(tally, "votes", [PossibleEntries.Vote]())) == "no node votes at index 2 for \(value)")
   }
 
   @Test func roles() throws {
@@ -52,7 +52,7 @@ import Testing
     let follower = script[.b].replica
     #expect(
       violation(of: try tampered(follower, "state", RoleState.preCandidate(CampaignVotes()))) == "asks for pre-votes, but follows node 1")
-    #expect(violation(of: try tampered(follower, "state", RoleState.leading)) == "a leader's function has kept the leadership")
+    #expect(violation(of: try tampered(follower, "state", RoleState.leading)) == "the leader's state was borrowed and not returned")
     try script.campaign(.b)
     let candidate = script[.b].replica
     #expect(violation(of: try tampered(candidate, "vote", NodeID.c)) == "is a candidate in term 2, but votes for node 3")
@@ -71,7 +71,7 @@ import Testing
     #expect(violation(of: try tampered(leader, "leader", NodeID.b)) == "leads term 1, but follows node 2")
     #expect(violation(of: try tampered(leader, "term", Term(2))) == "leads term 2, but its last entry, at index 1, is of term 1")
     let early = RoleState.leader(Boxed(wrappedValue: try tampered(#require(leader.leadership), "fast.noop", LogIndex(5))))
-    #expect(violation(of: try tampered(leader, "state", early)) == "its no-op is to stand at index 5, but the log ends at 1")
+    #expect(violation(of: try tampered(leader, "state", early)) == "its no-op should be at index 5, but the log ends at 1")
     var tracker = leader.tracker
     tracker.withProgress(.b) { ($0.match, $0.next) = (5, 6) }
     #expect(violation(of: try tampered(leader, "tracker", tracker)) == "node 2 matches up to index 5, but the leader's log ends at 1")
@@ -90,7 +90,7 @@ import Testing
       return self.violation { () throws(BrokenInvariant) in try leader.checkFastCommit(of: entry, counted) }
     }
     #expect(violation(inTerm: 7) == "commits index 2 of term 7 fast, but leads term 1 (R5)")
-    #expect(violation(inTerm: 1) == "commits index 2 fast, but 1 voters hold its value, and 3 have to (R5)")
+    #expect(violation(inTerm: 1) == "commits index 2 fast, but only 1 voters hold its value, and 3 are needed (R5)")
   }
 
   @Test("State that must not move backwards in a step") func monotonicState() throws {
@@ -110,6 +110,6 @@ import Testing
         before = try before.map { try tampered($0, "ledThrough", LogIndex?(4)) }
       }
     }
-    #expect(cut == "it leads term 1, and its log was cut from index 4 to 1")
+    #expect(cut == "it leads term 1, and its log was truncated from index 4 to 1")
   }
 }

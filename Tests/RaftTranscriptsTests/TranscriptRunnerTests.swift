@@ -61,7 +61,7 @@ struct TranscriptRunnerTests {
       ("add-nodes 1 inflight=-1\n----\n", "t:1: add-nodes: inflightMessagesMax must be greater than 0"),
       ("add-nodes 1 voters= index=2\n----\n", "t:1: add-nodes: expected a number for voters"),
       ("add-nodes 2 voters=(1,2) index=2 inflight=0\n----\n", "t:1: add-nodes: inflightMessagesMax must be greater than 0"),
-      ("add-nodes 1 voters=1 index=2 read-only=lease-based\n----\n", "t:1: add-nodes: readOnlyOption leaseBased demands checkQuorum"),
+      ("add-nodes 1 voters=1 index=2 read-only=lease-based\n----\n", "t:1: add-nodes: readOnlyOption leaseBased requires checkQuorum"),
       ("add-nodes 1 voters=1 learners=1 index=2\n----\n", "t:1: add-nodes: removed all voters"),
       (
         "add-nodes 1 voters=1 index=18446744073709551615\n----\n",

@@ -40,6 +40,6 @@ struct ColorChoiceTests {
   func unknown() throws {
     #expect(try ColorChoice(parsing: "256") == .indexed256)
     let error = #expect(throws: ColorChoiceError.self) { try ColorChoice(parsing: "blue") }
-    #expect(error?.description == "--color 'blue' is unknown; accepted are auto, always, never, 16, 256, true")
+    #expect(error?.description == "--color 'blue' is unknown; expected one of auto, always, never, 16, 256, true")
   }
 }

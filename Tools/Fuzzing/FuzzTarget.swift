@@ -33,7 +33,8 @@ enum FuzzTarget: String, CaseIterable {
     case .theme: _ = try? ThemeLibrary.read(text, file: "input.toml")
     case .configuration: _ = try? Configuration.read(text, file: "input.toml")
     case .trace: Self.takeTrace(text)
-    case .order: if let order = FaultCommand(text) { precondition(FaultCommand("\(order)") == order, "passed on, it is another order") }
+    case .order:
+      if let order = FaultCommand(text) { precondition(FaultCommand("\(order)") == order, "the fault command does not round-trip") }
     case .message, .token, .events: break
     }
   }
@@ -72,7 +73,7 @@ enum FuzzTarget: String, CaseIterable {
   /// Checks that a token that opens can be shared again and reproduces the same run.
   private static func open(_ text: String) {
     guard let opened = try? ShareToken.open(text), opened.run.eventCount < 400, let token = try? ShareToken(opened.run) else { return }
-    precondition((try? ShareToken.open(token.text))?.difference == nil, "shared again, it is another run")
+    precondition((try? ShareToken.open(token.text))?.difference == nil, "the token does not round-trip")
   }
 
   private static func takeMessage(_ bytes: [UInt8]) {
@@ -89,7 +90,7 @@ enum FuzzTarget: String, CaseIterable {
   private static func check<Value: WireValue & Equatable>(_ type: Value.Type, _ bytes: [UInt8]) {
     for value in [try? Value(decoding: bytes), try? Value(decodingProtobuf: bytes)] {
       guard let value else { continue }
-      precondition((try? Value(decoding: value.encoded())) == value, "\(Value.wireName) is another one after it was written")
+      precondition((try? Value(decoding: value.encoded())) == value, "\(Value.wireName) does not round-trip")
     }
   }
 }

@@ -5,7 +5,7 @@ import ArgumentParser
 struct Benchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "fastraft-bench",
-    abstract: "What the core and the screen cost.",
+    abstract: "Benchmarks of the Raft core and the screen.",
     subcommands: [
       CodingBenchmark.self, CoreBenchmark.self, ExportBenchmark.self, FrameBenchmark.self, JournalBenchmark.self, LoadingBenchmark.self,
       RecordingBenchmark.self, TraceBenchmark.self,

@@ -6,13 +6,13 @@ import RaftCoding
 struct CodingBenchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "coding",
-    abstract: "Messages as bytes: their sizes, and how fast they are written and read.",
+    abstract: "Measure the size of encoded messages, and the speed of encoding and decoding.",
     discussion: """
-      One core's processor time. The floor is to copy the same bytes at once into fresh memory; compare the ratios to it between machines. The \
-      limit: an append of entries of 1,024 bytes takes at most a nanosecond a byte either way.
+      Times are CPU times on one core. The baseline is a copy of the same bytes into new memory, so compare the ratios to it across \
+      machines. The limit: an append with 1,024-byte entries takes at most 1 ns per byte to encode or decode.
       """)
 
-  @Option(name: .long, help: "How often each message is written and read.")
+  @Option(name: .long, help: "The number of times that each message is encoded and decoded.")
   var rounds = 20_000
 
   private static let gigabytesMin = 1.0

@@ -5,7 +5,7 @@ import Raft
 struct CoreBenchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "core",
-    abstract: "Processor time, allocations and messages for each committed entry; elections, ticks, quorums.")
+    abstract: "Measure the CPU time, allocations and messages per committed entry, and the cost of elections, ticks and quorums.")
 
   @Option(name: .long, help: "Percent of the usual number of entries.")
   var scale = 100

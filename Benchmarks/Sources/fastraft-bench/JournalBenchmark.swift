@@ -5,11 +5,11 @@ import RaftSimulation
 struct JournalBenchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "journal",
-    abstract: "Jumps through a long run: whether the states are those of the forward run, how long a jump takes, how much memory it needs.",
+    abstract: "Measure the time and memory needed to seek within a long run, and check the resulting states.",
     discussion: """
-      A run of many events with short logs, and one whose logs hold many entries. Random jumps must each give the fingerprint that the forward \
-      run had there, also on a branch that was made in the middle, which must leave the old end as it was. The limits: a jump takes 50 ms at \
-      most by the processor's time for each 100,000 events; the journal with its checkpoints takes 1,000 bytes an event at most on average.
+      Uses one run with many events and short logs, and one with long logs. Each random jump must reproduce the original state, and \
+      branching in the middle must leave the original branch unchanged. The limits: a jump takes at most 50 ms of CPU time per 100,000 \
+      events, and the journal and its checkpoints use at most 1,000 bytes per event on average.
       """)
 
   @Option(name: .long, help: "How many events the run has.")
@@ -53,8 +53,8 @@ struct JournalBenchmark: ParsableCommand {
     return [
       verdict("the longest jump", longest, Self.millisecondsMax * max(1, Double(count) / 100_000), "ms"),
       verdict("memory an event", Double(memory.journalBytes) / Double(count), Self.bytesMax, "bytes"),
-      verdict("jumps to another state than the forward run's", Double(journal.wrongCount), 0, ""),
-      verdict("changes of the old end by a branch in the middle", Double(changed), 0, ""),
+      verdict("jumps that produced a different state", Double(journal.wrongCount), 0, ""),
+      verdict("changes to the original branch after a fork", Double(changed), 0, ""),
     ].allSatisfy { $0 }
   }
 }

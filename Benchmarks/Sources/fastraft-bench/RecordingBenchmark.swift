@@ -8,7 +8,7 @@ import TerminalUI
 struct RecordingBenchmark: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "recordings",
-    abstract: "Time until the first picture of recordings, until all is read, and of jumps; fails over 5 s and 50 ms.")
+    abstract: "Measure the time to open, load and seek within recordings. Fails if opening takes over 5 s, or a jump over 50 ms.")
 
   @Argument(help: "Recordings, or directories with recordings. Half an hour of fastraft chaos --data DIR leaves a million inputs.")
   var paths: [String]

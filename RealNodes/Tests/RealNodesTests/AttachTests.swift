@@ -60,7 +60,7 @@ struct AttachTests {
       try await observer.see("second=value")
       let leader = try JSONDecoder().decode(Status.self, from: Data(try await servers.insist(1, "status").utf8)).leader
       await servers.kill(leader)
-      let death = "S\(leader) is unknown from here on: the connection to it has ended"
+      let death = "S\(leader) is unknown from here on: the connection was closed"
       try await observer.see(death)
       let other = leader % 3 + 1
       _ = try await servers.insist(other, "keys/third", put: "value")

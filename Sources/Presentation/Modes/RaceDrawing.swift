@@ -184,7 +184,7 @@ struct RaceDrawing {
     for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: room) }
     let traffic: (fast: RaceTraffic, classic: RaceTraffic) = mode.race.traffic
     let unit: String = "\(canvas.keys.name(of: .changeLook)) \(mode.unit == .time ? "count delays" : "show time")"
-    let notes: [String] = ["sent in all: fast \(traffic.fast.text); classic \(traffic.classic.text)", unit]
+    let notes: [String] = ["total sent: fast \(traffic.fast.text); classic \(traffic.classic.text)", unit]
     canvas.writeLegend(notes.map { StyledText($0, .dim) }, below: frame)
   }
 }

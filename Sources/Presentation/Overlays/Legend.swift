@@ -29,7 +29,7 @@ package enum Legend {
       entries: [
         LegendEntry("▸", "The selected node. Keys act on it."),
         LegendEntry("━━━──", sign: "━", "The election timer. The node campaigns when it runs out."),
-        LegendEntry("stale", "Still acts as a leader, but a later term has had one.", Style(.conflict, .bold)),
+        LegendEntry("stale", "Still acts as leader, although a later term has elected another.", Style(.conflict, .bold)),
         LegendEntry("┃ ╍╍", sign: "Partitioned", "A partition. No message crosses it.", Style(.linkCut)),
       ]),
     Group(
@@ -38,7 +38,7 @@ package enum Legend {
         LegendEntry("( x )", sign: "(self", "Self-approved: accepted straight from a proposer.", Style(.selfApproved, .bold, on: .slot)),
         LegendEntry("[ x t1 ]", sign: "[", "Leader-approved: appended by the leader of term 1.", Style(.leaderApproved, .reverse)),
         LegendEntry(" x t1 ✓ ", sign: "committed", "Committed, and this node knows it.", Style(.committedFast, [.bold, .reverse])),
-        LegendEntry("[ y t1 ≠ ]", sign: "≠", "Conflicts with the committed or the latest leader's entry.", Style(.conflict, .reverse)),
+        LegendEntry("[ y t1 ≠ ]", sign: "≠", "Conflicts with the committed entry or the latest leader's log.", Style(.conflict, .reverse)),
         LegendEntry("underlined", sign: "index", "Written by the current event.", Style(.text, .underline)),
         LegendEntry("{ x t1 }", sign: "{", "In memory only. The write is waiting for the disk."),
         LegendEntry("--", sign: "in snapshot", "Compacted into a snapshot.", Style(.missing)),
@@ -50,7 +50,7 @@ package enum Legend {
         LegendEntry("●───▶", sign: "received", "A message that was received. One row is one broadcast."),
         LegendEntry("○┄┄┄▷", sign: "┄", "A message in flight."),
         LegendEntry("═══", sign: "══●", "A second value that competes for the same index.", Style(.rival)),
-        LegendEntry("×", "Lost, or in the votes, a voter that is down or cut off.", Style(.linkCut)),
+        LegendEntry("×", "A lost message. In Votes: a voter that is down or cut off.", Style(.linkCut)),
         LegendEntry("ø", "Blocked: the link is cut or the receiver is down.", Style(.linkCut)),
         LegendEntry("■", "Held until you release it."),
         LegendEntry("delay 2", sign: "delay", "The second message in a causal chain.", Style(.dim)),
@@ -59,7 +59,7 @@ package enum Legend {
     Group(
       title: "Votes",
       entries: [
-        LegendEntry("●", sign: "◆", "A vote or a copy that has been counted."),
+        LegendEntry("●", sign: "◆", "A vote or an acknowledgement that has been counted."),
         LegendEntry("◆", "The counting node's own vote. It needs no message."),
         LegendEntry("·", "No answer yet, or none was needed.", Style(.dim)),
       ]),

@@ -15,7 +15,8 @@ struct WhyNotOverlay: Component {
       KeyHintSpec(.pageUp, label: "scroll up", place: .help),
     ]
   static let opener = Opener(
-    [.character("W")], .whyNot, .view, "why not", "What is missing: for an index to commit, a node to be elected, the fast track to open."
+    [.character("W")], .whyNot, .view, "why not",
+    "Explain what is missing for an index to commit, a node to be elected or the fast track to open."
   ) { context in context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(context))] }
 
   private let subjects: [WhyNot]

@@ -51,7 +51,7 @@ extension ClusterScreen {
     if stopAtLiveHead() { return false }
     let start = run.cursor
     guard let record = run.stepToMilestone(eventCountMax: Self.eventCountToMilestoneMax) else {
-      notice = Notice(text: "Nothing new is going to happen. Press \(keyName(of: .propose)) to propose a value.", kind: .information)
+      notice = Notice(text: "The cluster is idle. Press \(keyName(of: .propose)) to propose a value.", kind: .information)
       return false
     }
     notice = Notice(text: ":step \(run.cursor - start)", kind: .command)

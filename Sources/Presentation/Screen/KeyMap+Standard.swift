@@ -43,7 +43,7 @@ extension KeyMap {
   private func resolving(_ key: KeyEvent, _ first: Action, _ second: Action, place: String) throws(KeyMapError) -> KeyMap {
     var map: KeyMap = self
     guard map.dropDefault(key, sharedBy: first, and: second) else {
-      throw KeyMapError("the key \(KeyName.text(key)) does two things\(place): \(first.name) and \(second.name)")
+      throw KeyMapError("the key \(KeyName.text(key)) is bound to two actions\(place): \(first.name) and \(second.name)")
     }
     return try map.checked()
   }

@@ -41,7 +41,7 @@ extension TraceScreen {
       effects.append(.mouse(preferences.isMouseOn))
     case ("help", _): perform(.help)
     case ("quit", _), ("q", _): effects.append(.quit)
-    default: report(problem: "A trace cannot be acted on. Its commands are export, goto, line, run, theme, mouse, help and quit.")
+    default: report(problem: "A trace is read-only. Its commands are export, goto, line, run, theme, mouse, help and quit.")
     }
   }
 

@@ -154,16 +154,16 @@ extension TraceScreen {
 
   private static func refusal(of action: Action) -> String {
     switch action {
-    case .names: "A trace keeps the message names of its own program."
+    case .names: "A trace always shows its own program's message names."
     case .share: "A trace has no token. Share its file, or export it."
     case .gallery: "Scenarios and lessons open in the simulation. Quit, and run fastraft."
     case .undo, .redo: "Nothing can be changed in a trace, so there is nothing to undo."
-    case .recovery, .race: "That needs the simulation's own nodes, and a trace only has what they printed."
+    case .recovery, .race: "That works only in the simulation. A trace has only what its nodes printed."
     default: cannotAct
     }
   }
 
-  static let cannotAct: String = "This is another program's trace. Its nodes do not run here, so nothing can act on them."
+  static let cannotAct: String = "This is another program's trace. Its nodes do not run here, so you cannot act on them."
 
   mutating func perform(_ screenActions: [ScreenAction]) {
     for screenAction in screenActions {

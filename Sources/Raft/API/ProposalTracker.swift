@@ -1,9 +1,9 @@
 /// Tracks proposals and determines their outcomes from a node's ``Ready`` values.
 ///
 /// ```swift
-/// let number = follower.follow(try node.propose(payload), payload: payload)
+/// let number = tracker.follow(try node.propose(payload), payload: payload)
 /// // …
-/// for (number, outcome) in follower.outcomes(in: ready) { answer(number, outcome) }
+/// for (number, outcome) in tracker.outcomes(in: ready) { answer(number, outcome) }
 /// ```
 ///
 /// A proposal that was forwarded to the leader can only be recognized by its payload, so make every payload unique, for example with a

@@ -26,7 +26,7 @@ extension RawNode where Store == MemoryStorage {
 
   /// Clears the fields that only control which messages are sent, for searches that can deliver any part of the leader's log at any time.
   package mutating func eraseFlowControl() {
-    // A node whose voter gate is closed sends nothing to its leader.
+    // A node that may not cast fast votes (rule R2) sends nothing to its leader.
     if !replica.isGateOpen { (replica.leader, replica.leaderAcceptsVotesByID) = (noNode, false) }
     replica.lead { $1.snapshotOutgrown = 0 }
     for position in replica.tracker.progress.indices {

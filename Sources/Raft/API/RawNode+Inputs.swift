@@ -38,8 +38,8 @@ extension RawNode where Store == MemoryStorage {
         throw BrokenInvariant(description: "its storage cannot have begun at \(first): \(error)")
       }
     case .snapshotRead(let snapshot): storage.replaceSnapshot(by: snapshot)
-    case .ready: try invariant(stepsOnAdvance.isEmpty, "it takes a ready while another one is out")
-    case .advance: try invariant(!isAsync, "it confirms a ready, which it never does")
+    case .ready: try invariant(stepsOnAdvance.isEmpty, "it takes a Ready while another one is outstanding")
+    case .advance: try invariant(!isAsync, "it calls advance() although its writes are asynchronous")
     default: break
     }
     return take(input)

@@ -29,7 +29,7 @@ extension Config: StateArchivable {
     var bits: UInt64 = 0
     for (position, flag) in flags.enumerated() where self[keyPath: flag] { bits |= 1 << UInt64(position) }
     archive.serialize(&bits)
-    // Replaying without a setting that the node had would show a run that never happened.
+    // Reject unknown settings, because a replay without them would differ from the real run.
     if bits >> UInt64(flags.count) != 0 { archive.refuse("it uses a setting that this version does not know") }
     for (position, flag) in flags.enumerated() { self[keyPath: flag] = bits >> UInt64(position) & 1 == 1 }
   }

@@ -127,7 +127,7 @@ extension Config {
     try require(inflightMessagesMax > 0, "inflightMessagesMax", "must be greater than 0")
     try require(
       inflightBytesMax == 0 || inflightBytesMax >= sizePerMessageMax, "inflightBytesMax", "must be 0 or at least sizePerMessageMax")
-    try require(readOnlyOption != .leaseBased || checkQuorum, "readOnlyOption", "leaseBased demands checkQuorum")
+    try require(readOnlyOption != .leaseBased || checkQuorum, "readOnlyOption", "leaseBased requires checkQuorum")
     try require(!(enableFastPath && disableConfChangeValidation), "disableConfChangeValidation", "must be off with enableFastPath (R14)")
     try require(
       !(enableFastPath && sendsVoteRequestsBeforeDurable), "sendsVoteRequestsBeforeDurable", "must be off with enableFastPath (R18)")

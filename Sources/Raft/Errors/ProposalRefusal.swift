@@ -15,8 +15,8 @@ public enum ProposalRefusal: Hashable, Sendable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .noLeader: "there is no leader"
-    case .forwardingDisabled(let leader): "proposals are not passed on to the leader, node \(leader)"
-    case .removed: "the leader has left the membership"
+    case .forwardingDisabled(let leader): "proposals are not forwarded to the leader, node \(leader)"
+    case .removed: "the leader has been removed from the cluster"
     case .transferUnderWay(let successor): "the leadership is being transferred to node \(successor)"
     case .uncommittedTailFull(let size): "the leader's uncommitted entries have reached \(size) bytes"
     }

@@ -15,9 +15,9 @@ public enum TransferRefusal: Hashable, Sendable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .noLeader: "there is no leader"
-    case .alreadyLeader: "the node leads already"
+    case .alreadyLeader: "the node is already the leader"
     case .learner: "the node is a learner"
-    case .stranger: "the node is no member"
+    case .stranger: "the node is not a member"
     case .underWay: "a transfer to the node is under way"
     }
   }

@@ -112,7 +112,7 @@ extension ContentionDetector: StateArchivable {
     archive.serialize(counter: &foreignEntryCount)
     archive.serialize(&forwarded, blank: Forwarded(foreignEntryCountBefore: 0))
     archive.serialize(natural: &placedCount)
-    if placedCount > forwarded.count { archive.refuse("\(placedCount) of \(forwarded.count) proposals have a place") }
+    if placedCount > forwarded.count { archive.refuse("\(placedCount) of \(forwarded.count) forwarded proposals are appended") }
   }
 }
 

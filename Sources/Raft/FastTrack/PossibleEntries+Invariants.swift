@@ -6,7 +6,7 @@ extension PossibleEntries {
     for position in counted.indices {
       let index = counted[position].index
       try invariant(
-        position == 0 || counted[position - 1].index < index, "the votes at index \(index) come behind those at a higher one")
+        position == 0 || counted[position - 1].index < index, "the votes at index \(index) come after those at a higher index")
       try counted[position].checkInvariants()
     }
   }
@@ -23,7 +23,7 @@ extension PossibleEntries.Tally {
     }
     for position in values.indices {
       let content = values[position].content
-      try invariant(votes.contains { $0.content == content }, "nobody votes at index \(index) for \(content)")
+      try invariant(votes.contains { $0.content == content }, "no node votes at index \(index) for \(content)")
     }
   }
 

@@ -124,7 +124,7 @@ extension Replica {
   ///
   /// - Parameter committed: The highest index that a rejection has just reported as committed, or 0.
   private mutating func retryAtNewIndex(_ position: Int, lostAt: LogIndex, committed: LogIndex = 0) {
-    // Only voting needs an open gate (rule R2). The leader accepts a proposal from any node.
+    // Only voting requires a last entry from the current term (rule R2). The leader accepts a proposal from any node.
     let mayPropose: Bool = log.lastPosition.term == term || config.avoidsStalls && asksLeaderAlone
     let base: LogIndex = config.avoidsStalls ? max(log.lastIndex, lostAt, committed) : log.lastIndex
     guard role == .leader || leader != noNode, mayPropose, let aim = nextTargetIndexInWindow(after: base) else { return }
@@ -194,7 +194,7 @@ extension Replica {
       if message.index <= committed {
         settle(position, winner: winner == nil && broken.contains(.compactedRejectionMovesProposal) ? ContentID.none : winner)
       } else if winner != proposer.inFlight[position].entry.content {
-        // The index is about to be lost, and a lagging node only finds out by asking again.
+        // The proposal is about to lose its index, and a lagging node only finds that out by retransmitting.
         proposer.retransmitOnNextTick(position, retransmitTicks: config.fastRetransmitTicks)
       }
     }

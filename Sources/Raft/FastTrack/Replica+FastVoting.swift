@@ -126,7 +126,7 @@ extension Replica {
     }
   }
 
-  /// Votes for all held slots once the voter gate is open and the leader is known (rule L4).
+  /// Votes for all held slots once the node may vote (rule R2) and the leader is known (rule L4).
   mutating func voteForHeldSlots() {
     guard fastPath, !slots.isEmpty, role == .follower, leader != noNode, isGateOpen else { return }
     let target = LastVoteTarget(term: term, leader: leader)

@@ -56,7 +56,7 @@ package struct PagedArray<Element> {
 
   /// Removes elements from the front. They stay in memory until their whole page has been removed.
   package mutating func removeFirst(_ number: Int) {
-    precondition(number <= count, "no more is removed than is there")
+    precondition(number <= count, "cannot remove more elements than exist")
     count -= number
     skipped += number
     pages.removeSubrange(..<Swift.min(skipped >> Self.pageShift, pages.count))

@@ -8,11 +8,12 @@ extension Unstable {
       "entries before index \(offsetInProgress) are being written, but those in memory are from \(offset) to before \(end)")
     try invariant(snapshot != nil || !snapshotInProgress, "a snapshot is being written, but there is none")
     if let snapshot {
-      try invariant(snapshot.index < offset, "the entry at index \(offset) stands in memory before the snapshot of index \(snapshot.index)")
+      try invariant(
+        snapshot.index < offset, "the entry at index \(offset) is in memory but precedes the snapshot at index \(snapshot.index)")
     }
     for position in entries.indices {
       let index = offset + LogIndex(position)
-      try invariant(entries[position].index == index, "the entry at index \(index) says that it stands at \(entries[position].index)")
+      try invariant(entries[position].index == index, "the entry at index \(index) claims to be at index \(entries[position].index)")
       try invariant(
         position == 0 || entries[position - 1].term <= entries[position].term,
         "the entry at index \(index) has term \(entries[position].term), below that of the entry before it")

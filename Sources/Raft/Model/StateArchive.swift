@@ -1,7 +1,7 @@
 /// A bidirectional serializer that saves or restores a complete state.
 ///
-/// Each type lists its fields once, in a function used for both reading and writing, so the two cannot diverge. Each `pass` method writes
-/// its argument, or overwrites it when reading. A test mutates every stored field of a node and checks that it round-trips.
+/// Each type lists its fields once, in a function used for both reading and writing, so the two cannot diverge. Each `serialize` method
+/// writes its argument, or overwrites it when reading. A test mutates every stored field of a node and checks that it round-trips.
 package protocol StateArchive {
   /// Whether the archive is restoring fields rather than saving them.
   var isReading: Bool { get }
@@ -19,7 +19,7 @@ package protocol StateArchive {
 
 /// A type whose state can be saved to and restored from a `StateArchive`.
 package protocol StateArchivable {
-  /// Passes every field to the archive, in a fixed order.
+  /// Saves or restores every field, in a fixed order.
   mutating func serialize(with archive: inout some StateArchive)
 }
 

@@ -43,18 +43,18 @@ extension MessageKind {
     case .voteResponse:
       MessagePromise(
         .afterWrites, "Raft thesis, section 3.8; R9, R11",
-        "Promises to vote for nobody else in the term, and that the reported entries are held.")
+        "Promises that the sender will vote for no other candidate in the term, and that it holds the reported entries.")
     case .preVote:
-      MessagePromise(.atOnce, "Raft thesis, section 9.6", "Asks only; neither the term nor the vote of the sender changes.")
+      MessagePromise(.atOnce, "Raft thesis, section 9.6", "Only a query: the sender's term and vote do not change.")
     case .preVoteResponse:
-      MessagePromise(.afterWrites, "etcd/raft", "Promises nothing; it waits as every answer to a candidate does in etcd/raft.")
+      MessagePromise(.afterWrites, "etcd/raft", "Promises nothing, but waits like every response to a candidate in etcd/raft.")
     case .appendResponse:
       MessagePromise(
         .afterWrites, "Raft thesis, section 3.8", "Acknowledges entries; the leader commits what a quorum has acknowledged.")
     case .append:
       MessagePromise(
         .atOnce, "Raft thesis, section 10.2.1",
-        "Claims to lead the term. The vote of the leader was durable before anybody was asked for another (R18). The entries need not be durable at "
+        "Claims to lead the term. The leader's own vote was durable before it requested any other (R18). The entries need not be durable at "
           + "the leader: it counts itself only afterwards.")
     case .snapshot:
       MessagePromise(.atOnce, "Raft thesis, chapter 5", "Carries a snapshot that the sender's storage holds.")
@@ -63,21 +63,21 @@ extension MessageKind {
     case .heartbeatResponse:
       MessagePromise(
         .atOnce, "Raft thesis, section 6.4",
-        "Says that the sender knew of no higher term. A quorum had this term on disk before its leader was elected: none below can be won later."
+        "Confirms that the sender knew of no higher term. A quorum stored this term before electing its leader, so no lower term can be won."
       )
     case .readIndexResponse:
       MessagePromise(.atOnce, "Raft thesis, section 6.4", "Names an index that is committed; a quorum holds it durably.")
     case .fastProposal:
       MessagePromise(
         .afterIncarnation, "R11, content ids",
-        "Gives an entry a name. A sender that crashed before its count of starts was durable could give the same name to another payload.")
+        "Assigns a content ID. A sender that crashed before its incarnation was durable could reuse that ID for another payload.")
     case .fastVote:
       MessagePromise(.afterWrites, "R11", "Promises that the entry is held, and will be reported to every later candidate.")
     case .propose, .readIndex, .transferLeader:
-      MessagePromise(.atOnce, "Raft thesis, section 8.1", "Asks the leader for something; nobody relies on the sender.")
+      MessagePromise(.atOnce, "Raft thesis, section 8.1", "A request to the leader. No node relies on the sender's state.")
     case .timeoutNow:
       MessagePromise(
-        .atOnce, "Raft thesis, section 3.10", "Asks a follower to campaign. What the follower then claims waits for its own disk.")
+        .atOnce, "Raft thesis, section 3.10", "Asks a follower to campaign. The follower's vote requests then wait for its own disk.")
     case .hup, .beat, .unreachable, .snapshotStatus, .checkQuorum, .forgetLeader:
       MessagePromise(.atOnce, "etcd/raft", "Stays inside the node.")
     case .storageAppend, .storageAppendResponse, .storageApply, .storageApplyResponse:

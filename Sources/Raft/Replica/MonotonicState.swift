@@ -31,7 +31,7 @@ extension Replica {
       try invariant(
         vote == before.vote || before.vote == noNode, "it voted for node \(before.vote) in term \(term), and now for node \(vote)")
       if let last = before.ledThrough, role == .leader {
-        try invariant(log.lastIndex >= last, "it leads term \(term), and its log was cut from index \(last) to \(log.lastIndex)")
+        try invariant(log.lastIndex >= last, "it leads term \(term), and its log was truncated from index \(last) to \(log.lastIndex)")
       }
     }
     try invariant(log.committed >= before.committed, "its commit index fell from \(before.committed) to \(log.committed)")

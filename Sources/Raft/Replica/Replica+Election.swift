@@ -99,7 +99,7 @@ extension Replica {
     let isRepeated = vote == message.from && broken.contains(.repeatedGrantWithoutHints)
     do { hints = fastPath && !isRepeated ? try self.hints(above: candidateLastIndex) : [] } catch {
       // A node that cannot report its entries must not vote (rule R9). The candidate will ask again in its next campaign.
-      return handleReadFailure("what a vote must report", error)
+      return handleReadFailure("the entries that a vote must report", error)
     }
     grantVote(to: message.from, term: message.term, hints: hints)
     electionElapsed = 0

@@ -12,7 +12,7 @@ extension Replica {
       try invariant(vote == id, "is a candidate in term \(term), but votes for node \(vote)")
       try invariant(leader == noNode, "is a candidate, but follows node \(leader)")
     case .leader(let leadership): try checkLeader(leadership.wrappedValue)
-    case .leading: throw BrokenInvariant(description: "a leader's function has kept the leadership")
+    case .leading: throw BrokenInvariant(description: "the leader's state was borrowed and not returned")
     }
   }
 
@@ -36,7 +36,7 @@ extension Replica {
     let last = log.lastPosition
     try invariant(last.term == term, "leads term \(term), but its last entry, at index \(last.index), is of term \(last.term)")
     let noop = leadership.fast.noop
-    try invariant(noop <= last.index, "its no-op is to stand at index \(noop), but the log ends at \(last.index)")
+    try invariant(noop <= last.index, "its no-op should be at index \(noop), but the log ends at \(last.index)")
     try leadership.fast.possibleEntries.checkInvariants()
     try tracker.checkInvariants()
     guard fastPath, let own = tracker.progress.position(of: id) else { return }
@@ -62,7 +62,8 @@ extension Replica {
     let holders = holders(of: entry.content, at: entry.index, possibleEntries)
     let quorum = QuorumSize.fast(voters: tracker.config.voters.incoming.voters.count)
     try invariant(
-      holders.count >= quorum, "commits index \(entry.index) fast, but \(holders.count) voters hold its value, and \(quorum) have to (R5)")
+      holders.count >= quorum,
+      "commits index \(entry.index) fast, but only \(holders.count) voters hold its value, and \(quorum) are needed (R5)")
   }
 
   /// Checks rule R10: a quorum granted its vote, and every value reported by more than half of those voters is recovered at its index.

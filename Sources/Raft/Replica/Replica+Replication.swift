@@ -100,7 +100,8 @@ extension Replica {
     }
   }
 
-  /// Whether the commit index can wait for the next append or heartbeat, because the fast frontier lets followers apply as much.
+  /// Whether the commit index can wait for the next append or heartbeat, because the fast frontier already lets followers apply those
+  /// entries.
   @inline(__always)
   private var defersCommitIndex: Bool { config.mergesMessages && log.committed <= log.fast }
 

@@ -39,7 +39,8 @@ extension Replica {
   private mutating func haltWithoutSnapshot(for position: Int) {
     let match = tracker.progress[at: position].match
     if match > log.lastIndex {
-      halt("node \(tracker.progress.ids[position]) has acknowledged \(match), and this log ends at \(log.lastIndex): it was cut or lost")
+      halt(
+        "node \(tracker.progress.ids[position]) has acknowledged \(match), and this log ends at \(log.lastIndex): it was truncated or lost")
     } else {
       halt("entries are compacted but storage has no snapshot")
     }
@@ -56,7 +57,7 @@ extension Replica {
     record(.snapshotWithheld(to: member, position: snapshot.position))
     note(
       .warning,
-      "\(name) sends no snapshot [index: \(snapshot.index), term: \(snapshot.term)] to \(member.hexadecimalName), which is no member in it; "
+      "\(name) sends no snapshot [index: \(snapshot.index), term: \(snapshot.term)] to \(member.hexadecimalName), which is not a member in it; "
         + "a newer one is needed")
   }
 

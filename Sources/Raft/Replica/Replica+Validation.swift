@@ -29,7 +29,7 @@ extension Replica {
       try Self.require(
         message.snapshot.map { $0.index < numberMax && $0.term.value < numberMax && ($0.term <= max(message.term, 1) || takesTermless) }
           ?? true,
-        message, "carries no snapshot that its sender can have")
+        message, "carries no valid snapshot")
     case .storageApplyResponse:
       try Self.require(message.entries.last.map { $0.index <= log.applying } ?? true, message, "confirms entries that were not handed out")
     case .storageAppendResponse:
@@ -43,13 +43,13 @@ extension Replica {
   private static func validateNumbers(_ message: Message, mayLackTerm: Bool) throws(RaftError) {
     // The limit is a power of two, so checking the bitwise OR of the values checks all of them at once.
     let bits = message.term.value | message.logTerm.value | message.index | message.commit | message.fastCommit | message.rejectHint
-    try require(bits < numberMax, message, "carries a number that no cluster reaches")
+    try require(bits < numberMax, message, "carries an implausibly large term or index")
     let needsTerm = message.kind.demandsTerm && !(mayLackTerm && message.kind.isOfBootstrap)
     try require(message.term > 0 || !needsTerm, message, "carries no term")
     try require(message.from != noNode || !message.kind.demandsTerm, message, "names no sender")
     for position in message.entries.indices {
       let bits = message.entries[position].term.value | message.entries[position].index
-      try require(bits < numberMax, message, "carries a number that no cluster reaches")
+      try require(bits < numberMax, message, "carries an implausibly large term or index")
       guard message.entries[position].lacksPayload else { continue }
       let isVote: Bool = message.kind == .fastVote && message.entries[position].data.isEmpty
       try require(isVote, message, "carries a payload digest where none is allowed (E2)")
@@ -74,7 +74,7 @@ extension Replica {
   }
 
   private static func validateHints(_ message: Message, _ broken: BrokenRules) throws(RaftError) {
-    try require(message.hintPart < max(message.hintPartCount, 1), message, "is a part that does not exist")
+    try require(message.hintPart < max(message.hintPartCount, 1), message, "has an invalid part number")
     try validateFastEntries(message, broken)
   }
 
@@ -82,7 +82,7 @@ extension Replica {
     try require(message.term == 0, message, "carries a term (R2)")
     try require(!message.entries.isEmpty, message, "carries no entry")
     let isOwn = message.entries.indices.allSatisfy { message.entries[$0].content.node == message.from }
-    try require(isOwn, message, "proposes what another node named")
+    try require(isOwn, message, "proposes an entry with another node's content ID")
     try validateFastEntries(message, broken)
   }
 

@@ -69,7 +69,7 @@ extension Replica {
   mutating func takeLeadership() -> Boxed<Leadership>? {
     switch state {
     case .leader: break
-    case .leading: preconditionFailure("a leader's function has the leadership already")
+    case .leading: preconditionFailure("the leader's state is already borrowed")
     case .follower, .preCandidate, .candidate: return nil
     }
     // Swap instead of copying, to avoid retaining the state.

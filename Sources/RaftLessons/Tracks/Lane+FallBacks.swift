@@ -13,7 +13,7 @@ extension Lane {
     case .appended(_, _, let content, .proposal):
       if let position = latest(of: node, in: record), contents[position] == nil {
         contents[position] = content
-        add(.leaderProposed, "\(nodeName(node)) is the leader, whose append is already a broadcast", to: position, record.number)
+        add(.leaderProposed, "\(nodeName(node)) is the leader, so its append already goes to every node", to: position, record.number)
       }
     case .roleChanged(.leader, _, _): votes = [:]
     case .fastVoteCounted(let index, let voter, let content, _, _, _):
@@ -45,11 +45,11 @@ extension Lane {
     let words =
       switch reason {
       case .off: "fast proposals are switched off"
-      case .gateClosed: "the proposer's last leader-approved entry is of an older term"
+      case .gateClosed: "the proposer's last leader-approved entry is from an older term"
       case .windowFull: "the proposer's window is full"
       case .proposalsFull(let countMax): "the proposer has \(counted(countMax, "fast proposal")) in flight, which is the limit"
       case .confChange: "membership changes always use the classic track"
-      case .noLeader: "the proposer knows no leader"
+      case .noLeader: "the proposer does not know the leader"
       case .contention: "other nodes may be proposing at the same time"
       }
     add(.notOpenToProposer, words, to: position, event)
@@ -70,7 +70,7 @@ extension Lane {
     case .quorum, .overdue(ticks: 0): break
     case .overdue(let ticks):
       add(
-        .decidedAlone, "\(counted(votes, "vote")) had come after \(counted(ticks, "tick")), so the leader decided alone", to: position,
+        .decidedAlone, "\(counted(votes, "vote")) had arrived after \(counted(ticks, "tick")), so the leader decided alone", to: position,
         event)
     case .classicFollows: add(.decidedAlone, "the leader decided alone, since a classic entry followed", to: position, event)
     case .askedAlone: add(.decidedAlone, "the leader decided alone for a value that had lost its index", to: position, event)
@@ -96,7 +96,7 @@ extension Lane {
     let unreachable = missing.filter { voter in
       cluster.node(voter)?.isAlive != true || cluster.network.isCut(Link(from: voter, to: record.committedBy))
     }
-    let came = "\(own) of \(quorum) votes had come"
+    let came = "\(own) of \(quorum) votes had arrived"
     if voters.count - unreachable.count - others < quorum {
       return FallBack(kind: .missingVotes, text: "\(came), and \(nodeNames(unreachable)) could not be reached", event: record.event)
     }

@@ -33,7 +33,7 @@ package enum Verbs {
     for verb in recorded {
       if let found = result(verb) { return found }
     }
-    preconditionFailure("no verb gives the input \(input)")
+    preconditionFailure("no verb produces the input \(input)")
   }
 }
 

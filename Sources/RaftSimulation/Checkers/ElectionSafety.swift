@@ -16,6 +16,6 @@ struct ElectionSafety: Checker {
       return nil
     }
     if other == node { return "\(nodeName(node)) leads term \(term) again after a restart" }
-    return "\(nodeName(node)) leads term \(term), which \(nodeName(other)) led already"
+    return "\(nodeName(node)) leads term \(term), which \(nodeName(other)) already led"
   }
 }

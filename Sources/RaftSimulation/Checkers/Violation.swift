@@ -20,5 +20,5 @@ public struct Violation: Hashable, Sendable, CustomStringConvertible {
   }
 
   /// Formatted as `one-value (R5, R10): …`.
-  public var description: String { "\(checker) (\(rule)): \(explanation)" + (diskFault.map { ", because of what disks did: \($0)" } ?? "") }
+  public var description: String { "\(checker) (\(rule)): \(explanation)" + (diskFault.map { ", caused by a disk fault: \($0)" } ?? "") }
 }

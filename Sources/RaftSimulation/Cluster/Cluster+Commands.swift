@@ -68,7 +68,7 @@ extension Cluster {
   mutating func changeMembers(_ changes: [MemberChange], _ confChange: AnyConfChange, at asked: NodeID? = nil, fact: (NodeID) -> Fact) {
     let last = NodeID(ClusterSettings.nodeCountMax)
     if changes.contains(where: { !(1...last).contains($0.node) && self.position(of: $0.node) == nil }) {
-      return noteImpossible("a simulated cluster has the nodes S1 to \(nodeName(last)) only")
+      return noteImpossible("a simulated cluster can only have the nodes S1 to \(nodeName(last))")
     }
     guard let (leader, position) = self.asked(asked) else { return }
     draft.add(fact(leader))

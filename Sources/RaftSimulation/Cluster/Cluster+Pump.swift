@@ -80,7 +80,7 @@ extension Cluster {
     do throws(StorageError) {
       try nodes[position].raft?.storage.write(write)
     } catch {
-      check(.halted(id, reason: "its disk refuses a write: \(error)"))
+      check(.halted(id, reason: "its disk rejected a write: \(error)"))
     }
     traceWrite(at: position)
     noteWritten(write, at: position)

@@ -15,15 +15,16 @@ extension Mutant {
       "M2", "R1", .classicQuorumCommitsFast, nodes: 3, "a classic quorum of votes commits fast",
       "too few voters report the fast-committed value, so the next leader recovers another"),
     Mutant(
-      "M3", "R2, R3", .leaderGateAlwaysOpen, .voterGateAlwaysOpen, nodes: 4, "neither the voter nor the leader waits at its gate",
+      "M3", "R2, R3", .leaderGateAlwaysOpen, .voterGateAlwaysOpen, nodes: 4,
+      "neither the voter nor the leader checks that they share a log prefix",
       "votes of nodes that do not share the leader's prefix commit a value that recovery cannot see"),
     Mutant(
       "M3a", "R3", .leaderGateAlwaysOpen, nodes: 3, verdict: .safeWhereSearched, "the leader commits fast before its no-op is committed",
-      "nothing: the voter's gate is enough, but the no-op is also the membership barrier"),
+      "nothing: the voter's check is enough, but the no-op is also the membership barrier"),
     Mutant(
       "M3b", "R2", .voterGateAlwaysOpen, nodes: 3, verdict: .safeWhereSearched,
       "a voter accepts proposals before it shares the leader's prefix",
-      "nothing: the leader's gate is enough"),
+      "nothing: the leader's check is enough"),
   ]
 
   private static let votes = [
@@ -59,7 +60,7 @@ extension Mutant {
       "recovery fills indexes without a majority with empty entries",
       "nothing: a value without a majority is not committed"),
     Mutant(
-      "M14", "R10", .recoveryByMajorityOfAllVoters, nodes: 4, "recovery asks for a majority of all voters",
+      "M14", "R10", .recoveryByMajorityOfAllVoters, nodes: 4, "recovery requires a majority of all voters",
       "a value that most of the responding voters reported is lost"),
     Mutant("M15", "R4", .decisionReplaced, nodes: 4, "the leader replaces what it has decided", "one index and term hold two values"),
   ]
@@ -91,12 +92,12 @@ extension Mutant {
   private static let frontiers = [
     Mutant(
       "M22", "R15", .fastCommitRaisesCommit, nodes: 3, "a fast commit advances the classic frontier",
-      "a node acknowledges what it holds with another term, and rejects appends forever"),
+      "a node acknowledges an entry that it holds with a different term, and rejects appends forever"),
     Mutant(
-      "M22b-append", "R15", .appendShortcutReadsFast, nodes: 3, "the shortcut for appends reads the higher frontier",
+      "M22b-append", "R15", .appendShortcutReadsFast, nodes: 3, "appends below the fast frontier are acknowledged without a check",
       "a false acknowledgement"),
     Mutant(
-      "M22b-snapshot", "R15", .snapshotShortcutReadsApplied, nodes: 3, "the shortcut for snapshots reads what is applied",
+      "M22b-snapshot", "R15", .snapshotShortcutReadsApplied, nodes: 3, "snapshots below the applied index are acknowledged without a check",
       "a false acknowledgement"),
     Mutant("M22b-stored", "R15", .hardStateStoresFast, nodes: 3, "the hard state stores the higher frontier", "a false acknowledgement"),
     Mutant(

@@ -33,7 +33,7 @@ extension Mutant {
       rule: "thesis 9.6", .preVoteRaisesTerm, nodes: 3, verdict: .livenessOnly, "a request for a pre-vote raises the term",
       "a partitioned node deposes the leader when it rejoins"),
     Mutant(
-      rule: "thesis 4.2.3, 6.4.1", .leaseNotHonoured, nodes: 3, "a follower of a live leader votes for another node",
+      rule: "thesis 4.2.3, 6.4.1", .leaseNotHonoured, nodes: 3, "a follower votes for another node although its leader is alive",
       "a deposed leader serves lease reads"),
     Mutant(
       rule: "thesis 6.2, 6.4.1", .lostQuorumIgnored, nodes: 3, "a leader without a quorum still leads",

@@ -3,7 +3,8 @@ extension Mutant {
     Mutant(
       rule: "R4, R5", .repeatedVoteCounts, nodes: 3, "a vote that arrives twice counts twice", "too few nodes hold a fast-committed value"),
     Mutant(
-      rule: "R5", .leaderCountedTwice, nodes: 3, "the leader counts by its vote and by its log", "too few nodes hold a fast-committed value"
+      rule: "R5", .leaderCountedTwice, nodes: 3, "the leader counts twice, for its vote and for its log",
+      "too few nodes hold a fast-committed value"
     ),
     Mutant(
       rule: "R5, R11", .leaderVotesBeforeDurable, nodes: 3, "the leader's log counts before it is durable",
@@ -13,10 +14,11 @@ extension Mutant {
       "the voters elect a leader that does not hear of the fast commit"),
     Mutant(
       rule: "R5", .acknowledgementsCountAsVotes, nodes: 3, verdict: .safeWhereSearched, "acknowledgements count as fast votes",
-      "nothing where searched: a node that has acknowledged an entry reports it as well; the rule keeps two meanings apart"),
+      "nothing found by any search: a node that has acknowledged an entry reports it as well; the rule only keeps votes and acknowledgements distinct"
+    ),
     Mutant(
       rule: "R5", .fastCommitOfOlderTerm, nodes: 3, verdict: .safeWhereSearched, "an entry of an older term commits fast",
-      "nothing where searched: no vote of the new term can be for its index (R2)"),
+      "nothing found by any search: no vote of the new term can be for its index (R2)"),
     Mutant(
       rule: "R2", .votesForWhatIsProposed, nodes: 3, "a node votes for what is proposed, even if its slot holds another value",
       "too few nodes hold a fast-committed value"),
@@ -30,8 +32,8 @@ extension Mutant {
       rule: "R11", .slotsWrittenAfterEntries, nodes: 3, "demoted entries reach the disk later than what replaced them",
       "a crash in between loses a part of a fast quorum"),
     Mutant(
-      rule: "R7", .formerSlotContentWins, nodes: 4, "a slot's former content wins over a demoted entry",
-      "a leader that decided another value than it voted for reports its vote"),
+      rule: "R7", .formerSlotContentWins, nodes: 4, "a slot's old content takes precedence over a demoted entry",
+      "a former leader reports its vote instead of the value that it decided"),
     Mutant(
       rule: "R15", .fastFrontierClampedByOwnLog, nodes: 3, verdict: .safeWhereSearched,
       "a receiver clamps an append's fast frontier by its own log",
@@ -44,7 +46,7 @@ extension Mutant {
       rule: "L1", .refusalMovesProposal, nodes: 3, "a refusal moves a proposal to another index", "one proposal commits at two indexes"),
     Mutant(
       rule: "L5", .windowUnbounded, nodes: 3, verdict: .robustnessOnly, "slots are filled at any distance from the log",
-      "nothing but memory"),
+      "only more memory is used"),
     Mutant(
       rule: "L4", .votesNotRepeated, nodes: 3, verdict: .livenessOnly, "votes are not repeated",
       "a lost vote delays the decision until the leader's timeout"),

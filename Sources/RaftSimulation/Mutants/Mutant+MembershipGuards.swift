@@ -9,7 +9,7 @@ extension Mutant {
     Mutant(
       rule: "R14.1", .confChangeBeforeNoop, nodes: 4, verdict: .safeWhereSearched,
       "a configuration change is appended before the leader's no-op has committed",
-      "nothing where searched: the whole log of a new leader counts as pending"),
+      "nothing found by any search: the whole log of a new leader counts as pending"),
     Mutant(
       rule: "thesis 4.1", .severalVotersAtOnce, nodes: 4, verdict: .safeWhereSearched, "a simple change may change several voters",
       "nothing in the simulation, which uses joint changes; an application that proposes one risks disjoint quorums"),
@@ -52,7 +52,7 @@ extension Mutant {
       "nothing with correct peers: they never reuse a content ID"),
     Mutant(
       rule: "R17", .otherFastPathAccepted, nodes: 3,
-      "a node starts with another setting of the fast path than its storage was written with",
+      "a node starts with a fast path setting that differs from its storage's",
       "it does not report what its slots hold"),
   ]
 }

@@ -2,7 +2,7 @@ extension Mutant {
   static let replicationGuards = [
     Mutant(
       rule: "thesis 3.5", .previousEntryUnchecked, nodes: 3, "an append is accepted without checking the preceding entry",
-      "two logs differ below an equal entry"),
+      "two logs share an entry but differ before it"),
     Mutant(
       rule: "thesis 3.5", .matchingTailCut, nodes: 3, "an append truncates the entries after it although they match",
       "a delayed append removes acknowledged entries"),
@@ -54,7 +54,7 @@ extension Mutant {
       "unwritten entries are treated as durable, and stale ones are read from disk"),
     Mutant(
       rule: "R11, thesis 10.2.1", .replacedEntriesCountAsWritten, nodes: 3,
-      "an acknowledged write counts for what has replaced its entries",
+      "a completed write marks the entries that replaced it as durable",
       "unwritten entries are treated as durable, and stale ones are read from disk"),
     Mutant(
       rule: "etcd/raft", .unwrittenEntriesApplied, nodes: 3, "entries are applied before this node has written them",
@@ -68,7 +68,7 @@ extension Mutant {
     Mutant(
       rule: "etcd/raft", .snapshotOfStrangersRestored, nodes: 3, verdict: .livenessOnly,
       "a node restores a snapshot in which it is not a member",
-      "it takes no part until a change that names it arrives"),
+      "it is inactive until it receives a change that adds it"),
     Mutant(
       rule: "etcd/raft", .messagesNotValidated, nodes: 3, verdict: .robustnessOnly, "messages are not validated",
       "nothing with correct peers; a broken one makes a node trap"),
@@ -76,8 +76,8 @@ extension Mutant {
       rule: "etcd/raft", .strangersHeard, nodes: 3, verdict: .safeWhereSearched, "responses from non-members are accepted",
       "nothing: each rule that counts them checks the configuration again"),
     Mutant(
-      rule: "etcd/raft", .uncommittedTailUnlimited, nodes: 3, verdict: .robustnessOnly, "the uncommitted tail has no limit",
-      "nothing but memory"),
+      rule: "etcd/raft", .uncommittedTailUnlimited, nodes: 3, verdict: .robustnessOnly, "the size of uncommitted entries is not limited",
+      "only more memory is used"),
     Mutant(
       rule: "thesis 3.10", .proposalsDuringTransfer, nodes: 3, verdict: .livenessOnly,
       "a leader accepts proposals during a leadership transfer",

@@ -109,7 +109,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
     case .snapshotMatching: "snapshots received: the log matches"
     case .snapshotRebased: "snapshots received: the log is replaced"
     case .slotFilled: "slots filled"
-    case .slotTaken: "slots found taken"
+    case .slotTaken: "slots already occupied"
     case .slotCovered: "proposals refused: covered by the log"
     case .slotGateClosed: "proposals refused: the log is behind the leader's term"
     case .slotBeyondWindow: "proposals refused: beyond the window"

@@ -31,7 +31,7 @@ extension Replay {
     ]
     return needs.compactMap { (rule: TraceRule, missing: [String]) -> SkippedCheck? in
       if isFast && [.commitOwnTerm, .commitMatchedEntries, .commitQuorum].contains(rule) {
-        return SkippedCheck(rule: rule, reason: "Fast Raft commits by other rules")
+        return SkippedCheck(rule: rule, reason: "Fast Raft has different commit rules")
       }
       let distinct: [String] = missing.indices.filter { missing.firstIndex(of: missing[$0]) == $0 }.map { missing[$0] }
       return missing.isEmpty ? nil : SkippedCheck(rule: rule, reason: "needs " + distinct.joined(separator: ", "))

@@ -35,7 +35,7 @@ extension TraceRun {
     var (text, tone): (String, Headline.Tone) = words(for: event, step: step)
     switch event.body {
     case .note, .reset, .gap, .call, .return: break
-    default: if nodeLine(of: step) == nil { (text, tone) = (text + " (ignored: not from the node's current life)", .neutral) }
+    default: if nodeLine(of: step) == nil { (text, tone) = (text + " (ignored: from an earlier incarnation of the node)", .neutral) }
     }
     if findings.contains(where: { $0.step == step && $0.certainty == .violation }) { tone = .violation }
     return TraceEventLine(step: step, node: replay.node(of: event).map(Self.id), text: TraceReport.oneLine(text), tone: tone)

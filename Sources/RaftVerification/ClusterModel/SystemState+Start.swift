@@ -86,7 +86,7 @@ extension SystemState {
         for message in ready.messages { handleStorageMessage(message, &node, &sent) }
         continue
       }
-      do { try node.storage.write(ready.storageWrite) } catch { preconditionFailure("the disk refuses a write: \(error)") }
+      do { try node.storage.write(ready.storageWrite) } catch { preconditionFailure("the disk rejected a write: \(error)") }
       sent += ready.messages
       node.advance()
     }
@@ -96,7 +96,7 @@ extension SystemState {
   private static func handleStorageMessage(_ message: Message, _ node: inout RawNode<MemoryStorage>, _ sent: inout [Message]) {
     guard message.to.isLocalThread else { return sent.append(message) }
     if message.kind == .storageAppend {
-      do { try node.storage.write(message.storageWrite) } catch { preconditionFailure("the disk refuses a write: \(error)") }
+      do { try node.storage.write(message.storageWrite) } catch { preconditionFailure("the disk rejected a write: \(error)") }
     }
     for response in message.responses {
       if response.to == node.replica.id { try? node.step(response) } else { sent.append(response) }

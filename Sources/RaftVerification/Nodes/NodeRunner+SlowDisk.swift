@@ -47,7 +47,7 @@ extension NodeRunner {
   }
 
   private mutating func handleStorageMessage(_ message: Message) {
-    do { try raft.storage.write(message.storageWrite) } catch { preconditionFailure("the disk refuses a write: \(error)") }
+    do { try raft.storage.write(message.storageWrite) } catch { preconditionFailure("the disk rejected a write: \(error)") }
     answer(message.responses)
   }
 

@@ -112,7 +112,7 @@ struct NodeRunner {
         processReadyAsync(ready)
         continue
       }
-      do { try raft.storage.write(ready.storageWrite) } catch { preconditionFailure("the disk refuses a write: \(error)") }
+      do { try raft.storage.write(ready.storageWrite) } catch { preconditionFailure("the disk rejected a write: \(error)") }
       keep(ready.messages)
       for entry in ready.committedEntries where entry.kind.isConfChange { applyConfChange(entry) }
       raft.advance()
@@ -187,7 +187,7 @@ struct NodeRunner {
       }
       try raft.storage.compact(to: index)
     } catch {
-      preconditionFailure("the disk refuses to compact: \(error)")
+      preconditionFailure("the disk rejected a compaction: \(error)")
     }
   }
 }

@@ -43,7 +43,7 @@ enum SingleMessages: StepGranularity {
       // The message stays in flight, because it may be delivered again.
       guard let id = model.table.message(delivery, in: state) else { return }
       model.apply(.message(id), to: model.table.envelope(id).to, &state)
-    default: preconditionFailure("\(step) is a macro step; expected one that a single message or node takes")
+    default: preconditionFailure("\(step) is a macro step; expected a single delivery or node action")
     }
   }
 

@@ -6,7 +6,7 @@ import UserFiles
 struct AttachCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "attach",
-    abstract: "Watch real nodes while they run, go back in time, and ask why.",
+    abstract: "Watch running nodes, step back through their events, and see why each happened.",
     usage:
       "fastraft attach <host:port> ... [--plain] [--orders <host:port> --token-file <path>] [--certificate <path> --key <path> --authority <path>]",
     discussion: """

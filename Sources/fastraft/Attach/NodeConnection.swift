@@ -71,7 +71,7 @@ struct NodeConnection {
       return .bytes(bytes)
     case .ended(let reason):
       let silence = "closed the connection without a reply; expected an observer port, as printed by fastraft serve"
-      return end(because: reason ?? (isFirst ? silence : "the connection to it has ended"), at: now)
+      return end(because: reason ?? (isFirst ? silence : "the connection was closed"), at: now)
     }
   }
 

@@ -5,7 +5,7 @@ import Platform
 struct ServeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "serve",
-    abstract: "Run a replicated key-value store on real nodes, which are processes with disks and a network.",
+    abstract: "Run a replicated key-value store as real processes, with real disks and networking.",
     usage:
       "fastraft serve --nodes <number> [--allow-faults] [--no-screen] | fastraft serve --id <number> --members <list> --data <directory>",
     discussion: """

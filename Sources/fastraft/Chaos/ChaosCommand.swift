@@ -9,16 +9,16 @@ import TerminalUI
 struct ChaosCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "chaos",
-    abstract: "Run real nodes under faults while clients write and read, and check what the clients saw.",
+    abstract: "Inject faults into real nodes while clients read and write, and check the results.",
     discussion: """
-      Processes are killed and paused, links are cut, disks stall and fail, directories are lost, logs are damaged, and unreachable members \
-      are added. In the end all nodes must hold the same data, the clients' history must be linearizable, and the recordings must agree \
-      with the protocol. fastraft open shows the recordings afterwards, and the clients' history in clients.log.
+      Processes are killed and paused, links are cut, disks stall and fail, directories are lost, logs are damaged, and unreachable \
+      members are added. At the end, all nodes must hold the same data, the client history must be linearizable, and the recordings must \
+      replay correctly. Afterwards, fastraft open can show the recordings and the client history, which is in clients.log.
 
       Exit status: 0 all checks pass; 1 a check failed; 2 the nodes cannot run; 64 a bad argument.
       """)
 
-  @Option(name: .long, help: ArgumentHelp("How many nodes, 2 to 9.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of nodes, from 2 to 9.", valueName: "count"))
   var nodes = 3
 
   @Option(name: .long, help: ArgumentHelp("How long to inject faults.", valueName: "seconds"))
@@ -30,13 +30,13 @@ struct ChaosCommand: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The seed for faults and requests.", valueName: "number"))
   var seed: UInt64 = 1
 
-  @Flag(name: .long, help: "Classic Raft: the fast track is off.")
+  @Flag(name: .long, help: "Use classic Raft, without the fast track.")
   var classic = false
 
   @Option(name: .long, help: ArgumentHelp("A new directory for the data.", valueName: "directory"))
   var data = "fastraft-chaos"
 
-  @Option(name: .long, help: ArgumentHelp("The nodes use ports up to 300 above this one.", valueName: "number"))
+  @Option(name: .long, help: ArgumentHelp("The base port. The nodes use ports up to 300 above it.", valueName: "number"))
   var port = 7500
 
   func validate() throws {
@@ -50,7 +50,7 @@ struct ChaosCommand: ParsableCommand {
 
   func run() throws {
     let program: String = try NodeExecutable.path(for: "chaos")
-    if SystemFile.isDirectory(data) != nil { throw Failure.unusable("\(data): exists already; expected a new directory for --data") }
+    if SystemFile.isDirectory(data) != nil { throw Failure.unusable("\(data): already exists; expected a new directory for --data") }
     try checkLinearizability(of: try runCluster(program))
     do { try checkRecordings(Recording.load([data])) } catch let error as RecordingLoadError { throw Failure.failed(error.description) }
     try Output.line("all checks passed")
@@ -65,7 +65,7 @@ struct ChaosCommand: ParsableCommand {
     defer { cluster.end() }
     _ = try cluster.addresses()
     guard let faultSender: FaultSender = try cluster.faultSender() else {
-      throw Failure.unusable("\(program) accepts no fault commands; expected one of this version")
+      throw Failure.unusable("\(program) does not accept fault commands; expected a build of the same version")
     }
     let addresses: [HostAddress] = try (1...nodes).map { try HostAddress("127.0.0.1:\(port + 100 + $0)") }
     var chaos: ChaosRun = ChaosRun(

@@ -9,13 +9,13 @@ struct Mutants: ParsableCommand {
     commandName: "mutants",
     abstract: "Disable the core's guards one at a time, and report which checks catch each.",
     discussion: """
-      A mutant is the protocol with one guard switched off. For each mutant the table says what it should lead to, and which instrument \
-      noticed it first: the built-in scenarios, random schedules, a search of every schedule within bounds, or, with --tests, the unit \
-      tests.
+      A mutant is the protocol with one guard switched off. The table shows each mutant's expected effect and which check caught it first: \
+      the built-in scenarios, random schedules, an exhaustive bounded search or, with --tests, the unit tests.
 
-      Each attempt runs in a process of its own, so a node that crashes is noticed too. The table also has mutants that are harmless, or that only cause delays. At the end the program counts the mutants that should have been noticed and were not.
+      Each check runs in its own process, so crashes are caught too. The table also lists mutants that are harmless or only cause delays. \
+      The summary counts the unsafe mutants that no check caught.
 
-      Exit status: 0 every unsafe mutant was noticed; 1 some were not; 2 a program cannot be run; 64 a bad argument.
+      Exit status: 0 every unsafe mutant was caught; 1 some were not; 2 a program cannot be run; 64 a bad argument.
       """)
 
   @Option(name: .long, help: ArgumentHelp("Only these mutants, by number or name, separated by commas.", valueName: "names"))

@@ -9,11 +9,11 @@ import UserFiles
 struct OpenCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "open",
-    abstract: "Open the recordings of real nodes, or the trace of your own Raft, on the screen or as text, or check them.",
+    abstract: "View or check the recordings of real nodes, or a trace from your own Raft implementation.",
     usage: "fastraft open <path> ... [--check] [--json] [--plain]",
     discussion: """
-      A path is a recording, or a directory with recordings. The nodes of fastraft serve make them, and so does the library \
-      RaftRecording. On the screen you can go back in time and ask why. When you act, the simulation continues from that point.
+      Each path is a recording or a directory of recordings, as written by fastraft serve or the RaftRecording library. On the screen, you \
+      can step back through the events and see why each happened. Any action starts a simulation from that point.
 
       --check replays the recordings and compares each node with its recorded states. It also checks that every received message was sent. \
       The exit status is 1 if something differs, or if a safety property is broken.
@@ -25,16 +25,19 @@ struct OpenCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: ArgumentHelp("Recordings, traces, or directories with them. - is standard input.", valueName: "path"), completion: .file())
+    help: ArgumentHelp("Recordings, traces, or directories that contain them. Use - for standard input.", valueName: "path"),
+    completion: .file())
   var paths: [String] = []
 
-  @Flag(name: .long, help: "Check the recordings or the trace, and print what was found.")
+  @Flag(name: .long, help: "Check the recordings or the trace, and print the results.")
   var check = false
 
   @Flag(name: .long, help: "With --check: print JSON.")
   var json = false
 
-  @Flag(name: .long, help: "Print lines of text instead of a screen. Commands come from standard input, and an empty line is one step.")
+  @Flag(
+    name: .long,
+    help: "Print text instead of opening the screen. Commands are read from standard input, and an empty line advances one step.")
   var plain = false
 
   @OptionGroup var look: DisplayOptions
@@ -43,12 +46,12 @@ struct OpenCommand: ParsableCommand {
 
   func validate() throws {
     if paths.isEmpty && !TraceInput.hasStandardInput { throw ValidationError("open: expected a <path>, or a trace on standard input") }
-    if json && !check { throw ValidationError("open: --json prints what --check finds; expected --check too") }
+    if json && !check { throw ValidationError("open: --json requires --check") }
     if check && (plain || audience.isGiven) {
-      throw ValidationError("open: --check opens nothing; expected no --plain, --present or --autoplay")
+      throw ValidationError("open: --check cannot be used with --plain, --present or --autoplay")
     }
     if plain && audience.isGiven {
-      throw ValidationError("open: --present and --autoplay are for the screen; they are not accepted with --plain")
+      throw ValidationError("open: --present and --autoplay cannot be used with --plain")
     }
   }
 

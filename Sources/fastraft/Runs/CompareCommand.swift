@@ -41,7 +41,7 @@ struct Compare: ParsableCommand {
   func validate() throws {
     if !(1...1000).contains(seeds) { throw ValidationError("--seeds \(seeds): expected a number from 1 to 1000") }
     if !(1...1000).contains(rounds) { throw ValidationError("--rounds \(rounds): expected a number from 1 to 1000") }
-    if losses == nil { throw ValidationError("--loss \(loss): expected percents from 0 to 50, such as 0,1,5,10") }
+    if losses == nil { throw ValidationError("--loss \(loss): expected percentages from 0 to 50, such as 0,1,5,10") }
     if let network, !NetworkPlan.all.contains(where: { $0.name == network }) {
       throw ValidationError("--network \(network): expected one of \(NetworkPlan.all.map(\.name).joined(separator: " "))")
     }

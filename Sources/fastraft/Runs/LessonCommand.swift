@@ -14,14 +14,14 @@ struct LessonCommand: ParsableCommand {
     commandName: "lesson",
     abstract: "Open a lesson beside a live cluster, list all lessons, or check every claim in a lesson.",
     discussion: """
-      A lesson is a text file: a scenario with pages of text. The program runs the lesson and checks what the text claims: the parts of \
-      sentences such as {two|delays}, the expectations, and the answers to the questions. It names the first wrong one with file and line.
+      A lesson is a text file: a scenario with pages of text. fastraft runs the lesson and checks its claims: inline claims such as \
+      {two|delays}, expectations, and the answers to its questions. The first false claim is reported with its file and line.
       """)
 
   @Argument(help: ArgumentHelp("Lesson files, or names of built-in lessons.", valueName: "file"), completion: Completions.lessons)
   var files: [String] = []
 
-  @Flag(name: .long, help: "List the built-in lessons in their order, each with one line.")
+  @Flag(name: .long, help: "List the built-in lessons in course order, with a summary of each.")
   var list = false
 
   @Flag(name: .long, help: "Run the lessons and check every claim. Without a file, check all built-in lessons.")
@@ -47,7 +47,7 @@ struct LessonCommand: ParsableCommand {
     }
     if audience.isGiven && (check || text || html || files.isEmpty) {
       throw ValidationError(
-        "lesson: --present and --autoplay are for a lesson on the screen; expected no --check, --text, --html or --list")
+        "lesson: --present and --autoplay cannot be used with --check, --text, --html or --list")
     }
   }
 

@@ -9,8 +9,9 @@ struct ShareCommand: ParsableCommand {
     abstract: "Print a run as one line of text that you can paste anywhere, or open such a line.",
     usage: "fastraft share <file> [--at <event>] | fastraft share --open <token>",
     discussion: """
-      Such a line is called a token. It has at most \(ShareToken.characterCountMax) characters. A longer run must be saved as a file. \
-      fastraft <token> opens a token on the screen. --open prints it as a scenario, whose title gives the shared event and the digest of its state.
+      The line is called a token, and has at most \(ShareToken.characterCountMax) characters. A longer run must be saved as a file. \
+      fastraft <token> opens a token on the screen. --open prints it as a scenario whose title gives the shared event and the digest of \
+      its state.
       """)
 
   @Argument(

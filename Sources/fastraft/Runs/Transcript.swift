@@ -9,8 +9,8 @@ import UserFiles
 struct Transcript: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "transcript",
-    abstract: "Run etcd/raft's data-driven files: interactions, configuration changes, quorums.",
-    discussion: "Prints a unified diff for each directive whose output differs. The program recognises the kind of a file by its commands.",
+    abstract: "Run etcd/raft's data-driven tests of interactions, configuration changes and quorums.",
+    discussion: "Prints a unified diff for each directive whose output differs. The kind of test is inferred from the file's commands.",
     shouldDisplay: true)
 
   @Argument(help: ArgumentHelp("Transcript files.", valueName: "file"), completion: .file())

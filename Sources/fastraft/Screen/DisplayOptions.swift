@@ -16,7 +16,7 @@ struct DisplayOptions: ParsableArguments {
   var theme: String?
 
   @Option(
-    name: .long, help: ArgumentHelp("How many colours: \(colorNames). auto respects NO_COLOR. (default: auto)", valueName: "when"),
+    name: .long, help: ArgumentHelp("The colour depth: \(colorNames). auto respects NO_COLOR. (default: auto)", valueName: "when"),
     completion: .list(ColorChoice.allCases.map(\.rawValue)), transform: color)
   var color: ColorChoice?
 

@@ -7,7 +7,7 @@ import UserFiles
 struct ScreenOptions: ParsableArguments {
   @Option(
     name: .long, parsing: .unconditional,
-    help: ArgumentHelp("How many nodes, 1 to \(ClusterSettings.nodeCountMax). (default: 5)", valueName: "count"),
+    help: ArgumentHelp("The number of nodes, from 1 to \(ClusterSettings.nodeCountMax). (default: 5)", valueName: "count"),
     transform: nodeCount)
   var nodes: Int?
 
@@ -16,10 +16,12 @@ struct ScreenOptions: ParsableArguments {
     help: ArgumentHelp("The random seed. (default: 1)", valueName: "number"), transform: seed)
   var seed: UInt64?
 
-  @Flag(name: .long, help: "Classic Raft: the fast track is off.")
+  @Flag(name: .long, help: "Use classic Raft, without the fast track.")
   var classic = false
 
-  @Flag(name: .long, help: "Print lines of text instead of a screen. Commands come from standard input, and an empty line is one step.")
+  @Flag(
+    name: .long,
+    help: "Print text instead of opening the screen. Commands are read from standard input, and an empty line advances one step.")
   var plain = false
 
   @OptionGroup var look: DisplayOptions

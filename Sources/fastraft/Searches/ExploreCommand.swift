@@ -7,31 +7,31 @@ import RaftVerification
 struct Explore: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "explore",
-    abstract: "Search every schedule within bounds for one that breaks a safety property, on the real core.",
+    abstract: "Model-check the Raft core: search every schedule within bounds for a safety violation.",
     discussion: """
-      A schedule is a list of large steps. A proposal reaches a node. A node starts an election, a voter answers, or a candidate wins with a \
-      quorum. A node receives a part of a term's log, crashes, or compacts its log. Votes, acknowledgements and commits follow at \
-      once. A message that was sent may arrive at any time, twice, or never.
+      A schedule is a sequence of macro steps. In one step, a node receives a proposal, starts an election, answers a candidate, wins an \
+      election, receives part of a leader's log, crashes, or compacts its log. The resulting votes, acknowledgements and commits are part \
+      of the same step. Any message may arrive at any time, more than once, or never.
 
-      With --from the search starts at the end of a scenario. Its commands are read as such steps. In its cluster the fast track is on, and \
-      S1 leads term 1. The scenario must not use what a search has no step for: membership changes, transfers, pre-votes, and slow disks.
+      With --from, the search starts at the end of a scenario, whose commands are converted to macro steps. The scenario must use the fast \
+      track, and S1 must lead term 1. It must not use membership changes, leadership transfers, pre-vote or slow disks.
 
-      With --change leaders may change the members once. Nodes that join start as learners, and --nodes counts them.
+      With --change, leaders may make one membership change. Joining nodes start as learners, and are included in --nodes.
 
-      With --ticks, --pre-vote or --check-quorum the search takes the steps of fastraft onward, from the same start. Clients \
-      propose one value for each user index, and read once with --reads. Logs are not compacted there.
+      With --ticks, --pre-vote or --check-quorum, the search starts from the same state but uses the steps of fastraft onward. Clients \
+      then propose one value per user index and, with --reads, read once. Logs are not compacted.
 
-      With --slow-disks writes wait for the disk while the node continues (asynchronous storage writes). Each write may become durable at any \
-      time, in order, and only then are the messages that depend on it sent. A crash loses the waiting writes. Messages from before the crash \
-      may still arrive. A node that has forgotten its term may start an election in it again. "S3→S2′" answers S2's second-to-last request.
+      With --slow-disks, storage writes are asynchronous. Writes become durable in order, at any time, and the messages that depend on a \
+      write are sent only then. A crash loses the pending writes. Messages from before the crash may still arrive. A node that has \
+      forgotten its term may start an election in it again. "S3→S2′" answers S2's second-to-last request.
 
-      If the scenario itself breaks a safety property, it is the counterexample. If no steps of a search can show this, the program names \
-      the line.
+      If the scenario itself breaks a safety property, it is reported as the counterexample. If macro steps cannot reproduce the \
+      violation, its line is reported instead.
 
-      States that differ only in node names, or by swapping two competing values, count as one. The search looks at the nearest states \
-      first, so it finds a shortest schedule. The result does not depend on the number of cores. Only the time does.
+      States that differ only in node names, or by swapping two competing values, count as one. The search is breadth-first, so it finds a \
+      shortest counterexample. The result does not depend on the number of cores.
 
-      Exit status: 0 nothing found and nothing left within the bounds; 1 a safety property is broken; 2 a file cannot be used; 3 the search \
+      Exit status: 0 the search is complete and found no violation; 1 a safety property is broken; 2 a file cannot be used; 3 the search \
       is not complete; 64 a bad argument.
       """)
 
@@ -52,28 +52,28 @@ struct Explore: ParsableCommand {
   @Flag(name: .long, help: "List the rules that can be switched off.")
   var mutants = false
 
-  @Flag(name: .long, help: "Search once for each rule that can be switched off, or that --break names. Print a table in Markdown.")
+  @Flag(name: .long, help: "Run one search per mutant, or per rule given with --break, and print a Markdown table.")
   var eachMutant = false
 
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Where a counterexample is written as a scenario file. With --each-mutant it is a directory for all of them.", valueName: "path"))
+      "Where to save a counterexample as a scenario file. With --each-mutant, a directory for all of them.", valueName: "path"))
   var output: String?
 
   @Flag(
     name: .long,
     help: """
-      Look at the newest state first, instead of the nearest one. This reaches far states early, and uses one core. If the search reaches \
-      the --steps limit, it cannot tell whether it was complete, and exits with status 3.
+      Search depth-first, which reaches deep states early but uses only one core. If the search reaches the --steps limit, it cannot tell \
+      whether it was complete, and exits with status 3.
       """)
   var depthFirst = false
 
   @Flag(
     name: .long,
     help: """
-      Search by single messages instead of large steps: one message arrives, or one node does something, and nothing follows by itself. This \
-      suits small bounds, or a search with --steps or --states.
+      Make each step a single message delivery or node action, instead of a macro step. This suits small bounds, or a search with --steps \
+      or --states.
       """)
   var fine = false
 
@@ -86,7 +86,7 @@ struct Explore: ParsableCommand {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Print the result as a row of a table in Markdown, or as a table with this row. With --each-mutant, print its rows or the whole table.",
+      "Print the result in Markdown, as table rows alone or as a whole table with its header.",
       valueName: "row|table"))
   var markdown: ExploreTable.Extent?
 
@@ -104,25 +104,26 @@ struct Explore: ParsableCommand {
     }
     if let jobs = options.jobs, jobs > 1, depthFirst { throw ValidationError("--jobs \(jobs): expected 1, or none, with --depth-first") }
     if fine && (from != nil || eachMutant) {
-      throw ValidationError("--fine: expected without \(from != nil ? "--from" : "--each-mutant"), which is for macro steps")
+      throw ValidationError("--fine: cannot be used with \(from != nil ? "--from" : "--each-mutant"), which is for macro steps")
     }
     try limits.fastTrack.reject(if: limits.classic, with: "--classic")
     try limits.fastTrack.reject(if: from != nil, with: "--from; use fastraft onward")
     try limits.fastTrack.reject(if: eachMutant, with: "--each-mutant")
     if from != nil && (limits.classic || limits.slowDisks) {
       throw ValidationError(
-        "--from: expected without \(limits.classic ? "--classic" : "--slow-disks"), which cannot start from a scenario")
+        "--from: cannot be used with \(limits.classic ? "--classic" : "--slow-disks"), which cannot start from a scenario")
     }
     if eachMutant && (limits.classic || limits.slowDisks) {
       throw ValidationError(
-        "--each-mutant: expected without \(limits.classic ? "--classic" : "--slow-disks"), since its searches set it themselves")
+        "--each-mutant: cannot be used with \(limits.classic ? "--classic" : "--slow-disks"), since its searches set it themselves")
     }
     if limits.bounds.change != nil && (fine || from != nil) {
       throw ValidationError(
-        "\(limits.joining ? "--joining" : "--change"): expected without \(fine ? "--fine" : "--from"), which has no configuration changes")
+        "\(limits.joining ? "--joining" : "--change"): cannot be used with \(fine ? "--fine" : "--from"), which has no configuration changes"
+      )
     }
     if from != nil && (mutants || eachMutant) {
-      throw ValidationError("--from: expected without \(mutants ? "--mutants" : "--each-mutant"), which chooses its own start")
+      throw ValidationError("--from: cannot be used with \(mutants ? "--mutants" : "--each-mutant"), which chooses its own start")
     }
     _ = try chosenProperties()
     try validateCombinations()
@@ -131,13 +132,13 @@ struct Explore: ParsableCommand {
   private func validateCombinations() throws {
     var others = [("--depth-first", depthFirst), ("--each-mutant", eachMutant), ("--markdown", markdown != nil)]
     if options.checkpoints != nil, let (name, _) = others.first(where: \.1) {
-      throw ValidationError("--checkpoints: expected without \(name)")
+      throw ValidationError("--checkpoints: cannot be used with \(name)")
     }
-    if fine && limits.reads { throw ValidationError("--reads: expected without --fine, which has none") }
-    if limits.joining && limits.change != nil { throw ValidationError("--joining: expected without --change") }
+    if fine && limits.reads { throw ValidationError("--reads: cannot be used with --fine, which does not model reads") }
+    if limits.joining && limits.change != nil { throw ValidationError("--joining: cannot be used with --change") }
     if eachMutant && (limits.change != nil || limits.reads || options.open) {
       throw ValidationError(
-        "--each-mutant: expected without --change, --reads and --open, since it makes many searches with bounds of their own")
+        "--each-mutant: cannot be used with --change, --reads or --open, since each of its searches has its own bounds")
     }
     guard clocks.areGiven else { return }
     others += [
@@ -146,7 +147,7 @@ struct Explore: ParsableCommand {
       ("--slow-application", limits.slowApplication), ("--repeated-requests", limits.repeatedRequests),
     ]
     if let (name, _) = others.first(where: \.1) {
-      throw ValidationError("\(name): expected without --ticks, --pre-vote and --check-quorum; fastraft onward takes any cluster")
+      throw ValidationError("\(name): cannot be used with --ticks, --pre-vote or --check-quorum; fastraft onward takes any cluster")
     }
     try clocks.bounds(limits).validate()
   }

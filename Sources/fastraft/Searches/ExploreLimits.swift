@@ -4,10 +4,11 @@ import RaftVerification
 
 /// The options that bound a search.
 struct ExploreLimits: ParsableArguments {
-  @Option(name: .long, help: ArgumentHelp("How many nodes. (default: 3, or as many as the scenario of --from has)", valueName: "count"))
+  @Option(
+    name: .long, help: ArgumentHelp("The number of nodes. (default: 3, or as many as the scenario of --from has)", valueName: "count"))
   var nodes: Int?
 
-  @Option(name: .long, help: ArgumentHelp("The highest index that clients propose for. Index 1 is the first no-op.", valueName: "index"))
+  @Option(name: .long, help: ArgumentHelp("The highest index at which clients propose. Index 1 is the first no-op.", valueName: "index"))
   var userIndexes = 3
 
   @Option(
@@ -17,7 +18,7 @@ struct ExploreLimits: ParsableArguments {
   @Option(name: .long, help: ArgumentHelp("The highest term.", valueName: "term"))
   var terms = 3
 
-  @Option(name: .long, help: ArgumentHelp("How many values compete for an index.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of values that compete for an index.", valueName: "count"))
   var values = 2
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of crashes with a restart in a schedule.", valueName: "count"))
@@ -32,14 +33,14 @@ struct ExploreLimits: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Leaders may change the members. " + PlannedChange.allCases.map { "\($0.rawValue): \($0.words)." }.joined(separator: " "),
+      "Let leaders make a membership change. " + PlannedChange.allCases.map { "\($0.rawValue): \($0.words)." }.joined(separator: " "),
       valueName: "kind"))
   var change: PlannedChange?
 
   @Flag(name: .long, help: "The same as --change promote.")
   var joining = false
 
-  @Flag(name: .long, help: "Clients read at leaders. A read must see everything that is committed.")
+  @Flag(name: .long, help: "Let clients read from leaders, and check that no read is stale.")
   var reads = false
 
   @Flag(name: .long, help: "Search classic Raft, without the fast track.")
@@ -50,15 +51,15 @@ struct ExploreLimits: ParsableArguments {
   @Flag(
     name: .long,
     help: """
-      Writes wait for the disk while the node continues. Each write may become durable at any time. A crash loses the waiting writes, and \
-      messages from before the crash may still arrive.
+      Make storage writes asynchronous. Each write may become durable at any time. A crash loses the pending writes, and messages from \
+      before the crash may still arrive.
       """)
   var slowDisks = false
 
   @Flag(name: .long, help: "One node's application lags. It may apply a committed entry at any time.")
   var slowApplication = false
 
-  @Flag(name: .long, help: "A request for a vote may arrive again at a voter that has granted it.")
+  @Flag(name: .long, help: "Let a vote request be redelivered to a voter that has already granted it.")
   var repeatedRequests = false
 
   /// The option that lets a search expose the mutant, followed by a comma. Empty if there is none.

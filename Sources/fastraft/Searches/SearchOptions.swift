@@ -14,7 +14,7 @@ struct SearchOptions: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Keep the work in this directory instead of in memory. The same command continues where it was stopped or killed.",
+      "Store the search in this directory instead of in memory. Rerun the same command to resume it.",
       valueName: "directory"),
     completion: .directory)
   var checkpoints: String?
@@ -22,7 +22,7 @@ struct SearchOptions: ParsableArguments {
   @Option(
     name: .long,
     help: ArgumentHelp(
-      "Search one part of the states, on one core. All parts share the directory of --checkpoints, and each prints the whole result.",
+      "Run one shard of the search, on one core. All shards share the --checkpoints directory, and each prints the combined result.",
       valueName: "i/n"))
   var shard: String?
 
@@ -38,7 +38,7 @@ struct SearchOptions: ParsableArguments {
     if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number of at least 1") }
     guard let shard else { return }
     guard let part = Shard(shard), part.count <= Self.countMax else {
-      throw ValidationError("--shard \(shard): expected a part such as 2/8, of at most \(Self.countMax)")
+      throw ValidationError("--shard \(shard): expected a shard such as 2/8, out of at most \(Self.countMax)")
     }
     if checkpoints == nil { throw ValidationError("--shard: expected --checkpoints too, with a directory that all shards share") }
     if jobs ?? 1 > 1 { throw ValidationError("--shard: a shard takes one core; expected more shards instead of --jobs") }

@@ -9,9 +9,10 @@ import RaftVerification
 struct Soak: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "soak",
-    abstract: "Run random schedules from seeds, with all faults, and check every safety property.",
+    abstract: "Run seeded random schedules with every kind of fault, and check all safety properties.",
     discussion: """
-      Each seed has its own mix of faults. At the end all faults stop, and every proposal must be committed. If something breaks, the program shrinks the schedule and writes it as a scenario file, which fastraft opens.
+      Each seed has its own mix of faults. At the end all faults stop, and every proposal must be committed. A failing schedule is shrunk \
+      and saved as a scenario file that you can open with fastraft.
 
       With both --eager and --avoid-stalls, each seed also runs the same faults with and without the fast track. Whatever classic Raft \
       commits, the fast track must commit too, or report as unknown, within one more election timeout.
@@ -21,7 +22,7 @@ struct Soak: ParsableCommand {
       Exit status: 0 nothing found; 1 something failed; 2 a file cannot be written; 3 time limit reached first; 64 a bad argument.
       """)
 
-  @Option(name: .long, help: ArgumentHelp("How many seeds.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of seeds.", valueName: "count"))
   var seeds = 1000
 
   @Option(name: .long, help: ArgumentHelp("The first seed.", valueName: "number"))
@@ -30,13 +31,13 @@ struct Soak: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The number of events with faults per seed.", valueName: "count"))
   var events = 1000
 
-  @Option(name: .long, help: ArgumentHelp("How many nodes, 1 to 9. (default: 3, 4, 5 and 7 in turn)", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of nodes, from 1 to 9. (default: 3, 4, 5 and 7 in turn)", valueName: "count"))
   var nodes: Int?
 
-  @Flag(name: .long, help: "Classic Raft: the fast track is off.")
+  @Flag(name: .long, help: "Use classic Raft, without the fast track.")
   var classic = false
 
-  @Flag(name: .long, help: "Fast Raft: the fast track is on. This is the default.")
+  @Flag(name: .long, help: "Use Fast Raft. This is the default.")
   var fast = false
 
   @OptionGroup var fastTrack: FastTrackFlags
@@ -47,7 +48,7 @@ struct Soak: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("Stop after this many seconds.", valueName: "seconds"))
   var time: Int?
 
-  @Option(name: .long, help: ArgumentHelp("Run the i-th of n parts of the seeds.", valueName: "i/n"))
+  @Option(name: .long, help: ArgumentHelp("Split the seeds into n shards, and run shard i.", valueName: "i/n"))
   var shard = "1/1"
 
   @Option(
@@ -68,7 +69,7 @@ struct Soak: ParsableCommand {
   var quiet = false
 
   func validate() throws {
-    if fast && classic { throw ValidationError("--fast and --classic: expected one of them") }
+    if fast && classic { throw ValidationError("--fast cannot be used with --classic") }
     try fastTrack.reject(if: classic, with: "--classic")
     if seeds < 1 { throw ValidationError("--seeds \(seeds): expected a number of at least 1") }
     if events < 1 { throw ValidationError("--events \(events): expected a number of at least 1") }

@@ -9,10 +9,10 @@ struct TracesCommand: ParsableCommand {
     abstract: "Validate traces against the TLA+ specification with the TLC model checker.",
     usage: "fastraft traces <file> ... | fastraft traces --seeds <count> [--classic] [--break <rule>]",
     discussion: """
-      A file is a scenario, or a trace that fastraft run --trace-form full has written. TLC names the first event that the rules do not allow. \
-      It needs Java. Set FASTRAFT_TLC to the path of tla2tools.jar, unless it is in .build.
+      Each file is a scenario, or a trace written by fastraft run --trace-form full. TLC reports the first event that the rules do not \
+      allow. It requires Java. Set FASTRAFT_TLC to the path of tla2tools.jar, unless it is in .build.
 
-      Exit status: 0 all accepted; 1 one is refused; 2 a file is unusable, or TLC is missing; 64 a bad argument.
+      Exit status: 0 all traces are accepted; 1 a trace is rejected; 2 a file is unusable, or TLC is missing; 64 a bad argument.
       """)
 
   @Argument(
@@ -28,7 +28,7 @@ struct TracesCommand: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The number of events per schedule.", valueName: "count"))
   var events = 500
 
-  @Flag(name: .long, help: "Random schedules of classic Raft.")
+  @Flag(name: .long, help: "Use classic Raft in the random schedules.")
   var classic = false
 
   @OptionGroup var fastTrack: FastTrackFlags
@@ -44,7 +44,7 @@ struct TracesCommand: ParsableCommand {
       throw ValidationError("traces: expected files, or --seeds with a number of at least 1")
     }
     if !(1...100_000).contains(events) { throw ValidationError("--events \(events): expected a number from 1 to 100000") }
-    if seeds == 0 && (classic || `break` != nil) { throw ValidationError("traces: --classic and --break go with --seeds") }
+    if seeds == 0 && (classic || `break` != nil) { throw ValidationError("traces: --classic and --break require --seeds") }
     try fastTrack.reject(if: classic, with: "--classic")
     try fastTrack.reject(if: seeds == 0, with: "files, which have their own settings")
     if let name = `break`, Mutant.named(name) == nil {

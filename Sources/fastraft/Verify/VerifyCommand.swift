@@ -10,8 +10,8 @@ struct VerifyCommand: ParsableCommand {
     commandName: "verify",
     abstract: "Run a sample of every check that works on this machine, and summarize the results.",
     discussion: """
-      The checks are etcd/raft's own test files, the scenarios, the lessons, random schedules, a search, and traces under the model checker \
-      TLC. The search and TLC must also find a rule that is switched off.
+      The checks are etcd/raft's own test files, the scenarios, the lessons, random schedules, a bounded search, and trace validation with \
+      the TLC model checker. The search and TLC must also catch a planted bug.
 
       Exit status: 0 nothing failed; 1 something failed; 2 a directory is unusable; 64 a bad argument.
       """)
@@ -21,7 +21,7 @@ struct VerifyCommand: ParsableCommand {
     completion: .directory)
   var etcd: String?
 
-  @Option(name: .long, help: ArgumentHelp("How many random schedules on each track. TLC gets a tenth as many.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of random schedules on each track. TLC gets a tenth as many.", valueName: "count"))
   var seeds = 100
 
   func validate() throws {

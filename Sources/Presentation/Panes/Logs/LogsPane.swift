@@ -59,7 +59,7 @@ struct LogsPane: Component, Hashable {
     case .empty: "\(node.name) has no entry at index \(index)."
     case .compacted: "\(node.name) has index \(index) only in its snapshot."
     case .selfApproved: entry + ", self-approved."
-    case .leaderApproved: entry + ", and does not know it to be committed."
+    case .leaderApproved: entry + ", and does not know that it is committed."
     case .committed: entry + ", committed."
     case .conflict: entry + ". It conflicts with the \(view.columns[position].track == nil ? "latest leader's" : "committed") entry."
     }

@@ -118,7 +118,8 @@ struct MessagesPane: Component, Hashable {
       ]
     }
     if let event = message.endedIn {
-      return action == .deliver ? [.seek(event)] : [.problem("Message \(message.number) ended in event \(event). Go back to change that.")]
+      return action == .deliver
+        ? [.seek(event)] : [.problem("Message \(message.number) was delivered or lost in event \(event). Go back to change that.")]
     }
     switch action {
     case .deliver:
