@@ -16,7 +16,7 @@ public struct TimelineView: Hashable, Sendable {
     }
   }
 
-  public struct Mark: Hashable, Sendable {
+  public struct Marker: Hashable, Sendable {
     public var event: Int
     public var kind: Kind
     /// A word or two, such as `S1 elected`. Only the first marks have one.
@@ -33,13 +33,13 @@ public struct TimelineView: Hashable, Sendable {
   /// The name of the current branch, if there is more than one.
   public var branch: String?
   /// The most important marks first, and among equals the one nearest to the cursor.
-  public private(set) var marks: [Mark]
+  public private(set) var marks: [Marker]
 
   private static let labelCount: Int = 24
 
   /// - Parameter resolution: The number of places on the line. Each keeps only its most important milestone.
   @inlinable
-  public init(eventCount: Int, cursor: Int, milestones: some Sequence<Mark>, resolution: Int, label: (Mark) -> String) {
+  public init(eventCount: Int, cursor: Int, milestones: some Sequence<Marker>, resolution: Int, label: (Marker) -> String) {
     // A long run has tens of thousands of milestones, so this loop must be specialized for the caller's sequence.
     var places: [(event: Int, kind: Kind)?] = Array(repeating: nil, count: max(resolution, 1))
     for mark in milestones {
@@ -50,11 +50,11 @@ public struct TimelineView: Hashable, Sendable {
   }
 
   @usableFromInline
-  init(eventCount: Int, cursor: Int, shown: [(event: Int, kind: Kind)], label: (Mark) -> String) {
+  init(eventCount: Int, cursor: Int, shown: [(event: Int, kind: Kind)], label: (Marker) -> String) {
     self.eventCount = eventCount
     self.cursor = cursor
     marks = shown.sorted { (-$0.kind.importance, abs($0.event - cursor)) < (-$1.kind.importance, abs($1.event - cursor)) }
-      .map { Mark(event: $0.event, kind: $0.kind) }
+      .map { Marker(event: $0.event, kind: $0.kind) }
     for position in marks.indices.prefix(Self.labelCount) { marks[position].label = label(marks[position]) }
   }
 

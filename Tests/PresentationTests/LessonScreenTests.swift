@@ -83,7 +83,7 @@ import Testing
       #expect(played.application.nameOnTop == name)
       played = ScreenDriver(driver.application)
       played.command("tick")
-      #expect(!played.picture(180, 50).contains(cover), "free play is free")
+      #expect(!played.picture(180, 50).contains(cover), "other keys act on the cluster")
     }
     driver.type("b")
     #expect(driver.picture(180, 50).contains("commits only with an entry of term 4"))

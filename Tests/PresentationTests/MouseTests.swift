@@ -198,7 +198,7 @@ private struct Pointer {
     pointer.driver.type("?")
     pointer.press(Point(x: 2, y: 2))
     #expect(!pointer.picture().contains("╭─ Help"))
-    #expect(!pointer.picture().contains("▸S1"), "what lies below a text is not reached")
+    #expect(!pointer.picture().contains("▸S1"), "a dialog blocks input to the panes below it")
   }
 
   @Test("explanations: lines, causes, subjects and notes are clickable")

@@ -332,7 +332,7 @@ import Testing
     let crashed = driver.application.run.eventCount
     driver.type("L")
     #expect(driver.shows("The cluster is idle. Press p to propose a value."))
-    #expect(driver.application.run.eventCount == crashed, "heartbeats and timeouts of a cluster that gets nowhere are no part of the run")
+    #expect(driver.application.run.eventCount == crashed, "the idle events of a stalled cluster are not added to the run")
     driver.type("gH")
     #expect(driver.shows("There is no earlier milestone"))
   }

@@ -25,7 +25,7 @@ import Testing
     driver.press(.enter)
     #expect(driver.application.run.cursor == 29 && driver.application.run.branch == 1)
     driver.type("B=")
-    #expect(driver.shows("event 29 of branch 1  versus  event 29 of main"), "one's own branch is compared with the one that it left")
+    #expect(driver.shows("event 29 of branch 1  versus  event 29 of main"), "the current branch is compared with its parent")
     driver.press(.escape)
     driver.type("Bk")
     driver.press(.enter)

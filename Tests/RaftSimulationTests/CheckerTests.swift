@@ -32,7 +32,7 @@ import Testing
     let first = Observation.elected(1, term: 2, firstIndex: 1, log: [])
     #expect(broken(by: [first, .elected(2, term: 3, firstIndex: 1, log: [])]) == [])
     #expect(broken(by: [first, .elected(2, term: 2, firstIndex: 1, log: [])]) == ["one-leader"])
-    #expect(broken(by: [first, .started(1, applied: 0), first]) == ["one-leader"], "the same node, in another life")
+    #expect(broken(by: [first, .started(1, applied: 0), first]) == ["one-leader"], "the same node, in another incarnation")
   }
 
   @Test("Two votes in one term, even across a restart; a decreasing term") func oneVote() {
@@ -152,7 +152,7 @@ import Testing
     #expect(broken(by: [campaign, request(4)]) == ["durable-promises"], "the term")
     #expect(broken(by: [request(3, from: 4)]) == ["durable-promises"], "the vote")
     #expect(broken(by: [campaign, request(3, index: 4)]) == ["durable-promises"], "the log's end")
-    #expect(broken(by: [campaign, request(3, index: 3)]) == [], "a slot is durable, too; that it counts is for R8 to judge")
+    #expect(broken(by: [campaign, request(3, index: 3)]) == [], "a slot is durable too; counting it violates R8 instead")
     #expect(broken(by: [campaign, request(3, logTerm: 3)]) == ["durable-promises"], "the log's last term")
     #expect(broken(by: [.campaigned(2, term: 3, slots: []), request(3)]) == ["durable-promises"], "a slot's removal")
     #expect(broken(by: [.campaigned(2, term: 3, slots: [held, entry(4, 2, "b", 2)]), request(3)]) == ["durable-promises"], "a slot")

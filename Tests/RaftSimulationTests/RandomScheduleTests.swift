@@ -30,7 +30,7 @@ private func number(_ name: String, default usual: UInt64) -> UInt64 {
     // `voteBelowCompacted` is defense in depth: among correct nodes, a candidate's log never ends before a voter's compaction point (rule
     // R12).
     let unmet = GuardOutcome.allCases.filter { coverage[$0] == 0 && $0 != .voteBelowCompacted }
-    #expect(unmet == [], "a guard that never decides so would not be missed")
+    #expect(unmet == [], "a guard outcome was never reached")
   }
 
   @Test("The classic track alone passes the same schedules", arguments: 1...10)

@@ -167,7 +167,7 @@ extension TraceRun {
 
   public func timeline(at step: Int, resolution: Int) -> TimelineView {
     let kinds: [SequenceNote.Kind: TimelineView.Kind] = [.violation: .violation, .elected: .election, .crash: .fault, .restart: .heal]
-    let marks: [TimelineView.Mark] = milestones.map { TimelineView.Mark(event: $0.event, kind: kinds[$0.kind] ?? .classicCommit) }
+    let marks: [TimelineView.Marker] = milestones.map { TimelineView.Marker(event: $0.event, kind: kinds[$0.kind] ?? .classicCommit) }
     let names: [String] = nodeNames
     return TimelineView(eventCount: stepCount, cursor: step, milestones: marks, resolution: resolution) { mark in
       let notes: ArraySlice<SequenceNote> = milestones[milestones.partitionPoint { $0.event >= mark.event }...].prefix {

@@ -13,7 +13,7 @@ struct ChaosClients {
   }
 
   /// An event at a node, such as a crash, timed by the clients' logical clock.
-  struct Mark {
+  struct NodeEvent {
     enum Kind {
       case crash
       case restart
@@ -37,7 +37,7 @@ struct ChaosClients {
 
   /// The operations on each percent-encoded key. Reads are included only if they were answered.
   private(set) var history: [String: [ClientOperation]] = [:]
-  private(set) var marks: [Mark] = []
+  private(set) var marks: [NodeEvent] = []
   private let nodes: [HostAddress]
   private let randomness: Randomness
   private let concurrencyMax: Int
@@ -50,7 +50,7 @@ struct ChaosClients {
 
   var isIdle: Bool { pending.isEmpty }
 
-  mutating func mark(_ kind: Mark.Kind, at node: Int) { marks.append(Mark(clock: clock, node: node, kind: kind)) }
+  mutating func mark(_ kind: NodeEvent.Kind, at node: Int) { marks.append(NodeEvent(clock: clock, node: node, kind: kind)) }
 
   private static func key(_ number: Int) -> String {
     let affix: String = keyAffixes[number % keyAffixes.count]

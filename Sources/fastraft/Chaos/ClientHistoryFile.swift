@@ -10,7 +10,7 @@ struct ClientHistoryFile {
   private var lines: [(clock: Int, text: String)] = []
 
   /// Requests have no client of their own, so each takes the first client that is idle. One that got no answer stays open.
-  init(_ history: [String: [ClientOperation]], marks: [ChaosClients.Mark]) {
+  init(_ history: [String: [ClientOperation]], marks: [ChaosClients.NodeEvent]) {
     let operations: [ClientOperation] = history.keys.sorted().flatMap { history[$0] ?? [] }.sorted { $0.invoked < $1.invoked }
     var idleFrom: [Int] = []
     for (number, operation) in operations.enumerated() {

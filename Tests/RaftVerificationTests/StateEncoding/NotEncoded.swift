@@ -53,12 +53,12 @@ enum NotEncoded {
     "Cluster.readCount": count, "Cluster.requestCounts": count,
   ]
 
-  private static let setting = "a setting, which does not change while the node runs, or the cluster"
-  private static let listener = "hears what happens, and changes nothing"
-  private static let record = "tells what has happened, to people and checkers; no node reads it"
-  private static let room = "room to reserve"
-  private static let taken = "handed over with the next ready, before the event ends"
+  private static let setting = "a setting that never changes at run time"
+  private static let listener = "an observer that does not affect the node"
+  private static let record = "history for the UI and the checkers; no node reads it"
+  private static let room = "a capacity hint"
+  private static let taken = "drained by the next Ready, before the event ends"
   private static let anyOrder = "any message may arrive next"
-  private static let still = "clocks stand still"
-  private static let count = "a count of what was done; what comes next is the same"
+  private static let still = "clocks do not advance"
+  private static let count = "a counter that does not affect later steps"
 }

@@ -11,7 +11,7 @@ enum NotInNodeFingerprint {
     "raft.replica.postponedReads": "a copy of the node serves each read",
     "raft.replica.electionElapsed": clock, "raft.replica.randomizedElectionTimeout": clock, "raft.replica.draws": clock,
     "raft.replica.stateBeforeStep": "follows from the state; only the checks after the next step read it",
-    "raft.replica.decisions": "tells what has happened; no node reads it",
+    "raft.replica.decisions": "history; no node reads it",
     "raft.replica.logger": listener, "raft.replica.traceLogger": listener, "raft.replica.recorder": listener,
     "raft.replica.isRecorded": listener,
     // The log and its slots.
@@ -32,12 +32,12 @@ enum NotInNodeFingerprint {
   ]
 
   private static let setting = "a setting, which does not change"
-  private static let settled = "a step ends when nothing of it is left to be handed out"
-  private static let room = "room to reserve"
-  private static let clock = "nobody campaigns because of a clock"
-  private static let listener = "hears what happens, and changes nothing"
-  private static let together = "the disk and the memory of different logs do not fit together"
+  private static let settled = "always drained by the end of a step"
+  private static let room = "a capacity hint"
+  private static let clock = "elections are not triggered by clocks"
+  private static let listener = "an observer that does not affect the node"
+  private static let together = "the stable and unstable parts of a log are only valid together"
   private static let bytes = "follows from the entries that are being applied: the limit is one byte, or out of reach"
-  private static let written = "names writes; those that wait for the disk are in the fingerprint"
-  private static let clients = "clients stand outside: no node has a proposal of its own"
+  private static let written = "identifies writes; pending writes are in the fingerprint"
+  private static let clients = "clients are external, so no node has proposals of its own"
 }

@@ -8,19 +8,21 @@ import Testing
 @Suite("A cluster's search fingerprint covers every field") struct SystemFingerprintTests {
   private static let always = [
     "crashes": budgetUsed, "compactions": budgetUsed,
-    "introduced": "values that nobody holds are all alike",
+    "introduced": "unused values are symmetric",
     "ledTerms": "by macro steps a term has one candidate; by single messages it has a log from its election until every node has left it",
-    "asleep": "tells of the way here",
+    "asleep": "depends on the path, not on the state",
   ]
 
   private static let reasons: [Granularity: [String: String]] = [
-    .macroSteps: ["requests": "a request tells of its candidate's log; those of earlier lives are among the messages in flight"],
+    .macroSteps: [
+      "requests": "a request is determined by its candidate's log; those of earlier incarnations are among the messages in flight"
+    ],
     .singleMessages: [
       "requests": unused, "commits": unused, "fasts": unused, "origins": unused, "electing": unused, "grants": unused, "votes": unused,
     ],
   ]
 
-  private static let budgetUsed = "kept beside the fingerprint: with fewer, a state is looked into again"
+  private static let budgetUsed = "stored next to the fingerprint; a state reached with less is expanded again"
   private static let unused = "only macro steps read it; here the messages themselves are in flight"
 
   /// Returns the fields that never affect the fingerprint, whichever sample value they are set to.

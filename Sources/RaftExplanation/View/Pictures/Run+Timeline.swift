@@ -8,16 +8,16 @@ extension Run {
     let milestones: [Milestone] = milestones
     let shown: ArraySlice<Milestone> = hidesFuture ? milestones.prefix { $0.event <= cursor } : milestones[...]
     var view: TimelineView = TimelineView(
-      eventCount: eventCount, cursor: cursor, milestones: shown.lazy.map { TimelineView.Mark(event: $0.event, kind: $0.kind.mark) },
+      eventCount: eventCount, cursor: cursor, milestones: shown.lazy.map { TimelineView.Marker(event: $0.event, kind: $0.kind.mark) },
       resolution: resolution, label: { label(of: $0) })
     view.branch = branches.count > 1 ? branches[branch].name : nil
     return view
   }
 
   /// A word or two, such as `S1 elected`. Milestones after the cursor get a generic label.
-  public func label(of milestone: Milestone) -> String { label(of: TimelineView.Mark(event: milestone.event, kind: milestone.kind.mark)) }
+  public func label(of milestone: Milestone) -> String { label(of: TimelineView.Marker(event: milestone.event, kind: milestone.kind.mark)) }
 
-  private func label(of mark: TimelineView.Mark) -> String {
+  private func label(of mark: TimelineView.Marker) -> String {
     switch mark.kind {
     case .election:
       let election: Election? = cluster.elections.elections.last { $0.outcome == .won(event: mark.event) }
