@@ -26,7 +26,7 @@ import Testing
     #expect(list.hasPrefix("M9            slotOverwritten\n              R2: "), "\(list)")
     for (arguments, validationError) in [
       (["--only", "M99"], "--only M99: expected one of M1 "), (["--seeds", "0"], "--seeds 0: expected a number of at least 1"),
-      (["--tests", "/nonexistent"], "--tests /nonexistent: expected a program that can be run"),
+      (["--tests", "/nonexistent"], "--tests /nonexistent: expected an executable file"),
     ] {
       let result = try Fastraft.run(["mutants"] + arguments)
       #expect(result.status == 64 && result.errors.contains(validationError), "\(result.errors)")

@@ -83,7 +83,7 @@ import Testing
       #expect(played.application.nameOnTop == name)
       played = ScreenDriver(driver.application)
       played.command("tick")
-      #expect(!played.picture(180, 50).contains(cover), "other keys act on the cluster")
+      #expect(!played.picture(180, 50).contains(cover), "nothing is hidden during free play")
     }
     driver.type("b")
     #expect(driver.picture(180, 50).contains("commits only with an entry of term 4"))

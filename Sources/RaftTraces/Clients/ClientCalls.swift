@@ -107,7 +107,7 @@ struct ClientCalls: Sendable {
     culprits = Set(earliest.map(\.number))
     verdict =
       earliest.count == 1
-      ? "No write explains the highlighted operation." : "No order explains the \(earliest.count) highlighted operations."
+      ? "No write explains the highlighted operation." : "The \(earliest.count) highlighted operations cannot be linearized."
     findings.add(.linearizable, certainty, at: Int32(last), node: nil) {
       let shown: [String] = earliest.suffix(8).map { (operation: KeyOperation) -> String in
         let call: Call = calls[operation.number]

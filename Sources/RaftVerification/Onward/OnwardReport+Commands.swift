@@ -9,12 +9,12 @@ extension OnwardReport.Counterexample {
     /// The number of messages delivered immediately after the command.
     public var followerCount: Int
 
-    /// A suffix such as ` and 2 that follow at once`, or an empty string.
+    /// A suffix such as ` and 2 immediate deliveries`, or an empty string.
     public var followers: String {
       switch followerCount {
       case 0: ""
-      case 1: "   and 1 that follows at once"
-      default: "   and \(followerCount) that follow at once"
+      case 1: "   and 1 immediate delivery"
+      default: "   and \(followerCount) immediate deliveries"
       }
     }
   }

@@ -56,7 +56,7 @@ struct Mutants: ParsableCommand {
     if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs): expected a number of at least 1") }
     try Mutant.requireKnown(names, option: "--only")
     if let tests, !FileManager.default.isExecutableFile(atPath: tests) {
-      throw ValidationError("--tests \(tests): expected a program that can be run")
+      throw ValidationError("--tests \(tests): expected an executable file")
     }
   }
 

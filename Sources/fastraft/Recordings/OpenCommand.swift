@@ -16,7 +16,7 @@ struct OpenCommand: ParsableCommand {
       can step back through the events and see why each happened. Any action starts a simulation from that point.
 
       --check replays the recordings and compares each node with its recorded states. It also checks that every received message was sent. \
-      The exit status is 1 if something differs, or if a safety property is broken.
+      The exit status is 1 if there is a mismatch or a safety violation.
 
       Any other file is read as a trace: the output of a program that prints lines such as @raft {"node": 1, "event": "state", "term": 2}, \
       or a state trace of etcd/raft. Give one file, one file per node, or - for standard input. The screen opens at the first step that \

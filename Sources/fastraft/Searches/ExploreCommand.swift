@@ -102,9 +102,9 @@ struct Explore: ParsableCommand {
           + "rule, or: "
           + "fastraft run \(mutant.scenarioName)")
     }
-    if let jobs = options.jobs, jobs > 1, depthFirst { throw ValidationError("--jobs \(jobs): expected 1, or none, with --depth-first") }
+    if let jobs = options.jobs, jobs > 1, depthFirst { throw ValidationError("--jobs \(jobs): --depth-first uses only one core") }
     if fine && (from != nil || eachMutant) {
-      throw ValidationError("--fine: cannot be used with \(from != nil ? "--from" : "--each-mutant"), which is for macro steps")
+      throw ValidationError("--fine: cannot be used with \(from != nil ? "--from" : "--each-mutant"), which uses macro steps")
     }
     try limits.fastTrack.reject(if: limits.classic, with: "--classic")
     try limits.fastTrack.reject(if: from != nil, with: "--from; use fastraft onward")
@@ -115,7 +115,7 @@ struct Explore: ParsableCommand {
     }
     if eachMutant && (limits.classic || limits.slowDisks) {
       throw ValidationError(
-        "--each-mutant: cannot be used with \(limits.classic ? "--classic" : "--slow-disks"), since its searches set it themselves")
+        "--each-mutant: cannot be used with \(limits.classic ? "--classic" : "--slow-disks"), since each of its searches sets that itself")
     }
     if limits.bounds.change != nil && (fine || from != nil) {
       throw ValidationError(
@@ -233,7 +233,7 @@ struct Explore: ParsableCommand {
       ? found.messageScenario(bounds: start.bounds, mutants: mutants, title: title, searchingStates: 3_000_000)
       : found.scenario(bounds: start.bounds, mutants: mutants, title: title, searchingStates: 3_000_000, behind: start.prefix)
     guard let scenario else {
-      throw Failure.failed("\(output ?? "the scenario") is not written: the simulation cannot reproduce this schedule")
+      throw Failure.failed("\(output ?? "the scenario") was not written: the simulation cannot reproduce this schedule")
     }
     var runner = ScenarioRunner(scenario: scenario, file: "counterexample")
     _ = runner.runToEnd()

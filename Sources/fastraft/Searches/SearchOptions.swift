@@ -40,8 +40,8 @@ struct SearchOptions: ParsableArguments {
     guard let part = Shard(shard), part.count <= Self.countMax else {
       throw ValidationError("--shard \(shard): expected a shard such as 2/8, out of at most \(Self.countMax)")
     }
-    if checkpoints == nil { throw ValidationError("--shard: expected --checkpoints too, with a directory that all shards share") }
-    if jobs ?? 1 > 1 { throw ValidationError("--shard: a shard takes one core; expected more shards instead of --jobs") }
+    if checkpoints == nil { throw ValidationError("--shard requires --checkpoints, with a directory that all shards share") }
+    if jobs ?? 1 > 1 { throw ValidationError("--shard: each shard uses one core; run more shards instead of using --jobs") }
   }
 
   /// Affects only the running time.

@@ -69,7 +69,7 @@ extension Subprogram {
   /// - Parameter readsErrors: whether to capture standard error instead of standard output. The other one is discarded.
   /// - Throws: ``Failure`` with status 2 if it cannot be run.
   static func run(_ path: String, _ arguments: [String], environment: [String: String] = [:], readsErrors: Bool = false) throws -> Result {
-    let failure: Failure = .unusable("\(path) cannot be run; expected a program")
+    let failure: Failure = .unusable("\(path) cannot be run; expected an executable file")
     var ends: [Int32] = [0, 0]
     guard pipe(&ends) == 0 else { throw failure }
     defer { close(ends[0]) }

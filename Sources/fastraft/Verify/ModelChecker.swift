@@ -31,7 +31,7 @@ struct ModelChecker {
       found[trace] = .unreadable(line: line)
     }
     if found.isEmpty {
-      throw Failure.unusable("TLC gives no verdict: \(lines.first { $0.contains("Error") } ?? lines.last ?? "no output")")
+      throw Failure.unusable("TLC gave no verdict: \(lines.first { $0.contains("Error") } ?? lines.last ?? "no output")")
     }
     // TLC aborts at a line that it can't evaluate, so the remaining traces need another run.
     var others = try verdicts(of: traces.indices.filter { found[$0 + 1] == nil }.map { traces[$0] })[...]

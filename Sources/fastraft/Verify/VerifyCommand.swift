@@ -80,7 +80,7 @@ struct VerifyCommand: ParsableCommand {
         String($0.first ?? "")
       },
       VerifyCheck(
-        claim: "the search finds a planted fault",
+        claim: "the search finds a planted bug",
         arguments: explore + ["--break", "classicQuorumCommitsFast", "--output", "\(directory)/planted"], status: 1
       ) {
         _ in
@@ -96,7 +96,7 @@ struct VerifyCommand: ParsableCommand {
     return [
       VerifyCheck(claim: "traces match the specification, fast", arguments: random, obstacle: obstacle),
       VerifyCheck(claim: "traces match the specification, classic", arguments: random + ["--classic"], obstacle: obstacle),
-      VerifyCheck(claim: "TLC finds a planted fault", arguments: ["traces", "break-m2"], status: 1, obstacle: obstacle) {
+      VerifyCheck(claim: "TLC finds a planted bug", arguments: ["traces", "break-m2"], status: 1, obstacle: obstacle) {
         String($0.first ?? "")
       },
     ]
