@@ -51,7 +51,7 @@ struct ExploreCommandTests {
     let bounded = try Fastraft.run(["explore", "--depth-first", "--steps", "4"] + Self.small)
     #expect(bounded.status == 3 && bounded.output.contains("depth 4, ") && bounded.output.hasSuffix("not exhausted: no violation so far\n"))
     let together = try Fastraft.run(["explore", "--depth-first", "--jobs", "2"])
-    #expect(together.errors.hasPrefix("fastraft: --jobs 2: --depth-first uses only one core\n"))
+    #expect(together.errors.hasPrefix("fastraft: --jobs 2: --depth-first uses only one core; usage: "))
     #expect(together.status == 64)
   }
 
@@ -68,7 +68,7 @@ struct ExploreCommandTests {
     let bounded = try Fastraft.run(["explore", "--fine", "--steps", "2", "--markdown", "row"] + Self.small)
     #expect(bounded.status == 0 && bounded.output.contains(" | ≤ 2, single messages | "))
     let from = try Fastraft.run(["explore", "--fine", "--from", "break-m16"])
-    #expect(from.errors.hasPrefix("fastraft: --fine: cannot be used with --from, which uses macro steps\n"))
+    #expect(from.errors.hasPrefix("fastraft: --fine: cannot be used with --from, which uses macro steps; usage: "))
     #expect(from.status == 64)
   }
 

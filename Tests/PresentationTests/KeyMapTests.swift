@@ -18,7 +18,7 @@ import Testing
   func rebinding() { #expect(problem([("search-next", []), ("forward", ["n", "Ctrl-f", "F5", "Right"])]) == "none") }
 
   @Test("a key that the user binds twice is refused, naming both actions")
-  func conflict() { #expect(problem([("forward", ["n"]), ("back", ["n"])]) == "the key n does two things: forward and back") }
+  func conflict() { #expect(problem([("forward", ["n"]), ("back", ["n"])]) == "the key n is bound to two actions: forward and back") }
 
   @Test("a user's binding wins over every default key") func userWins() throws {
     for key in Set(KeyMap.catalogue.flatMap(\.keys)).sorted() where key.count == 1 && key.first?.isNumber == false {

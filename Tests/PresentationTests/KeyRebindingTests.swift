@@ -87,7 +87,7 @@ import Testing
     try map.rebind("heal", to: ["e"])
     try map.rebind("deliver-link", to: ["e"])
     #expect { try map.checked() } throws: { error in
-      "\(error)" == "the key e does two things in the link matrix: heal and deliver-link"
+      "\(error)" == "the key e is bound to two actions in the link matrix: heal and deliver-link"
     }
   }
 
@@ -161,7 +161,7 @@ import Testing
     #expect(driver.picture(120, 36) != before)
     driver.press(.escape)
     driver.type("xq")
-    #expect(driver.shows("unsaved") && driver.application.nameOnTop == "LeavingOverlay")
+    #expect(driver.shows("unsaved") && driver.application.nameOnTop == "ConfirmLeaveOverlay")
     driver.application.handle(.mouse(MouseEvent(.press(.left), at: Point(x: 0, y: 2))))
     #expect(driver.application.nameOnTop == nil && driver.effects().isEmpty)
   }

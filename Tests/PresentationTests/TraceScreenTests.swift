@@ -46,7 +46,7 @@ struct TraceScreenTests {
 
   @Test("Keys that would act on the cluster explain why they cannot", arguments: Array("pPoKxXt.SfM|cCdDsr+"))
   func refusal(key: Character) throws {
-    #expect(try picture(screen(Self.twoLeaders, keys: String(key))).contains("nothing can act on them"))
+    #expect(try picture(screen(Self.twoLeaders, keys: String(key))).contains("you cannot act on them"))
   }
 
   @Test("It follows new events until the user moves, and stops at a violation") func following() throws {

@@ -97,7 +97,7 @@ import Testing
   @Test("A lying disk is reported with the event of the lie, and the crash loses those writes") func lying() throws {
     let story = try Story("nodes=3 classic", "campaign 1\nsettle\nlie 2\npropose 1 a\nsettle\ncrash 2")
     let accepted = try story.line { $0 == "accepts index 2 from S1" }
-    let lie = try why(story, "S2's disk had not stored the writes that it acknowledged (event \(accepted.event - 1));")
+    let lie = try why(story, "S2's disk had not written what it had acknowledged (event \(accepted.event - 1));")
     #expect(lie.paragraph.hasPrefix("Other nodes rely on what S2 has acknowledged"))
     let crash = try why(story, "crashes and loses its memory, along with the writes that its disk only pretended to make")
     #expect(!crash.paragraph.contains("No other node relies"))
