@@ -106,8 +106,9 @@ func library(_ name: String) -> Product { .library(name: name, targets: [name]) 
 let session: [Target.Dependency] = ["Raft", "RaftSession", "RaftSimulation"]
 
 let libraries: [Target] = [
+  .target(name: "CChecksum"),
   module("Raft", [], settings: strict + optimized),
-  module("RaftCoding", ["Raft"]),
+  module("RaftCoding", ["CChecksum", "Raft"]),
   module("RaftObservation", ["Raft", logging, metrics]),
   module("RaftRecording", ["Raft", "RaftCoding"]),
   module("RaftServer", ["Raft", "RaftCoding", "RaftObservation", "RaftRecording", "RaftStorage", logging, metrics] + networking),

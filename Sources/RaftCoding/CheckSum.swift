@@ -1,4 +1,6 @@
-/// The CRC-32C (Castagnoli) checksum, computed eight bytes at a time.
+internal import CChecksum
+
+/// The CRC-32C (Castagnoli) checksum.
 package struct CheckSum {
   private static let tables: [UInt32] = {
     var tables = [UInt32](repeating: 0, count: 8 * 256)
@@ -18,6 +20,12 @@ package struct CheckSum {
   ///
   /// - Parameter before: The checksum of the preceding bytes.
   package static func sum(of bytes: UnsafeRawBufferPointer, after before: UInt32 = 0) -> UInt32 {
+    var register: UInt32 = ~before
+    return fastraft_crc32c_update(&register, bytes.baseAddress, bytes.count) ? ~register : portableSum(of: bytes, after: before)
+  }
+
+  /// The same checksum from tables, for processors without a CRC instruction.
+  package static func portableSum(of bytes: UnsafeRawBufferPointer, after before: UInt32) -> UInt32 {
     tables.withUnsafeBufferPointer { tables in
       var sum = ~before
       var position = 0
