@@ -36,6 +36,8 @@
       // The extensions of the fast track. One belongs here only if members of every release can work with a node that uses it.
       raft.appendsEagerly = true
       raft.avoidsStalls = true
+      raft.votesByContentID = true
+      raft.mergesMessages = true
       raft.checkQuorum = true
       raft.preVote = true
       raft.stepDownOnRemoval = true
