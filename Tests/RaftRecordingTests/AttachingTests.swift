@@ -51,6 +51,24 @@ import Testing
     return run.cluster
   }
 
+  @Test("An observer gets the server's latest choice of track, until the connection ends") func trackReports() throws {
+    var node = try leader()
+    let recorder = FlightRecorder()
+    let stream = RecordingStream(byteCountMax: 1 << 20) {}
+    recorder.add(stream)
+    node.record(to: recorder)
+    for (isFast, reason) in [(true, "first"), (false, "second")] {
+      recorder.report(TrackReport(isFast: isFast, reason: reason))
+      node.tick()
+    }
+    var session = LiveSession(names: ["node 1"])
+    #expect(try session.take(try #require(stream.next()), from: 0, at: 1))
+    _ = session.events(at: 3 * second)
+    #expect(session.trackReports == [1: TrackReport(isFast: false, reason: "second")])
+    session.lose(0, because: "the test has ended")
+    #expect(session.trackReports.isEmpty)
+  }
+
   @Test("An observer that arrives just before a Ready sees its write") func duringReady() throws {
     var node = try leader()
     let cluster = try observe(&node)

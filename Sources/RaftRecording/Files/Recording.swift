@@ -23,6 +23,8 @@ package struct Recording: Sendable {
   package private(set) var isOpen = false
   /// The reason that a live stream ended. Nil for files.
   private(set) var endOfStream: String?
+  /// The latest report that has been read from a live stream.
+  private(set) var trackReport: TrackReport?
 
   /// Whether this is or was a live stream. An observer has no use for the application's state, so large snapshots lose their data.
   let isStream: Bool
@@ -63,21 +65,25 @@ package struct Recording: Sendable {
   ///
   /// - Throws: ``RecordingError/damaged(_:)``.
   package mutating func next() throws(RecordingError) -> RecordedItem? {
-    let start = position
-    guard let record = try Self.record(in: bytes, &position, &sum, isOpen: isOpen) else {
-      if isOpen { return nil }
-      ending = start == bytes.count ? .whole : .torn(byte: forgottenByteCount + start)
-      return nil
+    while true {
+      let start = position
+      guard let record = try Self.record(in: bytes, &position, &sum, isOpen: isOpen) else {
+        if isOpen { return nil }
+        ending = start == bytes.count ? .whole : .torn(byte: forgottenByteCount + start)
+        return nil
+      }
+      var reader = RecordReader(record, hashesPayloads: header.hashesPayloads, dropsLargeSnapshots: isStream)
+      let elapsed = reader.number()
+      let report: TrackReport? = isStream ? TrackReport(reading: &reader) : nil
+      let item: RecordedItem? = report == nil ? RecordedItem(reading: &reader) : nil
+      if !reader.isAtEnd { reader.refuse("unexpected trailing bytes") }
+      guard reader.problem == nil, elapsed <= RecordingFormat.timeMax - time else {
+        throw .damaged("the record at byte \(forgottenByteCount + start) is not readable: \(reader.problem ?? "its time is out of range")")
+      }
+      time += elapsed
+      if let item { return item }
+      trackReport = report
     }
-    var reader = RecordReader(record, hashesPayloads: header.hashesPayloads, dropsLargeSnapshots: isStream)
-    let elapsed = reader.number()
-    let item = RecordedItem(reading: &reader)
-    if !reader.isAtEnd { reader.refuse("unexpected trailing bytes") }
-    guard reader.problem == nil, let item, elapsed <= RecordingFormat.timeMax - time else {
-      throw .damaged("the record at byte \(forgottenByteCount + start) is not readable: \(reader.problem ?? "its time is out of range")")
-    }
-    time += elapsed
-    return item
   }
 
   /// Verifies and returns the bytes of the next record, or returns nil if the record is incomplete.

@@ -190,6 +190,8 @@ extension NodeTimeline {
   /// The name of the latest recording's source.
   var name: String { (files.last ?? current)?.name ?? "" }
 
+  /// What the node last reported about its proposals, while its stream is open.
+  var trackReport: TrackReport? { current?.isOpen == true ? current?.trackReport : nil }
 }
 
 extension NodeInput {

@@ -135,6 +135,13 @@ extension RecordingMerge {
     timelines[position].add(recording, inFlight)
   }
 
+  /// The latest report of each node that is connected and has sent one.
+  package var trackReports: [NodeID: TrackReport] {
+    var reports: [NodeID: TrackReport] = [:]
+    for position in tracks.indices { reports[tracks[position].id] = tracks[position].trackReport }
+    return reports
+  }
+
   /// Updates a node's stream when it delivers more data or ends.
   ///
   /// - Returns: Whether the stream is still being read. False if it has ended or is invalid.

@@ -99,6 +99,15 @@ struct RecordEncoder {
     append(.snapshotRead(snapshot))
   }
 
+  /// Sends a report to the observers, if there are any.
+  mutating func note(_ report: TrackReport) {
+    if observers.isEmpty { return }
+    writer.removeAll()
+    writer.write(number: 0)
+    report.write(to: &writer)
+    batch.append(writer.bytes)
+  }
+
   /// Stops recording because the node's state couldn't be read. The node keeps running.
   mutating func stop(_ reason: String) {
     (asked, isFileDue) = (nil, false)

@@ -24,6 +24,7 @@
     let config: ServerConfig
     let transport: any Transport
     let logger: Logger
+    let recorder: FlightRecorder?
     /// The first half of this server's request IDs.
     let session: UInt64
     /// Whether the storage keeps metadata.
@@ -96,7 +97,7 @@
       config.raft.asyncStorageWrites = true
       // Heartbeats share a connection with the entries, and a follower buffers what its disk has not written yet.
       if config.raft.inflightBytesMax == 0 { config.raft.inflightBytesMax = max(32 << 20, config.raft.sizePerMessageMax) }
-      self.transport = transport
+      (self.transport, self.recorder) = (transport, recorder)
       var storage: Store = storage
       var logger: Logger = logger
       logger[metadataKey: "raft.node"] = "\(config.raft.id)"
@@ -219,6 +220,7 @@
       tickThrottle()
       if schedule.isRunning && schedule.backoff.allowsAttempt(at: now) { announceSnapshot() }
       if now % 10 == 1 { metrics.measure(node.basicStatus, config.raft.enableFastPath ? node.fastStatus : nil) }
+      if now % 10 == 1 { reportTrack() }
       if now % 20 == 1 || !unsavedPeers.isEmpty { saveIdentity() }
       scheduleWork()
     }

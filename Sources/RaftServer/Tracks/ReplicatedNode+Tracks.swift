@@ -1,5 +1,6 @@
 #if RealNodes
   import Raft
+  import RaftRecording
 
   /// A proposal whose latency is being measured.
   struct LatencySample {
@@ -14,6 +15,11 @@
       if !config.raft.enableFastPath { return TrackChoice(isFast: false, reason: "the fast track is off") }
       if node.basicStatus.softState.role == .leader { return TrackChoice(isFast: false, reason: "a leader appends its own proposals") }
       return config.forcesFastTrack ? TrackChoice(isFast: true, reason: "the fast track is forced") : chooser.choice
+    }
+
+    /// Sends ``track`` to the observers.
+    func reportTrack() {
+      if config.raft.enableFastPath { recorder?.report(TrackReport(isFast: track.isFast, reason: track.reason)) }
     }
 
     /// Proposes a batch on the better track. The choice is an input of the Raft node, so a recording replays it.

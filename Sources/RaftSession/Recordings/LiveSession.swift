@@ -124,6 +124,9 @@ package struct LiveSession: Sendable {
     return steps.takeSettled()
   }
 
+  /// Which track each connected server has chosen, and why.
+  package var trackReports: [NodeID: TrackReport] { merge?.trackReports ?? [:] }
+
   /// The age of the newest event, in microseconds.
   package func lag(at now: UInt64) -> UInt64 { delayMin == .max ? 0 : UInt64(max(Int64(now) - Int64(newestTime) - delayMin, 0)) }
 }
