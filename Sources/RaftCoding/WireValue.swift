@@ -18,8 +18,12 @@ extension WireValue {
   /// Encodes the value, prefixed with the format version and its type tag.
   ///
   /// Complexity: linear in the encoded size, with a single allocation.
-  public func encoded() -> [UInt8] {
-    var writer = WireWriter(reservedBytes: wireByteCount + 2)
+  public func encoded() -> [UInt8] { encoded(afterZeros: 0) }
+
+  /// The encoding, with room in front of it for the caller's header.
+  package func encoded(afterZeros count: Int) -> [UInt8] {
+    var writer = WireWriter(reservedBytes: count + wireByteCount + 2)
+    writer.append(repeatElement(0, count: count))
     writer.number(CodingFormat.version)
     writer.number(Self.wireKind)
     write(to: &writer)
@@ -37,28 +41,28 @@ extension WireValue {
   ///
   /// - Throws: ``CodingError`` if the input has an unknown version or the wrong type tag, is malformed, or exceeds `limits`.
   public init(decoding bytes: [UInt8], limits: CodingLimits = CodingLimits()) throws(CodingError) {
-    self = try Self.read(bytes, limits: limits) { reader throws(CodingError) in
-      let version = try reader.number()
-      if version != CodingFormat.version { throw .unknownVersion(version) }
-      let kind = try reader.number()
-      if kind != Self.wireKind { throw .otherKind(found: kind, expected: Self.wireName) }
-      return try Self(reading: &reader)
+    self = try bytes.withUnsafeBufferPointer { buffer throws(CodingError) in
+      try Self(decodingBuffer: UnsafeRawBufferPointer(buffer), limits: limits)
     }
+  }
+
+  /// Like ``init(decoding:limits:)``, for bytes that are not in an array.
+  package init(decodingBuffer bytes: UnsafeRawBufferPointer, limits: CodingLimits = CodingLimits()) throws(CodingError) {
+    var reader: WireReader = WireReader(bytes, limits: limits)
+    let version: UInt64 = try reader.number()
+    if version != CodingFormat.version { throw .unknownVersion(version) }
+    let kind: UInt64 = try reader.number()
+    if kind != Self.wireKind { throw .otherKind(found: kind, expected: Self.wireName) }
+    try self.init(reading: &reader)
   }
 
   /// Decodes a value from plain protobuf, such as that produced by etcd/raft.
   ///
   /// - Throws: ``CodingError``.
   public init(decodingProtobuf bytes: [UInt8], limits: CodingLimits = CodingLimits()) throws(CodingError) {
-    self = try Self.read(bytes, limits: limits) { reader throws(CodingError) in try Self(reading: &reader) }
-  }
-
-  private static func read(
-    _ bytes: [UInt8], limits: CodingLimits, _ body: (inout WireReader) throws(CodingError) -> Self
-  ) throws(CodingError) -> Self {
-    try bytes.withUnsafeBufferPointer { buffer throws(CodingError) in
+    self = try bytes.withUnsafeBufferPointer { buffer throws(CodingError) in
       var reader = WireReader(UnsafeRawBufferPointer(buffer), limits: limits)
-      return try body(&reader)
+      return try Self(reading: &reader)
     }
   }
 }

@@ -63,7 +63,7 @@ final class LogDirectory: @unchecked Sendable {
   }
 
   func append(_ record: LogRecord, mustSync: Bool) throws(SystemError) {
-    try file.append(LogFormat.record(record.encoded(), at: file.byteCount, synced: file.syncedByteCount))
+    try file.append(LogFormat.record(record, at: file.byteCount, synced: file.syncedByteCount))
     if mustSync { try file.sync() }
     successor?.follow(record)
   }

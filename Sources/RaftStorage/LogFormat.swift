@@ -20,20 +20,17 @@ enum LogFormat {
 
   static func firstLine(of node: NodeID, version: Int) -> [UInt8] { Array("\(opening)\(version), node \(node)\n".utf8) }
 
-  /// Frames a payload that will be written at `offset`.
-  static func record(_ payload: [UInt8], at offset: Int, synced: Int) -> [UInt8] {
-    var bytes: [UInt8] = []
-    bytes.reserveCapacity(headerByteCount + payload.count)
-    append(UInt64(payload.count), to: &bytes)
-    append(UInt64(synced), to: &bytes)
-    let sum = payload.withUnsafeBytes { checksum(offset: offset, count: payload.count, synced: synced, $0) }
-    withUnsafeBytes(of: sum.littleEndian) { bytes.append(contentsOf: $0) }
-    bytes.append(contentsOf: payload)
+  /// Encodes and frames a record that will be written at `offset`.
+  static func record(_ record: LogRecord, at offset: Int, synced: Int) -> [UInt8] {
+    var bytes: [UInt8] = record.encoded(afterZeros: headerByteCount)
+    bytes.withUnsafeMutableBytes { buffer in
+      let payload: UnsafeRawBufferPointer = UnsafeRawBufferPointer(rebasing: buffer[headerByteCount...])
+      let sum: UInt32 = checksum(offset: offset, count: payload.count, synced: synced, payload)
+      buffer.storeBytes(of: UInt64(payload.count).littleEndian, toByteOffset: 0, as: UInt64.self)
+      buffer.storeBytes(of: UInt64(synced).littleEndian, toByteOffset: 8, as: UInt64.self)
+      buffer.storeBytes(of: sum.littleEndian, toByteOffset: 16, as: UInt32.self)
+    }
     return bytes
-  }
-
-  private static func append(_ number: UInt64, to bytes: inout [UInt8]) {
-    withUnsafeBytes(of: number.littleEndian) { bytes.append(contentsOf: $0) }
   }
 
   private static func checksum(offset: Int, count: Int, synced: Int, _ payload: UnsafeRawBufferPointer) -> UInt32 {

@@ -18,11 +18,12 @@ enum LogRecord {
     return limits
   }()
 
-  func encoded() -> [UInt8] {
+  /// The payload, with room in front of it for the record's header.
+  func encoded(afterZeros count: Int) -> [UInt8] {
     switch self {
-    case .write(let write): write.encoded()
-    case .snapshot(let snapshot): snapshot.encoded()
-    case .metadata(let bytes): [0] + bytes
+    case .write(let write): write.encoded(afterZeros: count)
+    case .snapshot(let snapshot): snapshot.encoded(afterZeros: count)
+    case .metadata(let bytes): [UInt8](repeating: 0, count: count + 1) + bytes
     }
   }
 

@@ -71,6 +71,6 @@ final class SuccessorLog: @unchecked Sendable {
 extension LogFile {
   /// Appends records to a file that is not the log yet. See ``LogFormat``.
   func append(image records: [LogRecord]) throws(SystemError) {
-    for record in records { try appendPaced(LogFormat.record(record.encoded(), at: byteCount, synced: 0)) }
+    for record in records { try appendPaced(LogFormat.record(record, at: byteCount, synced: 0)) }
   }
 }

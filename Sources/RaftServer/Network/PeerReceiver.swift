@@ -36,15 +36,15 @@
     func handlerRemoved(context: ChannelHandlerContext) { timeout?.cancel() }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-      let bytes: [UInt8] = Array(unwrapInboundIn(data).readableBytesView)
+      let frame: ByteBuffer = unwrapInboundIn(data)
       do {
         switch state {
-        case .awaitingHandshake: try answerHandshake(bytes, on: context.channel)
+        case .awaitingHandshake: try answerHandshake(Array(frame.readableBytesView), on: context.channel)
         case .awaitingConfirmation(let handshake, let credentials):
-          if !bytes.isEmpty { throw PeerRejection("expected an empty frame to complete the handshake") }
+          if frame.readableBytes > 0 { throw PeerRejection("expected an empty frame to complete the handshake") }
           try shared.verifier?.accept(credentials, of: peer)
           open(handshake)
-        case .open: messages.append(try message(decoding: bytes))
+        case .open: messages.append(try message(decoding: frame))
         case .closed: break
         }
       } catch { close(context, because: error) }
@@ -78,8 +78,8 @@
       onOpen(handshake)
     }
 
-    private func message(decoding bytes: [UInt8]) throws -> Message {
-      let message: Message = try Message(decoding: bytes)
+    private func message(decoding frame: ByteBuffer) throws -> Message {
+      let message: Message = try frame.withUnsafeReadableBytes { try Message(decodingBuffer: $0) }
       // A forwarded request keeps its original sender, and a transfer names the successor as its sender.
       let isForwarded: Bool = message.kind == .propose || message.kind == .readIndex || message.kind == .transferLeader
       let isSenderValid: Bool = message.from == peer || (isForwarded && !message.from.isLocalThread)
