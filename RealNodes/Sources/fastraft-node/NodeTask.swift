@@ -31,7 +31,7 @@ struct NodeTask {
     let keys: KeysAPI = KeysAPI(node: node, quota: options.quotaBytes)
     let api: ClientAPI = ClientAPI(keys: keys, metrics: metrics)
     var http: HTTPListener.Options = HTTPListener.Options()
-    (http.security, http.allowedHosts) = (network.security, options.allowHost)
+    (http.security, http.allowedHosts, http.respondsOnEventLoop) = (network.security, options.allowHost, true)
     let clients: String = options.clients ?? Self.loopbackAddress(portOf: address, plus: 100)
     var services: [any Service] = [node, HTTPListener(address: clients, options: http) { await api.respond(to: $0) }]
 

@@ -17,7 +17,7 @@
     }
 
     private let options: HTTPListener.Options
-    private let origins: OriginPolicy
+    private var origins: OriginPolicy
     private let connections: HTTPConnections
     private let respond: @Sendable (HTTPListener.Request) async -> HTTPListener.Response
     private var context: ChannelHandlerContext?
@@ -26,7 +26,8 @@
     private var isInputClosed: Bool = false
     private var isAuthorized: Bool?
     private var lastWrite: EventLoopFuture<Void>?
-    private var timeout: Scheduled<Void>?
+    private var timer: IdleTimer?
+    private var executor: EventLoopTaskExecutor?
 
     init(
       options: HTTPListener.Options, origins: OriginPolicy, connections: HTTPConnections,
@@ -37,13 +38,16 @@
 
     func handlerAdded(context: ChannelHandlerContext) {
       self.context = context
-      close(after: options.handshakeTimeout)
+      timer = IdleTimer(closing: context.channel)
+      if options.respondsOnEventLoop { executor = EventLoopTaskExecutor(context.eventLoop) }
+      timer?.close(after: options.handshakeTimeout)
     }
 
     func handlerRemoved(context: ChannelHandlerContext) {
       if case .responding(let task) = state { task.cancel() }
       (self.context, state) = (nil, .closing)
-      timeout?.cancel()
+      timer?.cancel()
+      timer = nil
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
@@ -53,7 +57,7 @@
         if body.count + bytes.readableBytes > options.bodyByteCountMax { return reject(head, with: tooLarge) }
         bytes.withUnsafeReadableBytes { body.append(contentsOf: $0) }
         connections.mark(context.channel, isBusy: false)
-        close(after: options.idleTimeout)
+        timer?.close(after: options.idleTimeout)
       case (.end, .reading(let head)): handle(head, context)
       case (.end, .draining): closeAfterWrites()
       default: break
@@ -90,25 +94,27 @@
       } else if let objection: String = origins.objection(to: head.headers) {
         return reject(head, with: .init(status: 403, text: objection))
       }
-      if let length: UInt64 = head.headers.first(name: "content-length").flatMap({ UInt64($0) }), length > options.bodyByteCountMax {
-        return reject(head, with: tooLarge)
+      if let length: UInt64 = head.headers.first(name: "content-length").flatMap({ UInt64($0) }) {
+        if length > options.bodyByteCountMax { return reject(head, with: tooLarge) }
+        // Bounded, because a client may announce a body that it never sends.
+        body.reserveCapacity(Int(min(length, 128 << 10)))
       }
       if let expectation: String = head.headers.first(name: "expect"), head.version == .http1_1 {
         if expectation.lowercased() != "100-continue" { return reject(head, with: .init(status: 417, text: "expected 100-continue")) }
         context.writeAndFlush(wrapOutboundOut(.head(HTTPResponseHead(version: .http1_1, status: .continue))), promise: nil)
       }
       state = .reading(head)
-      close(after: options.idleTimeout)
+      timer?.close(after: options.idleTimeout)
     }
 
     private func reject(_ head: HTTPRequestHead, with response: HTTPListener.Response) {
       (state, body) = (.draining, [])
-      close(after: options.handshakeTimeout)
+      timer?.close(after: options.handshakeTimeout)
       send(response, isHead: head.method == .HEAD, connection: "close")
     }
 
     private func handle(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
-      timeout?.cancel()
+      timer?.pause()
       connections.mark(context.channel, isBusy: true)
       let request: HTTPListener.Request = HTTPListener.Request(
         method: head.method.rawValue, path: Self.path(in: head.uri), body: body, authorization: head.headers.first(name: "authorization"),
@@ -117,8 +123,9 @@
       let bound: NIOLoopBound<HTTPHandler> = NIOLoopBound(self, eventLoop: context.eventLoop)
       let eventLoop: any EventLoop = context.eventLoop
       state = .responding(
-        Task { [respond] in
+        Task(executorPreference: executor) { [respond] in
           let response: HTTPListener.Response = await respond(request)
+          if eventLoop.inEventLoop { return bound.value.finish(head, with: response) }
           eventLoop.execute { bound.value.finish(head, with: response) }
         })
     }
@@ -151,7 +158,7 @@
 
     private func sendChunk(_ buffer: ByteBuffer, on eventLoop: any EventLoop) -> EventLoopFuture<Void> {
       guard let context else { return eventLoop.makeFailedFuture(ChannelError.ioOnClosedChannel) }
-      close(after: options.idleTimeout)
+      timer?.close(after: options.idleTimeout)
       return context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(buffer))))
     }
 
@@ -166,7 +173,7 @@
         if !keepsAlive {
           handler.context?.close(promise: nil)
         } else if case .idle = handler.state {
-          handler.close(after: handler.options.idleTimeout)
+          handler.timer?.close(after: handler.options.idleTimeout)
         }
       }
     }
@@ -203,12 +210,6 @@
       guard let channel: any Channel = context?.channel else { return }
       state = .closing
       (lastWrite ?? channel.eventLoop.makeSucceededVoidFuture()).whenComplete { _ in channel.close(promise: nil) }
-    }
-
-    private func close(after duration: Duration) {
-      guard let channel: any Channel = context?.channel else { return }
-      timeout?.cancel()
-      timeout = channel.eventLoop.scheduleTask(in: TimeAmount(duration)) { channel.close(promise: nil) }
     }
   }
 #endif

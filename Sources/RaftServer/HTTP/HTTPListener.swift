@@ -86,6 +86,8 @@
       public var handshakeTimeout: Duration = .seconds(10)
       /// How long a connection may be silent, between requests or within a body.
       public var idleTimeout: Duration = .seconds(60)
+      /// Whether requests are handled on their connection's event loop, which saves thread switches. The handler must then never block.
+      public var respondsOnEventLoop: Bool = false
 
       /// The default settings.
       public init() {}

@@ -5,15 +5,22 @@
   /// Keeps web pages away from a loopback port. `Host` reveals DNS rebinding, and `Origin` reveals a cross-site request.
   struct OriginPolicy: Sendable {
     private let allowedHosts: Set<String>
+    /// A connection repeats its `Host` in every request, and parsing it is slow.
+    private var lastAllowedHosts: [String] = []
 
     init(allowedHosts: [String]) { self.allowedHosts = Set((allowedHosts + ["localhost"]).map { $0.lowercased() }) }
 
     /// Why a request is forbidden, or nil. Browsers always send `Host`, so a request without one is allowed.
-    func objection(to headers: HTTPHeaders) -> String? {
-      let hosts: [String] = headers["host"].map { $0.lowercased() }
-      if !hosts.allSatisfy(isAllowed) { return "without TLS, the Host header must name this machine" }
-      let ownOrigins: [String] = hosts.flatMap { ["http://\($0)", "https://\($0)"] }
-      if !headers["origin"].allSatisfy({ ownOrigins.contains($0.lowercased()) }) { return "cross-origin requests are not allowed" }
+    mutating func objection(to headers: HTTPHeaders) -> String? {
+      let hosts: [String] = headers["host"]
+      guard hosts == lastAllowedHosts || hosts.allSatisfy({ isAllowed($0.lowercased()) }) else {
+        return "without TLS, the Host header must name this machine"
+      }
+      lastAllowedHosts = hosts
+      for origin in headers["origin"] {
+        let ownOrigins: [String] = hosts.map { $0.lowercased() }.flatMap { ["http://\($0)", "https://\($0)"] }
+        if !ownOrigins.contains(origin.lowercased()) { return "cross-origin requests are not allowed" }
+      }
       return nil
     }
 

@@ -52,18 +52,21 @@ struct KeysAPI {
   }
 
   func write(_ command: KeyValueCommand) async throws -> Response {
-    let (version, exceedsQuota): (UInt16, Bool) = await node.readLocally { [quota] in ($0.version, $0.exceeds(quota, with: command)) }
-    if version == 0 { try await requireSupport(for: command) }
-    // The cluster may have upgraded in the meantime.
-    if version > 0 ? exceedsQuota : await node.readLocally({ [quota] in $0.exceeds(quota, with: command) }) {
-      throw HTTPError(507, "the store has reached its quota of \(quota) bytes; delete keys or raise --quota-bytes")
-    }
-    switch try await node.propose(command.bytes) {
+    switch try await submit(command, encoded: command.bytes, to: node) {
     case .applied(let revision): return Response(text: "ok").with("etag", command.value == nil ? nil : revision.map { "\"\($0)\"" })
     case .conditionFailed: throw HTTPError(412, "the condition does not hold")
     case .idempotencyKeyReused: throw HTTPError(422, "this Idempotency-Key was used for a different request")
     case .undecodable: throw HTTPError(500, "the state machine could not decode the command")
     }
+  }
+
+  /// Runs on the node's thread, so that the checks and the proposal need only one switch to it.
+  private func submit(_ command: KeyValueCommand, encoded: [UInt8], to node: isolated StoreNode) async throws -> WriteResult {
+    if node.readLocally({ $0.version == 0 }) { try await requireSupport(for: command) }
+    if node.readLocally({ [quota] in $0.exceeds(quota, with: command) }) {
+      throw HTTPError(507, "the store has reached its quota of \(quota) bytes; delete keys or raise --quota-bytes")
+    }
+    return try await node.propose(encoded)
   }
 
   /// Refuses a command that version 0 would misread. A cluster that has just started gets a second to upgrade.
