@@ -1,5 +1,6 @@
 import Presentation
 import Raft
+import RaftRecording
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -93,5 +94,15 @@ import Testing
     driver.type("Y")
     #expect(driver.shows("S1  is recorded from here on"))
     #expect(!driver.shows("advances its clock"))
+  }
+
+  @Test("The votes pane shows each follower's track and the reason, but not in the past") func trackChoices() {
+    var state = LiveState(lagMilliseconds: 0, missingInputCount: 0)
+    let queueing = TrackReport(isFast: false, reason: "a queue")
+    state.trackReports = [2: queueing, 3: TrackReport(isFast: true, reason: "forced"), 4: queueing]
+    _ = driver.application.follow([], state)
+    #expect(driver.shows("S2 S4 use the classic track: a queue.") && driver.shows("S3 uses the fast track: forced."))
+    driver.type("h")
+    #expect(!driver.shows("uses the fast track"))
   }
 }

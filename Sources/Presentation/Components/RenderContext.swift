@@ -26,6 +26,8 @@ struct RenderContext: Sendable {
     var travel: MessagePosition?
     /// The latest events of a live cluster, while the view is following it.
     var liveLines: [EventLine]?
+    /// Which track the followers of that cluster have chosen, and why.
+    var trackChoices: [String] = []
     /// The run's title, if it was opened by name.
     var title: String?
     /// The repeat count that was typed before the key.

@@ -45,6 +45,7 @@ extension ClusterScreen {
     context.prefersNames = preferences.messageNames != nil
     context.title = scenarioTitle
     context.liveLines = run.isAtLiveHead ? live?.lines : nil
+    if run.isAtLiveHead, let live { context.trackChoices = live.trackChoices(in: run, startingWith: focus.node) }
     context.isPlayingByItself = playback.autoplay.isOn
     context.isReadingOn = lesson.playhead != nil
     context.isQuestionOpen = lesson.playhead == nil && lesson.pane?.isAsking(run) == true

@@ -1,5 +1,8 @@
+import Raft
 import RaftExplanation
+import RaftRecording
 import RaftSession
+import RaftSimulation
 
 /// The state of a live cluster, other than its events.
 public struct LiveState: Sendable {
@@ -9,6 +12,8 @@ public struct LiveState: Sendable {
   public var missingInputCount: UInt64
   /// Whether the nodes accept fault commands from this screen.
   public var acceptsFaults: Bool
+  /// What each connected server last reported about its track.
+  package var trackReports: [NodeID: TrackReport] = [:]
   /// The faults injected from this screen that are still active.
   var faults = ActiveFaults()
   /// Whether the user has paused the view.
@@ -49,6 +54,18 @@ public struct LiveState: Sendable {
     history.extend(from: first, in: run)
     history.trim(toMessageCount: 2 * Self.lineCountMax)
     lastEvent = run.eventCount
+  }
+
+  /// One sentence for each group of followers that report the same choice.
+  func trackChoices(in run: Run, startingWith selected: NodeID) -> [String] {
+    let followers: [NodeID] = trackReports.keys.filter { run.cluster.running($0)?.replica.role != .leader }.sorted()
+    var seen: Set<TrackReport> = []
+    return (followers.filter { $0 == selected } + followers).compactMap { node in
+      guard let report: TrackReport = trackReports[node], seen.insert(report).inserted else { return nil }
+      let names: [String] = followers.filter { trackReports[$0] == report }.map(nodeName)
+      let verb: String = names.count == 1 ? "uses" : "use"
+      return "\(names.joined(separator: " ")) \(verb) the \(report.isFast ? "fast" : "classic") track: \(report.reason)."
+    }
   }
 
   /// The smallest lag that the status line reports.

@@ -138,7 +138,7 @@ extension RecordingMerge {
   /// The latest report of each node that is connected and has sent one.
   package var trackReports: [NodeID: TrackReport] {
     var reports: [NodeID: TrackReport] = [:]
-    for position in tracks.indices { reports[tracks[position].id] = tracks[position].trackReport }
+    for position in timelines.indices { reports[timelines[position].id] = timelines[position].trackReport }
     return reports
   }
 

@@ -1,5 +1,6 @@
 import Platform
 import Presentation
+import RaftRecording
 import RaftSession
 import RaftSimulation
 
@@ -100,6 +101,9 @@ struct LiveFeed {
   }
 
   var state: LiveState {
-    LiveState(lagMilliseconds: Int(session.lag(at: now) / 1000), missingInputCount: session.missingInputCount, acceptsFaults: acceptsFaults)
+    var state: LiveState = LiveState(
+      lagMilliseconds: Int(session.lag(at: now) / 1000), missingInputCount: session.missingInputCount, acceptsFaults: acceptsFaults)
+    state.trackReports = session.trackReports
+    return state
   }
 }

@@ -25,7 +25,11 @@ struct VotesPane: Component, Hashable {
       closing = context.glyphs.show(StyledText("The leader has closed the fast track: \(reason).", .dim)).wrapped(toColumns: size.width)
     }
     if closing.count > size.height / 4 { closing = [] }
-    return VotesDrawing(view: context.cluster, glyphs: context.glyphs).lines(width: size.width, height: size.height - closing.count)
-      + closing
+    var notes: [StyledText] = closing
+    for choice in context.trackChoices {
+      let lines: [StyledText] = context.glyphs.show(StyledText(choice, .dim)).wrapped(toColumns: size.width, hangingIndent: 2)
+      if notes.count + lines.count <= size.height / 2 { notes += lines }
+    }
+    return VotesDrawing(view: context.cluster, glyphs: context.glyphs).lines(width: size.width, height: size.height - notes.count) + notes
   }
 }
