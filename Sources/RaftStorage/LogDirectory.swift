@@ -104,7 +104,7 @@ final class LogDirectory: @unchecked Sendable {
     let directory: Int32 = open(path, O_RDONLY | O_CLOEXEC)
     if directory < 0 { throw SystemError("open", path) }
     defer { close(directory) }
-    let next: LogFile = try makeFile()
+    let (former, next): (LogFile, LogFile) = (file, try makeFile())
     var failure: SystemError?
     if rename(next.path, filePath) != 0 {
       failure = SystemError("rename", next.path)
@@ -117,6 +117,7 @@ final class LogDirectory: @unchecked Sendable {
     // After a failure, a crash could leave either file in place.
     file.breakage = failure
     if let failure { throw failure }
+    former.discard()
   }
 
   /// Writes and syncs `log.new`, and removes it again on failure.

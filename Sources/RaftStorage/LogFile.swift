@@ -14,7 +14,8 @@ final class LogFile {
   private static let unsyncedByteCountMax: Int = 4 << 20
   /// The next append continues in the last page.
   private static let cachedTailByteCount: Int = 64 << 10
-  private static let closingQueue: DispatchQueue = DispatchQueue(label: "raft.storage.close")
+  private static let discardStepByteCount: Int = 8 << 20
+  private static let discardQueue: DispatchQueue = DispatchQueue(label: "raft.storage.discard")
 
   var path: String
   private let descriptor: Int32
@@ -38,13 +39,23 @@ final class LogFile {
     cachedFrom = byteCount
   }
 
-  deinit {
+  deinit { close(descriptor) }
+
+  /// Frees the blocks of a file that has lost its name, gradually and in the background. Freeing a gigabyte at once can stall every sync on
+  /// the file system for a second.
+  ///
+  /// A crash may leave the file truncated, so nothing durable may still refer to it.
+  func discard() {
     var status: stat = stat()
-    // Closing a removed file frees its blocks and cached pages, which takes long for a large one.
-    if byteCount > Self.unsyncedByteCountMax && fstat(descriptor, &status) == 0 && status.st_nlink == 0 {
-      Self.closingQueue.async { [descriptor] in close(descriptor) }
-    } else {
-      close(descriptor)
+    guard byteCount > Self.discardStepByteCount, fstat(descriptor, &status) == 0, status.st_nlink == 0 else { return }
+    let copy: Int32 = fcntl(descriptor, F_DUPFD_CLOEXEC, 0)
+    if copy >= 0 { Self.shrink(copy, from: byteCount) }
+  }
+
+  private static func shrink(_ descriptor: Int32, from byteCount: Int) {
+    discardQueue.asyncAfter(deadline: .now() + .milliseconds(20)) {
+      let rest: Int = byteCount - discardStepByteCount
+      if rest > 0 && ftruncate(descriptor, off_t(rest)) == 0 { shrink(descriptor, from: rest) } else { close(descriptor) }
     }
   }
 

@@ -58,7 +58,10 @@ package struct SnapshotFile: Hashable, Sendable {
   /// Removes the complete snapshots before `index`.
   package static func removeAll(before index: LogIndex, in directory: String) {
     for name in LogDirectory.names(in: directory) where name.hasSuffix(suffix) {
-      if let found: LogIndex = LogIndex(name.prefix { $0 != "-" }), found < index { LogFile.remove("\(directory)/\(name)") }
+      guard let found: LogIndex = LogIndex(name.prefix { $0 != "-" }), found < index else { continue }
+      let file: LogFile? = try? LogFile("\(directory)/\(name)", isNew: false, calls: .system)
+      LogFile.remove("\(directory)/\(name)")
+      file?.discard()
     }
   }
 

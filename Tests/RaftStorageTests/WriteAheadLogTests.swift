@@ -146,6 +146,25 @@ import Testing
     withExtendedLifetime(writers) {}
   }
 
+  @Test("frees a replaced log gradually, unless it has another name") func discarding() async throws {
+    var handles: [FileHandle] = []
+    var logs: [LogUnderTest] = []
+    for isLinked in [true, false] {
+      var log = try logWithEntries(9)
+      let path = "\(log.directory.path)/log"
+      let entry = Entry(term: 1, index: 10, data: [UInt8](repeating: 7, count: 20 << 20))
+      try log.write(StorageWrite(entries: [entry]), mustSync: true)
+      handles.append(try FileHandle(forReadingFrom: URL(filePath: path)))
+      if isLinked { try FileManager.default.linkItem(atPath: path, toPath: path + ".kept") }
+      try log.write(StorageWrite(snapshot: Snapshot(data: [2], index: 20, term: 2)), mustSync: true)
+      logs.append(log)
+    }
+    for _ in 0..<6000 where try handles[1].seekToEnd() > 8 << 20 { try await Task.sleep(for: .milliseconds(10)) }
+    #expect(try handles[1].seekToEnd() <= 8 << 20)
+    #expect(try handles[0].seekToEnd() > 20 << 20)
+    #expect(try logs[1].reopened().snapshot().index == 20)
+  }
+
   @Test("creates missing parents and syncs them") func parents() throws {
     let (directory, disk) = (try TemporaryDirectory(), FaultyDisk())
     _ = try WriteAheadLog(directory: "\(directory.path)/data/cluster/1/", node: 1, calls: disk.calls)
