@@ -17,7 +17,7 @@ import Testing
     var chooser = TrackChooser()
     #expect(propose(6, fast: 30, classic: 40, &chooser) == 3)
     #expect((305..<320).contains(propose(320, fast: 30, classic: 40, &chooser)))
-    #expect(chooser.choice.reason == "the median latency is 30.0 ms on the fast track and 40.0 ms on the classic track")
+    #expect(chooser.choice.reason == "fast takes 30.0 ms, classic 40.0 ms")
     #expect(propose(320, fast: 39, classic: 40, &chooser) > 300)
     #expect(propose(320, fast: 50, classic: 40, &chooser) < 20)
     #expect(propose(320, fast: 39, classic: 40, &chooser) < 20)
@@ -38,7 +38,7 @@ import Testing
     let follower = try await servers.startCluster().follower
     let node = try #require(await servers.nodes[follower])
     for _ in 1...30 { _ = try await node.propose([1]) }
-    #expect(await node.track.reason.hasPrefix(isForced ? "the fast track is forced" : "the median latency is"))
+    #expect(await node.track.reason.hasPrefix(isForced ? "the fast track is forced" : "fast takes"))
     try await servers.end()
   }
 

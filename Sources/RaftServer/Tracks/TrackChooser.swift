@@ -60,7 +60,7 @@
       let reason: String =
         switch basis {
         case .warmingUp: "measuring both tracks"
-        case .measured: "the median latency is \(Self.text(fast)) on the fast track and \(Self.text(classic)) on the classic track"
+        case .measured: "fast takes \(Self.text(fast)), classic \(Self.text(classic))"
         case .queue: "proposals are queueing"
         case .largeValue: "the last proposal was larger than \(Self.valueByteCountMax >> 10) KiB"
         }
