@@ -69,6 +69,30 @@ import Testing
     #expect(session.trackReports.isEmpty)
   }
 
+  @Test("A response that arrives before its sender records the end of its write is delivered, not lost") func earlyResponse() throws {
+    var settings = ClusterSettings(nodeCount: 2)
+    settings.isRecorded = true
+    var run = Run(settings: settings)
+    var nodes = try [1, 2].map { (id: NodeID) in
+      var config = Config(id: id)
+      (config.enableFastPath, config.asyncStorageWrites) = (true, id == 2)
+      let snapshot = Snapshot(confState: ConfState(voters: [1, 2]), index: 1, term: 1)
+      return try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))
+    }
+    func follow(_ id: NodeID, _ event: RecordedStep.Event) { run.follow(RecordedStep(node: id, time: 1, event: event)) }
+    for node in nodes { follow(node.replica.id, .begins(RecordedNode(node), .first)) }
+    try nodes[0].campaign()
+    let request = try #require(nodes[0].ready().messages.first)
+    try nodes[1].step(request)
+    let responses = try #require(nodes[1].ready().messages.first { $0.kind == .storageAppend }).responses
+    try #require(responses.map(\.kind) == [.voteResponse, .storageAppendResponse])
+    follow(1, .takes([.campaign, .ready, .advance]))
+    follow(2, .takes([.step(request), .ready]))
+    follow(1, .takes([.step(responses[0])]))
+    follow(2, .takes([.step(responses[1])]))
+    #expect(run.cluster.network.messages.isEmpty && run.cluster.violations.isEmpty)
+  }
+
   @Test("An observer that arrives just before a Ready sees its write") func duringReady() throws {
     var node = try leader()
     let cluster = try observe(&node)

@@ -15,7 +15,7 @@ extension Cluster {
 
   /// Not inlined, because the recorded state would then be copied for every message, even in clusters without recordings.
   @inline(never)
-  private func isFollowingRecording(_ position: Int) -> Bool { nodes[position].recorded?.isFollowing == true }
+  func isFollowingRecording(_ position: Int) -> Bool { nodes[position].recorded?.isFollowing == true }
 
   /// Recorded nodes can differ in this, because a cluster is upgraded one node at a time.
   mutating func writesAsynchronously(_ position: Int) -> Bool {

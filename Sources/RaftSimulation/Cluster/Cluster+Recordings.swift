@@ -116,10 +116,12 @@ extension Cluster {
 
   /// Removes a delivered message from the network if its send was recorded.
   private mutating func arrive(_ message: Message, at id: NodeID) {
-    guard let item = network.messages.first(where: { $0.message.from == message.from && $0.message.to == id && $0.message == message })
-    else {
-      return draft.add(.recorded(id, .arrived(message)))
+    let isSame: (InFlightMessage) -> Bool = { $0.message.from == message.from && $0.message.to == id && $0.message == message }
+    if !network.messages.contains(where: isSame), let sender: Int = position(of: message.from), isFollowingRecording(sender) {
+      // A response can arrive before its sender has recorded the end of the write that released it.
+      finishWrites(answeredBy: message, at: sender)
     }
+    guard let item: InFlightMessage = network.messages.first(where: isSame) else { return draft.add(.recorded(id, .arrived(message))) }
     _ = network.take(item.number)
     draft.add(.delivered(item))
     cause = Cause(request: item.request, delay: item.delay)
