@@ -72,7 +72,7 @@ public struct TraceExport {
   private mutating func addInput(_ fact: Fact) {
     switch fact {
     case .delivered(let item):
-      // A reader assumes that a node which never reports a snapshot may have installed one, even if it ignores this one.
+      // Report the snapshot even if the node ignores it. Otherwise a reader assumes that the node may have installed it.
       if item.message.kind == .snapshot && nodes[item.message.to]?.firstIndex == 1 {
         write(item.message.to, "snapshot", [("index", "0"), ("term", "0")])
       }

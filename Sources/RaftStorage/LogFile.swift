@@ -116,7 +116,7 @@ final class LogFile {
   /// What was written is rarely read back. Caching it would evict other data, and make every write allocate fresh pages.
   private func dropCachedPages() {
     #if canImport(Darwin)
-      // It has no such advice for a range.
+      // This platform has no equivalent call for a byte range.
     #else
       posix_fadvise(descriptor, 0, off_t(byteCount - Self.cachedTailByteCount), POSIX_FADV_DONTNEED)
     #endif

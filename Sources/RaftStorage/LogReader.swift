@@ -1,7 +1,7 @@
 import Raft
 import RaftCoding
 
-/// Reads the records of a log file, and tells a torn tail from corruption.
+/// Reads the records of a log file, and distinguishes a torn tail from corruption.
 struct LogReader {
   private let bytes: [UInt8]
   private let file: String

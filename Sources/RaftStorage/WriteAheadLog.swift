@@ -11,7 +11,8 @@ import RaftCoding
 /// let node = try RawNode(config: Config(id: 1), storage: log)
 /// ```
 ///
-/// A broken last record cannot be told from a write that a crash interrupted, so it is truncated; log ``truncatedByteCount`` when it is not
+/// A broken last record cannot be distinguished from a write that a crash interrupted, so it is truncated; log ``truncatedByteCount`` when
+/// it is not
 /// 0. Any other damage throws ``LogFileError/damaged(file:offset:reason:)`` and leaves the file untouched.
 ///
 /// A failed write changes nothing and may be retried. After a failed sync the log rejects all writes: reopen it and restart the node. Copies

@@ -6,10 +6,10 @@ import RaftSimulation
 
 /// Follows an answer to "why not" and checks the resulting state, without using the search that produced the answer.
 struct AnswerWitness {
-  /// How many sets, waits and denials were tried.
+  /// The number of delivery sets, waits and "impossible" answers that were checked.
   private(set) var counts: [String: Int] = [:]
 
-  /// What is false in an answer, if anything is.
+  /// Describes an error in an answer, or returns nil if there is none.
   mutating func objection(to answer: WhyNot, in run: Run) -> String? {
     if let claim = answer.claims.first(where: { !$0.holds(in: run.cluster) }) {
       return "this is false: \(Wording(explainer: Explainer(run.cluster)).clause(claim))"
@@ -38,7 +38,7 @@ struct AnswerWitness {
     }
     guard let ticks = answer.ticks else {
       counts["none", default: 0] += 1
-      // A remedy that needs only commands is such a way.
+      // A remedy that needs only commands counts as a way.
       return answer.remedy?.faults.isEmpty == true ? nil : Self.election(of: answer.subject, run)
     }
     counts["waits", default: 0] += 1
@@ -72,12 +72,12 @@ struct AnswerWitness {
     let leading = leader(of: before)?.raft?.replica.log
     for own in before.nodes.compactMap({ $0.raft?.replica.log }) where own.lastIndex > own.committed {
       for index in own.committed + 1...own.lastIndex {
-        // Everything from a conflict with the leader's log onward was doomed already.
+        // Entries from the first conflict with the leader's log onward would have been overwritten anyway.
         if !before.settings.fastPath, let theirs = leading?.entry(at: index), theirs.term != own.termOrZero(at: index) { break }
         guard let entry = own.entry(at: index), !entry.data.isEmpty, let rival = log.entry(at: index), rival.data != entry.data else {
           continue
         }
-        // An entry that was already doomed does not count.
+        // Ignore an entry that would have been overwritten anyway.
         let standing = [leading?.entry(at: index), before.commits[index]?.entry].compactMap { $0 }
         if standing.allSatisfy({ $0.data == entry.data }) { return EntryValue(entry).phrase }
       }

@@ -121,7 +121,7 @@ extension EventContextTests {
       cluster: "nodes=3 classic message=0", lines: "campaign 1; deliver 1>3; crash 3; wipe 3; restart 3; deliver 3>1",
       line: "becomes the leader of term 1",
       said: ["This would be guaranteed if disks never lost"]),
-    // What a leader's full tail consists of.
+    // The entries that fill a leader's uncommitted size limit.
     Case(
       cluster: "nodes=3 classic message=0 uncommitted=10 slow-disks",
       lines: "campaign 1; settle; apply 1 off; propose 1 abcdef; settle; propose 1 gh", line: "drops the proposal",

@@ -35,7 +35,7 @@ struct RandomRun {
     run.apply(event == 1 ? .campaign(1) : isCalm ? run.nextStepInput() : disturbance(event, seed) ?? inputs.next(run.cluster))
   }
 
-  /// What the kind is about, and the faults that ``RandomInputs`` does not inject.
+  /// The faults that are specific to this kind of cluster, and those that ``RandomInputs`` does not inject.
   private func disturbance(_ event: Int, _ seed: UInt64) -> Input? {
     let turn = event / 7 + Int(seed)
     let (node, other) = (NodeID(1 + turn % 3), NodeID(1 + (turn + 1 + event % 2) % 3))

@@ -14,7 +14,7 @@ struct StateWitness {
     var term: Term
   }
 
-  /// What a guard is evaluated on.
+  /// The state on which a guard is evaluated.
   private struct Scene {
     let node: NodeID
     let before: Replica
@@ -23,10 +23,10 @@ struct StateWitness {
     let record: EventRecord
 
     var voterCount: Int { before.tracker.config.voters.incoming.voters.count }
-    /// The node's term when the message has been looked at.
+    /// The node's term after it has checked the message's term.
     var term: Term { max(before.term, message.map { $0.from == noNode ? 0 : $0.term } ?? 0) }
 
-    /// Who the leader knew to hold a value at an index, with the vote that arrived.
+    /// The nodes that the leader knew to hold a value at an index, including the sender of the new vote.
     func voters(for content: ContentID, at index: LogIndex) -> Set<NodeID> {
       var voters = Set(before.fastTallies.first { $0.index == index }?.candidates.first { $0.content == content }?.voters ?? [])
       if let message, message.kind == .fastVote, message.entries.contains(where: { $0.index == index && $0.content == content }) {
@@ -36,7 +36,7 @@ struct StateWitness {
       return voters
     }
 
-    /// Who the leader knew to have voted at an index.
+    /// The nodes that the leader knew to have voted at an index.
     func heard(at index: LogIndex) -> Set<NodeID> {
       Set(before.fastTallies.first { $0.index == index }?.candidates.flatMap(\.voters) ?? [])
     }
@@ -111,7 +111,7 @@ extension StateWitness {
     }
   }
 
-  /// What a voter's grant said that it holds at an index; the candidate's own slots are read off the state before.
+  /// The entry that a voter's grant reported at an index. The candidate's own slots come from the previous state.
   private func report(of voter: NodeID, at index: LogIndex, _ scene: Scene) -> Entry? {
     if voter == scene.node { return scene.before.slots.entry(at: index) }
     return reported[Campaign(candidate: scene.node, term: scene.before.term)]?[voter]?.first { $0.index == index }

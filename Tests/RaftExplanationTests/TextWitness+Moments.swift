@@ -4,7 +4,7 @@ import RaftSimulation
 
 /// Checks what a text says about the state at its event: leaders, votes, writes and applied entries.
 extension TextWitness {
-  /// What is false in a line with its reason, if anything is.
+  /// Describes an error in a line or its explanation, or returns nil if there is none.
   mutating func objection(to why: Why, before: Cluster, after: Cluster) -> String? {
     guard let node = why.node, after.node(node)?.isAlive == true else { return nil }
     return decision(why, before, after) ?? idleVotes(why, node, after) ?? leaders(why, before) ?? learned(why, node, before, after)

@@ -7,14 +7,14 @@ struct TextWitness {
   /// How many sentences of each kind were checked.
   private(set) var counts: [String: Int] = [:]
 
-  /// What is false in a line, if anything is.
+  /// Describes an error in a line, or returns nil if there is none.
   mutating func objection(to line: EventLine, before: Cluster, after: Cluster) -> String? {
     guard let node = line.node else { return split(line.text, after) }
     return commit(line.text, node, before, after) ?? ballots(line.text, node, before, after) ?? quorumLost(line.text)
       ?? deposed(line.text, node, before, after) ?? silence(line.text, node, before, after)
   }
 
-  /// What is false in the explanation of a delivery or a tick, if anything is.
+  /// Describes an error in the explanation of a delivery or a tick, or returns nil if there is none.
   mutating func objection(toReason reason: String, of message: Message?, after: Cluster) -> String? {
     if reason.hasSuffix("No message is sent."), let problem = silence(after) { return problem }
     guard reason.contains("resets its election timer"), let message, let now = after.node(message.to)?.raft?.replica else { return nil }
@@ -70,7 +70,7 @@ struct TextWitness {
     let counts = text.matches(of: Patterns.once(/(\d+) for, (\d+) against, (\d+) needed/)).map { match in
       (granted: Int(match.1) ?? 0, refused: Int(match.2) ?? 0, needed: Int(match.3) ?? 0)
     }
-    // A crash in the same event takes the configuration from memory.
+    // A crash in the same event discards the in-memory configuration.
     let halves = Self.halves(of: candidate, in: after.node(candidate)?.isAlive == true ? after : before)
     guard counts.count == halves.count else { return counts.isEmpty ? nil : "there are \(halves.count) halves" }
     let term = max(Self.state(candidate, in: before).term, 1)

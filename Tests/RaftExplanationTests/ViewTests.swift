@@ -82,7 +82,7 @@ import Testing
       run.stepForward()
       let view = run.view()
       guard let leader = view.leader, let status = run.cluster.node(leader)?.raft?.fastStatus else { continue }
-      // Indexes that the leader has counted no vote at are there only for the votes on their way.
+      // An index with no counted votes is listed only if it has votes in flight.
       let counted = view.tallies.filter { $0.voteCount > 0 }
       #expect(view.tallies.allSatisfy { $0.voteCount > 0 || $0.candidates.contains { !$0.incoming.isEmpty } })
       #expect(counted.map(\.index) == status.tallies.filter { $0.voteCount > 0 }.map(\.index))
@@ -141,7 +141,7 @@ import Testing
       run.suggestions(for: "crash ").map(\.text) == ["crash 1", "crash 2", "crash 3", "crash 4", "crash 5", "crash leader", "crash all"])
     #expect(run.suggestions(for: "crash le").map(\.text) == ["crash leader"])
     #expect(run.suggestions(for: "propose 2 ").map(\.text) == ["propose 2 x"])
-    // Each message, all, and the kinds that are there.
+    // The completions are each message's number, `all`, and the kinds in flight.
     let deliveries = run.suggestions(for: "deliver ").map(\.text)
     #expect(deliveries.count == run.cluster.network.messages.count + 1 + Set(run.cluster.network.messages.map(\.message.kind)).count)
     #expect(deliveries.contains("deliver all") && deliveries.contains("deliver \(run.cluster.network.messages[0].message.kind)"))

@@ -14,7 +14,7 @@ extension WhyNotEndTests {
       lines: "campaign 1; settle; crash 1; campaign 2; drop all", subject: .elect(3), said: ["After `campaign 3` twice", "S3 is elected"]),
     Case(
       lines: "campaign 2; campaign 3; settle; crash 1; campaign 2; campaign 3; deliver all", subject: .elect(3), said: ["S3 is elected"]),
-    // A lease ends.
+    // A lease expires.
     Case(
       cluster: "nodes=3 seed=3 classic checkquorum", lines: "campaign 1; settle; crash 1", subject: .elect(3),
       said: ["After `tick 10` and `campaign 3`", "S3 is elected"]),
@@ -73,7 +73,7 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 seed=3 classic prevote checkquorum", lines: "campaign 1; settle; crash 1; campaign 2; deliver S2>S3 MsgPreVote",
       subject: .elect(2), isPossible: false, said: ["S3: ignores vote requests until S1's lease expires"]),
-    // A refusal keeps its reason.
+    // A rejection is reported with its reason.
     Case(
       lines:
         "campaign 1; settle; cut 1 2; propose 1 a; deliver S1>S3 MsgApp 2; campaign 2; deliver S2>S3 MsgVote; deliver S3>S2 MsgVoteResp",
@@ -146,7 +146,7 @@ extension WhyNotEndTests {
   ]
 
   private static let fastTracks = [
-    // A voter has to hear the proposer, and the leader the voter.
+    // The proposal must reach the voter, and its vote must reach the leader.
     Case(cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 1>2", subject: .fastTrack, unsaid: ["would not commit"]),
     Case(
       cluster: "nodes=5 fast", lines: "campaign 1; settle; cut 1>2; cut 1>3; cut 1>4; cut 1>5", subject: .fastTrack,

@@ -13,7 +13,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; cut 2>1 MsgAppResp; cut 3>1 MsgAppResp; propose 1 x; deliver all MsgApp",
       subject: .commit(index: 2, content: nil), isPossible: false, said: ["MsgAppResp 15 S2>S1 (acknowledges index 2) cannot be delivered"]),
-    // A read is about heartbeats.
+    // A read is confirmed by heartbeats.
     Case(
       lines: "campaign 1; settle; cut 1>2 MsgHeartbeat; cut 1>3 MsgHeartbeat; read 1 k", subject: .read(1), isPossible: false,
       said: ["the link S1>S2 blocks MsgHeartbeat (fix: `unblock 1>2 MsgHeartbeat`)"], unsaid: ["no heartbeat"]),
@@ -49,7 +49,7 @@ extension WhyNotEndTests {
     Case(
       cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; propose 1 x; stall 3 on", subject: .commit(index: 2, content: nil),
       said: ["S3: has a stalled disk"]),
-    // A fast vote that was given counts, and new ones need a way to the leader.
+    // A fast vote that was already sent counts, but new ones need a working link to the leader.
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; cut 2>1 MsgFastVote", subject: .fastTrack,
       said: ["would not commit on it: that takes 3 votes, and only S1 and S3 would be counted"]),

@@ -42,7 +42,7 @@ extension WhyNotEndTests {
     Case(
       lines: "campaign 1; settle; isolate 1; read 1 k; campaign 2; settle; crash 2", subject: .read(1), isPossible: false,
       said: ["needs a quorum to confirm that it is still the leader", "S2 and S3 are in a higher term"]),
-    // An old leader that still reaches a quorum leads.
+    // An old leader that can still reach a quorum counts as the leader.
     Case(
       lines: "campaign 1; settle; propose 1 x; isolate 3; campaign 3", subject: .commit(index: 2, content: nil), unsaid: ["lost its quorum"]
     ),

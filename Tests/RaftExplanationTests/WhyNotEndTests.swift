@@ -11,9 +11,9 @@ import Testing
     var cluster = "nodes=3 classic"
     let lines: String
     let subject: WhyNot.Subject
-    /// Whether some set of messages and writes does it.
+    /// Whether some set of deliveries and writes reaches the goal.
     var isPossible = true
-    /// What is said, and what is not.
+    /// Phrases that must, and must not, appear in the answer.
     var said: [String] = []
     var unsaid: [String] = []
     var testDescription: String { "\(cluster); \(lines): \(subject)" }
@@ -62,7 +62,7 @@ import Testing
       said: [
         "After `campaign 2` and `persist 2` twice", "run `persist 3` and deliver the reply", "run `persist 1` twice and deliver the reply",
       ]),
-    // Time elects too.
+    // An election timeout can also elect a leader.
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; campaign 3; deliver 3>2 MsgVote; deliver 3>1 MsgVote",
       subject: .elect(3), isPossible: false, said: ["Waiting is enough"]),
@@ -82,7 +82,7 @@ import Testing
     Case(
       cluster: "nodes=3 classic checkquorum", lines: "campaign 1; settle; tick 1; campaign 3", subject: .elect(3),
       said: ["MsgHeartbeat 14 S1>S3"]),
-    // A node's knowledge of fast commits counts.
+    // The answer takes into account which fast commits a node knows about.
     Case(
       cluster: "nodes=3 fast",
       lines:
@@ -114,7 +114,7 @@ import Testing
 
   @Test("Every answer holds in random runs") func random() {
     var witness = AnswerWitness()
-    // In 196 a voter is about to hear of its leader.
+    // With seed 196, a voter is about to learn who the leader is.
     for seed in [196] + Seeds.range(usual: 4) {
       var settings = RandomInputs.settings(seed: seed)
       (settings.hasSlowDisks, settings.checkQuorum, settings.preVote) = (seed % 3 == 0, seed % 3 == 1, seed % 5 == 1)

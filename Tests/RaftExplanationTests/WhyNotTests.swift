@@ -123,7 +123,7 @@ import Testing
   @Test("In random runs, the ways are sufficient, minimal and complete") func minimalSets() {
     var wayCount = 0
     var kinds: [String: Int] = [:]
-    // In 76 and 430 a leader whose term is over can still commit.
+    // With seeds 76 and 430, a deposed leader can still commit.
     for seed in [76, 430] + Seeds.range(usual: 12) {
       var run = Run(settings: RandomInputs.settings(seed: seed))
       var inputs = RandomInputs(seed: seed)

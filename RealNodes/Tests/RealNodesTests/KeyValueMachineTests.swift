@@ -5,7 +5,7 @@ import Testing
 @testable import fastraft_node
 
 @Suite("The key-value state machine") struct KeyValueMachineTests {
-  /// Every delimiter, and scalars that merge with their neighbours or are special in JSON.
+  /// Awkward string fragments: delimiters, combining Unicode characters and characters that JSON escapes.
   private static let pieces = [
     "=", "-", "%", "%(", ")", ";", "{", "\"", "\\", "/", "?", "\n", "\r", "\0", "\u{1F}", "a", "e", "K", "\u{E9}", "\u{212A}", "\u{301}",
     "\u{338}", "\u{600}", "\u{E33}", "\u{200D}", "\u{1F3FD}", "\u{FEFF}", "\u{FFFF}",

@@ -1,14 +1,14 @@
 import Raft
 import RaftSimulation
 
-/// What a general statement about Raft takes for granted: that some rules are in force, and that some disks are reliable.
+/// The assumptions of a general statement about Raft: that some rules are in force, and that some disks are reliable.
 struct Assumptions: Hashable, Sendable {
   enum Disks: Hashable, Sendable {
     case none
     case of(NodeID)
     /// The votes in a term, of one node or of all.
     case votes(NodeID?, Term)
-    /// Every disk, and every rule that affects safety too.
+    /// Assumes that every disk is reliable and every safety rule is enabled.
     case all
   }
 

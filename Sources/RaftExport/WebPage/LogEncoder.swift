@@ -6,7 +6,7 @@ import TextFormats
 struct LogEncoder {
   private static let valueLength: Int = 12
 
-  /// An index as it is from an event on.
+  /// The state of an index, starting at an event.
   private struct Version {
     let event: Int
     let column: LogColumn

@@ -81,7 +81,7 @@ struct PageEvents {
     if changed != nil { logs.add(view, event: run.cursor) }
     let headline: Headline = run.headline(view) ?? Headline(.neutral, "This is the start of the run.")
     view.sequence = (kept ?? []) + view.sequence
-    // Telling rival values apart takes the history.
+    // The history is needed to distinguish competing values.
     let hasOpenVote: Bool = view.tallies.contains { $0.purpose == .fastTrack && $0.outcome == .open }
     let isUndecided: Bool = hasOpenVote || logChanges.hasSlots
     restingRows = isIdle && !isUndecided ? view.sequence.filter { !$0.isPending }.suffix(Self.rowCount) : nil

@@ -3,7 +3,7 @@ import RaftSimulation
 
 /// Drives a series of proposals for measurement.
 extension Lane where Backend == Cluster {
-  /// Elects S1 without losses.
+  /// Creates a cluster and elects S1. No messages are lost during the election.
   init(ledByFirst settings: ClusterSettings, lossPermille: Int) {
     self.init(Cluster(settings: settings), lossPermille: lossPermille)
     apply(.campaign(1))

@@ -20,7 +20,7 @@
     /// Blocks the caller until `body` has run.
     func wait(for body: () -> Void) { queue.sync(execute: body) }
 
-    /// Outlives the caller's references to a large value, so that it is freed on another thread.
+    /// Holds the last reference to a large value, so that the value is freed on another thread.
     static func release(_ value: some Sendable) {
       releasing.asyncAfter(deadline: .now() + .milliseconds(50)) { withExtendedLifetime(value) {} }
     }

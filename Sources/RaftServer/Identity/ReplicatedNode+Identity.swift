@@ -100,7 +100,8 @@
       return true
     }
 
-    /// Stops the node if a message from the current or a later leader proves that acknowledged entries are gone, here or there.
+    /// Stops the node if a message from the current or a later leader proves that acknowledged entries are gone, either on this node or on
+    /// the leader.
     func checkForDataLoss(_ message: Message) {
       guard message.kind == .heartbeat || message.kind == .append, message.term >= node.basicStatus.hardState.term else { return }
       if message.kind == .heartbeat {

@@ -40,7 +40,8 @@
 
     private let electionTicks: Int
     private var requests: [Request] = []
-    /// A retry may cross the answer. It must not apply a change that was refused, or one that the caller has since reverted.
+    /// A retry may be sent while the answer is in flight. It must not apply a change that was refused, or one that the caller has since
+    /// reverted.
     private var recentlyDecided: [RequestID] = []
     private var lastHeard: [NodeID: Int] = [:]
     /// The commit index at each tick of the last election timeout. A learner has caught up when it has the oldest.

@@ -38,7 +38,7 @@
       } else if isThrottled {
         proposals.lastRefusal = "a follower is catching up"
       } else if hasSteppedDown(leader) {
-        // A proposal that is forwarded to it would be lost, and its caller could not know that.
+        // A proposal forwarded to a removed leader would be lost, and its caller could not know that.
         proposals.lastRefusal = "the leader has been removed"
       } else if proposals.hasQueued {
         let (size, count): (Int, Int) = (Int(min(config.raft.sizePerMessageMax, 1 << 20)), proposals.count)

@@ -6,7 +6,7 @@
       case chunk(offset: Int, bytes: [UInt8])
     }
 
-    /// Heartbeats share the connection, and wait behind this many bytes at most.
+    /// Heartbeats share the connection, so this bounds how many bytes can be queued ahead of one.
     private static let windowByteCount: Int = 16 * SnapshotSignal.chunkByteCount
 
     private let byteCount: Int

@@ -6,7 +6,7 @@
   /// The log since the last snapshot is in memory, so its size relative to the state bounds the node's memory. Within that bound, nodes take
   /// turns, and a leader keeps the entries that a follower is catching up on.
   struct SnapshotSchedule {
-    /// Nodes that are due together start this far apart, in which time they hear of each other.
+    /// Nodes that are due at the same time start this many ticks apart, which is long enough to learn of each other's snapshots.
     private static let ticksPerRank: Int = 3
     /// How long a peer counts as busy after it has said so. It repeats that on every tick.
     private static let busyTicks: Int = 4

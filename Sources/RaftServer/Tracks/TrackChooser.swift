@@ -22,7 +22,7 @@
     private var queueEndsAt: Int = 0
     private var basis: Basis = .warmingUp
 
-    /// Whether the latency of the proposal that was just chosen for is comparable with the other samples.
+    /// Whether the latency of the latest proposal is comparable with the other samples.
     var wantsSample: Bool { basis == .warmingUp || basis == .measured }
 
     /// Returns whether the next batch should use the fast track.

@@ -20,8 +20,8 @@ package struct MessageParameter: InputParameter {
     run?.stableSelector(for: held, obstacle) ?? .number(held)
   }
 
-  /// Writes the message's position in the queue, from 1. A missing message is written as 0 and its number, so that a failed input fails
-  /// again.
+  /// Writes the message's position in the queue, from 1. A message that is not in the queue is written as 0 followed by its number, so
+  /// that an input that failed also fails on replay.
   package func encode(_ held: MessageNumber, to record: inout InputRecord) {
     let place = record.network.messages.firstIndex { $0.number == held }.map { $0 + 1 } ?? 0
     record.writer.write(number: UInt64(place))

@@ -20,7 +20,7 @@ struct FaultSender {
   /// - Throws: ``Failure`` unless every port accepts the token.
   func check() throws {
     for port in ports {
-      // Nodes that were just started need a moment.
+      // Retry, because nodes that were just started may not be listening yet.
       let deadline = ContinuousClock.now + .seconds(2)
       while ContinuousClock.now < deadline, (try? ask(port, nil)) == nil { usleep(50_000) }
       _ = try ask(port, nil)

@@ -16,7 +16,7 @@ final class PrometheusMetrics: MetricsFactory {
 
   private struct Family {
     let type: String
-    /// By rendered labels.
+    /// Keyed by the rendered labels.
     var series: [String: Series] = [:]
   }
 

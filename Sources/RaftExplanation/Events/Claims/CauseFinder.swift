@@ -10,7 +10,7 @@ struct CauseFinder {
   let run: Run
   let record: EventRecord
 
-  /// Oldest first. An event is never its own cause: what its message brought is attributed to the event that sent it.
+  /// Oldest first. An event is never its own cause: the effect of its message is attributed to the event that sent the message.
   func causes(of subject: EventClaim) -> [EventClaim] {
     var found: [(record: EventRecord, fact: Fact)] = []
     if case .fact(.decision(let node, let decision)) = subject { found = evidence(for: decision, at: node) }

@@ -4,14 +4,14 @@ import RaftSimulation
 
 /// How a schedule that violates a safety property differs from the nearest one that does not.
 enum Contrast: Hashable, Sendable {
-  /// The first event in which two runs differ, and the first line that each has alone.
+  /// The first event at which two runs differ, and the first line that is unique to each.
   struct Divergence: Hashable, Sendable {
     var event: Int
     var here: String?
     var there: String?
   }
 
-  /// `isComplete` is false if some commands are not possible then.
+  /// `isComplete` is false if some commands cannot run in the replay.
   case withAllRules(isComplete: Bool, divergence: Divergence?)
   case without(event: Int, command: String)
 
@@ -45,7 +45,7 @@ enum Contrast: Hashable, Sendable {
     for event in 1...broken.eventCount {
       let (own, other): (EventRecord?, EventRecord?) = (broken.record(of: event), event == impossible ? nil : safe.record(of: event))
       if own?.facts == other?.facts && own?.context.sent == other?.context.sent { continue }
-      // A disabled rule changes the wording of the same facts, so both runs are compared in the words of one.
+      // A disabled rule changes the wording of the same facts, so both runs are rendered with the same wording before they are compared.
       let (here, there): ([String], [String]) = (texts(own, broken), texts(other, broken))
       let divergence: Divergence = Divergence(
         event: event, here: here.first { !there.contains($0) }, there: zip(there, texts(other, safe)).first { !here.contains($0.0) }?.1)

@@ -49,7 +49,7 @@ struct EventAnalysis {
     guard case .fact(let fact) = line.subject else { return line }
     var line: LineClaims = line
     let assumptions: Assumptions = .of(line.facts.last { if case .progressed = $0 { true } else { false } } ?? fact, term: term)
-    // Lies that no crash has exposed yet count too.
+    // Include falsely acknowledged writes that no crash has exposed yet.
     let fault: DiskFault? = (run.cluster.diskFaults + context.lies).last { $0.event <= record.number && assumptions.areBroken(by: $0) }
     let mutants: [EventClaim] = run.settings.mutants.filter(assumptions.areBroken).map { .afterwards(.ruleOff(mutant: $0)) }
     line.premise = mutants.first ?? fault.map { .diskFault(fault: $0) } ?? .guaranteed(assumptions: assumptions)
@@ -82,7 +82,7 @@ struct EventAnalysis {
       return isFast ? [.committedFastBefore(first: from + 1, last: to)] : []
     case .decision(let node, .snapshotRestored(let snapshot, rebased: true)): return discarded(by: snapshot, at: node)
     case .decision(let node, .fastProposed(let index, _, let attempt)):
-      // Retries that go to the leader only may share their event with proposals that go to every node.
+      // One event can contain both broadcast proposals and retries sent only to the leader, which then receives the most messages.
       let receivers: [NodeID] = context.sent.filter { $0.kind == .fastProposal && $0.link.from == node }.map(\.link.to)
       let counts: [NodeID: Int] = Dictionary(receivers.map { ($0, 1) }, uniquingKeysWith: +)
       let most: [NodeID] = counts.keys.filter { counts[$0] == counts.values.max() }

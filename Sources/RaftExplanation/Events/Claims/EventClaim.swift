@@ -73,7 +73,7 @@ struct LineClaims {
   var details: [EventClaim] = []
   /// What "why" adds, one sentence each.
   var remarks: [EventClaim] = []
-  /// The assumptions of the general statement behind the line or, if they do not hold, what breaks them.
+  /// The assumptions of the line's general statement about Raft or, if they do not hold, the faults that break them.
   var premise: EventClaim?
   var causes: [EventClaim] = []
 

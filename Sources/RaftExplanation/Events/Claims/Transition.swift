@@ -19,7 +19,7 @@ struct Transition {
   /// Tests the node after the event. If it crashed in the event, its memory is gone and there is nothing left to test.
   func now(_ id: NodeID, _ test: (Replica) -> Bool) -> Bool { after.replica(of: id).map(test) ?? (before.node(id)?.isAlive == true) }
 
-  /// One event can take a node through several states. This tests the two that can be seen.
+  /// One event can take a node through several states. Only the first and the last are observable, so this tests those.
   func ever(_ id: NodeID, _ test: (Replica) -> Bool) -> Bool { was(id, test) || now(id, test) }
 
   func sends(_ id: NodeID, _ test: (Message) -> Bool) -> Bool {

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// Messages that arrive, are lost, or are turned down.
+/// Messages that are delivered, lost or rejected.
 extension EventWording {
   func delivered(_ item: InFlightMessage) -> Line {
     let text: String = "receives \(item.message.kind) \(item.number) from \(nodeName(item.sender)): \(explainer.text(of: item.message))"
@@ -23,7 +23,7 @@ extension EventWording {
     return parts.isEmpty ? "match \(to.match), next \(to.next)" : parts.joined(separator: ", ")
   }
 
-  /// What the sender meant. What the receiver makes of it is the subject of other claims.
+  /// Describes the sender's intent. Other claims describe how the receiver handles the message.
   private func meaning(of item: InFlightMessage) -> String {
     let message: Message = item.message
     let (from, to): (String, String) = (nodeName(message.from), nodeName(message.to))
@@ -86,7 +86,7 @@ extension EventWording {
         "does not campaign: it still acts as leader of term \(term), unaware that \(nodeName(other)) was elected in term \(newer)"
       return line(node, text, .refused, .terms).because("\(nodeName(node)) still believes that it is the leader.").inGeneral(principle)
     }
-    // Only a disk fault makes a rejection cite the durability rule.
+    // A rejection cites the durability rule only if a disk fault caused it.
     return line(node, text, rule == .r11 ? .fault : .refused, rule).inGeneral(principle)
   }
 

@@ -21,7 +21,7 @@ extension Run {
       let event = view.sequence.lazy.compactMap(\.group).flatMap(\.messages).first(where: { $0.number == message })?.endedIn,
       let ended = endedMessage(message, in: event)
     {
-      // A message that has ended is selected only on purpose, so it comes first.
+      // A delivered or lost message is only ever selected explicitly, so it comes first.
       sections.insert(builder.section(ended), at: 0)
     }
     return InspectorView(sections: sections + [builder.section(details.members)])

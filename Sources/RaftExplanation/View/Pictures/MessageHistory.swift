@@ -3,7 +3,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// The past of a sequence diagram: the messages that have ended, and the events worth a row. Heartbeats are left out.
+/// The history behind a sequence diagram: delivered and lost messages, and notable events. Heartbeats are left out.
 public struct MessageHistory: Hashable, Sendable {
   struct EndedMessage: Hashable, Sendable {
     var item: InFlightMessage

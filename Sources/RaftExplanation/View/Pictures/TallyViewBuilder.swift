@@ -36,7 +36,7 @@ struct TallyViewBuilder {
     return found.sorted { $0.event > $1.event }.map(\.tally)
   }
 
-  /// After a fast commit the leader still counts copies, but that count decides nothing.
+  /// After a fast commit the leader still counts acknowledgements, but they no longer affect the outcome.
   private func withoutCommittedIndexes(_ count: CountView) -> CountView? {
     guard case .entries(let range, let tags) = count.subject else { return count }
     guard range.upperBound > cluster.commits.lastIndex else { return nil }

@@ -110,7 +110,7 @@ extension Claim {
     case .notMember(let node, let viewer): return cluster.running(viewer) != nil && cluster.progress(of: node, at: viewer) == nil
     case .learner(let node): return cluster.replica(of: node)?.isLearner == true
     case .voterElsewhere(let node, let viewer):
-      // Only a node that has applied more of the log knows better.
+      // Only a node that has applied more of the log has a newer configuration.
       guard let own = cluster.replica(of: node), let other = cluster.replica(of: viewer) else { return false }
       return cluster.isVoter(node, at: viewer) && !cluster.isVoter(node, at: node) && other.log.applied > own.log.applied
     case .pendingChange(let node, let index, let change, let isCommitted):

@@ -102,7 +102,7 @@ indirect enum Claim: Hashable, Sendable {
   case after(inputs: [Input], claim: Claim)
   /// With `overtaking`, that message is delivered before all others.
   case wouldRespond(node: NodeID, verdict: Verdict, overtaking: MessageNumber?)
-  /// The reason for the verdict is not true yet: it takes the earlier messages to arrive.
+  /// The reason for the verdict only becomes true once the earlier messages have arrived.
   case wouldRespondLater(node: NodeID, verdict: Verdict)
   case wouldCount(node: NodeID, receiver: NodeID, quorum: Quorum)
   case wouldWin(candidates: [NodeID], winner: NodeID?)

@@ -9,7 +9,7 @@ enum Quorum: Hashable, Sendable {
   /// Heartbeat replies that confirm a read.
   case confirmations(round: UInt64)
 
-  /// How far one half of the configuration has come.
+  /// The progress toward a quorum in one half of the configuration.
   struct Count: Hashable, Sendable {
     enum Half: Hashable, Sendable { case all, incoming, outgoing, union }
 

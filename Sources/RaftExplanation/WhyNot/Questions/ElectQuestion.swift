@@ -72,7 +72,8 @@ struct ElectQuestion: Question {
     return isEnough
   }
 
-  /// What makes the node a candidate whose requests are in flight. With a slow disk they leave only once its own vote is written (R18).
+  /// The inputs that make the node a candidate and get its vote requests sent. With a slow disk they leave only once its own vote is
+  /// written (R18).
   private var opening: Script {
     var script: Script = Script(cluster)
     if cluster.running(id)?.role == .follower {
@@ -108,7 +109,7 @@ struct ElectQuestion: Question {
         findings.add([supposing(.wouldRespond(node: id, verdict: .follows(leader: leader, term: term), overtaking: nil))], to: id)
       }
     }
-    // A campaign can cost entries that the candidate lacks.
+    // A successful campaign can overwrite entries that the candidate lacks.
     if let outcome = goal.outcome(from: script.state, to: forecast.end), outcome.severity > 0 {
       return findings.summary.append(supposing(.wouldEnd(goal: goal, outcome: outcome)))
     }
@@ -188,7 +189,7 @@ struct ElectQuestion: Question {
   }
 }
 
-/// Ways to get elected where a plain campaign fails or costs entries.
+/// Ways to get elected where a plain campaign would fail or lose entries.
 extension ElectQuestion {
   private struct Approach {
     var isTransfer: Bool = false

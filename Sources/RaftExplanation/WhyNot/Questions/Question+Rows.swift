@@ -52,7 +52,7 @@ extension Question {
     return item.map(claims(about:)) ?? [.nothingInFlight(node: voter, receiver: receiver, quorum: quorum)]
   }
 
-  /// What stands between a voter and the receiver: the voter's own state, and faults on the links in both directions.
+  /// The obstacles between a voter and the receiver: the voter's own state, and faults on the links in both directions.
   func obstacles(at voter: NodeID, _ quorum: Quorum, receiver: NodeID, term: Term) -> [Claim] {
     var needsDisk: Bool = true
     if case .confirmations = quorum { needsDisk = false }

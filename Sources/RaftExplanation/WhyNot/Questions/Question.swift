@@ -38,7 +38,7 @@ extension Question {
     var findings: Findings = investigate()
     let explainer: Explainer = Explainer(cluster)
     if findings.status == .pending && findings.search.isStuck && !cluster.isTooBusyToSearch { addRemedy(to: &findings) }
-    // The counts follow the rules, so a core that does not has to be pointed out.
+    // The counts assume the correct rules, so mention any rule that is disabled.
     for mutant in cluster.settings.mutants where findings.status != .happened {
       if case .lag = findings.goal.subject, !Assumptions(.r7, .r11, .r12, .terms, .flowControl).areBroken(by: mutant) { continue }
       findings.summary.append(.ruleOff(mutant: mutant))
@@ -47,7 +47,7 @@ extension Question {
     return WhyNot(findings, Wording(explainer: explainer))
   }
 
-  /// Finds out what is really in the way by removing it, and names whatever the rows have missed.
+  /// Identifies the real obstacles by removing them, and adds any that the rows do not mention.
   private func addRemedy(to findings: inout Findings) {
     let named: [Fault] = findings.stateClaims.compactMap { if case .fault(let fault) = $0 { fault } else { nil } }
     // Timeouts can keep electing the wrong candidates, so as a last resort the node with the newest log is told to campaign.
@@ -83,7 +83,7 @@ extension Question {
     facts(cluster.replica(of: leader).map { .transferring(leader: leader, to: $0.transferee) })
   }
 
-  /// That a leader has been superseded without knowing it.
+  /// The claim that a leader has been superseded without knowing it.
   func deposal(of id: NodeID) -> [Claim] {
     guard let term = cluster.running(id)?.term else { return [] }
     let successor: NodeID? = cluster.leader == id ? nil : cluster.leader
@@ -114,7 +114,7 @@ extension Question {
     if findings.search.wait == nil, let best = cluster.referenceNode, cluster.isVoter(best, at: best),
       !later.advance(idleTicksMax: 0, until: { $0.actingLeader != nil }).isMet
     {
-      // Time elects no leader either, so show what the best candidate lacks.
+      // Waiting does not elect a leader either, so show what the best candidate lacks.
       ElectQuestion(cluster: cluster, id: best).addBallots(to: &findings)
     }
     return findings

@@ -6,9 +6,9 @@ struct CandidateSteps {
   let cluster: Cluster
   /// The leader or candidate that is counting.
   let receiver: NodeID
-  /// The kinds that help by reaching the receiver.
+  /// The message kinds that help directly when they reach the receiver.
   let direct: [MessageKind]
-  /// The kinds that help through the reply that they trigger.
+  /// The message kinds that help by triggering a reply.
   var answered: [MessageKind] = []
   /// Whether a step includes all that follows from it. A pre-vote, for example, is only the start of an election.
   var isFollowed: Bool = false
@@ -96,7 +96,7 @@ struct CandidateSteps {
 }
 
 extension Cluster {
-  /// Whether the link is up and its two nodes have a reason to talk.
+  /// Whether the link is up and its two nodes would exchange messages.
   fileprivate func maySend(on link: Link) -> Bool {
     !network.isCut(link)
       && (node(link.from)?.mayKnow(link.to) == true || node(link.to)?.mayKnow(link.from) == true

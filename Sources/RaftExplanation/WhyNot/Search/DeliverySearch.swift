@@ -55,7 +55,7 @@ struct DeliverySearch {
     }
   }
 
-  /// Whether a step is about the goal itself, rather than helping by a side effect.
+  /// Whether a step advances the goal directly, rather than through a side effect.
   private func isDirect(_ step: WhyNot.Step) -> Bool {
     guard let kind = step.kind else { return true }
     return switch goal.subject {
@@ -103,7 +103,7 @@ extension StepTaker {
 
   /// Completes writes and delivers messages until only a tick could change anything.
   ///
-  /// - Returns: false if the nodes keep each other busy.
+  /// - Returns: false if the nodes never stop exchanging messages.
   @discardableResult
   mutating func deliverEverything() -> Bool {
     for _ in 0..<DeliverySearch.followerCountMax {
@@ -152,7 +152,7 @@ extension Run: StepTaker {
 
   mutating func take(_ input: Input) { apply(input) }
 
-  /// Applies a way. Each delivery and each write becomes an event.
+  /// Applies the steps of a way. Each delivery and each write becomes an event.
   public mutating func carryOut(_ way: WhyNot.Way) {
     for step in way.steps { complete(step) }
   }

@@ -7,7 +7,7 @@ struct Forecast {
   private(set) var facts: [Fact] = []
   /// For each voter that gets counted, the delivery or write available now that sets off the chain leading to its reply.
   private(set) var origins: [NodeID: Input] = [:]
-  /// False if the cluster was too busy to come to rest.
+  /// False if the cluster did not settle within the budget.
   private(set) var isComplete: Bool = false
 
   /// - Parameter first: a message that overtakes all others.

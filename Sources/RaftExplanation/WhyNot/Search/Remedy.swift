@@ -20,7 +20,7 @@ struct Remedy: Hashable, Sendable {
   ///   - action: the next command for a cluster that has settled without reaching the goal.
   static func find(in cluster: Cluster, goal: Goal, suspects: [Fault], isStrict: Bool, action: (Cluster) -> Input?) -> Remedy? {
     let all: [Fault] = cluster.faults
-    // Defusing an armed crash restarts the node, which loses its reads and its leadership.
+    // Cancelling a scheduled crash restarts the node, which loses its reads and its leadership.
     let harmless: [Fault] = all.filter { if case .armedCrash = $0 { false } else { true } }
     var tried: [[Fault]] = []
     var cost: Int = 0
@@ -47,7 +47,7 @@ struct Remedy: Hashable, Sendable {
     return best.faults.isEmpty && best.actions.isEmpty ? nil : best
   }
 
-  /// What really comes of following this remedy.
+  /// The actual outcome of following this remedy.
   func replayed(on cluster: Cluster, goal: Goal) -> Remedy? {
     var cost: Int = 0
     return Self.run(faults, on: cluster, goal: goal, cost: &cost) { _, done in actions.dropFirst(done.count).first }

@@ -11,7 +11,7 @@ struct SearchResult {
   /// Whether delivering everything in order was tried, and failed.
   var isDeliveryFutile: Bool = false
 
-  /// How harmful the least harmful way is.
+  /// The lowest harm score among the ways.
   var severity: Int { ways.map(\.result.severity).min() ?? 0 }
 
   /// Whether neither deliveries nor time reach the goal.
@@ -50,7 +50,7 @@ extension Goal {
     return SearchResult(opening: opening, ways: ways, isComplete: search.isComplete, isDeliveryFutile: search.isDeliveryFutile)
   }
 
-  /// The same, followed by what time does if there is no way.
+  /// The same, but if there is no way, also tries letting time pass.
   func search(in cluster: Cluster, candidates: (Cluster) -> [WhyNot.Step] = { _ in [] }) -> SearchResult {
     var result: SearchResult = ways(in: cluster, candidates: candidates)
     if result.ways.isEmpty { result.wait = wait(in: cluster) }
