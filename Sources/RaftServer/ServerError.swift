@@ -28,9 +28,9 @@
       case .invalidAddress(let text): "expected an address such as \"127.0.0.1:7001\", found \"\(text)\""
       case .unprotectedAddress(let address):
         "\(address) is reachable from other machines: listening there requires a certificate, its key and a certificate authority"
-      case .tooManyConnections(let count): "there are \(count) connections already"
+      case .tooManyConnections(let count): "too many connections: \(count)"
       case .notProposed(let reason): "the proposal was not made, and will not be applied: \(reason)"
-      case .outcomeUnknown: "the proposal may have been applied, or may still be"
+      case .outcomeUnknown: "the outcome is unknown: the proposal may have been applied, or may be applied later"
       case .readUnconfirmed: "the read was not confirmed in time"
       case .membershipUnchanged(let reason): "the membership has not changed in time: \(reason)"
       case .leadershipNotTransferred(let node): "node \(node) did not become leader in time"

@@ -229,7 +229,7 @@ import Testing
     #expect(lines[0].contains("\"version\":2") && lines[0].contains("\"width\":100"))
     #expect(lines.contains { $0.contains("\"m\"") && $0.contains("election") })
     driver.command("export svg")
-    #expect(driver.shows("the file's name is missing, as in: export svg run.svg"))
+    #expect(driver.shows("the file name is missing, as in: export svg run.svg"))
     driver.command("export")
     #expect(driver.shows("Usage: export jsonl|shiviz|mermaid|html|trace|asciicast|svg|text [logs|votes|messages|race] FILE"))
   }

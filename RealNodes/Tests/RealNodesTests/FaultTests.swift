@@ -29,9 +29,9 @@ import Testing
       let token = try String(contentsOf: file, encoding: .utf8).trimmingCharacters(in: .newlines)
       #expect(try FileManager.default.attributesOfItem(atPath: file.path)[.posixPermissions] as? Int == 0o600)
       for (line, distance, token, answer) in [
-        ("heal", 302, token, nil), ("heal", 102, token, "403 orders have a port of th"),
-        ("heal", 301, "x" + token.dropFirst(), "403 expected the token of th"),
-        ("crash 1", 301, token, "409 only fastraft serve --no"), ("cut 2>1", 301, token, "421 node 2 takes no orders h"),
+        ("heal", 302, token, nil), ("heal", 102, token, "403 fault commands have thei"),
+        ("heal", 301, "x" + token.dropFirst(), "403 missing or wrong token\n"),
+        ("crash 1", 301, token, "409 only fastraft serve --no"), ("cut 2>1", 301, token, "421 node 2 is not controlled"),
         ("cut", 301, token, "400 expected cut|mend|hold|r"), ("cut 1>2", 301, token, "200 ok 1\n"),
       ] { #expect(try await order(line, port: servers.port + distance, token: token) == answer) }
       #expect(await servers.ask(1, "keys/second", put: "value") == nil)

@@ -23,8 +23,8 @@ import Testing
         "fastraft 1 other 2 1 127.0.0.1:9": "it belongs to cluster \"other\", not \"fastraft\"",
         "fastraft 1 fastraft#0123456789abcdef 2 1 127.0.0.1:9":
           "it belongs to another cluster, which was founded with other members or addresses",
-        "fastraft 1 fastraft 2 3 127.0.0.1:9": "it looks for node 3; this is node 1",
-        "fastraft 1 fastraft 1 1 127.0.0.1:9": "it says that it is node 1, as this one", "hello": "it does not greet as a node does",
+        "fastraft 1 fastraft 2 3 127.0.0.1:9": "it is trying to reach node 3; this is node 1",
+        "fastraft 1 fastraft 1 1 127.0.0.1:9": "it claims to be node 1, which is this node", "hello": "it does not greet as a node does",
         "fastraft 1 fastraft \(NodeID.localAppendThread) 1 127.0.0.1:9": "it does not greet as a node does",
         "fastraft 2 fastraft 2 1 127.0.0.1:9": "it does not greet as a node does",
       ]

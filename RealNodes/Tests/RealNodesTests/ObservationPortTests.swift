@@ -26,7 +26,7 @@ import Testing
       try await Task.sleep(for: .milliseconds(200))
       let late = try #require(HostilePeer(port: port))
       late.send(greeting)
-      #expect(late.closingReason()?.contains("8 observers are there already") == true)
+      #expect(late.closingReason()?.contains("8 observers are already connected") == true)
       let value = String(repeating: "v", count: 100_000)
       for number in 1...20 { _ = try await servers.insist(1, "keys/\(number)", put: value) }
       for idler in idlers { idler.hangUp() }

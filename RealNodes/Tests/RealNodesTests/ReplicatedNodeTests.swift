@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test("restores its state from its log and snapshot before any peer contacts it") func restart() async throws {
-    let servers = try ServerNodes { ($0.logByteCountMax, $0.leadingEntries) = (2_000, 5) }
+    let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.trailingEntries) = (2_000, 5) }
     var node = try await servers.start(1, members: 1...1)
     for number in 1...60 { _ = try await node.propose(command(number)) }
     try await servers.stop(1)
@@ -83,7 +83,7 @@ import Testing
   }
 
   @Test("reports that a command was not applied when there is no majority") func noMajority() async throws {
-    let servers = try ServerNodes { $0.answerTicksMax = 30 }
+    let servers = try ServerNodes { $0.requestTimeoutTicks = 30 }
     let node = try await servers.start(1)
     await #expect(throws: ServerError.notProposed("there is no leader")) { try await node.propose(command(1)) }
     await #expect(throws: ServerError.readUnconfirmed) { try await node.read { $0.commands } }
@@ -93,7 +93,7 @@ import Testing
 
   @Test("gives a recorder everything needed to replay the node, optionally without payloads")
   func recorder() async throws {
-    let servers = try ServerNodes { ($0.logByteCountMax, $0.leadingEntries) = (2_000, 5) }
+    let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.trailingEntries) = (2_000, 5) }
     var options = RecorderOptions()
     options.payloads = .hashed
     let place = servers.directory.path

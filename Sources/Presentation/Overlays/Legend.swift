@@ -54,7 +54,7 @@ package enum Legend {
         LegendEntry("ø", "Blocked: the link is cut or the receiver is down.", Style(.linkCut)),
         LegendEntry("■", "Held until you release it."),
         LegendEntry("delay 2", sign: "delay", "The second message in a causal chain.", Style(.dim)),
-        LegendEntry("⋮", "Finished rows are left out here.", Style(.dim)),
+        LegendEntry("⋮", "Older rows are hidden here.", Style(.dim)),
       ]),
     Group(
       title: "Votes",

@@ -65,7 +65,7 @@ extension ClusterScreen {
       return false
     }
     guard words.count == 2 else {
-      problem("the file's name is missing, as in: export \(name) run.\(name)")
+      problem("the file name is missing, as in: export \(name) run.\(name)")
       return true
     }
     let (part, path): (ScreenPart?, String) = Self.partAndPath(words[1])

@@ -48,7 +48,7 @@
 
     /// Why this storage is not the one that `peer` remembers, or nil.
     func loss(accordingTo memory: Credentials.Memory, of peer: NodeID) -> String? {
-      if memory.identity.storageID != storageID { return "node \(peer) knew it with a different data directory" }
+      if memory.identity.storageID != storageID { return "node \(peer) remembers this node with a different data directory" }
       let firstRunNumber: UInt64 = runNumber + 1 - UInt64(runs.count)
       if memory.identity.runNumber < firstRunNumber { return nil }
       guard let position: Int = runs.firstIndex(where: { $0.id == memory.identity.runID }) else {

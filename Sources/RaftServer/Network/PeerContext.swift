@@ -28,8 +28,8 @@
     /// Throws unless the sender of `handshake` may exchange messages with this node.
     func check(_ handshake: Handshake, on channel: any Channel) throws {
       if let mismatch: String = cluster.mismatch(with: ClusterID(handshake.cluster)) { throw PeerRejection(mismatch) }
-      if handshake.to != node { throw PeerRejection("it looks for node \(handshake.to); this is node \(node)") }
-      if handshake.from == node { throw PeerRejection("it says that it is node \(node), as this one") }
+      if handshake.to != node { throw PeerRejection("it is trying to reach node \(handshake.to); this is node \(node)") }
+      if handshake.from == node { throw PeerRejection("it claims to be node \(node), which is this node") }
       try checkCertificate(of: handshake.from, on: channel)
       try verifier?.check(handshake.credentials, of: handshake.from)
     }

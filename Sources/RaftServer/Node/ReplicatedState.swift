@@ -18,7 +18,7 @@
       let reader: ByteReader = try store.reader(of: snapshot)
       guard reader.remainingCount >= 4 else { throw RaftError.malformedMessage("a snapshot of \(reader.remainingCount) bytes") }
       let count: Int = Int(try reader.read(4).withUnsafeBytes { UInt32(littleEndian: $0.loadUnaligned(as: UInt32.self)) })
-      guard reader.remainingCount >= count else { throw RaftError.malformedMessage("a snapshot ends within its addresses") }
+      guard reader.remainingCount >= count else { throw RaftError.malformedMessage("the snapshot is truncated in its list of addresses") }
       cluster = ClusterInfo(decoding: try reader.read(count))
       machine = try Machine(readingSnapshot: reader)
       (appliedIndex, membershipIndex, members) = (snapshot.index, snapshot.index, snapshot.confState)

@@ -54,18 +54,21 @@
     }
 
     /// The former name of ``snapshotThresholdBytes``.
+    @available(*, deprecated, renamed: "snapshotThresholdBytes")
     public var logByteCountMax: Int {
       get { snapshotThresholdBytes }
       set { snapshotThresholdBytes = newValue }
     }
 
     /// The former name of ``trailingEntries``.
+    @available(*, deprecated, renamed: "trailingEntries")
     public var leadingEntries: Int {
       get { trailingEntries }
       set { trailingEntries = newValue }
     }
 
     /// The former name of ``requestTimeoutTicks``.
+    @available(*, deprecated, renamed: "requestTimeoutTicks")
     public var answerTicksMax: Int {
       get { requestTimeoutTicks }
       set { requestTimeoutTicks = newValue }

@@ -43,7 +43,7 @@
       if queue.options.security?.permits(.observer, on: context.channel) == false {
         return refuse("this certificate is not valid for observers", context)
       }
-      if isRefused { return refuse("\(queue.options.observersMax) observers are there already", context) }
+      if isRefused { return refuse("\(queue.options.observersMax) observers are already connected", context) }
       queue.enqueue(self)
     }
 

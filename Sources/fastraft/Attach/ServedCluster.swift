@@ -63,7 +63,7 @@ struct ServedCluster {
   var failure: Failure? { printed.split(separator: "\n").first { $0.contains("Error: ") }.map { .unusable("the cluster failed: \($0)") } }
 
   /// The supervisor's report of the first node that exited by itself.
-  var unexpectedExit: String? { printed.split(separator: "\n").first { $0.hasSuffix("is started again") }.map(String.init) }
+  var unexpectedExit: String? { printed.split(separator: "\n").first { $0.hasSuffix("; restarting it") }.map(String.init) }
 
   /// An example command that writes a value. Call ``addresses()`` first.
   var commandForClients: String? {

@@ -58,7 +58,7 @@ struct ChaosRun {
     }
     let deadline: ContinuousClock.Instant = .now + Self.timeout
     while !clients.isIdle || !counter.isIdle {
-      if .now > deadline { throw Failure.failed("a write got no answer for a minute without faults") }
+      if .now > deadline { throw Failure.failed("a write got no response for a minute after the faults had stopped") }
       try poll(startsWrites: false)
     }
   }
@@ -123,7 +123,7 @@ struct ChaosRun {
       default: usleep(100_000)
       }
     }
-    throw Failure.failed("\(address.text) answered no read for a minute without faults")
+    throw Failure.failed("\(address.text) served no read for a minute after the faults had stopped")
   }
 }
 

@@ -24,7 +24,7 @@ struct Mutants: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The number of random schedules per track.", valueName: "count"))
   var seeds = 300
 
-  @Option(name: .long, help: ArgumentHelp("The number of events with faults per seed.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of events per seed during which faults occur.", valueName: "count"))
   var events = 1000
 
   @Option(name: .long, help: ArgumentHelp("The maximum number of distinct states in each search.", valueName: "count"))

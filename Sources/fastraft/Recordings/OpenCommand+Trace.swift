@@ -48,7 +48,7 @@ extension OpenCommand {
       // Keys must be read from the terminal, not from the piped input.
       let terminal: Int32 = open("/dev/tty", O_RDWR)
       guard terminal >= 0, dup2(terminal, STDIN_FILENO) >= 0 else {
-        throw Failure.unusable("no terminal for the keys; use --check or --plain")
+        throw Failure.unusable("no terminal to read keys from; use --check or --plain")
       }
       close(terminal)
     }

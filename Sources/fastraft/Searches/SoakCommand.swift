@@ -28,7 +28,7 @@ struct Soak: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The first seed.", valueName: "number"))
   var from: UInt64 = 1
 
-  @Option(name: .long, help: ArgumentHelp("The number of events with faults per seed.", valueName: "count"))
+  @Option(name: .long, help: ArgumentHelp("The number of events per seed during which faults occur.", valueName: "count"))
   var events = 1000
 
   @Option(name: .long, help: ArgumentHelp("The number of nodes, from 1 to 9. (default: 3, 4, 5 and 7 in turn)", valueName: "count"))

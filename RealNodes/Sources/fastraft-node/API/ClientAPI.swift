@@ -50,19 +50,20 @@ struct ClientAPI {
       return Response(text: "ok")
     case ("metrics", nil): return await exposition()
     case ("backup", nil): return try await Response(status: 200, streaming: node.backupSource())
-    case ("orders", nil): throw HTTPError(403, "orders have a port of their own, which --allow-faults opens")
-    default: throw HTTPError(404, "there are /keys, /keys/KEY, /status, /health, /metrics, /backup, /leader/ID and /members/ID")
+    case ("orders", nil): throw HTTPError(403, "fault commands have their own port; open it with --allow-faults")
+    default:
+      throw HTTPError(404, "unknown route; expected one of /keys, /keys/KEY, /status, /health, /metrics, /backup, /leader/ID, /members/ID")
     }
   }
 
   /// The first segment of a path and the rest, percent-decoded and without the query string.
   static func segments(of path: String) throws -> [[UInt8]] {
     // The HTTP parser has replaced bytes that are not UTF-8, so different paths would name the same key.
-    if path.unicodeScalars.contains("\u{FFFD}") { throw HTTPError(400, "a path has to be percent-encoded UTF-8") }
+    if path.unicodeScalars.contains("\u{FFFD}") { throw HTTPError(400, "a path must be percent-encoded UTF-8") }
     return try Array(path.utf8).prefix { $0 != UInt8(ascii: "?") }.split(separator: UInt8(ascii: "/"), maxSplits: 1).map { segment in
       // A stray percent sign, as in `50%`, has always been taken literally.
       let bytes: [UInt8] = PercentEncoding.decode(segment) ?? Array(segment)
-      if String(validating: bytes, as: UTF8.self) == nil { throw HTTPError(400, "a path has to be percent-encoded UTF-8") }
+      if String(validating: bytes, as: UTF8.self) == nil { throw HTTPError(400, "a path must be percent-encoded UTF-8") }
       return bytes
     }
   }

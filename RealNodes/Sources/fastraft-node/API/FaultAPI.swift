@@ -16,15 +16,15 @@ struct FaultAPI {
 
   func listener(for nodes: [NodeID], execute: @escaping @Sendable (FaultCommand) async throws -> Void) -> HTTPListener {
     HTTPListener(address: address) { request in
-      guard token.matches(request.authorization) else { return .init(status: 403, text: "expected the token of these nodes") }
-      guard request.path == "/orders" else { return .init(status: 404, text: "there is /orders") }
-      guard ["GET", "POST"].contains(request.method) else { return .init(status: 405, text: "orders come by POST") }
+      guard token.matches(request.authorization) else { return .init(status: 403, text: "missing or wrong token") }
+      guard request.path == "/orders" else { return .init(status: 404, text: "unknown route; expected /orders") }
+      guard ["GET", "POST"].contains(request.method) else { return .init(status: 405, text: "send fault commands with POST") }
       if request.method == "POST" {
         guard let order = FaultCommand(String(decoding: request.body, as: UTF8.self).trimmingCharacters(in: .newlines)) else {
           return .init(status: 400, text: "expected \(FaultCommand.usage)")
         }
         if !order.nodes.isEmpty && !order.nodes.contains(where: nodes.contains) {
-          return .init(status: 421, text: "node \(order.nodes[0]) takes no orders here")
+          return .init(status: 421, text: "node \(order.nodes[0]) is not controlled from this port")
         }
         do { try await execute(order) } catch { return .init(status: 409, text: "\(error)") }
       }

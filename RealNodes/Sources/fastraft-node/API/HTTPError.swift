@@ -32,5 +32,7 @@ extension HTTPListener.Response {
     headers["content-type"] = "application/json"
   }
 
-  static func methodNotAllowed(_ allowed: String) -> Self { HTTPError(405, "this route takes \(allowed)").response.with("allow", allowed) }
+  static func methodNotAllowed(_ allowed: String) -> Self {
+    HTTPError(405, "this route accepts only \(allowed)").response.with("allow", allowed)
+  }
 }

@@ -26,7 +26,7 @@ struct KeysAPI {
     switch request.method {
     case "GET", "HEAD": return try await read(command)
     case "PUT":
-      guard String(validating: request.body, as: UTF8.self) != nil else { throw HTTPError(400, "a value has to be UTF-8 text") }
+      guard String(validating: request.body, as: UTF8.self) != nil else { throw HTTPError(400, "a value must be UTF-8 text") }
       command.value = request.body[...]
     case "DELETE": break
     default: return .methodNotAllowed("GET, HEAD, PUT, DELETE")
@@ -45,7 +45,7 @@ struct KeysAPI {
       return Response(status: 404, text: "there is no value under \"\(String(decoding: query.key, as: UTF8.self))\"")
     }
     // Version 0 has no revisions, and 0 is never an ETag.
-    if query.ifMatch?.contains(revision ?? 0) == false { throw HTTPError(412, "the value has another ETag") }
+    if query.ifMatch?.contains(revision ?? 0) == false { throw HTTPError(412, "the ETag does not match") }
     var response: Response = Response(status: query.ifNoneMatch?.contains(revision ?? 0) == true ? 304 : 200, text: "")
     response.body = Array(value) + [UInt8(ascii: "\n")]
     return response.with("etag", revision.map { "\"\($0)\"" })
@@ -54,7 +54,7 @@ struct KeysAPI {
   func write(_ command: KeyValueCommand) async throws -> Response {
     switch try await submit(command, encoded: command.bytes, to: node) {
     case .applied(let revision): return Response(text: "ok").with("etag", command.value == nil ? nil : revision.map { "\"\($0)\"" })
-    case .conditionFailed: throw HTTPError(412, "the condition does not hold")
+    case .conditionFailed: throw HTTPError(412, "the precondition failed")
     case .idempotencyKeyReused: throw HTTPError(422, "this Idempotency-Key was used for a different request")
     case .undecodable: throw HTTPError(500, "the state machine could not decode the command")
     }

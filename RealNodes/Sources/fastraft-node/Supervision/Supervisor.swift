@@ -64,19 +64,19 @@ actor Supervisor {
   }
 
   private func handleExit(of node: NodeID, _ process: NodeProcess) throws {
-    if process.isStoppedOnPurpose { return report("node \(node) has ended \(process.ending), and waits for the order restart \(node)") }
+    if process.isStoppedOnPurpose { return report("node \(node) ended \(process.ending); \"restart \(node)\" starts it again") }
     if process.hasLostData {
       if processes.values.allSatisfy(\.hasLostData) { throw NodeError("no node can run; node \(node): \(process.lastLine)") }
       return report("node \(node) has stopped, and stays down: \(process.lastLine.trimmingPrefix("Error: "))")
     }
     if process.hasFailedAtStartup {
       let ports = [0, 100, 200].map { "\(port + $0 + Int(node))" }.joined(separator: ", ")
-      let words = "node \(node), with the ports \(ports), has ended \(process.ending): \(process.lastLine)"
+      let words = "node \(node) (ports \(ports)) ended \(process.ending): \(process.lastLine)"
       // A running cluster continues without it.
       if restarted.contains(node) { return report("\(words). It stays down") }
       throw NodeError(words)
     }
-    report("node \(node) has ended \(process.ending), and is started again")
+    report("node \(node) ended \(process.ending); restarting it")
     try start(node)
   }
 
@@ -139,7 +139,7 @@ extension Supervisor {
       process.waitForEnd()
     case (.pause, false), (.resume, true): process.pause(act == .pause)
     case (_, true): throw NodeError("node \(node) is paused; resume \(node) lets it continue")
-    case (.restart, false), (.resume, false): throw NodeError("node \(node) runs already")
+    case (.restart, false), (.resume, false): throw NodeError("node \(node) is already running")
     case (_, false):
       if act == .fail { process.isStoppedOnPurpose = true }
       try process.send(line: "\(FaultCommand.node(node, act))")
