@@ -8,9 +8,10 @@ import Raft
   import Glibc
 #endif
 
-/// A log's directory: `log`, `lock`, and a replacement while it is being written: `log.new`, or `log.next` in the background.
+/// The directory that holds a log. It contains the files `log` and `lock`. A replacement log is written as `log.new`, or as `log.next` if
+/// it is written in the background.
 ///
-/// It is shared by the copies of one log, which never write concurrently.
+/// All copies of a ``WriteAheadLog`` share one instance, and they never write concurrently.
 final class LogDirectory: @unchecked Sendable {
   let path: String
   private let node: NodeID
@@ -43,7 +44,7 @@ final class LogDirectory: @unchecked Sendable {
 
   func contents() throws(SystemError) -> [UInt8] { try file.read(at: 0, count: file.byteCount) }
 
-  /// Removes what a crash left behind, and syncs the rest: the previous process may have died before a sync.
+  /// Removes unfinished replacement files and any torn tail, then syncs the log, since the previous process may have died before syncing.
   func recover(version: Int, byteCount: Int) throws(SystemError) {
     self.version = version
     unlink("\(path)/log.new")
@@ -68,7 +69,7 @@ final class LogDirectory: @unchecked Sendable {
     successor?.follow(record)
   }
 
-  /// Starts a successor, which receives every record from now on.
+  /// Starts a replacement log for the snapshot at `index`. Every record appended from now on is also queued for the replacement.
   func beginSuccessor(for index: LogIndex) -> SuccessorLog {
     abandonSuccessor()
     let next: SuccessorLog = SuccessorLog(
@@ -100,7 +101,7 @@ final class LogDirectory: @unchecked Sendable {
 
   private func replace(by makeFile: () throws(SystemError) -> LogFile) throws(SystemError) {
     if let breakage = file.breakage { throw breakage }
-    // Opened first, so that running out of file descriptors cannot fail the replacement after the rename.
+    // Open the directory first, so that syncing it after the rename cannot fail for lack of file descriptors.
     let directory: Int32 = open(path, O_RDONLY | O_CLOEXEC)
     if directory < 0 { throw SystemError("open", path) }
     defer { close(directory) }
@@ -114,7 +115,7 @@ final class LogDirectory: @unchecked Sendable {
       file.path = filePath
       if calls.sync(directory) != 0 { failure = SystemError("sync", path) }
     }
-    // After a failure, a crash could leave either file in place.
+    // On failure, reject further writes, because it is unknown which of the two files would survive a crash.
     file.breakage = failure
     if let failure { throw failure }
     former.discard()
@@ -156,14 +157,14 @@ final class LogDirectory: @unchecked Sendable {
     if mkdir(path, mode) != 0 && errno != EEXIST { throw SystemError("create", path) }
   }
 
-  /// Makes the path to a new log durable. Any directory on it may be new, including those that the caller created.
+  /// Syncs the ancestor directories of a new log. Any of them may be new, including ones that the caller created.
   private static func syncAncestors(of path: String, _ calls: DiskCalls) throws(SystemError) {
     var current: stat = stat()
     if stat(path, &current) != 0 { throw SystemError("stat", path) }
     var parentPath: String = "\(path)/.."
     var parent: stat = stat()
     while stat(parentPath, &parent) == 0, parent.st_dev == current.st_dev, parent.st_ino != current.st_ino {
-      // This user cannot have created an entry in a directory that it cannot write to.
+      // Skip directories without write permission, since this user cannot have created anything in them.
       if access(parentPath, R_OK | W_OK) == 0 { try sync(directory: parentPath, calls) }
       (current, parentPath) = (parent, "\(parentPath)/..")
     }

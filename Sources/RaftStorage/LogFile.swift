@@ -10,9 +10,9 @@ import Dispatch
 
 /// An append-only file. An append either succeeds or leaves the file unchanged.
 final class LogFile {
-  /// A sync of the log may have to wait for the unsynced data of other files.
+  /// Limits the unsynced data in a large file, because a sync of the log may have to wait for other files' data to be flushed too.
   private static let unsyncedByteCountMax: Int = 4 << 20
-  /// The next append continues in the last page.
+  /// How much of the end of the file stays in the page cache, because the next append writes to the last page.
   private static let cachedTailByteCount: Int = 64 << 10
   private static let discardStepByteCount: Int = 8 << 20
   private static let discardQueue: DispatchQueue = DispatchQueue(label: "raft.storage.discard")
@@ -25,7 +25,7 @@ final class LogFile {
   private(set) var syncedByteCount: Int
   /// The file's length when its pages were last dropped from the cache.
   private var cachedFrom: Int = 0
-  /// The error after which the contents on disk are unknown. The file must be reopened.
+  /// Set by an error that leaves the contents on disk unknown. The file must then be reopened.
   var breakage: SystemError?
 
   /// Opens a file. With `isNew` it is created, or emptied if it exists.
@@ -41,8 +41,8 @@ final class LogFile {
 
   deinit { close(descriptor) }
 
-  /// Frees the blocks of a file that has lost its name, gradually and in the background. Freeing a gigabyte at once can stall every sync on
-  /// the file system for a second.
+  /// Gradually frees the blocks of an unlinked file in the background. Freeing a gigabyte at once can stall every sync on the file system
+  /// for a second.
   ///
   /// A crash may leave the file truncated, so nothing durable may still refer to it.
   func discard() {
@@ -90,7 +90,7 @@ final class LogFile {
       return
     }
     let failure = SystemError("write", path)
-    // A partial record must not precede the next one.
+    // Remove the partial record, so that the next record isn't appended after it.
     if calls.truncate(descriptor, byteCount) != 0 { breakage = failure }
     throw failure
   }
@@ -113,7 +113,8 @@ final class LogFile {
     if byteCount - cachedFrom >= Self.unsyncedByteCountMax { dropCachedPages() }
   }
 
-  /// What was written is rarely read back. Caching it would evict other data, and make every write allocate fresh pages.
+  /// Evicts written data from the page cache. It is rarely read back, and caching it would evict other data and make every write allocate
+  /// fresh pages.
   private func dropCachedPages() {
     #if canImport(Darwin)
       // This platform has no equivalent call for a byte range.

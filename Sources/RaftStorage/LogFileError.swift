@@ -8,7 +8,7 @@ public enum LogFileError: Error, Hashable, Sendable, CustomStringConvertible {
   case unknownFormat(file: String, firstLine: String)
   /// The log belongs to another node.
   case otherNode(file: String, found: NodeID, expected: NodeID)
-  /// A record that was durable is corrupt. The node may have acknowledged it, so it must be replaced by a new member.
+  /// A durable record is corrupt. The node may have acknowledged that record, so the node must be replaced by a new member.
   case damaged(file: String, offset: Int, reason: String)
 
   /// The error in one line.

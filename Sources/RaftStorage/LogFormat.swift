@@ -9,10 +9,10 @@ import RaftCoding
 /// [payload]                    see LogRecord
 /// ```
 ///
-/// Version 2 adds metadata records. A file is created as an image: records that are synced before the file gets its name. Their `synced`
-/// field is 0, which it never is in a record that was appended later.
+/// Version 2 adds metadata records. The initial records of a file are called its *image*, and are synced before the file is renamed into
+/// place. Their `synced` field is 0, whereas it is always nonzero in records appended later.
 ///
-/// The checksum also covers the record's offset, so a log that a client stored as a value is never mistaken for records.
+/// The checksum also covers the record's offset, so a payload that itself contains log records is never mistaken for real ones.
 enum LogFormat {
   static let opening = "fastraft log "
   static let headerByteCount: Int = 20

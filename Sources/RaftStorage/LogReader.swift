@@ -54,7 +54,8 @@ struct LogReader {
     return true
   }
 
-  /// Truncating the first record empties the log, so its header must be the one that an append to an empty log writes, or be unwritten.
+  /// Whether the broken first record could be an interrupted append to an empty log: its header is unwritten or matches such an append.
+  /// This extra check is needed because truncating the first record empties the log.
   private func mayBeFirstAppend(_ file: UnsafeRawBufferPointer) -> Bool {
     guard offset + 16 <= file.count else { return true }
     let synced: UInt64 = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset + 8, as: UInt64.self))

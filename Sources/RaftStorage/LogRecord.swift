@@ -4,12 +4,12 @@ import RaftCoding
 /// The payload of a record.
 enum LogRecord {
   case write(StorageWrite)
-  /// A local snapshot. Unlike one in a write, it leaves the entries in place.
+  /// A snapshot taken by this node. Unlike a snapshot in a `StorageWrite`, it doesn't replace the log entries.
   case snapshot(Snapshot)
-  /// See ``WriteAheadLog/metadata``. It starts with a zero byte, where the other two have RaftCoding's version.
+  /// See ``WriteAheadLog/metadata``. Its encoding starts with a zero byte, whereas the other cases start with RaftCoding's format version.
   case metadata([UInt8])
 
-  /// No limits: whatever was written must be readable.
+  /// Disables the size limits for decoding, because every record that was written must be readable.
   private static let limits = {
     var limits = CodingLimits()
     limits.payloadBytesMax = .max

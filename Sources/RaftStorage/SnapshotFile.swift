@@ -5,7 +5,8 @@ import RaftCoding
 package struct SnapshotFile: Hashable, Sendable {
   static let suffix: String = ".frsnap"
   static let temporarySuffix: String = ".tmp"
-  /// A server's snapshot starts with the length of its header, which is never this large.
+  /// Marks snapshot data as a reference. It is unambiguous because a server's inline snapshot starts with the length of its header, which
+  /// is never this large.
   private static let referencePrefix: [UInt8] = [0xFF, 0xFF, 0xFF, 0xFF] + Array("snapshot file 1 ".utf8)
 
   package let index: LogIndex
@@ -15,7 +16,7 @@ package struct SnapshotFile: Hashable, Sendable {
 
   package var reference: [UInt8] { Self.referencePrefix + "\(index) \(byteCount) \(checksum)".utf8 }
 
-  /// It includes the checksum, since two nodes may serialize the same state differently.
+  /// The file name. It includes the checksum, since two nodes may serialize the same state differently.
   var name: String { "\(index)-\(String(checksum, radix: 16))\(Self.suffix)" }
 
   init(index: LogIndex, byteCount: Int, checksum: UInt32) { (self.index, self.byteCount, self.checksum) = (index, byteCount, checksum) }
@@ -65,7 +66,7 @@ package struct SnapshotFile: Hashable, Sendable {
     }
   }
 
-  /// Removes what an earlier process has left: every snapshot, complete or not, except `current`.
+  /// Removes the snapshot files left by an earlier process, complete or not, except `current`.
   static func removeAll(except current: SnapshotFile?, in directory: String) {
     for name in LogDirectory.names(in: directory) where name != current?.name {
       if name.hasSuffix(suffix) || name.hasSuffix(suffix + temporarySuffix) { LogFile.remove("\(directory)/\(name)") }

@@ -16,7 +16,7 @@ package final class SnapshotFileWriter: @unchecked Sendable {
 
   deinit { LogFile.remove(file.path) }
 
-  /// What has been written so far.
+  /// The index, size and checksum of the data written so far.
   package var contents: SnapshotFile { SnapshotFile(index: index, byteCount: file.byteCount, checksum: checksum) }
 
   package func append(_ bytes: [UInt8]) throws(SystemError) {

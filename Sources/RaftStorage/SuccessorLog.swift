@@ -14,7 +14,7 @@ final class SuccessorLog: @unchecked Sendable {
   private static let roundCountMax: Int = 8
   private static let remainderByteCountMax: Int = 1 << 20
 
-  /// The index of the snapshot that it is compacted for.
+  /// The index of the snapshot that triggered the compaction.
   let index: LogIndex
   private let path: String
   private let firstLine: [UInt8]
@@ -69,7 +69,7 @@ final class SuccessorLog: @unchecked Sendable {
 }
 
 extension LogFile {
-  /// Appends records to a file that is not the log yet. See ``LogFormat``.
+  /// Appends records as part of the file's image, before the file is renamed into place. See ``LogFormat``.
   func append(image records: [LogRecord]) throws(SystemError) {
     for record in records { try appendPaced(LogFormat.record(record, at: byteCount, synced: 0)) }
   }

@@ -23,7 +23,8 @@ public struct WriteAheadLog: DurableStorage {
 
   /// How many bytes of an incomplete last record were removed when the log was opened.
   public let truncatedByteCount: Int
-  /// The bytes last passed to ``saveMetadata(_:mustSync:)``. They are stored in the log file, so they are copied and lost with it.
+  /// The bytes last passed to ``saveMetadata(_:mustSync:)``. They are stored in the log file, so copying or deleting that file also copies
+  /// or deletes them.
   public private(set) var metadata: [UInt8] = []
 
   /// Opens a node's log. Creates the directory, its parents and an empty log if they are missing.
@@ -95,9 +96,9 @@ public struct WriteAheadLog: DurableStorage {
     if isAdopted { memory = next } else { try replace(with: next) }
   }
 
-  /// Returns the slow part of ``keep(_:leadingEntries:)``, which may run on another thread while writes continue.
+  /// Returns a closure that does the slow part of ``keep(_:leadingEntries:)``. It may run on another thread while writes continue.
   ///
-  /// When it has finished, call ``keep(_:leadingEntries:)`` with the same arguments. Until then, the log is unchanged.
+  /// After the closure returns, call ``keep(_:leadingEntries:)`` with the same arguments. Until then, the log is unchanged.
   ///
   /// - Throws: ``Raft/StorageError``.
   public func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void {
@@ -113,7 +114,7 @@ public struct WriteAheadLog: DurableStorage {
     memory = next
   }
 
-  /// The state to start from.
+  /// Returns the state that a node loads at startup.
   public func initialState() throws(StorageError) -> InitialState { memory.initialState() }
 
   /// The entries from `first` up to, not including, `end`, within `sizeInBytesMax` bytes.

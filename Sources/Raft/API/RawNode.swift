@@ -177,7 +177,8 @@ extension RawNode {
     if replica.fastPath { replica.record(.classicProposed(leader: replica.leader.ifAny, reason: .confChange)) }
     try replica.step(Message(kind: .propose, entries: [Entry(kind: encoded.kind, data: encoded.data)]))
     guard let leadership = replica.leadership else { return .forwarded(leader: replica.leader) }
-    // The leader may have appended a no-op instead. That doesn't affect the reason for rejection, so it can be recomputed here.
+    // A rejected change is replaced by an empty entry. Appending that entry doesn't alter the reason for the rejection, so recompute the
+    // reason here.
     if replica.log.entry(at: replica.log.lastIndex)?.kind == .normal, let problem = replica.problem(to: change, leadership) {
       return .replaced(problem)
     }

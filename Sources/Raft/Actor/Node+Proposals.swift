@@ -81,8 +81,8 @@ extension Node {
     let id = nextWaiter()
     return try await withTaskCancellationHandler {
       try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Proposed, any Error>) in
-        // An earlier cancellation found no waiter, so check for it here. A later one will find the waiter, because this code runs on the
-        // actor first.
+        // If the task was already cancelled, the cancellation handler may have found no waiter, so check here. A later cancellation will
+        // find the waiter, because this code runs on the actor first.
         if Task.isCancelled { return continuation.resume(throwing: CancellationError()) }
         waitingProposals.append(WaitingProposal(id: id, payload: payload, propose: propose, continuation: continuation))
       }

@@ -6,8 +6,8 @@ package struct FastLeadership: Hashable, Sendable {
   package var barrier: LogIndex = 0
   /// The fast votes received in this term (rule R4).
   package var possibleEntries = PossibleEntries()
-  /// The end of the window when a proposal beyond it was last rejected. The proposal cannot move (rule L1), so the log must grow to reach
-  /// it.
+  /// The index that the log should grow to: the end of the window when the leader last rejected a proposal beyond it. Such a proposal
+  /// cannot move to another index (rule L1), so the window must advance to reach it.
   package var wantedThrough: LogIndex = 0
   /// How long the undecided indexes have waited (rule L3).
   package var undecided = UndecidedClock()

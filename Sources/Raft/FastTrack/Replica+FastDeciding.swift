@@ -54,7 +54,8 @@ extension Replica {
       voter: voter, entry: entry, votersMax: votersMax, digest: digest, countsRepeats: countsRepeats)
     {
     case .counted(let isNewValue):
-      // The tally compares later votes with the first one. The leader's own vote is a copy of what it holds.
+      // The tally checks later votes against the first vote for a value, so only the first needs to be checked against the leader's own
+      // entry. The leader's own vote needs no check, because it is a copy of that entry.
       if isNewValue && voter != id, let held = entry.index <= log.lastIndex ? log.entry(at: entry.index) : slots.entry(at: entry.index) {
         requireSamePayload(held, entry)
       }
@@ -106,8 +107,8 @@ extension Replica {
     return decide(at: index, cause: .quorum(quorum), needsValue: true, &leadership)
   }
 
-  /// Decides the next index without waiting for votes, if the leader holds a proposal for it (rule E1) or if it is a gap below one. Links
-  /// normally deliver in order, so whatever was proposed for the gap is probably lost.
+  /// Decides the next index without waiting for votes, if the leader holds a proposal for that index (rule E1) or if the index is a gap
+  /// below a proposal. Links normally deliver in order, so whatever was proposed for the gap is probably lost.
   ///
   /// Both are safe because a leader may choose any value at any time (rule R4). A fast commit still needs a fast quorum for that value.
   ///

@@ -176,8 +176,8 @@ extension Replica {
     retryLostProposals()
   }
 
-  /// Handles the rejection of a fast proposal. It suggests a free index (rule L5), and may show what was committed at the rejected one (rule
-  /// E3).
+  /// Handles the rejection of a fast proposal. The rejection suggests a free index (rule L5), and may report the value committed at the
+  /// proposal's index (rule E3).
   ///
   /// A committed value never changes, so a rejection remains true however late it arrives, whichever node sent it and in whichever term.
   mutating func handleFastRejection(_ message: Message) {

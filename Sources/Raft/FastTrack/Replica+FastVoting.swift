@@ -72,8 +72,8 @@ extension Replica {
     return .held
   }
 
-  /// Tells the proposer which entry occupies its index and which index is free (rule L5). This moves the proposal only if it
-  /// also shows that the entry is committed (rule E3).
+  /// Tells the proposer which entry occupies its target index and which index is free (rule L5). The proposer moves its proposal only if
+  /// the rejection also shows that the occupying entry is committed (rule E3).
   private mutating func refuse(_ entry: Entry, from proposer: NodeID, acceptsDigests: Bool, reason: SlotRefusal) {
     record(.slotRefused(index: entry.index, content: entry.content, reason: reason))
     guard proposer != id, proposer != noNode else { return }
@@ -81,7 +81,8 @@ extension Replica {
     let existing: [Entry] = log.entry(at: entry.index).map { [omitsPayload ? digest.omittingPayload(of: $0) : $0] } ?? []
     let free = max(log.lastIndex, slots.lastIndex) + 1
     var rejection: Message = Message(kind: .fastVote, to: proposer, index: entry.index, entries: existing, reject: true, rejectHint: free)
-    // Rule E3: a committed index without its entry means that it was compacted, so report no commit if the entry is merely unreadable.
+    // Rule E3: the proposer takes a committed index with no entry to mean that the entry was compacted. Don't report a commit if the entry
+    // is only missing because it could not be read.
     if config.avoidsStalls && (!existing.isEmpty || entry.index < log.firstIndex) {
       rejection.fastCommit = broken.contains(.rejectionOverstatesCommit) ? log.lastIndex : min(log.frontier, log.lastIndex)
     }

@@ -5,11 +5,12 @@ extension Replica {
   @inline(__always)
   var digest: PayloadDigest { config.hasRedactedPayloads ? .redacted : .computed }
 
-  /// Whether this node's votes omit payloads. An older leader would take such a vote for an empty value, so it must have announced support.
+  /// Whether this node's votes omit payloads. The leader must have announced support, because an older release would mistake such a vote
+  /// for a vote for an empty value.
   @inline(__always)
   var votesByID: Bool { leader == id ? config.votesByContentID : leaderAcceptsVotesByID }
 
-  /// Records whether a message from the leader announces support.
+  /// Records whether the leader's message announces support for votes without payloads.
   @inline(__always)
   mutating func noteVoteFormat(ofLeader message: Message) {
     if config.votesByContentID { leaderAcceptsVotesByID = message.acceptsVotesByID }
@@ -17,8 +18,8 @@ extension Replica {
 
   /// Asks the sender of a vote for the payloads without which the leader cannot decide.
   ///
-  /// A proposal can be overtaken by a vote for it, so the leader asks only when its own vote is all that a classic quorum lacks. It asks
-  /// once. If that fails too, the index is decided when it is overdue (rule L3).
+  /// A vote can arrive before its proposal, so the leader doesn't ask until the tally is just one vote (its own) short of a classic quorum.
+  /// It asks only once. If the payload still doesn't arrive, the index is decided when it times out (rule L3).
   ///
   /// - Parameter counted: The votes from `voter` that were just counted and have no payload.
   mutating func requestPayloads(of counted: [Entry], from voter: NodeID, _ leadership: inout Leadership) {

@@ -88,7 +88,7 @@ package struct Unstable: Hashable, Sendable {
     if count < entries.count {
       entries.removeFirst(count)
     } else if count == 1 {
-      // Don't keep the capacity: a single new entry arrives in an array that can be adopted.
+      // Don't keep the capacity: when entries arrive one at a time, the next append can take over the incoming array without copying.
       entries = []
     } else {
       entries.removeAll(keepingCapacity: true)

@@ -6,8 +6,8 @@ extension Message {
     return false
   }
 
-  /// Whether this is the leader's request to repeat a vote with its payloads (rule E2). It is a rejection of the vote. The rejection of a
-  /// proposal differs in that it always suggests a free index.
+  /// Whether this is the leader's request to repeat a vote with its payloads (rule E2). The request is encoded as a `fastVote` rejection
+  /// with no `rejectHint`, whereas the rejection of a proposal always suggests a free index.
   package var isPayloadRequest: Bool { kind == .fastVote && reject && rejectHint == 0 }
 
   /// Returns the message as a classic node would have sent it: without the fast frontier, hints or content IDs.

@@ -28,7 +28,8 @@ struct MessageMerger {
       && !message.hasAttachments
   }
 
-  /// Merges later messages into the one at `head`, up to the first that cannot be merged. Absorbed messages lose their recipient.
+  /// Merges later messages into the one at `head`, stopping at the first that cannot be merged. Each absorbed message is replaced by a
+  /// placeholder with no recipient.
   private func absorbSuccessors(of head: Int, in messages: inout [Message]) {
     let (recipient, kind): (NodeID, MessageKind) = (messages[head].to, messages[head].kind)
     var size: UInt64?
@@ -39,7 +40,7 @@ struct MessageMerger {
         guard total <= sizeMax else { return }
         size = total
       }
-      // Moving the message out avoids copying it, and leaves one without a recipient.
+      // Swap the message for a placeholder to avoid copying it.
       var later: Message = Message(kind: kind)
       swap(&later, &messages[next])
       guard Self.absorb(later, into: &messages[head]) else { return swap(&later, &messages[next]) }

@@ -114,7 +114,7 @@ extension Replica {
     let canVote = vote == message.from || (vote == noNode && leader == noNode) || isFuturePreVote || broken.contains(.severalVotesInTerm)
     if !canVote { return vote == noNode ? .leaderKnown(leader) : .votedFor(vote) }
     if !candidateLast.isUpToDate(with: ownLast) && !broken.contains(.logsNotCompared) { return .logNotUpToDate }
-    // Safety net for rule R12: this node could not report the entries it has compacted.
+    // Safety net for rule R12: reject a candidate that lacks entries this node has compacted, since they can no longer be reported.
     if fastPath && candidateLast.index + 1 < log.firstIndex && !broken.contains(.belowCompactedGranted) {
       return .belowCompacted(log.firstIndex - 1)
     }

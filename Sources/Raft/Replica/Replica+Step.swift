@@ -134,7 +134,7 @@ extension Replica {
 
   private mutating func handleStorageApplyResponse(_ message: Message) {
     guard let last = message.entries.last else { return }
-    // With synchronous writes only one batch is outstanding, so there is no need to measure it again.
+    // With synchronous writes only one batch is outstanding, so release all outstanding bytes instead of summing the entry sizes again.
     let isAll: Bool = !config.asyncStorageWrites && last.index == log.applying
     log.applied(to: last.index, sizeInBytes: isAll ? .max : message.entries.sizeInBytes)
     lead { replica, leadership in

@@ -1,5 +1,5 @@
-/// Trace events. Those of etcd/raft's form are emitted at the same points as in etcd/raft built with the `with_tla` tag. Without a trace
-/// logger, each costs only a nil check.
+/// Emits trace events. The events that etcd/raft also has are emitted at the same points as in etcd/raft built with the `with_tla` tag.
+/// Without a trace logger, each event costs only a nil check.
 extension Replica {
   /// Traces an event that involves no message.
   @inline(__always)

@@ -3,7 +3,8 @@ extension PeerProgress {
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     try inflights.checkInvariants()
-    // A follower that acknowledges more than the leader has is sent a snapshot. With the fast track, the acknowledgement is rejected.
+    // The snapshot state is exempt, because a follower that acknowledges entries beyond the leader's log is sent a snapshot. With the fast
+    // track, such an acknowledgement is rejected instead.
     try invariant(match < next || state == .snapshot, "the follower matches up to index \(match), but \(next) is sent next")
     switch state {
     case .replicate:

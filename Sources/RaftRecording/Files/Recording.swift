@@ -26,7 +26,7 @@ package struct Recording: Sendable {
   /// The latest report that has been read from a live stream.
   private(set) var trackReport: TrackReport?
 
-  /// Whether this is or was a live stream. An observer has no use for the application's state, so large snapshots lose their data.
+  /// Whether this is or was a live stream. Observers don't need the application's state, so the data of large snapshots is discarded.
   let isStream: Bool
   private var bytes: [UInt8]
   private var position: Int
@@ -134,7 +134,7 @@ extension Recording {
   /// Appends newly received bytes.
   package mutating func append(_ more: [UInt8]) {
     if position > 1 << 16 {
-      // A new array, because the old one may have the capacity of a large header.
+      // Copy into a new array to release the old buffer, which may have grown to hold a large header.
       bytes = Array(bytes[position...])
       (forgottenByteCount, position) = (forgottenByteCount + position, 0)
     }

@@ -14,10 +14,10 @@ struct InFlightMessages: Sendable {
 
   /// Whether payloads are part of a message's identity. False if only some of the recordings hash their payloads.
   let comparesPayloads: Bool
-  /// Whether to bound memory, for endless streams: duplicates then count as unknown, and very old sends are forgotten.
+  /// Whether to bound memory use, as live streams require. If so, duplicates are reported as unknown and very old sends are forgotten.
   private let isBounded: Bool
   private var underway: [UInt64: UInt32] = [:]
-  /// If bounded, the previous generation of `underway`.
+  /// When memory is bounded, the previous contents of `underway`. They are discarded the next time `underway` fills up.
   private var older: [UInt64: UInt32] = [:]
   private var arrived: Set<UInt64> = []
 

@@ -190,7 +190,7 @@ extension NodeTimeline {
   /// The name of the latest recording's source.
   var name: String { (files.last ?? current)?.name ?? "" }
 
-  /// What the node last reported about its proposals, while its stream is open.
+  /// The node's latest track report, or nil if there is none or its stream is not open.
   var trackReport: TrackReport? { current?.isOpen == true ? current?.trackReport : nil }
 }
 

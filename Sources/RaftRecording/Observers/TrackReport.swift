@@ -1,6 +1,6 @@
-/// The track on which a server sends its proposals, and why. It is sent to observers, but is not an input and is never written to a file.
+/// Reports which track a server uses for its proposals, and why. Reports are sent only to observers and are never written to a file.
 package struct TrackReport: Hashable, Sendable {
-  /// The type tag of its record, in the field that inputs and marks use for theirs.
+  /// The type tag of a report record. Reports, inputs and marks share the same tag field.
   static let code: UInt64 = 101
   private static let reasonByteCountMax: Int = 200
 

@@ -29,7 +29,7 @@ public final class FlightRecorder: Sendable {
   /// Attaches an observer's stream, starting at the node's next input.
   package func add(_ stream: RecordingStream) { encoder.withLock { $0.add(stream) } }
 
-  /// Reports the node's track to its current observers. Later ones don't get it, so repeat it periodically.
+  /// Tells the current observers which track the node is using. Observers that connect later miss the report, so call this periodically.
   package func report(_ track: TrackReport) { encoder.withLock { $0.note(track) } }
 
   /// The reason that the recorder can't currently write files, or nil if there is no error.

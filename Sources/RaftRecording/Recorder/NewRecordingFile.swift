@@ -2,14 +2,14 @@ import Dispatch
 import Raft
 import Synchronization
 
-/// Encodes a header and starts a file with it. For a large state, that happens on another thread.
+/// Encodes a header and writes it to a new file. If the node's state is large, the work runs on a background thread.
 final class NewRecordingFile: Sendable {
   struct Outcome {
     var ring: RecordingRing?
-    /// Continues the header's checksum.
+    /// The buffer for subsequent records, which continues the checksum chain from the header.
     var frames: RecordFrames = RecordFrames()
     var headerByteCount: Int = 0
-    /// Why the file was not started.
+    /// The reason that the file could not be started, or nil on success.
     var problem: String?
   }
 

@@ -15,7 +15,7 @@ struct RecordEncoder {
   private var asked: (forFile: Bool, forNewcomers: Bool)?
   /// Whether a new file should start at the next opportunity.
   private var isFileDue: Bool = false
-  /// Whether the last `Ready` may not have been written yet: until `advance()`, or with asynchronous writes until the next input.
+  /// Whether the last `Ready` may not have been persisted yet. Cleared by `advance()` or, with asynchronous writes, by the next input.
   private var isReadyOutstanding: Bool = false
 
   private var writer: RecordWriter
@@ -43,7 +43,7 @@ struct RecordEncoder {
   /// Sends a header with the node's state to the consumers that requested it.
   mutating func begin(with node: RawNode<MemoryStorage>) {
     flush()
-    // An unrequested state means a different or restarted node, so the existing streams can't continue.
+    // If the state wasn't requested, it comes from a different or restarted node, so the existing streams can't continue.
     if asked == nil { endObservers() }
     let asked = asked ?? (forFile: true, forNewcomers: true)
     (self.asked, isFileDue, isReadyOutstanding) = (nil, false, false)
@@ -72,7 +72,7 @@ struct RecordEncoder {
     default: if replica.config.asyncStorageWrites { isReadyOutstanding = false }
     }
     if file?.isDue(atInput: inputCount, firstIndex: replica.log.storage.firstIndex()) == true { isFileDue = true }
-    // While a Ready is outstanding, storage may lack its write, and a replay from that state would never see it.
+    // Don't capture the state while a `Ready` is outstanding: its write may not be in storage yet, and the replay would miss it.
     asked = !isReadyOutstanding && (isFileDue || !newcomers.isEmpty) ? (isFileDue, !newcomers.isEmpty) : nil
     return asked != nil
   }
@@ -126,7 +126,7 @@ struct RecordEncoder {
     batch = RecordBatch()
   }
 
-  /// Flushes, even if that has to wait for the file's header.
+  /// Flushes the buffered records, first waiting for the file's header if it is still being written.
   mutating func flushAll() {
     file?.finishHeader()
     flush()

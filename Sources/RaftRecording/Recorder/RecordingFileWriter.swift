@@ -18,13 +18,14 @@ struct RecordingFileWriter {
 
   private var ring: RecordingRing?
   private var records = RecordFrames()
-  /// The size of the current file's header. A file holds at least this many bytes of inputs too. Otherwise a large state would cause a
-  /// rotation on every input.
+  /// The size of the current file's header. A file isn't rotated until it holds at least this many bytes of inputs, because a large state
+  /// would otherwise cause a rotation on every input.
   private var headingByteCount = 0
-  /// The file whose header is being written, and the records that follow it.
+  /// The file whose header is being written. Records wait in `backlog` until the header is complete.
   private var next: NewRecordingFile?
   private var backlog: RecordBatch = RecordBatch()
-  /// The log's first index when the state was found too large. It can only shrink by a compaction.
+  /// The log's first index when the state was found too large to record. Only compaction can shrink the state, so recording isn't retried
+  /// until this index changes.
   private var oversizedFrom: LogIndex?
 
   init(directory: String, options: RecorderOptions) {
@@ -84,7 +85,7 @@ struct RecordingFileWriter {
     records.removeAll()
   }
 
-  /// Waits for the header, and flushes.
+  /// Waits until the header has been written, then flushes the buffered records.
   mutating func finishHeader() {
     next?.wait()
     flush()

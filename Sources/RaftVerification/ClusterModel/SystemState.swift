@@ -49,7 +49,7 @@ package struct SystemState: Sendable {
 }
 
 extension SystemState {
-  /// The crashes and compactions used so far. The fewer were used, the more may still follow.
+  /// The number of crashes and compactions used so far, which count against the search's bounds.
   var budgetUsed: BudgetUsed { BudgetUsed(crashes: crashes, compactions: compactions) }
 
   /// Returns a voter's grants in a term, newest first.

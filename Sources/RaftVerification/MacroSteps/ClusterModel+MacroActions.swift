@@ -81,7 +81,7 @@ extension ClusterModel where Steps == MacroSteps {
       let behind = max(summary.commit, log.first - 1)
       guard behind <= log.last else { continue }
       // Include the empty append, which identifies the leader and confirms how far the log matches. Do so even if the node already knows
-      // the leader: while it may not cast fast votes, the fingerprint does not record that.
+      // the leader, because the fingerprint omits the leader of a node that may not cast fast votes.
       var through = behind
       while through <= log.last {
         steps.add(.replicate(term: term, behind: behind, through: through, to: node))

@@ -55,7 +55,8 @@ extension ClusterModel where Steps == MacroSteps {
     return false
   }
 
-  /// Rounds a commit term down to the nearest open election. The term only matters if an earlier election is won late.
+  /// Rounds the term in which a value committed down to the nearest term whose election can still be won. The commit term only matters if
+  /// an election for an earlier term is won afterwards.
   private static func relevant(_ committedTerm: UInt8, _ electing: UInt8) -> UInt8 {
     var term = committedTerm
     while term > 0 && electing >> term & 1 == 0 { term -= 1 }

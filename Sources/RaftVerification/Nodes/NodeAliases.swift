@@ -24,7 +24,8 @@ final class NodeAliases: StateAliases {
 
   func alias(of content: ContentID) -> UInt64 { UInt64(Content.code(content, nodeCount: nodeCount, exchange: exchange)) }
 
-  /// The dummy entry at index 0 has no value. A value without its payload (rule E2) differs from the same value with it.
+  /// Returns the entry's content code, or 0 for the dummy entry at index 0. A value gets a different alias if its payload is missing (rule
+  /// E2).
   func alias(ofValueIn entry: Entry) -> UInt64 {
     entry.index == 0 ? 0 : UInt64(Content.code(of: entry, nodeCount: nodeCount, exchange: exchange)) | (entry.data.isEmpty ? 1 << 32 : 0)
   }

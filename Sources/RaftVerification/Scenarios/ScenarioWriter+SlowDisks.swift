@@ -16,7 +16,7 @@ extension ScenarioWriter {
 
   private func canWrite(_ node: SimulatedNode) -> Bool {
     guard node.isAlive, let next = node.waitingWrites.first else { return false }
-    // An empty write only waits for the writes before it.
+    // An empty write completes as soon as it reaches the front of the queue, even on a slow disk.
     return next.storageWrite.isEmpty || !isDiskSlow(node.id)
   }
 

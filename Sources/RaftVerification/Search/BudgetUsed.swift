@@ -1,5 +1,5 @@
-/// The fault budget that a schedule has used. If two states are otherwise equal, the one that has used no more of it can reach everything
-/// that the other can.
+/// The number of crashes and compactions that a schedule has used. If two states are otherwise equal and one has used no more of either, it
+/// can reach every state that the other can.
 struct BudgetUsed: Hashable, Sendable {
   var crashes: UInt8
   var compactions: UInt8

@@ -38,7 +38,7 @@ protocol SearchModel: Sendable {
   func step(to state: State, by action: Action) -> Step
   /// Returns a fingerprint of everything in the state that can affect future behavior.
   func fingerprint(of state: State) -> Fingerprint
-  /// Returns the budget used to reach the state. Using less must allow every behavior that using more allows.
+  /// Returns the fault budget used to reach the state. A state that has used less must allow every behavior of one that has used more.
   func budgetUsed(in state: State) -> BudgetUsed
 
   /// Converts a state to the form stored in the frontier.

@@ -27,7 +27,7 @@ public struct DifferentialTrial: Sendable {
   public init(seed: UInt64, nodeCount: Int, options: FastTrackOptions = .all, mutants: [Mutant] = []) {
     randomness = Randomness(seed: seed)
     var settings: ClusterSettings = ClusterSettings(nodeCount: nodeCount, seed: seed, fastPath: false)
-    // These keep a node that is cut off from deposing the leader, which would make most trials incomparable.
+    // Pre-vote and CheckQuorum stop a partitioned node from deposing the leader, which would make most trials incomparable.
     (settings.preVote, settings.checkQuorum) = (true, true)
     classic = TimedCluster(settings)
     (settings.fastPath, settings.options, settings.mutants) = (true, options, mutants)

@@ -28,7 +28,7 @@ public struct ExplorationBounds: Hashable, Sendable {
 
   /// Whether the fast track is disabled.
   public var isClassic = false
-  /// The extensions of the fast track. Clients are outside the model, so only their effect on leaders is searched.
+  /// The optional fast-track extensions. Clients are not modeled, so the search only covers how the extensions affect leaders.
   public var options = FastTrackOptions()
   /// Whether writes are asynchronous on the nodes that may crash. A crash loses the pending writes.
   public var hasSlowDisks = false

@@ -20,7 +20,8 @@ public enum MacroStep: Hashable, Sendable {
   case campaignAgain(NodeID, term: Int)
   /// A voter answers a candidate's vote request. `ago` selects the request, with 0 for the latest.
   case answer(NodeID, candidate: NodeID, ago: Int = 0)
-  /// A candidate wins with its own vote and those of `grants`. `ago` selects each voter's grant in two bits, with 0 for the latest.
+  /// A candidate wins with its own vote and those of `grants`. `ago` has two bits per voter that select which of that voter's grants is
+  /// used, with 0 for the latest.
   case win(NodeID, grants: [NodeID], ago: Int = 0)
   /// A node receives the log of `term`'s leader, after index `behind` and up to index `through`.
   case replicate(term: Int, behind: Int, through: Int, to: NodeID)
@@ -45,7 +46,7 @@ public enum MacroStep: Hashable, Sendable {
 extension MacroStep: CustomStringConvertible {
   static func name(ofValue value: Int) -> String { ["x", "y", "z"][value] }
 
-  /// One prime for each newer message of the same kind.
+  /// Returns `count` prime marks (′). The notation marks an older message with one prime for each newer message of the same kind.
   private static func primes(_ count: Int) -> String { String(repeating: "′", count: count) }
 
   /// The step in schedule notation, such as `P(S2,2x)`.

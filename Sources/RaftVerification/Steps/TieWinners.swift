@@ -8,7 +8,7 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
 
   /// The highest ID wins at every index.
   public static let everywhere = TieWinners(rawValue: 0xFF)
-  /// The indexes at which the middle ID can win. No three-value search gets further, and a packed step has no room for more.
+  /// The indexes at which the middle ID can win. Searches with three values never go beyond them, and a packed step has no room for more.
   static let middleIndexes = 2...4
   private static let highestIndexes = 1...ExplorationBounds.numberMax
 
