@@ -32,7 +32,7 @@ struct StoryTests {
     try screen.command("settle")
     for node in ["S2", "S3", "S4", "S5"] { try screen.wait(for: #"xt\d✓"#, inRowOf: node) }
 
-    // The link between S3 and S4 is cut in the matrix, and healed.
+    // Cut the link between S3 and S4 using the link matrix, then heal it.
     try terminal.press("c")
     try terminal.wait(for: "from row to column")
     try terminal.press("j", "j", "l", "l", "Enter")

@@ -186,7 +186,7 @@ import Testing
         #expect(isWhole || saysMore, "\(width)×\(height): …\(last.suffix(40))")
       }
       application.handle(.enter)
-      // If the text continued, the first press only scrolled.
+      // If the text did not fit in the pane, the first press only scrolled it.
       if application.lesson.pane?.position == position { application.handle(.enter) }
     }
     #expect(application.run.branch == 0)

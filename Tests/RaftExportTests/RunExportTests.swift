@@ -29,7 +29,7 @@ import Testing
       let lines = try #require(objects[event]["lines"] as? [[String: Any]])
       #expect(lines.map { $0["text"] as? String } == run.lines(of: event).map(\.text))
     }
-    // The commands alone, read back, give the same state.
+    // Replaying just the exported commands reproduces the same state.
     var replay = Run(settings: run.settings)
     for object in objects.dropFirst() { try replay.perform(line: #require(object["command"] as? String)) }
     #expect(replay.stateDigest() == run.stateDigest())

@@ -62,7 +62,8 @@ import Testing
       while let open = line[from...].firstIndex(of: "{"), let bar = line[open...].firstIndex(of: "|") {
         met += 1
         from = line.index(after: bar)
-        // Each change reruns the whole lesson. Every third claim is enough to catch an unchecked kind.
+        // Each corrupted claim reruns the whole lesson, so test only every third. That is enough to catch a kind of claim that is never
+        // checked.
         guard met % 3 == 1 else { continue }
         var wrong = lines
         wrong[position] = line.replacingText(line.index(after: open)..<bar, with: "seventeen")

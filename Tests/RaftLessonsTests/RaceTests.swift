@@ -181,7 +181,7 @@ import Testing
     #expect(row.verdict == "It is a tie.")
     row.classic.microseconds = 33_000
     #expect(row.verdict == "The fast track wins by 7 ms.")
-    // Two paths of two messages each can differ by twice the jitter.
+    // With two message delays on each track, jitter alone can cause a difference of up to twice the jitter.
     row.classic.delaysToCommit = 2
     #expect(row.verdict == "It is a tie.")
     row.classic.microseconds = 17_000

@@ -29,7 +29,7 @@ final class FaultyDisk: Sendable {
   /// Simulates a crash after the given number of further bytes.
   func kill(after count: Int) { state.withLock { $0.bytesLeft = count } }
 
-  /// Returns the disk as a restarted process would find it.
+  /// Clears all injected faults, as if the process had restarted.
   func revive() { state.withLock { ($0.isFull, $0.bytesLeft, $0.failsToSync) = (false, nil, false) } }
 
   /// The length of the file that is guaranteed to survive a power failure.

@@ -6,7 +6,7 @@ import Testing
 @testable import RaftStorage
 
 @Suite("Write-ahead log") struct WriteAheadLogTests {
-  /// Adds up numbers, so that each entry counts once.
+  /// A state machine that hashes its inputs, so that a skipped or repeated entry changes the result.
   private struct Sum: StateMachineUnderTest {
     private var sum = 0
     init() {}
@@ -110,7 +110,7 @@ import Testing
     let replacement = Entry(term: 2, index: 106, data: [1])
     try log.write(StorageWrite(hardState: HardState(term: 2, commit: 100), entries: [replacement]), mustSync: true)
     try log.log.saveMetadata([2], mustSync: true)
-    // Only the prepared file can succeed.
+    // Block `log.new` with a directory, so that compaction can succeed only by using the file prepared in the background.
     try FileManager.default.createDirectory(atPath: "\(log.directory.path)/log.new", withIntermediateDirectories: false)
     if stepsBeforeCrash > 1 { try log.log.keep(snapshot, leadingEntries: 10) }
     if stepsBeforeCrash > 2 { try log.write(StorageWrite(hardState: HardState(term: 3, commit: 100)), mustSync: true) }

@@ -53,7 +53,7 @@ struct RuleTests {
   func broken(text: String, expected: [String]) throws { #expect(try Self.check(text) == expected) }
 
   private static let correctTraces: [String] = [
-    // The whole state after each assignment.
+    // The program prints its whole state after every assignment.
     #"0 state role:"leader" term:1 vote:0; 1 state role:"leader" term:2; 0 state role:"leader" term:2 vote:0; "#
       + #"0 state role:"follower" term:2 vote:0; 0 state role:"follower" term:2 vote:-1; 0 state role:"follower" term:2 vote:1; 0 send id:1 to:1"#,
     // A restart loses a term, a vote and an entry that no message has revealed.
@@ -71,7 +71,7 @@ struct RuleTests {
     #"0 state term:1; 0 send id:1 to:1 type:"VoteReply" term:2 granted:true; 0 send id:2 to:2 type:"VoteReply" term:2 granted:true"#,
     // A candidate that lost stores the leader as its vote.
     #"0 state term:1 vote:0; 0 send id:1 to:1 type:"RequestVote" term:1; 1 state role:"leader" term:1; 0 state vote:1"#,
-    // Values are compared only with their own kind, when both are known, and regardless of how their JSON is written.
+    // Log values and applied values are compared separately, only when both sides are known, and regardless of JSON formatting.
     #"0 log from:1 entries:[{term:1,value:"put"}]; 1 log from:1 entries:[{term:1}]; 0 apply index:1 value:{a:1,b:2.0}; "#
       + "1 apply index:1 value:{b:2,a:1}; 2 apply index:1",
     // A leader of an old term is elected late.

@@ -1,6 +1,6 @@
 import Raft
 
-/// Three nodes elect a leader, two of them propose at once, and all of them apply the same.
+/// Three nodes elect a leader, two of them propose at once, and all of them apply the same entries.
 func threeNodesAgree() throws -> [[String]] {
   let peers = (1...3).map { Peer(id: $0) }
   var nodes = try peers.map { peer in

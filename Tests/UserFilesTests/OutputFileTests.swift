@@ -76,7 +76,7 @@ struct OutputFileTests {
     #expect(SessionFiles.takeLeft(environment: environment) == nil, "the files of a running process must not be recovered")
     running.remove()
     #expect(!FileManager.default.fileExists(atPath: path))
-    // A process that has died holds no lock.
+    // Simulate a file left by a dead process, which holds no lock on it.
     try "left\n".write(toFile: directory.path + "/fastraft/session-1.fastraft", atomically: false, encoding: .utf8)
     let left = try #require(SessionFiles.takeLeft(environment: environment))
     #expect(try String(contentsOfFile: left, encoding: .utf8) == "left\n")

@@ -33,8 +33,8 @@ struct FrameBenchmark: ParsableCommand {
   private static let motionPercentMax = 5.0
   private static let bytesMax = (median: 2000.0, p99: 4000.0)
 
-  /// The maximum ratio of the large cluster's frame time to the small one's. It draws almost twice as many nodes, and the log's length must
-  /// not matter.
+  /// The maximum ratio of the large cluster's frame time to the small one's. The large cluster has almost twice as many nodes to draw, but
+  /// its longer log must not add to the time.
   private static let ratioMax = 3.0
   /// The time allowed for recomputing an old state, which is the journal's own limit.
   private static let replayMillisecondsMax = 50.0

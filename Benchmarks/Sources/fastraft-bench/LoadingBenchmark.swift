@@ -48,7 +48,7 @@ struct LoadingBenchmark: ParsableCommand {
     if case .failed(let failure) = runner.runToEnd() { throw failure }
   }
 
-  /// What `:save` writes after `:play`: one line per event.
+  /// Returns the session file that `:save` writes after `:play`, with one line per event.
   private static func session(scale: Int) throws -> String {
     var run: Run = Run(settings: ClusterSettings())
     for _ in 0..<scale { try run.perform(line: "play 300") }

@@ -1,4 +1,5 @@
-/// Builds `fastraft-node` and runs `Benchmarks/servers/compare` on it: both tracks, or with the argument `recording` the recorder's cost.
+/// Builds `fastraft-node` and benchmarks it with `Benchmarks/servers/compare`. By default it compares the throughput of the two tracks.
+/// With the argument `recording`, it measures the recorder's overhead.
 import Foundation
 
 func run(_ arguments: [String]) throws {

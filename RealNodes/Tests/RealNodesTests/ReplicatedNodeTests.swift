@@ -29,7 +29,7 @@ import Testing
     for id: NodeID in 4...5 { try await servers.start(id, members: nil) }
     try await first.changeMembership([4, 5].map { .add($0, at: servers.address(of: $0)) })
     #expect(await first.members == ConfState(voters: [1, 2, 3, 4, 5]))
-    // A new node that received this command inside a snapshot would not see its answer.
+    // Wait for the new nodes to catch up first. A node that received its own command inside a snapshot would not see the result.
     _ = try await servers.states(count: 80)
     #expect(try await servers.nodes[5]?.propose(command(81)) == 81)
     let states = try await servers.states(count: 81)

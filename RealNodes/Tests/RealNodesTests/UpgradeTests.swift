@@ -46,7 +46,8 @@ import Testing
       let oldLog = try Data(contentsOf: servers.data(of: 3).appending(path: "log"))
       for node in 1...2 {
         try await servers.stop(node)
-        // The node needs a snapshot when it returns: first from an old leader, then the old node needs one from a new leader.
+        // Write enough that the node needs a snapshot when it restarts. This covers both directions: an old leader sends one to an upgraded
+        // node, and later an upgraded leader sends one to the old node.
         for number in 1...30 { try await servers.insist(3, "keys/\(node)-\(number)", put: "value") }
         try await servers.start(node)
         try await expectEqualStates()

@@ -42,7 +42,7 @@ public struct Milestone: Hashable, Sendable {
 public struct BranchTree: Hashable, Sendable {
   public struct Row: Hashable, Sendable {
     public var branch: Branch
-    /// For each level down to this branch, whether a sibling follows below. It decides between `├` and `└`.
+    /// For each level down to this branch, whether there is a later sibling. Used to choose between `├` and `└`.
     public var follows: [Bool]
   }
 

@@ -22,7 +22,7 @@ package struct LiveHistory: Sendable {
   private var successorByteCount: Int = 0
   /// The link faults since the last `heal`. They are not part of any node's state, so a successor has to repeat them.
   private var linkFaults: [RecordedStep] = []
-  /// The first violation, which outlives the event that caused it.
+  /// The first violation, kept even after the event that caused it has been discarded.
   package private(set) var firstViolation: Violation?
 
   package init(byteCountMax: Int = 128 << 20) { self.byteCountMax = byteCountMax }

@@ -31,7 +31,7 @@ package struct LiveSession: Sendable {
   private var sources: [Source]
   private var merge: RecordingMerge?
   private var steps = RecordedSteps()
-  /// The node that each source last streamed.
+  /// The traits of the node that each source most recently streamed.
   private var kinds: [Int: RecordedNodeTraits] = [:]
   private var startedAt: UInt64?
   /// How many inputs were missed while connections were down.
@@ -48,7 +48,7 @@ package struct LiveSession: Sendable {
   /// Reports that a node has accepted a connection.
   package mutating func connect(_ source: Int, at now: UInt64) { (sources[source].connectedAt, sources[source].heardAt) = (now, now) }
 
-  /// Whether ``run(at:)`` may still return a run. The clock must have started at the first attempt to connect.
+  /// Whether ``run(at:)`` may still return a run. `now` must be measured from the first connection attempt.
   package func isWorthWaiting(at now: UInt64) -> Bool {
     if startedAt != nil || now < Self.connectTimeout { return true }
     return sources.contains { ($0.connectedAt ?? .max) < Self.connectTimeout && now < $0.heardAt + Self.stateTimeout }

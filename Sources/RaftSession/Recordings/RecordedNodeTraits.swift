@@ -31,7 +31,7 @@ struct RecordedNodeTraits: Sendable {
       throw .init(
         description: "some recordings hold payloads and others do not; the screen cannot mix them, but fastraft open --check can")
     }
-    // After an upgrade, the recordings from before it come first but the nodes now write asynchronously.
+    // After an upgrade, the older recordings come first. Prefer the settings of an upgraded node, which writes asynchronously.
     return (kinds.first(where: \.config.asyncStorageWrites) ?? kinds[0]).settings.showing(nodes)
   }
 
@@ -56,7 +56,7 @@ struct RecordedNodeTraits: Sendable {
 }
 
 extension ClusterSettings {
-  /// These settings with a row for each of the nodes, which must be sorted. Further nodes get one when their recording begins.
+  /// Returns these settings adjusted to show the given nodes, which must be sorted. Other nodes are added when their recordings begin.
   func showing(_ nodes: [NodeID]) -> ClusterSettings {
     guard let last: NodeID = nodes.last else { return self }
     var settings: ClusterSettings = self

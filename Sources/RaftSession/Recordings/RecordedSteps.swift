@@ -25,7 +25,7 @@ struct RecordedSteps {
   /// The events that have not been returned yet.
   private var groups: [Group] = []
   private var settledCount = 0
-  /// The overall position of each node's last event.
+  /// The position of each node's last event, counting the events that were already returned.
   private var last: [NodeID: Int] = [:]
   private var newestTime: UInt64 = 0
   /// Each node's idle ticks, and the time of the last one.
@@ -54,7 +54,8 @@ struct RecordedSteps {
     return groups.filter { !isLastEnd($0) }.map(step)
   }
 
-  /// Recordings never end at exactly the same moment, so their final ends are not events.
+  /// Whether this is a recording that ends at about the same time as the newest event. Recordings never end at exactly the same moment, so
+  /// such an end is not shown as an event.
   private func isLastEnd(_ group: Group) -> Bool {
     if case .ends(MergedStep.endOfRecording) = group.event { group.time + Self.endTimeMax >= newestTime } else { false }
   }

@@ -86,7 +86,7 @@ struct LogBlocks {
       return take(oneOf: value == .noop ? ["no-op", "noop", value.tag] : [value.tag, value == .text("") ? "" : value.cellTag])
     }
 
-    /// Skips the marks for a conflict and a violation, which describe other nodes' logs as much as this one.
+    /// Consumes a block's closing bracket. Conflict and violation marks are skipped, because they also depend on other nodes' logs.
     mutating func takeEnd(_ brackets: String...) -> Bool {
       while take("≠", "!=", "!!") {}
       return take(oneOf: brackets)

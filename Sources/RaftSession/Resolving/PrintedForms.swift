@@ -35,7 +35,8 @@ package enum PrintedForms {
       + (typed.unicodeScalars.contains("…") ? "; write shortened values in full" : "")
   }
 
-  /// The same for a log that was typed as `[·1]= [x1] (y1)`. Values that contain digits stay as they are, because the term is ambiguous.
+  /// Converts a log typed as `[·1]= [x1] (y1)` to the screen's notation. Values that contain digits are left unchanged, because they cannot
+  /// be told apart from the term.
   package static func blocks(typed: String) -> String {
     blocks(typed.replacing(/([\[(])([^\d\])]+)(\d+)([\])])/) { "\($0.1)\($0.2 == "·" ? "no-op" : $0.2) t\($0.3)\($0.4)" })
   }
@@ -55,7 +56,7 @@ package enum PrintedForms {
     return String(result)
   }
 
-  /// `+S6,-S2`
+  /// Whether the tag is a membership change, such as `+S6,-S2`.
   private static func isMembershipChange(_ tag: String) -> Bool {
     tag.utf8.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false).allSatisfy {
       $0.count == 3 && "+-lu".utf8.contains($0[$0.startIndex]) && $0.dropFirst().first == UInt8(ascii: "S")

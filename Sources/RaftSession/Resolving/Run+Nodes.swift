@@ -64,7 +64,7 @@ extension Run {
     return try known(selector)
   }
 
-  /// A node with a pending write.
+  /// Resolves a selector to a node that must have a pending write and a disk that is not stalled.
   func writing(_ selector: NodeSelector) throws(CommandFailure) -> NodeID {
     let id = try running(selector)
     if cluster.node(id)?.isDiskStalled == true {

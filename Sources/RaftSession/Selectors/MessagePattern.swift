@@ -52,7 +52,7 @@ public struct MessagePattern: Hashable, Sendable {
 }
 
 extension Message {
-  /// Whether the message carries an entry at the index, or has no entries and names the index itself.
+  /// Whether the message carries an entry at the index or, if it has no entries, whether its `index` field equals it.
   func refers(to index: LogIndex) -> Bool {
     entries.isEmpty ? self.index == index : entries.contains { $0.index == index }
   }

@@ -65,7 +65,7 @@ public struct ShareToken: Hashable, Sendable {
     var gaps: [Int] = []
     for scalar in text.unicodeScalars {
       if scalar.isASCII && Base64URL.letters.contains(UInt8(scalar.value)) {
-        // Markdown's emphasis looks like part of the token.
+        // An underscore is valid in a token, but it may also be Markdown emphasis, so the token may end here.
         if scalar == "_" { gaps.append(letters.count) }
         letters.append(UInt8(scalar.value))
       } else if let hyphens: String = autocorrectedHyphens[scalar] {

@@ -49,7 +49,7 @@ package struct InputVerb<each Part: InputParameter>: RecordedVerb {
     self(repeat try (each parameters).parse(&reader))
   }
 
-  /// One input for each result of the argument with the most results. Shorter lists are cycled.
+  /// Builds the inputs. An argument can resolve to several values: the longest list sets the number of inputs, and shorter lists repeat.
   private func inputs(_ arguments: repeat (each Part).Written, in run: Run) throws(CommandFailure) -> [Input] {
     let resolved = (repeat try (each parameters).resolve(each arguments, in: run))
     var count = 1

@@ -10,7 +10,7 @@ package protocol Verb: Sendable {
   var help: String { get }
   /// What to complete at each position after the verb. The last entry repeats.
   var words: [WordKind] { get }
-  /// Whether it refers to individual messages or to one track, and so can't be replayed in another run with the same settings.
+  /// Whether the verb refers to individual messages or to one track. If so, it can't be applied to both runs of a race.
   var isForOneRun: Bool { get }
 
   /// Parses the words after the verb.
@@ -21,7 +21,7 @@ package protocol Verb: Sendable {
 package protocol RecordedVerb: Verb {
   /// Its opcodes in a journal.
   var codes: [UInt8] { get }
-  /// Whether its inputs also occur without the user, as ticks and deliveries do. Undo returns to just before the last input that does not.
+  /// Whether its inputs also occur without user action, as ticks and deliveries do. Undo skips these and reverts the user's last input.
   var isSpontaneous: Bool { get }
 
   /// Whether the input belongs to this verb.

@@ -6,7 +6,7 @@ extension Entry {
   package func hasSameValue(as other: Entry) -> Bool {
     guard content == other.content, kind == other.kind else { return false }
     if lacksPayload == other.lacksPayload { return data == other.data && payloadDigest == other.payloadDigest }
-    // One of them is a vote by content ID (rule E2). In a redacted recording, its digest is meaningless.
+    // One of the entries is a vote by content ID (rule E2), so compare digests. Redacted recordings have only a placeholder digest.
     let (digest, payload): (UInt32, [UInt8]) = lacksPayload ? (payloadDigest, other.data) : (other.payloadDigest, data)
     return digest == PayloadDigest.placeholder || digest == PayloadDigest.computed.of(payload)
   }

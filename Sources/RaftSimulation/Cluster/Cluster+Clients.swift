@@ -4,7 +4,7 @@ extension Cluster {
   /// Proposes an operation from the node's client.
   mutating func propose(_ operation: ApplicationCommand.Operation, at id: NodeID) {
     guard let position = runningPosition(of: id) else { return }
-    // Only recorded nodes have higher IDs. No node has ID 0, so that count is still the initial one.
+    // Grow the array for recorded nodes, whose IDs can be higher. No node has ID 0, so element 0 still holds the initial count.
     while requestCounts.count <= Int(id) { requestCounts.append(requestCounts[0]) }
     requestCounts[Int(id)] += 1
     let command = ApplicationCommand(request: RequestID(client: id, number: requestCounts[Int(id)]), operation: operation)

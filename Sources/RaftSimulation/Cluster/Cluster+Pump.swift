@@ -17,7 +17,7 @@ extension Cluster {
   @inline(never)
   func isFollowingRecording(_ position: Int) -> Bool { nodes[position].recorded?.isFollowing == true }
 
-  /// Recorded nodes can differ in this, because a cluster is upgraded one node at a time.
+  /// Whether the node uses asynchronous storage writes. Recorded nodes can differ, because a cluster is upgraded one node at a time.
   mutating func writesAsynchronously(_ position: Int) -> Bool {
     settings.isRecorded ? inspect(position) { $0.replica.config.asyncStorageWrites } == true : settings.hasSlowDisks
   }

@@ -46,9 +46,8 @@ extension Cluster {
     guard let id = leader, let leader = node(id), let raft = leader.raft, reachesQuorum(leader) else { return false }
     let config = raft.replica.tracker.config
     if config.voters.isJoint && config.autoLeave || raft.basicStatus.leadTransferee != nil { return false }
-    // Ignore follower slots that the leader does not know about. They may stay filled until the log covers them, and no proposer is
-    // waiting for them, or it would fail the check below. This happens when the proposer crashed and the vote was lost or came from a
-    // learner.
+    // Ignore follower slots that the leader does not know about. They occur when the proposer crashed and the vote was lost or came from a
+    // learner, and may stay filled until the log covers them. A proposer that is still waiting for one fails the check below.
     let knowsUndecided = raft.replica.fastTallies.contains { $0.decided == nil }
     if knowsUndecided || !raft.replica.slots.isEmpty { return false }
     return reach(of: id).allSatisfy { other in

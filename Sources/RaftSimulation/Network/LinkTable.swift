@@ -5,7 +5,7 @@ package struct LinkTable<Value: Hashable & Sendable>: Hashable, Sendable {
   /// The matrix dimension: the highest simulated node ID plus one.
   static var side: Int { ClusterSettings.nodeCountMax + 1 }
 
-  /// No link starts at node 0, so the first element always has the initial value.
+  /// The matrix. No link starts at node 0, so the first element always has the initial value.
   private var values: [Value]
   /// The links of recorded nodes with higher IDs, if their value is not the initial one.
   private var others: [Link: Value] = [:]

@@ -52,8 +52,8 @@ public struct ClusterSettings: Hashable, Sendable {
   /// Whether nodes yield to concurrent proposers (`Config.yieldsUnderContention`). The library enables this by default, but the simulation
   /// does not, so that every proposal demonstrates the fast track.
   public var yieldsUnderContention = false
-  /// Whether yielding nodes start as if they had already made an uncontended proposal, so that their first one is fast. Races use it in
-  /// place of a warm-up. Not saved in scenario files.
+  /// Whether yielding nodes start as if they had already made an uncontended proposal, so that their first proposal takes the fast track.
+  /// Races use this instead of a warm-up. Not saved in scenario files.
   package var startsUncontended: Bool = false
   /// Whether leaders append a fast proposal as soon as it arrives (`Config.appendsEagerly`, rule E1).
   public var appendsEagerly = false

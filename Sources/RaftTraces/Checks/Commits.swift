@@ -9,8 +9,8 @@ struct Commits: Sendable {
   }
 
   private(set) var byIndex: [Int: Commit] = [:]
-  /// The lines that raised the commit index beyond every other node's. Only a leader does that, so they cannot be part of a follower's
-  /// step.
+  /// The positions of the lines that raised a commit index above every other node's. Only a leader can do that, so these lines cannot
+  /// belong to a follower's step.
   private(set) var firstPositions: Set<Int32> = []
 
   init(_ replay: Replay, _ findings: inout Findings) {
@@ -102,7 +102,7 @@ struct Commits: Sendable {
       }
       let count: Int = frontiers.partitionPoint { $0.term >= election.term }
       guard count > 0 else { continue }
-      // In Fast Raft an equal value does not imply equal values before it.
+      // In Fast Raft, a matching value does not imply that the earlier values match, so look further back.
       let last: Int = frontiers[count - 1].index
       guard let index = (max(last - (replay.isFast ? 64 : 8), 0)...last).first(where: isMissing), let commit = byIndex[index] else {
         continue

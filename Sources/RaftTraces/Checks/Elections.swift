@@ -62,8 +62,8 @@ struct Elections: Sendable {
     return replay.holds(node, after: line) { $0.role == .leader && $0.term == term } ? term : nil
   }
 
-  /// Checks that a majority voted for each leader. A voter is assumed to have voted, unless it reports its sends and none of them can be
-  /// that vote.
+  /// Checks that a majority voted for each leader. A voter gets the benefit of the doubt unless it reports its sends and none of them could
+  /// be the vote.
   func checkQuorums(_ replay: Replay, _ findings: inout Findings) {
     guard replay.messages.kinds.contains(.voteResponse) else { return }
     var grants: Set<[Int]> = []
@@ -93,7 +93,7 @@ extension Replay {
     var text: String
   }
 
-  /// Counts a quorum in every membership that the node may have used in the step of a line. Nil if the membership is unknown.
+  /// Checks for a quorum under every membership that the node may have used during the line's step. Nil if the membership is unknown.
   func quorum(of node: Node, around line: Int, _ isIncluded: (Node) -> Bool) -> QuorumVerdict? {
     let history: NodeHistory = self[node]
     guard let (membership, isReported) = membership(of: history[line]) else { return nil }

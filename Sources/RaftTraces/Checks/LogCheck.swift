@@ -5,7 +5,7 @@ struct LogCheck {
   private let replay: Replay
   private let elections: Elections
   private var known: KnownEntries = KnownEntries()
-  /// For each node, the line that last added entries, and its latest send or apply.
+  /// For each node, the last line that added entries (`lastGrowth`) and the last line that was a send or an apply (`lastOutput`).
   private var lastGrowth: [Int]
   private var lastOutput: [Int]
   /// The highest term that any node has reported so far.
@@ -33,7 +33,7 @@ struct LogCheck {
   private mutating func checkMatching(_ node: Node, _ line: Int, from first: Int, _ findings: inout Findings) {
     let (history, logs): (NodeHistory, LogTree) = (replay[node], replay.logs)
     let window: NodeHistory.Window = replay.window(of: node, from: line)
-    // A crash may undo the step, and a single node can then lead the same term again.
+    // Skip single-node clusters if a crash may have undone the step, because the node can then lead the same term again.
     if window.isCutShort && replay.membership(of: history[line])?.value.voters.count == 1 { return }
     let settled: NodeLog = history[window.lines.upperBound].log
     for cell in logs.cells(from: first, to: .max, in: history[line].log) {

@@ -116,7 +116,7 @@ struct VoteCheck {
     else { return }
     let candidate: Node = message.kind == .vote ? node : message.to
     let isConfirmed: Bool = state.term == term && state.vote == .node(candidate)
-    // A pre-vote leaves the voter in its term.
+    // Granting a pre-vote does not raise the voter's term, so a real vote requires the voter to have reached the term.
     let isInTerm: Bool =
       state.term ?? term >= term || replay[node][replay.window(of: node, from: line).lines.upperBound].term ?? term >= term
     let isGrant: Bool = message.kind == .voteResponse && message.details.granted == true && !hasHiddenPreVotes && isInTerm

@@ -30,7 +30,7 @@ struct ClientCalls: Sendable {
     } else if !isOneFile && moments.contains(where: { $0.time == nil }) {
       skipReason = "needs the calls and returns of all clients in one file, or a time on each"
     } else {
-      // The clocks of different processes may disagree.
+      // With several files, a failure is only a warning, because the clocks of different processes may disagree.
       check(replay, certainty: isOneFile ? .violation : .warning, &findings)
     }
     if let skipReason, culprits.isEmpty { verdict = "Linearizability is not fully checked: \(skipReason)." }

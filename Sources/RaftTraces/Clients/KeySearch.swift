@@ -2,8 +2,9 @@ import RaftSimulation
 
 /// Decides whether the operations on one key are linearizable.
 ///
-/// The simulation's checker does not support appends and needs quadratic memory, so it decides only short histories of gets and puts. For
-/// the rest, this sweeps over time and keeps every state that the key can be in (Lowe, Testing for linearizability, 2017, section 4).
+/// The simulation's checker does not support appends and needs quadratic memory, so it is used only for short histories of gets and puts.
+/// Other histories are swept in time order, tracking every state that the key can be in (Lowe, Testing for linearizability, 2017, section
+/// 4).
 struct KeySearch {
   /// A value, represented by the range of sorted get results that have it as a prefix. All values that are a prefix of no result share the
   /// same empty range.
@@ -95,7 +96,7 @@ struct KeySearch {
     return (.linearizable, nil)
   }
 
-  /// The states in which an operation has taken effect, after any of the other pending ones. Nil if there are too many.
+  /// Returns the states reachable by applying any of the other pending operations and then `target`. Nil if there are too many.
   private func complete(_ target: Int, from states: Set<State>, budget: inout Int) -> [State]? {
     var (seen, stack, complete): (Set<State>, [State], [State]) = (states, Array(states), [])
     var cost: Int = 0

@@ -12,7 +12,7 @@ struct TraceEvent: Sendable {
     case crash, restart
     indirect case call(ClientReport)
     indirect case `return`(ClientReport)
-    /// A `note` event has its own text. Any other line is its own text.
+    /// The payload is the text of a `note` event. It is nil for any other line, whose source text is used instead.
     case note(Symbol?)
     /// A new run, with the name of its test.
     case reset(Symbol?)

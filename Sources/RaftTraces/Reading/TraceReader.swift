@@ -12,7 +12,7 @@ public struct TraceReader: Sendable {
   public private(set) var damagedCount: Int = 0
   /// The valid events, not counting notes and resets.
   public private(set) var eventCount: Int = 0
-  /// The last lines that were cut off, each as `file:line`.
+  /// The final lines of files that end in the middle of an event, each as `file:line`.
   public private(set) var cutOffLines: [String] = []
   /// A warning for each kind of event that is not part of the format. Such events are kept as notes.
   public private(set) var unknownEvents: [String] = []
@@ -143,7 +143,7 @@ public struct TraceReader: Sendable {
     return nil
   }
 
-  /// Whether the event is one of the program's own, as opposed to a known or a misspelled one.
+  /// Whether this is a custom event of the traced program, rather than a known event or a misspelling of one.
   private mutating func isOwnEvent(_ fields: Fields) -> Bool {
     guard fields.error == nil, EventDecoder.name(in: fields) == nil, let name = source.symbols.intern(.event, of: fields) else {
       return false
@@ -176,7 +176,7 @@ public struct TraceReader: Sendable {
     source.events.append(event)
   }
 
-  /// Reports a damaged line, and records what may be lost with it, so that the checks do not rely on that.
+  /// Reports a damaged line and records what it may have contained, so that the checks treat that information as unknown.
   private mutating func report(_ error: LineError, _ fields: Fields?) {
     let place: String = "\(source.files[Int(line.file)]):\(line.number)"
     let isCutOff: Bool = isUnterminated && fields?.error != nil && line.end - line.start < TraceLimits.lineBytes

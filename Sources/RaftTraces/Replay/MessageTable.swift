@@ -8,7 +8,7 @@ struct TraceMessage: Sendable {
   /// Nil if neither the name nor the fields identify the kind.
   let kind: MessageKind?
   let isNamed: Bool
-  /// Whether a receive matches this send and others too.
+  /// Whether some receive matches both this send and another one.
   var isAmbiguous: Bool = false
   /// The position of the first receive.
   var receivedAt: Int32?
@@ -81,7 +81,7 @@ struct MessageTable: Sendable {
     }
   }
 
-  /// The message that is sent or received at a position. Nil if it is unknown which, unless all candidates are identical.
+  /// The message that is sent or received at a position. Nil if a receive matches several sends that are not known to be identical.
   func message(at position: Int32) -> TraceMessage? {
     guard position >= 0, numbers[Int(position)] >= 0 else { return nil }
     let message: TraceMessage = messages[Int(numbers[Int(position)])]

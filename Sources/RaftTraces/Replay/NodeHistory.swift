@@ -86,10 +86,10 @@ struct NodeHistory: Sendable {
   /// The last line at or before a position in the run.
   func line(at position: Int) -> Int { lines.partitionPoint { $0.position > position } - 1 }
 
-  /// Returns the lines at which the step that contains a line may end.
+  /// Returns the range of lines at which the step containing line `first` may end.
   ///
-  /// By the format's rules, that is the node's next send or apply. If none comes soon, or if the run prints changes after its sends, the
-  /// step may end at any line up to a sign that another step has begun.
+  /// The trace format ends a step at the node's next send or apply. If none comes soon, or if the program prints state changes after its
+  /// sends, the step may end at any line before the first sign of a new step.
   func window(from first: Int, isInOrder: Bool, isComplete: Bool) -> Window {
     var (receives, replies, terms, changes, hasOutput): (Int, Int, Int, Int, Bool) = (0, 0, 0, 0, false)
     // One step cannot contain a log change, a commit and then another log change, so that sequence starts a new step.

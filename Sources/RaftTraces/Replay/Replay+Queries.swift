@@ -11,7 +11,7 @@ extension Replay {
     }
   }
 
-  /// Whether a condition holds wherever the step of a line may end. False if the step may be incomplete.
+  /// Whether a condition holds at every point where the line's step may end. False if the step may be incomplete.
   func holds(_ node: Node, after line: Int, _ condition: (NodeState) -> Bool) -> Bool {
     let window: NodeHistory.Window = window(of: node, from: line)
     return !window.isCutShort && window.lines.allSatisfy { condition(nodes[Int(node)][$0]) }

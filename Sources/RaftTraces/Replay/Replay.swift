@@ -137,7 +137,7 @@ struct Replay: Sendable {
     for node in node.map({ [Int($0)] }) ?? Array(nodes.indices) {
       guard let last = nodes[node].lines.last, last.kind != .gap else { continue }
       nodes[node].reported.insert(.gap)
-      // A lost message counts as the receive of an unknown one, which can explain any change.
+      // Treat a damaged send or receive as the receipt of an unknown message, which can explain any state change.
       let state: NodeState = loss == .message ? last.state : NodeState(incarnation: last.state.incarnation + 1)
       nodes[node].lines.append(NodeLine(state: state, position: Int32(position), kind: loss == .message ? .receive : .gap))
     }

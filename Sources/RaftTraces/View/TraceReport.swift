@@ -13,7 +13,7 @@ public struct TraceReport {
     var (lines, coverage): ([String], [String]) = ([], [])
     for (number, run) in runs.enumerated() {
       lines += ["Run \(number + 1): " + Self.summary(of: run)] + Self.findingLines(of: run)
-      // The runs in a file usually report the same kinds of event.
+      // Print the coverage only when it changes, because the runs in a file usually report the same kinds of event.
       if Self.coverageLines(of: run) != coverage { lines += Self.coverageLines(of: run) }
       coverage = Self.coverageLines(of: run)
       lines.append("")
@@ -72,7 +72,7 @@ public struct TraceReport {
       + skipped.map { "Not run: \($0.rule.rawValue) (\($0.reason))" } + run.replay.coverageNotes.map(oneLine)
   }
 
-  /// Keeps a value or a name from starting a line of its own in the report.
+  /// Replaces all whitespace with spaces, so that a value or name cannot break a line of the report.
   static func oneLine(_ text: String) -> String {
     String(String.UnicodeScalarView(text.unicodeScalars.map { $0.properties.isWhitespace ? " " : $0 }))
   }

@@ -52,7 +52,7 @@ extension TraceRun {
     return views
   }
 
-  /// The message that an event sends or receives, or else the one that its node has received last.
+  /// The message that an event sends or receives or, for other events, the last message that the node received.
   public func currentMessage(at step: Int) -> Int? {
     guard step > 0, let (node, line) = nodeLine(of: step) else { return nil }
     let isMessage: Bool = replay[node].lines[line].kind == .receive || replay[node].lines[line].kind == .send

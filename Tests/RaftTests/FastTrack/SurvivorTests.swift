@@ -15,7 +15,7 @@ import Testing
     try script.ask(.c, for: .d)
     let grants = script.sent[first...].filter { $0.kind == .voteResponse && !$0.reject }
     #expect(grants.map { ScriptedCluster.text($0.entries) } == ["2x", "2x"])
-    // The first grants are lost.
+    // Deliver only the repeated grants, as if the first ones were lost.
     for grant in grants { try script.step(grant, at: .d) }
     #expect(script.log(.d) == "1:N 2x 3:N")
   }

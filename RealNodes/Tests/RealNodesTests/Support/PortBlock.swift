@@ -3,7 +3,7 @@ import Synchronization
 
 /// Ranges of free loopback ports. They are below the ephemeral range, so an outgoing connection cannot take the port of a node.
 enum PortBlock {
-  /// The block that the stored cluster in `Tests/Compatibility` has in its logs.
+  /// The first port of the cluster stored in `Tests/Compatibility`. It is fixed because that cluster's logs contain its addresses.
   static let ofReleasedCluster = 23_000
 
   private static let size = 320

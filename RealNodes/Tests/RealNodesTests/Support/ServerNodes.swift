@@ -35,7 +35,7 @@ struct History: StateMachine {
   }
 }
 
-/// A transport written for f82a46a. It has no `setVerifier`, so it speaks protocol 1.
+/// A transport written against the API of commit f82a46a. It has no `setVerifier`, so it speaks protocol 1.
 private struct LegacyTransport: Transport {
   let base: any Transport
 

@@ -17,7 +17,7 @@ enum Shell {
   }
 
   private static func runHere(_ words: [String]) throws -> (status: Int32, output: String) {
-    // A program inherits the signals that its parent's thread blocks.
+    // Unblock all signals, because the child process inherits this thread's signal mask.
     var none = sigset_t()
     pthread_sigmask(SIG_SETMASK, &none, nil)
     let (process, output) = (Process(), Pipe())
