@@ -15,7 +15,7 @@ public struct ClientHistoryView: Hashable, Sendable {
     }
   }
 
-  /// In the order of their calls.
+  /// The operations, ordered by invocation time.
   public var operations: [Operation] = []
   /// Crashes, restarts and elections, in order.
   public var marks: [SequenceNote] = []

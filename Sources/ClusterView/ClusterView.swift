@@ -29,7 +29,7 @@ public struct ClusterView: Hashable, Sendable {
 
   public init() {}
 
-  /// The running leader, or nil if a later term has had a leader.
+  /// The running leader, or nil if there is none or it has been superseded in a later term.
   public var leader: NodeID? { nodes.first { $0.role == .leader }?.id }
 
   /// The nodes with the sides of a partition kept together.

@@ -49,7 +49,7 @@ public struct MessageView: Hashable, Sendable {
   public var from: NodeID
   public var to: NodeID
   public var content: Content
-  /// Its position in the causal chain: 1 if a client or a timer caused it, otherwise one more than the message that did.
+  /// Its depth in the causal chain: 1 if a client or a timer triggered it, otherwise the triggering message's depth plus 1.
   public var delay: Int = 1
   public var status: Status = .inFlight
   /// The event that sent it.

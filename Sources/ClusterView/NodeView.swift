@@ -4,7 +4,7 @@ import Raft
 public struct NodeView: Hashable, Sendable {
   public enum Role: String, Hashable, Sendable {
     case leader
-    /// Still acts as a leader, although a later term has had one.
+    /// Still acts as a leader, although a leader has been elected in a later term.
     case staleLeader = "stale leader"
     case candidate
     case preCandidate = "pre-candidate"
@@ -79,7 +79,7 @@ public struct LogCell: Hashable, Sendable {
   public var value: String = ""
   /// The term of a leader-approved entry. Nil for a self-approved one.
   public var term: Term?
-  /// False if a trace leaves something out: the term of this entry, or, for an empty cell, whether there is an entry at all.
+  /// False if a trace doesn't report this entry's term or, for an empty cell, whether the node has an entry here.
   public var isKnown: Bool = true
   /// Whether a different value was proposed for this index first.
   public var isRival: Bool = false

@@ -19,7 +19,7 @@ public struct TimelineView: Hashable, Sendable {
   public struct Marker: Hashable, Sendable {
     public var event: Int
     public var kind: Kind
-    /// A word or two, such as `S1 elected`. Only the first marks have one.
+    /// A word or two, such as `S1 elected`. Only the most important markers have a label.
     public var label: String?
 
     public init(event: Int, kind: Kind) {
@@ -37,10 +37,10 @@ public struct TimelineView: Hashable, Sendable {
 
   private static let labelCount: Int = 24
 
-  /// - Parameter resolution: The number of places on the line. Each keeps only its most important milestone.
+  /// - Parameter resolution: The number of positions on the timeline. Each position keeps only its most important milestone.
   @inlinable
   public init(eventCount: Int, cursor: Int, milestones: some Sequence<Marker>, resolution: Int, label: (Marker) -> String) {
-    // A long run has tens of thousands of milestones, so this loop must be specialized for the caller's sequence.
+    // Inlinable so that this loop is specialized for the caller's sequence: a long run has tens of thousands of milestones.
     var places: [(event: Int, kind: Kind)?] = Array(repeating: nil, count: max(resolution, 1))
     for mark in milestones {
       let place: Int = eventCount == 0 ? 0 : min(mark.event * (places.count - 1) / eventCount, places.count - 1)
@@ -58,6 +58,6 @@ public struct TimelineView: Hashable, Sendable {
     for position in marks.indices.prefix(Self.labelCount) { marks[position].label = label(marks[position]) }
   }
 
-  /// The position of an event on a line with `count` places.
+  /// The position of an event on a timeline with `count` positions.
   public func place(of event: Int, among count: Int) -> Int { eventCount == 0 ? 0 : min(event * (count - 1) / eventCount, count - 1) }
 }

@@ -5,12 +5,12 @@ public struct ValueLabels: Sendable {
   /// Only this many characters of a value are compared. Values that differ later get a numbered label.
   private static let comparedCount: Int = 512
 
-  /// - Parameter length: The preferred number of characters. Labels are longer where that many cannot tell values apart.
+  /// - Parameter length: The preferred label length in characters. Labels grow beyond it when needed to tell values apart.
   public init(_ values: [String], length: Int) {
     guard values.contains(where: { $0.utf8.count > length }) else { return }
     let distinct: [String] = Set(values).sorted()
     let texts: [[Character]] = distinct.map { Array($0.prefix(Self.comparedCount)) }
-    // After sorting, the value with the longest common prefix is a neighbour.
+    // In sorted order, each value shares its longest common prefix with one of its two neighbours.
     let differences: [Int] = texts.indices.map { position in
       [position - 1, position + 1].filter(texts.indices.contains).map { zip(texts[$0], texts[position]).prefix { $0 == $1 }.count }.max()
         ?? 0

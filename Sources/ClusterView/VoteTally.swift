@@ -1,6 +1,7 @@
 import Raft
 
-/// A count towards a quorum: fast votes for an index, copies of an entry, an election, its voters' reports, or a read.
+/// Progress towards a quorum. It counts fast votes for an index, replicas of an entry, votes or voters' reports in an election, or
+/// acknowledgements of a read.
 public struct VoteTally: Hashable, Sendable {
   /// The state of one voter's vote.
   public enum Mark: Hashable, Sendable {

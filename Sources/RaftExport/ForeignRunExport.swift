@@ -23,7 +23,7 @@ struct ForeignRunExport {
     return distinct.map { Self.printable(run.sourceText(of: $0, length: TraceLimits.lineBytes)) + "\n" }.joined()
   }
 
-  /// Writes what is unsafe to print as a JSON escape, which means the same inside a string.
+  /// Replaces unprintable characters with JSON escapes, which leaves the value of a JSON string unchanged.
   private static func printable(_ line: String) -> String {
     line.unicodeScalars.map {
       "\t\"\\".unicodeScalars.contains($0) ? String($0) : String(String($0).json.unicodeScalars.dropFirst().dropLast())
@@ -47,7 +47,7 @@ struct ForeignRunExport {
   }
 
   var shiViz: String {
-    // A host cannot contain spaces, and must stay distinct without them.
+    // ShiViz host names can't contain spaces. Replace unsuitable names with numbered ones, so that the hosts stay distinct.
     let hosts: [String] =
       ["(notes)"]
       + names.enumerated().map { (position: Int, name: String) -> String in

@@ -10,7 +10,7 @@ enum ForeignRunPage {
   private static let indexCount: LogIndex = 1000
   private static let rowCount: Int = 12
 
-  /// The page opens at `step`. Of a longer run it has the events that lead up to that step, and a few more.
+  /// The page opens at `step`. If the run is too long, the page has only the events leading up to that step and a few after it.
   static func export(_ run: TraceRun, title: String, step: Int) -> ExportedText {
     let last: Int = min(max(step + stepCountMax / 10, stepCountMax), run.stepCount)
     let first: Int = max(last - stepCountMax, 0)
@@ -47,7 +47,7 @@ enum ForeignRunPage {
     return ExportedText(WebPage.run.text(title: title + range, data: data))
   }
 
-  /// The times of some steps since the first of them. Nil unless the file has times, and they never go back.
+  /// The times of the steps, relative to the first one. Nil if the trace has no timestamps or they ever decrease.
   static func times(of run: TraceRun, steps: Range<Int>) -> [UInt64]? {
     guard let origin = steps.lazy.compactMap(run.time).first else { return nil }
     var (times, latest): ([UInt64], Int) = ([], origin)

@@ -6,7 +6,7 @@ import TextFormats
 
 /// Writes a simulated run in the event format that `fastraft open` reads.
 public struct TraceExport {
-  /// What has been written about a running node.
+  /// The state of a running node as it was last written to the trace.
   private struct Written {
     var startCount: Int
     var state: String = ""
@@ -22,7 +22,7 @@ public struct TraceExport {
   private var time: String = "0"
   private var nodes: [NodeID: Written] = [:]
   private var started: Set<NodeID> = []
-  /// For each duplicate, the message that was sent.
+  /// Maps each duplicated message to its original.
   private var originals: [MessageNumber: MessageNumber] = [:]
   private var sentCount: Int = 0
   private var waiting: Set<RequestID> = []

@@ -28,9 +28,9 @@ struct TOMLField: Hashable, Sendable {
     }
   }
 
-  /// The members of a table by their standard spelling.
+  /// The members of a table, keyed by their canonical spelling in `keys`.
   ///
-  /// - Parameter noun: What to call an unknown key.
+  /// - Parameter noun: What an error message calls an unknown key.
   func members(among keys: [String], noun: String = "key") throws(UserFileError) -> [String: TOMLField] {
     var fields: [String: TOMLField] = [:]
     for (typed, field) in try members() {

@@ -88,7 +88,8 @@ struct RunScenario: ParsableCommand {
     if tracesToStandardOutput { try Output.document(text) } else { try TextFile.write(path, text, overAny: StateTrace.isTrace) }
   }
 
-  /// With bootstrapped members the same inputs may give another run. The trace then comes from rerunning the commands.
+  /// The run's state trace. With bootstrapped members, replaying the same inputs may diverge from the run. In that case the trace comes
+  /// from rerunning the scenario's commands.
   private func traceText(of run: Run, _ scenario: Scenario, file: String) throws(StateTraceProblem) -> String {
     do throws(StateTraceProblem) { return try StateTrace.text(of: run) } catch {
       guard case .diverged = error else { throw error }

@@ -11,7 +11,7 @@ enum Version {
     return "fastraft \(programVersion) (\(origin.joined(separator: ", ")))"
   }
 
-  /// Swift only offers comparisons with the compiler's version, not the version itself.
+  /// The compiler version. Swift can only compare against it (`#if compiler`), not read it directly.
   private static var compiler: String {
     #if compiler(>=6.5)
       "6.5 or later"

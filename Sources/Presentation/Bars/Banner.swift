@@ -1,7 +1,7 @@
 import ClusterView
 import TerminalUI
 
-/// Presenter mode's headline: one sentence on a solid band, in the terminal's own font so that it stays legible.
+/// Presenter mode's headline: one sentence on a solid background, drawn as ordinary terminal text so that it stays legible.
 struct Banner {
   let text: String
   let role: StyleRole

@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// The first line: who leads, whether the network is split, where the run is, and whether it is safe.
+/// The top line of the screen. It shows the leader, any partition, the position in the run and any safety violation.
 struct StatusLine {
   let view: ClusterView
   let event: Int

@@ -1,7 +1,7 @@
 import ClusterView
 import TerminalUI
 
-/// Draws the run as a line, with words for as many milestones as fit and a dot at the cursor.
+/// Draws the run as a timeline, labelling as many milestones as fit and marking the cursor with a dot.
 struct Timeline {
   let view: TimelineView
 

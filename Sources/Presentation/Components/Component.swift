@@ -20,7 +20,7 @@ protocol Component: Sendable {
   var takesCounts: Bool { get }
   /// Whether the component fills the screen, so that nothing under it is drawn.
   var isWhole: Bool { get }
-  /// What stays readable of the main screen while this overlay is open.
+  /// The part of the main screen that stays readable while this overlay is open.
   var backdrop: Backdrop { get }
   /// The frequently changing parts of the context that the component depends on. Changes to the others don't redraw it.
   static var sees: RenderContext.Aspects { get }
@@ -58,7 +58,7 @@ extension Component where Self: Equatable {
   func isSame(as other: any Component) -> Bool { other as? Self == self }
 }
 
-/// What stays readable of the main screen under an overlay.
+/// The part of the main screen that stays readable under an overlay.
 enum Backdrop: Hashable, Sendable {
   case dimmed
   /// The overlay is docked below the logs, because it refers to them.

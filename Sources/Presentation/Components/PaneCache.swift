@@ -48,7 +48,7 @@ struct PaneCache: Sendable {
   }
 }
 
-/// What one frame can reuse from the previous one.
+/// The results that a frame can reuse from the previous frame.
 struct FrameCache: Sendable {
   var viewModel: CachedViewModel?
   var panes: PaneCache = PaneCache()

@@ -26,7 +26,7 @@ struct RenderContext: Sendable {
     var travel: MessagePosition?
     /// The latest events of a live cluster, while the view is following it.
     var liveLines: [EventLine]?
-    /// Which track the followers of that cluster have chosen, and why.
+    /// The track that the live cluster's followers have chosen, and their reasons.
     var trackChoices: [String] = []
     /// The run's title, if it was opened by name.
     var title: String?
@@ -40,7 +40,7 @@ struct RenderContext: Sendable {
     var isPlayingByItself = false
     /// Whether a lesson question is unanswered. Anything that would reveal the answer is hidden until then.
     var isQuestionOpen = false
-    /// What the lesson's text points at.
+    /// The screen elements that the lesson's text refers to.
     var highlights: Set<Highlight> = []
   }
 

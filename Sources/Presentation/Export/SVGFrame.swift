@@ -68,7 +68,7 @@ struct SVGFrame {
     }
     if span.attributes.contains(.bold) { attributes += " font-weight=\"bold\"" }
     if span.attributes.contains(.underline) { attributes += " text-decoration=\"underline\" xml:space=\"preserve\"" }
-    // A fixed length keeps the columns aligned in any font.
+    // Set the text length explicitly, so that the columns stay aligned in any font.
     return "<text x=\"\(x)\" y=\"\(y + baseline)\" textLength=\"\(span.width * SVGGlyph.cellWidth)\" lengthAdjust=\"spacingAndGlyphs\""
       + " fill=\"\(span.color.svgColor)\"\(attributes)>\(MarkupText.escaped(span.text))</text>"
   }

@@ -3,7 +3,7 @@ import RaftExport
 import TerminalUI
 import TextFormats
 
-/// Draws a message diagram that is to scale in time as SVG, in the colours of a theme.
+/// Renders a message diagram with a proportional time axis as SVG, in the colours of a theme.
 struct TimeDiagramSVG {
   let diagram: TimeDiagram
   let theme: Theme
@@ -95,7 +95,7 @@ struct TimeDiagramSVG {
     "<path d=\"\(path)\" stroke=\"\(color(ink))\"\(attributes)/>"
   }
 
-  /// - Parameter y: The middle of the text.
+  /// - Parameter y: The vertical centre of the text.
   private func text(_ text: String, _ ink: Ink, x: Int, y: Int, _ attributes: String = "") -> String {
     "<text x=\"\(x)\" y=\"\(y + 4)\" fill=\"\(color(ink))\"\(attributes)>\(MarkupText.escaped(text))</text>"
   }

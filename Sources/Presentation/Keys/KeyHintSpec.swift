@@ -43,7 +43,7 @@ struct KeyHintSpec: Sendable {
     self.place = place
   }
 
-  /// A copy for a pane in which the keys have their standard meaning.
+  /// A copy marked as already described by the key table, for a pane in which the keys have their standard meaning.
   var asInTable: KeyHintSpec {
     var spec = self
     spec.isAsInTable = true

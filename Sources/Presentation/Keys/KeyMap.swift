@@ -3,7 +3,7 @@ import TextFormats
 
 /// The default key bindings with the user's changes.
 public struct KeyMap: Sendable {
-  /// In the order of the help.
+  /// The bindings, in the order in which the help lists them.
   package private(set) var bindings: [KeyBinding]
   /// An index of `bindings`, because each frame looks keys up hundreds of times.
   private var keysByAction: [Action: [KeyEvent]]
@@ -16,7 +16,7 @@ public struct KeyMap: Sendable {
     keysByAction = Dictionary(bindings.map { ($0.action, $0.keys) }) { first, _ in first }
   }
 
-  /// The first key is the one shown in hints.
+  /// The keys bound to an action. Hints show the first one.
   func keys(of action: Action) -> [KeyEvent] { keysByAction[action] ?? [] }
 
   /// Replaces the keys of an action. ``checked()`` resolves conflicts afterwards.

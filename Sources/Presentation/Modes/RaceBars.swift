@@ -16,7 +16,7 @@ struct RaceBars {
 
   let rows: [RaceRow]
   let unit: Unit
-  /// Whether all links are equally slow, so that a bar in time can be divided into its message delays.
+  /// Whether all links have the same latency, so that a bar on the time axis can be split into equal message delays.
   let hasEqualDelays: Bool
   let glyphs: GlyphSet
 
@@ -104,7 +104,7 @@ struct RaceBars {
   private func reasons(for row: RaceRow, width: Int) -> [StyledText] {
     var lines: [String] = []
     if let waitText = row.waitText { lines.append(waitText) }
-    // An early decision does not prevent a fast commit, and after a lost index it is only a consequence.
+    // Omit `decidedAlone` when it isn't the cause: the proposal committed on the fast track anyway, or it had lost its index.
     let isIncidental: Bool = row.fast.track == .fast || row.fast.fallBacks.contains { $0.kind == .lostIndex }
     let fallBacks: [FallBack] = row.fast.fallBacks.filter { $0.kind != .decidedAlone || !isIncidental }
     if row.fastProgress.wait == nil { lines += fallBacks.map { "fell back: \($0.text)" } }

@@ -66,7 +66,7 @@ struct RaceDrawing {
     }
   }
 
-  /// Compares the message delays of the latest proposal, which need not agree with the time.
+  /// Compares the latest proposal's message delays on both tracks. The track with fewer delays isn't always the faster one.
   private var explanation: String {
     guard !hasNews, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fast.delaysToCommit,
       let classic = row.classic.delaysToCommit, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1
@@ -119,7 +119,7 @@ struct RaceDrawing {
       let room: Rect = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
       let history: MessageHistory? = proposal.map { run.messageHistory(from: max($0, run.cursor - Self.eventCountMax)) }
       var view: ClusterView = run.clusterView(indexes: 1...1, history: history)
-      // The race ends at the commit, so finished rows after it would only push the proposal out of view.
+      // The race ends at the commit. Drop the completed rows after it, which would push the proposal out of view.
       if let end = view.sequence.lastIndex(where: { $0.note?.kind == .commit }),
         !view.sequence[end...].contains(where: { $0.note?.kind.isOpening == true })
       {
@@ -163,7 +163,7 @@ struct RaceDrawing {
     LogsDrawing(view: view, selectedNode: mode.selectedNode).draw(in: room, on: &canvas)
   }
 
-  /// Takes the rows that the bars need from the bottom of an area.
+  /// Draws the bars at the bottom of `area`, and shrinks `area` by the rows that they use.
   private mutating func drawBars(below area: inout Rect, heightLimit: Int) {
     let (rows, width): ([RaceRow], Int) = (mode.race.rows, area.width - 4)
     var lines: [StyledText] = []

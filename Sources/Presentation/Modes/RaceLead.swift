@@ -7,8 +7,8 @@ struct RaceLead {
   private let ahead: Int
   private let unit: RaceBars.Unit
 
-  /// Sums the proposals that both lanes committed without waiting, or returns nil if there are none. If one of them has no delay count,
-  /// compares time instead, because omitting it would hide the worst losses.
+  /// Totals the proposals that both lanes committed without waiting for an election or a retry, or returns nil if there are none. If any of
+  /// them has no delay count, compares times instead, because omitting that proposal would hide the worst losses.
   init?(_ rows: [RaceRow], unit: RaceBars.Unit) {
     let margins: [Int] = rows.compactMap(\.marginMilliseconds)
     let delays: [Int] = rows.compactMap(\.delaysAhead)

@@ -24,7 +24,7 @@ struct ClientHistoryOverlay: Component {
   private var firstRow: Int = 0
 
   private static func screenActions(_ context: RenderContext) -> [ScreenAction] {
-    // A simulated run goes through the trace format, so that both kinds of run share one picture and one search.
+    // Convert a simulated run to a trace, so that simulations and traces share the drawing code and the linearizability check.
     let run: TraceRun? = context.trace?.run ?? (try? TraceReader.runs(in: TraceExport.text(of: context.run, to: context.cursor)))?.first
     guard let view = run?.clientHistory, !view.operations.isEmpty else {
       return [.problem(context.trace == nil ? "No client has proposed or read anything yet." : "The trace has no call events.")]

@@ -5,7 +5,7 @@ import RaftSession
 import RaftSimulation
 import TerminalUI
 
-/// Asks for the sides of a partition on the notice line. It proposes to cut off the leader with a minority.
+/// Prompts on the notice line for the sides of a partition. The default isolates the leader in a minority.
 struct PartitionOverlay: Component {
   static let place: String = "the partition prompt"
   static let allKeyHints: [KeyHintSpec] = [

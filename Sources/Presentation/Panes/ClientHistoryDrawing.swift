@@ -30,7 +30,7 @@ struct ClientHistoryDrawing: Sendable {
     placeInRows()
   }
 
-  /// Gives each moment its own column, and each bar and mark the room for its label.
+  /// Assigns a column to each logical time, leaving enough room for the label of each bar and mark.
   private mutating func placeInTime(_ notes: [SequenceNote]) {
     var moments: [(time: Int, kind: Int, number: Int)] = notes.indices.map { (notes[$0].event, 1, $0) }
     for (number, bar) in bars.enumerated() {
@@ -83,7 +83,7 @@ struct ClientHistoryDrawing: Sendable {
   /// The column at which a time begins.
   func column(at time: Int) -> Int { bars.last { $0.operation.start <= time }?.columns.upperBound ?? 0 }
 
-  /// The marks, then the rows that have a bar between two columns.
+  /// Renders `width` columns starting at `first`: a header with the marks, then each row that has a bar in that range.
   func lines(from first: Int, width: Int, _ glyphs: GlyphSet) -> [StyledText] {
     let window: Range<Int> = first..<first + max(width - gutter, 1)
     let visible: [Int: [Bar]] = Dictionary(grouping: bars.filter { $0.columns.overlaps(window) }, by: \.row)
@@ -114,7 +114,7 @@ struct ClientHistoryDrawing: Sendable {
 
   private static func role(of note: SequenceNote) -> StyleRole { note.kind == .crash ? .fault : note.kind == .restart ? .dim : .leader }
 
-  /// A bar that continues outside the window has no bracket on that side. One without an answer ends in a question mark.
+  /// Formats a bar, omitting the bracket on any side that extends past the window. An unanswered operation ends in `?`.
   private func text(of bar: Bar, in window: Range<Int>, _ glyphs: GlyphSet) -> StyledText {
     let shown: Range<Int> = bar.columns.clamped(to: window)
     let open: String = shown.lowerBound == bar.columns.lowerBound ? "[" : "<"
@@ -128,7 +128,7 @@ struct ClientHistoryDrawing: Sendable {
 }
 
 extension ClientHistoryView {
-  /// The verdict and the bars: the highlighted operations if there are any, otherwise all. Long histories continue below.
+  /// The verdict, then the bars of the highlighted operations, or of all operations if none is highlighted. Long histories wrap.
   func lines(width: Int, _ glyphs: GlyphSet) -> [StyledText] {
     let drawing: ClientHistoryDrawing = ClientHistoryDrawing(self, onlyCulprits: operations.contains(where: \.isCulprit))
     let starts: [Int] = Array(stride(from: 0, to: drawing.width, by: max(width - drawing.gutter, 1)))

@@ -23,9 +23,9 @@ struct LessonPane: Component, Hashable {
   /// The answers that were chosen, by stop.
   private(set) var answers: [Int: Int] = [:]
   var scrolling = Scrolling()
-  /// The first line that did not fit in the last frame. Nil if the text ended.
+  /// The first line that did not fit in the last frame, or nil if the end of the text was visible.
   var nextPage: Int?
-  /// Whether the user had left the lesson in the last frame.
+  /// Whether the run had been moved away from the lesson when the last frame was drawn.
   var isAway = false
 
   init(_ playback: LessonPlayback) {
@@ -35,7 +35,7 @@ struct LessonPane: Component, Hashable {
 
   var stop: LessonStop? { stops.indices.contains(position) ? stops[position] : nil }
 
-  /// Whether the text was longer than the pane. Otherwise the keys that would scroll it select a node.
+  /// Whether the text was longer than the pane. If it wasn't, the scroll keys select a node instead.
   private var scrolls: Bool { nextPage != nil || scrolling.line > 0 }
 
   var nextStop: LessonStop? { stops.indices.contains(position + 1) ? stops[position + 1] : nil }
@@ -91,7 +91,7 @@ struct LessonPane: Component, Hashable {
     return keyHints
   }
 
-  /// `a-c`
+  /// The range of answer letters for a question, such as `a-c`.
   private static func letters(of question: LessonQuestion) -> String {
     question.options.indices.last.map { "a-\(letter(of: $0))" } ?? ""
   }
@@ -137,7 +137,7 @@ struct LessonPane: Component, Hashable {
     }
   }
 
-  /// The answer that a key gives: a letter, a number, or Enter for the selected node.
+  /// The option that a key selects: by its letter, by its number, or, for Enter, the selected node.
   private static func option(_ press: KeyPress, _ question: LessonQuestion, _ context: RenderContext) -> Int? {
     if question.isPointedAt, press.action == .choose { return question.options.firstIndex { $0.text == nodeName(context.selectedNode) } }
     var option = press.digit.map { $0 - 1 }

@@ -2,10 +2,10 @@ import ClusterView
 import Raft
 import TerminalUI
 
-// One colour has one meaning in every pane.
+// The styles that all panes share, so that a colour means the same thing everywhere.
 
 extension Style {
-  /// The marks with which a lesson points at something.
+  /// The style of the markers around an element that a lesson refers to.
   static let pointer: Style = Style(.text, [.bold, .reverse])
 }
 

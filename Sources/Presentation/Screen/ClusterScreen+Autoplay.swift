@@ -105,7 +105,7 @@ extension ClusterScreen {
     return isBrief ? .brief : .event
   }
 
-  /// Whether the current event can pass quickly: the first election, lost messages, and events with nothing to report.
+  /// Whether autoplay needs only a short pause for this event: the first election, a lost message, or nothing to report.
   private var isBrief: Bool {
     guard run.milestones.first.map({ $0.event < run.cursor }) == true else { return run.cursor > 0 }
     if case .drop? = run.input(of: run.cursor) { return true }

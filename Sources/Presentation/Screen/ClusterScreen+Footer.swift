@@ -29,7 +29,7 @@ extension ClusterScreen {
     var keyHints: [KeyHintSpec] = self[focus.pane].keyHints
     for action in actions where !keyHints.contains(where: { $0.actions.contains(action) }) {
       guard let binding = keyMap.bindings.first(where: { $0.action == action }) else { continue }
-      // An arrow needs no explanation, but its ASCII fallback is a different key.
+      // Prefer the arrow key, which is self-explanatory. Not in ASCII mode, where its fallback symbol reads as a different key.
       let arrow: KeyEvent? = context.glyphs.isASCII ? nil : binding.keys.first { $0 == .left || $0 == .right }
       keyHints.append(arrow.map { KeyHintSpec(fixed: KeyName.text($0), label: binding.hint) } ?? KeyHintSpec(action, label: binding.hint))
     }

@@ -80,7 +80,7 @@ extension ClusterScreen {
     var context: RenderContext = context
     context.isFocused = pane == focus.pane
     context.uiState.hideAll(but: type(of: component).sees)
-    // A message moves in one pane only, which keeps animation cheap.
+    // Animate the message in only one pane, so that the others can be served from the cache.
     if pane != .cluster && context.layout?[.cluster].isEmpty == false { context.travel = nil }
     let source: PaneCache.Source? = cache.viewModel.map {
       PaneCache.Source(component: component, rect: rect, viewModel: $0.source, uiState: context.uiState)
@@ -92,7 +92,7 @@ extension ClusterScreen {
     component.draw(in: rect, on: &canvas, context)
     canvas.owner = .main
     self[pane] = component
-    // A pane that changed its state while drawing would look different the next time.
+    // Don't cache a pane that changed its own state while drawing, because it would look different the next time.
     if let source, component.isSame(as: source.component) {
       cache.panes.keep(pane, from: source, on: canvas, hits: canvas.hits[hitCount...])
     }

@@ -16,7 +16,7 @@ extension ClusterScreen {
     showStop()
   }
 
-  /// Shows a stop. After free play, it returns to the current stop instead.
+  /// Goes to a lesson stop. If the user has moved the run away from the lesson, returns to the current stop instead.
   mutating func turn(toStop position: Int) {
     guard let page = lesson.pane else { return }
     if playback.autoplay.isOn { playback.autoplay.isPaused = true }

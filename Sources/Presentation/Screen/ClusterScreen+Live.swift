@@ -12,7 +12,7 @@ extension ClusterScreen {
     let missing: UInt64 = state.missingInputCount - (live?.missingInputCount ?? 0)
     var state: LiveState = state
     state.keep(live, isAtHead: run.isAtLiveHead)
-    // A second reference would make each step copy the history.
+    // Release the old state first. A second reference to its history would force a copy on each step.
     live = nil
     let hasReturned: Bool = discardOldEventsIfFull(&state, wasAway: true)
     for step in steps {
@@ -28,9 +28,10 @@ extension ClusterScreen {
     return hasReturned || !steps.isEmpty || liveText != textBefore
   }
 
-  /// Discards the oldest events of a full run, unless the user is looking at the past or has a dialog open that may refer to it.
+  /// Discards the oldest events once the run reaches its size limit, unless the user is viewing earlier events or has a dialog open that
+  /// may refer to them.
   ///
-  /// - Returns: Whether it did.
+  /// - Returns: Whether any events were discarded.
   @discardableResult
   private mutating func discardOldEventsIfFull(_ state: inout LiveState, wasAway: Bool) -> Bool {
     guard state.retention.isFull, run.isAtLiveHead, !state.isHeld, stack.allSatisfy({ $0 is PromptOverlay }) else { return false }

@@ -40,7 +40,7 @@ extension ClusterScreen {
 }
 
 extension ScreenPart {
-  /// Draws a part that needs only the render context, cropped to its contents. The race is not one of them.
+  /// Draws this part from the render context alone, cropped to its contents. It can't draw the race, which needs more state.
   ///
   /// - Parameter growsToFit: Whether the messages may be taller than `size`.
   func buffer(_ context: RenderContext, size: Size, growsToFit: Bool) -> CellBuffer {

@@ -20,7 +20,7 @@ extension ClusterScreen {
     }
   }
 
-  /// The truncation that a recording of these events would have, if any.
+  /// Where a recording of these events would be cut off, or nil if they all fit.
   package static func truncation(ofRecording events: ClosedRange<Int>) -> ExportedText.Truncation? {
     let last: Int = events.lowerBound + recordedEventCountMax
     return last < events.upperBound ? ExportedText.Truncation(lastWritten: last, lastWanted: events.upperBound, limit: "3,000 events") : nil

@@ -49,7 +49,7 @@ extension ScreenLayout {
     [.medium, .wide].contains(Kind(size)) ? splitTop(Rect(size), Kind(size))[1].width : size.width
   }
 
-  /// The cluster, the logs and the inspector.
+  /// Splits the top area into columns for the cluster, the logs and the inspector.
   private static func splitTop(_ area: Rect, _ kind: Kind) -> [Rect] {
     let clusterWidth: Int = min(max(area.width * 2 / 5 - 1, 47), 72)
     return area.splitColumns([.exactly(clusterWidth), .share(1), .exactly(kind == .wide && area.width >= 200 ? 44 : 0)])
@@ -57,7 +57,7 @@ extension ScreenLayout {
 
   private mutating func arrangeCompact(_ area: Rect, _ needs: Requirements) {
     var free: Rect = area
-    // The optional lines, the most useful first: the legend of the logs, the headline's second line, the votes, the timeline.
+    // Spare rows go to optional lines in this order: the log legend, the headline's second line, the votes, the timeline.
     let spare: Int = free.height - needs.logRows - Self.lowerPaneRows - (needs.hasLesson ? 7 : 1)
     let extra: Int = max(spare - 4, 0) / 3
     self[.logs] = free.takeTop(needs.logRows + (spare >= 1 ? 1 : 0) + min(extra, 2))

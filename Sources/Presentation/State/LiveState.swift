@@ -12,7 +12,7 @@ public struct LiveState: Sendable {
   public var missingInputCount: UInt64
   /// Whether the nodes accept fault commands from this screen.
   public var acceptsFaults: Bool
-  /// What each connected server last reported about its track.
+  /// The latest report from each connected server on which track it uses.
   package var trackReports: [NodeID: TrackReport] = [:]
   /// The faults injected from this screen that are still active.
   var faults = ActiveFaults()
@@ -26,7 +26,7 @@ public struct LiveState: Sendable {
   private var lastEvent = 0
   /// Limits the size of the run.
   package var retention: LiveHistory = LiveHistory()
-  /// Whether the user knows that old events are discarded.
+  /// Whether the user has been notified that old events are discarded.
   var hasAnnouncedDiscarding: Bool = false
 
   public init(lagMilliseconds: Int, missingInputCount: UInt64, acceptsFaults: Bool = false) {

@@ -5,9 +5,9 @@ import RaftSimulation
 import RaftTraces
 import TerminalUI
 
-/// The main screen for another program's runs. It has the panes, overlays and keys of ``ClusterScreen``, but no simulation behind them.
+/// The main screen for traces from other programs. It has the panes, overlays and keys of ``ClusterScreen``, but no simulation.
 public struct TraceScreen: ScreenModel {
-  /// Components expect a simulation. They do not read it while the context has a trace.
+  /// A placeholder, because components require a `Run`. They do not read it while the context has a trace.
   private static let emptyRun: Run = Run(settings: ClusterSettings(nodeCount: 1, seed: 1, fastPath: false))
 
   let title: String

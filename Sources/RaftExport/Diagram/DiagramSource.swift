@@ -7,7 +7,7 @@ import RaftSimulation
 /// The rows of the terminal's sequence diagram for a range of events, with the time of each event.
 struct DiagramSource {
   let view: ClusterView
-  /// Without heartbeats and messages that were sent before the first event, in order of their events.
+  /// The rows in event order, excluding heartbeats and messages that were sent before the first event.
   let rows: [SequenceRow]
   let firstEvent: Int
   let times: [UInt64]

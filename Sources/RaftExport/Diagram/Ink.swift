@@ -1,6 +1,6 @@
 import ClusterView
 
-/// A colour by its meaning. The raw value is its name in the built-in themes and in the pages' style sheet.
+/// A semantic colour. The raw value is its name in the built-in themes and in the pages' style sheet.
 public enum Ink: String, Hashable, Sendable, CaseIterable {
   case text, quiet, frame, leader, conflict, election, committed, rival
   case selfApproved = "self"

@@ -3,7 +3,7 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// The layout of a message diagram that is to scale in time, in pixels, with time running down. SVG and HTML both draw it.
+/// The pixel layout of a message diagram with a proportional time axis that runs downwards. The SVG and HTML exports share it.
 public struct TimeDiagram: Hashable, Sendable {
   public struct Lane: Hashable, Sendable {
     public var name: String
@@ -24,7 +24,7 @@ public struct TimeDiagram: Hashable, Sendable {
     public var endedIn: Int?
   }
 
-  /// A few words on one arrow of a broadcast or a set of replies.
+  /// A short text drawn on one arrow of a broadcast or a set of replies.
   public struct Caption: Hashable, Sendable {
     public var x: Int
     public var y: Int
@@ -35,18 +35,19 @@ public struct TimeDiagram: Hashable, Sendable {
 
   /// The full description of a row of the terminal's diagram, to the right of the lanes.
   public struct Label: Hashable, Sendable {
-    /// The position of its time. The text is lower if earlier labels are in the way.
+    /// The vertical position of the label's time. `textY` is further down if earlier labels are in the way.
     public var y: Int
     public var textY: Int
     public var ink: Ink
     public var text: String
     public var event: Int
-    /// For messages: `delay 2`, both ends, the kind's name, and the event that sent the last of them.
+    /// This and the next three fields describe messages: the delay (`delay 2`), the senders and receivers, the name of the message kind,
+    /// and the event that sent the last message.
     public var delay: String = ""
     public var route: String = ""
     public var kind: String = ""
     public var lastEvent: Int = 0
-    /// For a note at a node: its mark and its lane.
+    /// For a note at a node, the note's symbol. `markX` is the position of the node's lane.
     public var mark: String = ""
     public var markX: Int = 0
   }
@@ -135,7 +136,8 @@ public struct TimeDiagram: Hashable, Sendable {
     addCaption(group.content.summary, toOneOf: added.sorted { abs($0.x2 - $0.x1) > abs($1.x2 - $1.x1) })
   }
 
-  /// Uses the first place that recent captions leave free. If there is none, the label alone names the messages.
+  /// Places a caption at the first spot on the arrows that doesn't overlap a recent caption. If there is none, omits the caption, since the
+  /// row's label also describes the messages.
   private mutating func addCaption(_ text: String, toOneOf arrows: [Arrow]) {
     for arrow in arrows {
       for percent in [50, 28, 72] {

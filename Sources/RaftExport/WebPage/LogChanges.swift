@@ -38,7 +38,7 @@ struct LogChanges {
     }
   }
 
-  /// A violation can mark the cells of several indexes, so this many recent ones are checked together from then on.
+  /// After a violation, this many of the most recent indexes always count as changed, because a violation can mark several cells.
   private static let violationIndexCount: LogIndex = 24
 
   private var nodes: [NodeSummary] = []
@@ -97,7 +97,7 @@ struct LogChanges {
     changed = min(changed?.lowerBound ?? index, index)...max(changed?.upperBound ?? index, index)
   }
 
-  /// Includes the indexes above the lower of two boundaries, up to the higher one.
+  /// Marks the indexes in `(min, max]` of the two boundaries as changed.
   private mutating func include(between one: LogIndex, _ other: LogIndex) {
     guard one != other else { return }
     include(min(one, other) + 1)

@@ -45,7 +45,7 @@ struct LogEncoder {
   }
 
   private mutating func position(of cell: LogCell) -> Int {
-    // The event lists the cells that it wrote.
+    // Don't store `isNew` in the cell, because each event already lists the cells that it wrote.
     var cell: LogCell = cell
     cell.isNew = false
     if let position: Int = positions[cell] { return position }

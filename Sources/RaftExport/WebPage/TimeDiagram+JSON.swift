@@ -1,7 +1,7 @@
 import ClusterView
 import TextFormats
 
-// A long run has many shapes, so they are arrays. drawTimeDiagram in pictures.js names their elements.
+// Shapes are encoded as arrays to save space in long runs. See `drawTimeDiagram` in pictures.js for the meaning of each element.
 
 extension TimeAxis {
   var json: String {

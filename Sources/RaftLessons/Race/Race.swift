@@ -109,7 +109,7 @@ extension Race {
   public init(replaying run: Run, options: RaceOptions? = nil) {
     let options: RaceOptions = options ?? RaceOptions(for: run.settings)
     self.init(settings: options.applied(to: run.settings), lossPermille: options.lossPermille)
-    // On a slower network the lanes fall behind the run by this much.
+    // How far the lanes have fallen behind the original run, which happens on a slower network.
     var lag: UInt64 = 0
     var replay = run
     replay.seek(to: 0)
@@ -136,7 +136,7 @@ extension Race {
     case _ where Command(for: input).verb.isForOneRun:
       omissions.append("event \(state.eventCount + 1) acts on a single message")
     case .transfer, .member, .joint, .leaveJoint:
-      // Both inputs need a leader, which the other lane may not have at that moment.
+      // These inputs need a leader, and a lane may not have one at this moment.
       apply(input) { $0.leader != nil }
     default: apply(input) { _ in true }
     }

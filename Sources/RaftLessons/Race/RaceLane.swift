@@ -172,7 +172,7 @@ extension RaceLane {
     // Backing off and waiting for votes are costs of the fast track, so they count against it.
     let ownCosts: [FallBack.Kind] = [.lostIndex, .splitVote, .decidedAlone]
     if result.fallBacks.contains(where: { ownCosts.contains($0.kind) }) { return nil }
-    // Otherwise a slow commit without an unbroken chain of messages followed a retransmission.
+    // Otherwise, if the commit took at least a tick and has no unbroken chain of messages, it must have needed a retransmission.
     guard let microseconds = result.microseconds, result.delaysToCommit == nil else { return nil }
     return microseconds >= cluster.settings.tickMicroseconds ? .retry : nil
   }

@@ -83,7 +83,7 @@ public struct DegradedComparison: Hashable, Sendable {
     for mode in TrackMode.allCases {
       let meters: [ProposalMeter] = seeds.map { seed in
         var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
-        // A node that yields would send its first proposals through the leader, and there are no later ones here.
+        // With yielding on, a node sends its first proposals through the leader, and this measurement has only one batch.
         settings.yieldsUnderContention = false
         var lane: Lane<Cluster> = Lane(ledByFirst: settings, lossPermille: 0)
         lane.crash((0..<downCount).map { NodeID(nodeCount - $0) })

@@ -1,6 +1,6 @@
 /// One character cell. It holds no references, so buffers of cells are copied as plain memory.
 public struct Cell: Hashable, Sendable {
-  /// Up to three scalars of 21 bits in each word, the first in the lowest bits of `low`.
+  /// The character's scalars. `low` and `high` each pack up to three 21-bit scalars, starting at the lowest bits of `low`.
   private var low: UInt64
   private var high: UInt64 = 0
   public var style: Style

@@ -90,7 +90,8 @@ public struct CellBuffer: Hashable, Sendable {
     }
   }
 
-  /// Sets every cell in `area`, which must be in bounds, to a single-column cell, keeping the surface if that has none.
+  /// Sets every cell in `area`, which must be in bounds, to a single-column `cell`. If `cell` has no surface, each position keeps its
+  /// existing one.
   mutating func overlay(_ area: Rect, with cell: Cell) {
     for y in area.y..<area.maxY {
       for x in area.x..<area.maxX {

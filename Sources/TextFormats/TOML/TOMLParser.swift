@@ -7,8 +7,8 @@ package struct TOMLParser {
 
   /// Returns the root table.
   package static func parse(_ text: String) throws(TOMLError) -> TOMLValue {
-    // In a document of one line, a rare line break may separate lines or be part of a string. Standard TOML wins, unless
-    // a comment could then swallow the other lines.
+    // In a one-line document, a nonstandard line break could be a line separator or part of a string. Prefer the standard TOML reading,
+    // unless a comment would then swallow the following lines.
     let (standard, split): ([String], [String]) = (SourceText.ordinaryLines(of: text), SourceText.lines(of: text))
     guard split.count > standard.count, let root: TOMLValue = try? parse(lines: standard) else { return try parse(lines: split) }
     let mayHideLines: Bool = split.prefix(split.count - standard.count).contains { $0.unicodeScalars.contains("#") }

@@ -13,7 +13,7 @@ package struct TOMLValue: Hashable, Sendable {
 
   /// How a value was defined, which decides whether a later line may extend it.
   enum Origin: Hashable, Sendable {
-    /// Written after an equals sign, and closed.
+    /// Written after an equals sign. It can't be extended later.
     case literal
     /// A parent in a header, such as `a` in `[a.b]`.
     case implicit
@@ -104,7 +104,8 @@ extension TOMLValue {
     }
   }
 
-  /// The payload is moved out of the enum while it changes, here and above. Otherwise every insertion would copy it.
+  /// Moves the members out of the enum while `body` mutates them, as `withTable` does for lists. Otherwise copy-on-write would copy them on
+  /// every insertion.
   private mutating func withMembers(_ body: (inout [String: TOMLValue]) throws(TOMLError) -> Void) throws(TOMLError) {
     guard case .table(var members) = content else { return }
     content = .boolean(false)

@@ -40,7 +40,7 @@ struct FaultSender {
     throw Failure.unusable("\(part)no --orders address reaches \(nodeNames(missing))")
   }
 
-  /// - Returns: the nodes that the port has executed it for.
+  /// - Returns: The nodes on which the server at `port` executed the command.
   private func ask(_ port: HostAddress, _ fault: FaultCommand?) throws -> [NodeID] {
     let exchange: HTTPExchange = HTTPExchange(
       fault == nil ? "GET" : "POST", port, "/orders", body: fault?.description ?? "", headers: ["Authorization: Bearer \(token)"],

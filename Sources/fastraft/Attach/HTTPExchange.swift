@@ -3,7 +3,7 @@ import Platform
 /// One non-blocking HTTP request with a small body. One thread can poll many of them.
 final class HTTPExchange {
   enum Outcome {
-    /// The text is the body without its final newline.
+    /// A response arrived. `text` is its body without the final newline.
     case answered(status: Int, text: String)
     /// There was no response. The node may still have received the request.
     case failed(String)

@@ -6,7 +6,7 @@ import RaftSimulation
 
 /// Reads the streams of running nodes and turns them into events.
 struct LiveFeed {
-  /// The most reads from one connection in a poll, so that a large state doesn't freeze the screen.
+  /// The maximum number of reads per connection and poll, so that receiving a large state doesn't freeze the screen.
   private static let readCountMax: Int = 16
   /// The interval between progress reports while the nodes send their state, in microseconds.
   private static let progressInterval: UInt64 = 5_000_000

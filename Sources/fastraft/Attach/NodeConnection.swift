@@ -22,7 +22,7 @@ struct NodeConnection {
 
   /// The delay before reconnecting, in microseconds.
   private static let pause: UInt64 = 300_000
-  /// The most that one poll reads. The rest waits in the socket, and then at the node.
+  /// The maximum number of bytes to read per poll. The rest stays in the socket buffer or, once that is full, is queued at the node.
   private static let byteCountMax = 1 << 20
 
   let address: HostAddress

@@ -1,6 +1,6 @@
 import Platform
 
-/// The program `fastraft-node`, which has the networking and TLS libraries that this one is built without.
+/// Locates `fastraft-node`, a separate program that links the networking and TLS libraries so that `fastraft` doesn't have to.
 enum NodeExecutable {
   /// Looks beside this program, in the package's build directories, and in `PATH`.
   ///

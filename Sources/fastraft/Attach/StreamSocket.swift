@@ -62,7 +62,7 @@ struct StreamSocket {
   init(through program: String, _ options: [String]) throws {
     var ends: [Int32] = [0, 0]
     guard socketpair(AF_UNIX, Self.kind, 0, &ends) == 0 else { throw Failure.unusable(Self.reason(errno)) }
-    // Its standard error would corrupt the screen.
+    // Discard the relay's standard error, which would corrupt the screen.
     let nowhere = Platform.open("/dev/null", O_WRONLY)
     defer { for file in [ends[1], nowhere] { close(file) } }
     for file in ends + [nowhere] { _ = fcntl(file, F_SETFD, FD_CLOEXEC) }

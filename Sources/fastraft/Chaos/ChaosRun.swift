@@ -127,7 +127,7 @@ struct ChaosRun {
   }
 }
 
-/// The faults that a node or the cluster must refuse. Each begins with one node killed.
+/// Unsafe operations that a node or the cluster must reject. Each scenario starts after one node has been killed.
 extension ChaosRun {
   private mutating func startWithoutDirectory(_ node: NodeID) throws {
     let (path, aside): (String, String) = ("\(directory)/\(node)", "\(directory)/\(node).aside")
@@ -140,7 +140,7 @@ extension ChaosRun {
   private mutating func startWithDamagedLog(_ node: NodeID, round: Int) throws {
     let log: URL = URL(filePath: "\(directory)/\(node)/log")
     let intact: Data = try Data(contentsOf: log)
-    // After the first line, and well before the last record, which may be truncated.
+    // Flip a bit after the first line and well before the last record, because a damaged last record may simply be truncated.
     let start: Int = intact.prefix { $0 != UInt8(ascii: "\n") }.count + 1
     let bit: Int = Int(
       Randomness(seed: seed).draw(.target, subject: 2, ordinal: UInt64(round), below: UInt64((intact.count - start) / 3 * 8)))

@@ -9,7 +9,7 @@ import TextFormats
 struct ClientHistoryFile {
   private var lines: [(clock: Int, text: String)] = []
 
-  /// Requests have no client of their own, so each takes the first client that is idle. One that got no answer stays open.
+  /// Requests aren't tied to clients, so each is assigned to the first idle client. An unanswered request gets no `return` event.
   init(_ history: [String: [ClientOperation]], marks: [ChaosClients.NodeEvent]) {
     let operations: [ClientOperation] = history.keys.sorted().flatMap { history[$0] ?? [] }.sorted { $0.invoked < $1.invoked }
     var idleFrom: [Int] = []

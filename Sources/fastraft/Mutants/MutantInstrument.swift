@@ -32,7 +32,7 @@ struct TestProgram {
 
   /// The suites whose nodes honour `FASTRAFT_MUTANT`.
   private static let suites = "RaftTests.*"
-  /// Skipped: suites without such nodes, and slow random ones that the soak covers.
+  /// The suites to skip: those whose nodes ignore `FASTRAFT_MUTANT`, and slow randomized ones that the soak test covers.
   private static let others =
     ["Node", "Guard", "Fuzz", "RandomSchedule", "VoteRepetitionCost", "Documentation", "PagedArray", "Quorum", "NoFastProposal"]
     .map { "RaftTests.\($0).*" } + ["RaftTests.PathOffTests/changesNothing"]

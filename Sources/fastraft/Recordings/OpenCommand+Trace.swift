@@ -68,7 +68,7 @@ extension OpenCommand {
         if try input.read(waits: false) { (isStale, lastInput) = (true, .now) }
         let isQuiet: Bool = !input.hasOpenPipe && .now - lastInput >= Self.quietTime
         guard .now >= nextCheck, isStale || (isQuiet && !isComplete) else { return .same }
-        // The checks look ahead, so they are rerun from the start. They may use at most a fifth of the elapsed time.
+        // The checks look ahead, so they have to be rerun from the start. Throttle them to a fifth of the elapsed time.
         let (start, known): (ContinuousClock.Instant, Int) = (.now, warnings.count)
         (runs, warnings) = try input.check(isComplete: isQuiet)
         (isStale, isComplete, nextCheck) = (false, isQuiet, .now + (.now - start) * 4)
@@ -84,7 +84,7 @@ extension OpenCommand {
     try loop.run()
   }
 
-  /// Reads until there is something to show, for as long as more may come.
+  /// Reads until there are events to show or no more input is expected.
   private func waitForEvents(_ input: TraceInput) throws -> ([TraceRun], [String], isComplete: Bool) {
     var rounds: Int = 0
     while true {

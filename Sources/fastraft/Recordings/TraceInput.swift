@@ -61,7 +61,7 @@ final class TraceInput {
     }
     var (hasChanged, rounds): (Bool, Int) = (false, 0)
     var atEnd: Set<Int> = []
-    // A pipe that never pauses must not keep the screen from being drawn.
+    // Limit the reads, so that a pipe that always has data can't block drawing.
     while waits || !hasOpenPipe || rounds < 64 {
       let files: [Int] = sources.indices.filter { !sources[$0].isClosed && !atEnd.contains($0) }
       var requests: [pollfd] = files.map { pollfd(fd: sources[$0].descriptor, events: Int16(POLLIN), revents: 0) }

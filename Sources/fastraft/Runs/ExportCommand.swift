@@ -146,7 +146,7 @@ struct ExportCommand: ParsableCommand {
     if let truncation = exported.truncation { Output.error("fastraft: warning: the export \(truncation.warning)") }
   }
 
-  /// Exports the run and the event at which `fastraft open` would open.
+  /// Exports a trace, by default at the run and the event that `fastraft open` would show first.
   private func exportTrace(_ runs: [TraceRun]) throws {
     let setting: ScreenSetting = try ScreenSetting(look)
     var screen: TraceScreen = TraceScreen(runs: runs, title: file)

@@ -6,7 +6,7 @@ import RaftVerification
 /// Runs a search of the simulation, prints the result and sets the exit status.
 struct OnwardRun {
   let start: Run
-  /// Such as `event 41 of FILE`.
+  /// Describes where the search starts, such as `event 41 of FILE`.
   let origin: String
   let bounds: OnwardBounds
   let statesMax: Int?

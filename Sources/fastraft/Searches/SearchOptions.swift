@@ -44,7 +44,7 @@ struct SearchOptions: ParsableArguments {
     if jobs ?? 1 > 1 { throw ValidationError("--shard: each shard uses one core; run more shards instead of using --jobs") }
   }
 
-  /// Affects only the running time.
+  /// The number of cores to use. It affects the running time but not the result.
   var coreCount: Int { min(jobs ?? ProcessInfo.processInfo.activeProcessorCount, Self.countMax) }
 
   /// The shards that this process runs.

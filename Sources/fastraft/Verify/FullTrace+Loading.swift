@@ -16,7 +16,7 @@ extension FullTrace {
         throw Failure.unusable("\(error)")
       }
       if case .failed(let failure) = runner.runToEnd() {
-        // The rest of the scenario never ran, so a verdict would mislead. A violation is the exception: that is what TLC should explain.
+        // The scenario stopped early, so a verdict would be misleading. Continue only after a violation, which TLC should explain.
         if runner.run.cluster.violations.isEmpty { throw Failure.failed(failure.description) }
       }
       do { try self.init(of: runner.run) } catch { throw Failure.unusable("\(name): \(error)") }

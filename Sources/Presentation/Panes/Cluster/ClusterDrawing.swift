@@ -11,7 +11,7 @@ struct ClusterDrawing {
 
   /// With more messages than this, a broadcast gets one label instead of one per receiver.
   private static let singleLabelLimit: Int = 6
-  /// More labels than this could not be read, even if they fit.
+  /// The maximum number of message labels. More would be unreadable even if they fit.
   private static let labelLimit: Int = 24
 
   /// Draws the pane with its border and legend.
@@ -144,7 +144,7 @@ struct ClusterDrawing {
     return glyphs.show(StyledText(text, status == .inFlight ? group.content.role : .messageLost))
   }
 
-  /// The fallback for more sides or nodes than there is room for.
+  /// Draws the nodes as a plain list, for when their boxes or the sides of the partition don't fit.
   private func drawList(in room: Rect, on canvas: inout Canvas) {
     let groups: [[NodeID]] = view.network.sides.isEmpty ? view.nodes.map { [$0.id] } : view.network.sides.map(\.nodes)
     for (row, group) in groups.enumerated() {

@@ -5,7 +5,7 @@ import TerminalUI
 /// Places the nodes' boxes: in a ring, or on either side of a dividing wall while the network is partitioned.
 struct ClusterGeometry {
   private(set) var boxes: [NodeID: Rect] = [:]
-  /// The area of each side of a partition, with a wall between neighbours.
+  /// The area of each side of a partition. A dividing line (a "wall") separates adjacent sides.
   private(set) var sides: [Rect] = []
 
   static let boxHeight: Int = 3
@@ -68,7 +68,7 @@ struct ClusterGeometry {
     return true
   }
 
-  /// The side of the wall that a node is on. Nil without a partition.
+  /// The area of the partition side that contains the node, or nil if there is no partition.
   func side(of node: NodeID) -> Rect? { boxes[node].flatMap { box in sides.first { $0.contains(box.origin) } } }
 
   /// The point at a fraction of the way from one node to another.

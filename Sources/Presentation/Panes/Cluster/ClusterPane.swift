@@ -1,7 +1,7 @@
 import ClusterView
 import TerminalUI
 
-/// The cluster as it is now. It takes clicks, but never the focus.
+/// Shows the cluster's current state. The pane handles clicks but can't be focused.
 struct ClusterPane: Component, Hashable {
   static let place: String = "the cluster"
   static let sees: RenderContext.Aspects = [.node, .travel]

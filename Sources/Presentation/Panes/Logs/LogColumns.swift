@@ -2,8 +2,8 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Fits the log columns into a width. Cells lose their padding first, then the common part of long values, then the terms of older
-/// entries. Only then do the oldest indexes scroll away.
+/// Fits the log columns into a width. To save space it drops, in this order: cell padding, the common part of long values, and the terms of
+/// older entries. If that isn't enough, the oldest indexes scroll out of view.
 struct LogColumns {
   struct Column {
     /// The position in the view's columns.

@@ -13,10 +13,11 @@ struct LogsDrawing {
 
   private static let timerWidth: Int = 4
 
-  /// The fewest rows that show every node, the walls and the notes on faults, without the legend.
+  /// The minimum height for every node, the partition dividers and the fault notes, excluding the legend.
   static func height(for view: ClusterView) -> Int { 1 + view.nodes.count + wallCount(view) + notes(view).count }
 
-  /// With many sides, walls would push nodes off the screen. The status line still lists the sides.
+  /// The number of partition dividers. With more than three sides there are none, because they would push nodes off the screen. The status
+  /// line still lists the sides.
   private static func wallCount(_ view: ClusterView) -> Int { view.network.sides.count > 3 ? 0 : max(view.network.sides.count - 1, 0) }
 
   private static func notes(_ view: ClusterView) -> [StyledText] {
@@ -27,7 +28,7 @@ struct LogsDrawing {
     return notes
   }
 
-  /// Draws the pane. Beside the cluster pane it has a frame. Alone, it shows the timers instead.
+  /// Draws the pane, with a frame if the cluster pane is beside it. Otherwise the rows include the election timers if they fit.
   func drawPane(in rect: Rect, hasFrame: Bool, on canvas: inout Canvas) {
     var drawing: LogsDrawing = self
     var room: Rect = rect

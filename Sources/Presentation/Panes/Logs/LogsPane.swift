@@ -10,7 +10,7 @@ struct LogsPane: Component, Hashable {
   static let sees: RenderContext.Aspects = .node
   static let allKeyHints: [KeyHintSpec] = [KeyHintSpec(.olderIndexes, .newerIndexes, label: "indexes", place: .help).asInTable]
 
-  /// The last index that is shown. Nil follows the end of the logs.
+  /// The last index that is shown, or nil to follow the end of the logs.
   private var lastShown: LogIndex?
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {

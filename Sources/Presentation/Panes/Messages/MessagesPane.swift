@@ -24,7 +24,7 @@ struct MessagesPane: Component, Hashable {
   private static let delayStepMicroseconds: UInt64 = 10_000
   private static let pageEventCount: Int = 20
 
-  /// What the user selected. Nil selects whatever arrives next.
+  /// The item that the user selected. If nil, the next item to arrive is selected.
   private var chosen: SequenceItem?
   private var next: SequenceItem?
   private var mode: SequenceLines.Mode = .grouped

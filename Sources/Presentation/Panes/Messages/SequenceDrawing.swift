@@ -118,7 +118,7 @@ struct SequenceDrawing {
     for column in walls(line, lanes) { canvas.put("┃", Style(.linkCut), column: column, in: row) }
   }
 
-  /// The columns of the walls. There are none if a side has another side's node between its own.
+  /// The columns of the partition dividers ("walls"). Empty unless each side's nodes have adjacent lifelines.
   private func walls(_ line: SequenceLine, _ lanes: Lanes) -> [Int] {
     guard line.hasWall, view.network.sides.flatMap(\.nodes) == lanes.nodes else { return [] }
     return view.network.sides.dropLast().compactMap { $0.nodes.last.flatMap(lanes.column) }.map { $0 + (lanes.spacing + 1) / 2 }
@@ -141,12 +141,12 @@ struct SequenceDrawing {
       let direction: Int = side[0].column < hub ? -1 : 1
       let reach: Int = side.map { abs($0.column - hub) }.max() ?? 0
       let solid: Int = side.filter { $0.message.status == .received }.map { abs($0.column - hub) }.max() ?? 0
-      // The wall stays unbroken unless a message got through it.
+      // Draw over a partition divider only if a message was delivered across it.
       for distance in 1..<reach where distance < solid || !walls.contains(hub + direction * distance) {
         canvas.put(distance >= solid ? "┄" : group.content.isRival ? "═" : "─", style, column: hub + direction * distance, in: row)
       }
       guard group.isReply else { continue }
-      // Replies from both sides cannot share one arrowhead.
+      // If replies arrive from both the left and the right, each direction needs its own arrowhead.
       let column: Int = sides.contains(where: \.isEmpty) ? hub : hub + direction
       canvas.put(Self.arrowhead(pointsLeft: direction > 0, isFilled: solid > 0), style, column: column, in: row)
     }
@@ -177,7 +177,7 @@ struct SequenceDrawing {
     }
   }
 
-  /// The note's text on the same line explains its mark.
+  /// The symbol and colour of a note. The symbol needs no legend, because the note's text is on the same line.
   private static func look(of kind: SequenceNote.Kind, _ glyphs: GlyphSet) -> (mark: String, role: StyleRole) {
     switch kind {
     case .request: ("+", .text)

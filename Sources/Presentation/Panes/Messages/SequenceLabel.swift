@@ -2,11 +2,12 @@ import ClusterView
 import RaftSession
 import TerminalUI
 
-/// Formats the label of a row of messages: both ends, the content, and which messages have not arrived.
+/// Formats the label of a row of messages: the senders and receivers, the content, and which messages have not arrived.
 struct SequenceLabel {
   let view: ClusterView
   let names: MessageNames
-  /// Whether the user chose the names. They then replace the plain verbs, instead of following them where there is room.
+  /// Whether the user chose a naming scheme for messages. If so, the message name replaces the plain verb, such as `append`. Otherwise it
+  /// follows the verb where there is room.
   let prefersNames: Bool
   let glyphs: GlyphSet
 

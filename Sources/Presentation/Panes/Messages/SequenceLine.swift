@@ -20,13 +20,13 @@ struct SequenceLine {
   }
 
   var content: Content
-  /// Whether it is finished and precedes the latest proposal or election.
+  /// Whether the line's messages are no longer pending and it precedes the latest proposal or election.
   var isOld: Bool = false
   /// Whether lines above it are left out.
   var followsGap: Bool = false
   /// The nodes that were down at the time.
   var downNodes: [NodeID] = []
-  /// Whether the present partition already existed.
+  /// Whether the current partition already existed at the time of this line.
   var hasWall: Bool = false
 
   var messages: [MessageView] {
@@ -76,7 +76,7 @@ struct SequenceLines {
 
     let start: Int = Self.firstRelevantRow(view.sequence)
     let queue: [Int: Int] = Dictionary(view.messages.enumerated().map { ($1.number, $0) }) { first, _ in first }
-    // Walk backwards from the present to learn who was down at each row.
+    // Walk backwards from the current state to work out which nodes were down at each row.
     for (position, row) in view.sequence.enumerated().reversed() where mode != .queue {
       for content in Self.contents(of: row, unfolding: unfolding, isUnfolded: mode == .unfolded, queue: queue).reversed() {
         lines.append(SequenceLine(content: content, isOld: position < start && !row.isPending, downNodes: down, hasWall: hasWall))
@@ -100,7 +100,7 @@ struct SequenceLines {
     }
   }
 
-  /// The row of the latest proposal or election. Proposals that overlap belong together.
+  /// The row at which the latest proposal or election starts, or that of an earlier one whose messages overlap it.
   private static func firstRelevantRow(_ rows: [SequenceRow]) -> Int {
     guard var start = rows.lastIndex(where: { $0.note?.kind.isOpening == true }) else { return 0 }
     let event: Int = rows[start].note?.event ?? 0
@@ -132,7 +132,7 @@ struct SequenceLines {
     }
   }
 
-  /// Adds an empty line before each new message delay and each new proposal or election, if the current one still fits.
+  /// Inserts blank lines before the latest proposal or election and between its message delays, provided that it still fits.
   private func spaced(height: Int) -> [SequenceLine] {
     var result: [SequenceLine] = []
     var delay: Int?

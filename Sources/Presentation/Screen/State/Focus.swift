@@ -16,7 +16,7 @@ struct Focus: Sendable {
   private(set) var enlargesMessages: Bool = false
   /// Whether the first screen's introduction is still shown.
   var showsWelcome: Bool = false
-  /// Where the focus returns to from the enlarged messages or the event list.
+  /// The pane that regains the focus when the user leaves the enlarged messages pane or the event list.
   private var previous: Pane = .logs
 
   mutating func toggleEnlargedMessages() {

@@ -1,7 +1,7 @@
 import RaftSession
 import TerminalUI
 
-/// What the user is in the middle of typing or dragging, and what they typed before.
+/// The state of user input: incomplete key sequences, dragging, and the input history.
 struct InputState: Sendable {
   /// A key that is waiting for a letter.
   enum PendingLetter: Hashable, Sendable {
