@@ -1,9 +1,10 @@
 import Raft
-import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TestSupport
 import Testing
+
+@testable import RaftExplanation
 
 @Suite("The quorum counts of the view") struct CountTests {
   @Test("Election, acknowledgement and commit counts match the delivered messages in random runs") func equalsMessages() {
@@ -13,8 +14,8 @@ import Testing
       var inputs = RandomInputs(seed: seed)
       var witness = CountWitness()
       for _ in 0..<100 {
-        witness.see(run.apply(inputs.next(run.cluster)))
-        if let problem = witness.objection(to: run.view(indexes: 1...1), run.cluster, &seen) {
+        witness.see(run.act(inputs.next(run.cluster)))
+        if let problem = witness.objection(to: run.viewBuilder, run.cluster, &seen) {
           Issue.record("seed \(seed), event \(run.cursor): \(problem)")
           return
         }
@@ -32,7 +33,7 @@ import Testing
     try run.perform(line: "joint add 4 add 5 remove 2 explicit")
     try run.perform(line: "settle")
     try run.perform(line: "propose 1 x")
-    let halves = try #require(run.view().counts.first).count.halves
+    let halves = try #require(run.viewBuilder.counts.open.first).count.halves
     #expect(
       halves.map(\.voters) == [[1, 3, 4, 5], [1, 2, 3]] && halves.map(\.needed) == [3, 2] && halves.map(\.agreeing) == [[1], [1]])
 
@@ -43,7 +44,7 @@ import Testing
       try run.perform(line: line)
     }
     let view = run.view()
-    #expect(view.counts.first?.ballots.map(\.state) == [.agrees, .writes, .writes])
+    #expect(run.viewBuilder.counts.open.first?.ballots.map(\.state) == [.agrees, .noReply, .noReply])
     #expect(view.rows.map(\.waitingWrites.count) == [0, 1, 1] && view.rows[1].waitingWrites[0].text.contains("2 a"))
     let durable = view.rows.map { row in row.cells.last.map { if case .entry(let entry) = $0 { entry.isDurable } else { false } } }
     #expect(durable == [true, false, false])
@@ -82,23 +83,24 @@ private struct CountWitness {
 
   private var running: [NodeID: Term] = [:]
 
-  func objection(to view: ClusterDetails, _ cluster: Cluster, _ seen: inout Counts) -> String? {
-    for count in view.counts + (view.decided.map { [$0] } ?? []) {
+  func objection(to view: ViewBuilder, _ cluster: Cluster, _ seen: inout Counts) -> String? {
+    if let commit = cluster.commits.records.last, let agreeing = commit.count?.agreeing {
+      seen.commits += 1
+      if Set(agreeing) != deciders[commit.index] { return "\(commit.index) was committed by others than \(agreeing)" }
+    }
+    for count in view.counts.open + view.counts.finished {
       let agreeing = Set(count.count.agreeing)
       switch count.subject {
       case .election(let node, let term):
         seen.elections += 1
         if agreeing != grants[Campaign(candidate: node, term: term)] ?? [] { return "\(count.subject) is shown with \(agreeing.sorted())" }
-      case .entries(let indexes, _) where count.outcome == .open:
+      case .entries(let indexes):
         seen.entries += 1
-        guard let leader = view.leader else { return "entries are counted without a leader" }
-        let term = view.rows.first { $0.id == leader }?.term ?? 0
+        guard let leader = view.leader?.id else { return "entries are counted without a leader" }
+        let term = view.leader?.raft?.term ?? 0
         let known = matches[Campaign(candidate: leader, term: term)] ?? [:]
         let expected = Set(known.filter { $0.value >= indexes.upperBound && $0.key != leader }.keys)
         if agreeing.subtracting([leader]) != expected { return "\(indexes) with \(agreeing.sorted()), not \(expected.sorted())" }
-      case .entries(let indexes, _):
-        seen.commits += 1
-        if agreeing != deciders[indexes.upperBound] { return "\(indexes) was committed by others than \(agreeing.sorted())" }
       default: break
       }
     }

@@ -1,9 +1,10 @@
 import Raft
-import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TestSupport
 import Testing
+
+@testable import RaftExplanation
 
 @Suite("The model of the votes pane") struct TallyModelTests {
   @Test("Tallies equal the votes that the cores recorded, after every event of random runs") func equalsRecords() {
@@ -14,8 +15,8 @@ import Testing
       var inputs = RandomInputs(seed: seed)
       var witness = VoteWitness()
       for _ in 0..<100 {
-        witness.see(run.apply(inputs.next(run.cluster)))
-        let view = run.view()
+        witness.see(run.act(inputs.next(run.cluster)))
+        let view = run.viewBuilder
         if let problem = witness.objection(to: view, of: run.cluster) {
           Issue.record("seed \(seed), event \(run.cursor): \(problem)")
           return
@@ -45,8 +46,8 @@ private struct VoteWitness {
     }
   }
 
-  func objection(to view: ClusterDetails, of cluster: Cluster) -> String? {
-    guard let leader = view.leader, let replica = cluster.node(leader)?.raft?.replica else {
+  func objection(to view: ViewBuilder, of cluster: Cluster) -> String? {
+    guard let leader = view.leader?.id, let replica = cluster.node(leader)?.raft?.replica else {
       return view.tallies.isEmpty ? nil : "there are tallies without a leader"
     }
     let known = (votes[leader] ?? [:]).filter { $0.key > replica.log.frontier }
@@ -75,10 +76,10 @@ private struct VoteWitness {
         guard let item = cluster.network.message(vote.message), item.message.kind == .fastVote, item.message.from == vote.voter,
           item.message.to == leader, item.message.entries.contains(where: { $0.index == tally.index && $0.content == candidate.content })
         else { return "message \(vote.message) does not carry \(vote.voter)'s vote" }
-        if known[vote.voter] != nil { return "\(vote.voter)'s vote was counted, and is shown on its way" }
+        if known[vote.voter] != nil { return "\(vote.voter)'s vote was counted, and is shown in flight" }
       }
     }
-    let shown = Set(tally.candidates.flatMap { $0.voters + $0.incoming.map(\.voter) } + tally.silent.map(\.node))
+    let shown = Set(tally.candidates.flatMap { $0.voters + $0.incoming.map(\.voter) } + tally.silent)
     return shown == Set(1...NodeID(voters)) ? nil : "of \(voters) voters \(shown.sorted()) are shown"
   }
 }

@@ -1,8 +1,14 @@
+import ClusterView
 import Raft
-import RaftExplanation
 import RaftSession
 import RaftSimulation
 import Testing
+
+@testable import RaftExplanation
+
+extension Run {
+  var viewBuilder: ViewBuilder { ViewBuilder(cluster: cluster, touched: [], window: nil) }
+}
 
 @Suite("The view model") struct ViewTests {
   private func run(_ lines: [String], settings: ClusterSettings = ClusterSettings(seed: 7)) throws -> Run {
@@ -27,21 +33,18 @@ import Testing
     #expect(view.rows.allSatisfy { $0.cells.isEmpty && $0.isAlive && $0.role == .follower })
     #expect(view.leader == nil)
     #expect(view.fastTrack == .noLeader)
-    #expect(view.invariantCount == 15)
   }
 
-  @Test("Cells distinguish approval, commits, tracks, recent changes and conflicts") func cells()
-    throws
-  {
+  @Test("Cells distinguish approval, commits and recent changes") func cells() throws {
     let run = try run([
       "campaign 1", "settle", "contend 2 a 3 b", "deliver 2>1 MsgFastProp", "deliver 3>5 MsgFastProp", "deliver 2>4 MsgFastProp",
     ])
     let view = run.view()
     let noop = try entry(view, 1, 1)
-    #expect(noop.tag == "·" && noop.approval == .leaderApproved && noop.isCommitted && noop.track == .classic && noop.isApplied)
+    #expect(noop.tag == "·" && noop.approval == .leaderApproved && noop.isCommitted)
     let own = try entry(view, 1, 2)
-    #expect(own.tag == "a" && own.approval == .selfApproved && !own.isCommitted && own.track == nil && !own.differsFromLeader)
-    #expect(try entry(view, 5, 2).differsFromLeader)
+    #expect(own.tag == "a" && own.approval == .selfApproved && !own.isCommitted)
+    #expect(try entry(view, 5, 2).tag == "b")
     #expect(try entry(view, 4, 2).changedByEvent)
     #expect(try entry(view, 5, 2).changedByEvent == false)
     #expect(view.rows[0].fast <= view.rows[0].commit)
@@ -52,24 +55,22 @@ import Testing
     let view = run.view()
     #expect(view.rows[0].commit == 1 && view.rows[0].fast == 2 && view.rows[0].applied == 2)
     #expect(view.rows[1].commit == 1 && view.rows[1].fast <= 1)
-    #expect(try entry(view, 1, 2).track == .fast)
-    #expect(try entry(view, 2, 2).track == nil)
-    #expect(view.commits.map(\.track) == [.classic, .fast])
-    #expect(view.commits.last?.delaysAtLeader == 2)
+    #expect(try entry(view, 1, 2).isCommitted && !entry(view, 2, 2).isCommitted)
+    let columns = run.clusterView().columns
+    #expect(columns.map(\.track) == [.classic, .fast] && columns.last?.delays == 2)
   }
 
   @Test("A tally shows votes, thresholds, votes in flight and silent nodes") func tally() throws {
     let run = try run([
       "campaign 1", "settle", "crash 4", "contend 2 e 3 f", "deliver 2>1 MsgFastProp", "deliver 3>5 MsgFastProp", "deliver 2>1 MsgFastVote",
     ])
-    let view = run.view()
-    let tally = try #require(view.tallies.first { $0.index == 2 })
+    let tally = try #require(run.viewBuilder.tallies.first { $0.index == 2 })
     #expect(tally.classicQuorum == 3 && tally.fastQuorum == 4 && tally.voterCount == 5 && tally.voteCount == 2)
     #expect(tally.candidates.map(\.tag) == ["e", "f"])
     #expect(tally.candidates[0].voters == [1, 2])
     #expect(tally.candidates[1].voters == [])
     #expect(Set(tally.candidates[1].incoming.map(\.voter)) == [3, 5])
-    #expect(tally.silent.map(\.node) == [4] && tally.silent.map(\.reason) == ["down"])
+    #expect(tally.silent == [4])
     #expect(tally.classicQuorum - tally.voteCount == 1)
     #expect(tally.votesShortToCommitFast == 2)
     #expect(tally.votesShortToCommitFast <= tally.voterCount - tally.voteCount)
@@ -80,9 +81,9 @@ import Testing
     var run = try run(["campaign 1", "settle", "contend 2 a 3 b 4 c", "contend 5 d 1 e"])
     for _ in 0..<150 {
       run.stepForward()
-      let view = run.view()
-      guard let leader = view.leader, let status = run.cluster.node(leader)?.raft?.fastStatus else { continue }
-      // An index with no counted votes is listed only if it has votes in flight.
+      let view = run.viewBuilder
+      guard let status = view.leader?.raft?.fastStatus else { continue }
+      // An index without counted votes is listed only if votes for it are in flight.
       let counted = view.tallies.filter { $0.voteCount > 0 }
       #expect(view.tallies.allSatisfy { $0.voteCount > 0 || $0.candidates.contains { !$0.incoming.isEmpty } })
       #expect(counted.map(\.index) == status.tallies.filter { $0.voteCount > 0 }.map(\.index))
@@ -116,7 +117,7 @@ import Testing
     #expect(view.rows.allSatisfy { $0.cells.count == 12 })
     #expect(view.indexLast == 21)
     #expect(run.view(indexes: 50...60).indexes == 21...21)
-    #expect(view.commits.map(\.index) == Array(10...21))
+    #expect(run.clusterView(indexes: 10...100).columns.map(\.index) == Array(10...21))
   }
 
   @Test("The view shows a crashed node's disk, cut links, members and reads") func rest() throws {
@@ -127,10 +128,9 @@ import Testing
     #expect(try entry(view, 5, 2).tag == "k=v")
     #expect(crashed.keyValues == [KeyValue(key: "k", value: "v")])
     #expect(view.links.isCut(from: 3, to: 4) && !view.links.isCut(from: 4, to: 3))
-    #expect(view.links.pairs.contains { $0.link == Link(from: 3, to: 4) && !$0.isBothWays })
-    #expect(view.links.pairs.count { $0.isBothWays } == 4)
+    #expect(view.links.cutLinks.count == 9)
     #expect(view.members.voters == [1, 2, 3, 4, 5] && view.members.fastQuorum == 4 && view.members.classicQuorum == 3)
-    #expect(view.reads.first?.request.key == "k" && view.reads.first?.answer == nil)
+    #expect(run.clusterView().tallies.contains { $0.title == "read" && $0.outcome == .open })
   }
 
   @Test("Completion offers verbs, then their arguments") func suggestions() throws {

@@ -15,11 +15,11 @@ extension Run {
   public func compare(branch other: Branch.ID) -> StateComparison? {
     guard branches.indices.contains(other) else { return nil }
     let lastOfBoth = min(eventCount, branches[other].eventCount)
-    let isParted = cursor > lastSharedEvent(with: other) && cursor <= lastOfBoth
-    let event = isParted ? cursor : lastOfBoth
+    let hasDiverged = cursor > lastSharedEvent(with: other) && cursor <= lastOfBoth
+    let event = hasDiverged ? cursor : lastOfBoth
     var comparison = compare((branch, event), (other, event))
-    comparison.moment = isParted ? .cursor : .lastOfBoth
-    if other != branch { comparison.parting = parting(from: other) }
+    comparison.moment = hasDiverged ? .cursor : .lastOfBoth
+    if other != branch { comparison.parting = divergence(from: other) }
     return comparison
   }
 
@@ -37,7 +37,7 @@ extension Run {
 
   private var place: StateComparison.Place { StateComparison.Place(branch: branch, branchName: branches[branch].name, event: cursor) }
 
-  private func parting(from other: Branch.ID) -> StateComparison.Parting? {
+  private func divergence(from other: Branch.ID) -> StateComparison.Divergence? {
     let last = lastSharedEvent(with: other)
     var (left, right) = (at((branch, last)), at((other, last)))
     while true {
@@ -48,7 +48,7 @@ extension Run {
       if two != nil { right.stepForward() }
       let differences = StateComparer(left.cluster, right.cluster).differences
       if !differences.isEmpty {
-        return StateComparison.Parting(
+        return StateComparison.Divergence(
           event: max(left.cursor, right.cursor), one: commands.0, other: commands.1, differences: differences)
       }
     }

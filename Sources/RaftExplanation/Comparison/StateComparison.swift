@@ -21,7 +21,7 @@ public struct StateComparison: Hashable, Sendable {
   }
 
   /// The first event after which two branches have different states.
-  public struct Parting: Hashable, Sendable {
+  public struct Divergence: Hashable, Sendable {
     public var event: Int
     /// That event's command on the first branch. Nil if the branch has ended.
     public var one: String?
@@ -43,7 +43,7 @@ public struct StateComparison: Hashable, Sendable {
   /// The most significant difference first. Empty if the states are identical.
   public var differences: [StateDifference]
   /// Nil unless two branches are compared and they diverge.
-  public var parting: Parting?
+  public var parting: Divergence?
   /// Nil if two events of one branch are compared.
   public var moment: Moment?
 

@@ -14,14 +14,6 @@ public struct LinkView: Hashable, Sendable {
   /// Whether the link is cut in this direction.
   public func isCut(from: NodeID, to: NodeID) -> Bool { cutLinks.contains(Link(from: from, to: to)) }
 
-  /// The cut links, with each pair of nodes listed once and a flag for whether both directions are cut.
-  public var pairs: [(link: Link, isBothWays: Bool)] {
-    cutLinks.compactMap { link in
-      guard cutLinks.contains(link.reversed) else { return (link, false) }
-      return link.from < link.to ? (link, true) : nil
-    }
-  }
-
   /// Describes any fault other than a cut on the link from one node to another.
   public func impairment(from: NodeID, to: NodeID) -> String? { impairments.first { $0.link == Link(from: from, to: to) }?.text }
 }

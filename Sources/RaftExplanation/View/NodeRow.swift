@@ -85,14 +85,8 @@ public struct EntryView: Hashable, Sendable {
   public var approval: Approval
   /// Whether this node knows that the entry is committed.
   public var isCommitted: Bool
-  /// Whether this node has applied it.
-  public var isApplied: Bool
   /// Whether the entry has been persisted, as opposed to waiting in memory for a write.
   public var isDurable: Bool
-  /// The track on which the index was first committed, if this node knows of the commit.
-  public var track: CommitTrack?
-  /// Whether the leader has a different value at this index.
-  public var differsFromLeader: Bool
   /// Whether the node wrote the entry in the current event.
   public var changedByEvent: Bool
 

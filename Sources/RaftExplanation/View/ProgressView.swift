@@ -26,12 +26,6 @@ public struct ProgressView: Hashable, Sendable {
   /// The state's name: `replicate`, `probe` or `snapshot`.
   public var stateText: String { String("\(state)".dropFirst(5)).lowercased() }
 
-  /// A short summary, such as `match 3 next 5 replicate 1 sent`.
-  public var shortText: String {
-    let more = isPaused ? " paused" : inflightCount > 0 ? " \(inflightCount) sent" : ""
-    return "match \(match) next \(next) \(stateText)\(more)"
-  }
-
   /// A full description, such as `matches 3, next 5, replicate, 1 in flight, paused`.
   public var text: String {
     var parts = ["matches \(match)", "next \(next)", stateText]

@@ -7,8 +7,6 @@ extension Run {
   /// The leader with the highest term, if any.
   public var leaderID: NodeID? { cluster.leader }
 
-  /// Whether any client request has been made.
-  public var hasRequests: Bool { !cluster.requests.isEmpty }
 
   /// All nodes, including those that are down or aren't members.
   public var nodeIDs: [NodeID] { cluster.nodes.map(\.id) }
@@ -27,8 +25,6 @@ extension Run {
     cluster.network.messages.first { !$0.isHeartbeat && cluster.network.status(of: $0) == .inFlight }?.number
   }
 
-  /// The number of writes waiting for slow disks.
-  public var waitingWriteCount: Int { cluster.nodes.reduce(0) { $0 + $1.waitingWrites.count } }
 
   /// The first invariant violation after an event, if any.
   public func violation(after event: Int) -> Violation? { cluster.violations.first { $0.event > event } }

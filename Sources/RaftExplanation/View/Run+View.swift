@@ -10,18 +10,14 @@ extension Run {
   public func view(indexes: ClosedRange<LogIndex>? = nil) -> ClusterDetails {
     let touched = cursor == 0 ? [] : record(of: cursor)?.touched ?? []
     let builder = ViewBuilder(cluster: cluster, touched: touched, window: indexes)
-    let leader = builder.leader
     return ClusterDetails(
-      event: cursor, eventCount: eventCount, branchName: branches[branch].name, time: cluster.time, seed: settings.seed,
-      fastPath: settings.fastPath, fastProposalsOn: cluster.fastProposalsOn, term: builder.term, leader: leader?.id,
-      fastTrack: builder.fastTrack, rows: builder.rows, indexes: builder.window, indexLast: builder.indexLast, tallies: builder.tallies,
-      counts: builder.counts.open, decided: builder.counts.decided,
-      flow: builder.flow, links: builder.links, commits: builder.commits, invariantCount: Invariants.catalogue.count,
-      violations: cluster.violations, members: builder.members, reads: builder.reads)
+      fastPath: settings.fastPath, fastProposalsOn: cluster.fastProposalsOn, leader: builder.leader?.id, fastTrack: builder.fastTrack,
+      rows: builder.rows, indexes: builder.window, indexLast: builder.indexLast, flow: builder.flow, links: builder.links,
+      violations: cluster.violations, members: builder.members)
   }
 
   /// The details of a message that was delivered or dropped in an event.
-  public func endedMessage(_ number: MessageNumber, in event: Int) -> FlowItem? {
+  func endedMessage(_ number: MessageNumber, in event: Int) -> FlowItem? {
     for fact in record(of: event)?.facts ?? [] {
       switch fact {
       case .delivered(let item) where item.number == number, .dropped(let item) where item.number == number:

@@ -24,10 +24,7 @@ struct ViewBuilder {
     wanted.overlaps(all) ? wanted.clamped(to: all) : all.upperBound...all.upperBound
   }
 
-  static func indexLast(_ node: SimulatedNode) -> LogIndex {
-    guard let replica = node.raft?.replica else { return max(node.disk.lastIndex(), node.disk.slots.last?.index ?? 0) }
-    return max(replica.log.lastIndex, replica.slots.lastIndex)
-  }
+  static func indexLast(_ node: SimulatedNode) -> LogIndex { max(node.lastLogIndex, node.slotEntries.last?.index ?? 0) }
 
   /// The highest term of any running node or, if all are down, the highest persisted term.
   var term: Term {
@@ -42,11 +39,6 @@ struct ViewBuilder {
   }
 
   var counts: CountBuilder { CountBuilder(cluster: cluster, leader: leader) }
-
-  var commits: [CommitRecord] {
-    guard let window else { return [] }
-    return window.compactMap { cluster.commits[$0] }
-  }
 
   var links: LinkView {
     LinkView(
@@ -64,11 +56,6 @@ struct ViewBuilder {
       FlowItem(
         item: $0, text: explainer.text(of: $0.message), status: cluster.network.status(of: $0), passage: cluster.network.linkStatus(of: $0))
     }
-  }
-
-  var reads: [ReadView] {
-    cluster.nodes.flatMap(\.reads).map { ReadView(request: $0) }
-      + cluster.readAnswers.suffix(8).reversed().map { ReadView(request: $0.request, answer: $0) }
   }
 
   /// The leader's configuration. If there is no leader, uses the node with the highest applied index, even if it is down.
@@ -103,9 +90,8 @@ extension ViewBuilder {
   }
 
   private func row(of node: SimulatedNode, standing: MembershipView.Standing) -> NodeRow {
-    let disk = node.disk
     let replica = node.raft?.replica
-    let state = node.raft?.basicStatus.hardState ?? disk.hardState
+    let state = node.currentHardState
     let fast = node.raft?.fastStatus
     let closure = replica?.role == .leader && cluster.settings.fastPath ? fast?.closedReason?.words : nil
     return NodeRow(
@@ -113,8 +99,8 @@ extension ViewBuilder {
       isLearner: replica?.isLearner ?? node.confState.learners.contains(node.id), standing: standing, term: state.term,
       vote: state.voteOrNoNode,
       leader: replica?.leader ?? noNode, commit: state.commit, fast: fast?.fast ?? 0, applied: node.application.appliedIndex,
-      logFirst: replica?.log.firstIndex ?? disk.firstIndex(), logLast: replica?.log.lastIndex ?? disk.lastIndex(),
-      snapshotIndex: disk.snapshot().index, fastClosure: closure, pendingProposals: fast?.pending ?? [],
+      logFirst: node.firstLogIndex, logLast: node.lastLogIndex,
+      snapshotIndex: node.disk.snapshot().index, fastClosure: closure, pendingProposals: fast?.pending ?? [],
       electionClock: replica.map { ElectionClock(elapsedTicks: $0.electionElapsed, timeoutTicks: $0.randomizedElectionTimeout) },
       progress: leader?.raft?.replica.tracker.progress[node.id].map(ProgressView.init),
       waitingWrites: node.waitingWrites.enumerated().map { WriteView(node: node.id, position: $0.offset, write: $0.element.storageWrite) },
@@ -123,41 +109,19 @@ extension ViewBuilder {
   }
 
   private func cells(of node: SimulatedNode, in window: ClosedRange<LogIndex>) -> [CellView] {
-    let frontier = max(node.raft?.frontier ?? node.disk.hardState.commit, node.application.appliedIndex)
-    let first = node.raft?.replica.log.firstIndex ?? node.disk.firstIndex()
+    let frontier: LogIndex = max(node.knownCommit, node.application.appliedIndex)
+    let (first, slots): (LogIndex, [Entry]) = (node.firstLogIndex, node.slotEntries)
     return window.map { index in
       if index < first { return .compacted }
-      if let entry = Self.approved(at: index, in: node) { return .entry(view(of: entry, .leaderApproved, node, frontier: frontier)) }
-      if let entry = Self.slot(at: index, in: node) { return .entry(view(of: entry, .selfApproved, node, frontier: 0)) }
-      return .missing
+      let logged: Entry? = node.logEntry(at: index)
+      guard let entry = logged ?? slots.first(where: { $0.index == index }) else { return .missing }
+      let approval: EntryView.Approval = logged == nil ? .selfApproved : .leaderApproved
+      return .entry(
+        EntryView(
+          entry: entry, value: EntryValue(entry), approval: approval, isCommitted: logged != nil && index <= frontier,
+          isDurable: !node.waitingWrites.contains { WriteView.holds($0, entry, approval) },
+          changedByEvent: touched.contains(TouchedEntry(node: node.id, index: index))))
     }
-  }
-
-  private func view(of entry: Entry, _ approval: EntryView.Approval, _ node: SimulatedNode, frontier: LogIndex) -> EntryView {
-    let isCommitted = entry.index <= frontier
-    return EntryView(
-      entry: entry, value: EntryValue(entry), approval: approval, isCommitted: isCommitted,
-      isApplied: approval == .leaderApproved && entry.index <= node.application.appliedIndex,
-      isDurable: !node.waitingWrites.contains { WriteView.holds($0, entry, approval) },
-      track: isCommitted ? cluster.commits[entry.index]?.track : nil, differsFromLeader: differs(entry, at: node),
-      changedByEvent: touched.contains(TouchedEntry(node: node.id, index: entry.index)))
-  }
-
-  /// Whether the leader has a different value at the entry's index, in its log or in a slot.
-  private func differs(_ entry: Entry, at node: SimulatedNode) -> Bool {
-    guard let leader, leader.id != node.id else { return false }
-    guard let held = Self.approved(at: entry.index, in: leader) ?? Self.slot(at: entry.index, in: leader) else { return false }
-    return !held.hasSameValue(as: entry)
-  }
-
-  private static func approved(at index: LogIndex, in node: SimulatedNode) -> Entry? {
-    if let log = node.raft?.replica.log { return log.entry(at: index) }
-    return node.disk.entry(at: index)
-  }
-
-  private static func slot(at index: LogIndex, in node: SimulatedNode) -> Entry? {
-    if let slots = node.raft?.replica.slots { return slots.entry(at: index) }
-    return node.disk.slots.first { $0.index == index }
   }
 }
 
@@ -173,7 +137,7 @@ extension ViewBuilder {
     let open = undecidedIndexes(votes, raft.replica).filter { index in !counted.contains { $0.index == index } }
     // Add empty tallies for indexes that so far have only votes in flight or an entry in the leader's own slot.
     let waiting = open.map { FastTally(index: $0, voterCount: raft.replica.tracker.config.voters.incoming.voters.count) }
-    return (counted + waiting).sorted { $0.index < $1.index }.map { tally($0, votes: votes, voters: voters, leader: leader.id) }
+    return (counted + waiting).sorted { $0.index < $1.index }.map { tally($0, votes: votes, voters: voters) }
   }
 
   /// The uncommitted indexes for which the leader has a slot entry or an incoming vote, sorted.
@@ -182,7 +146,7 @@ extension ViewBuilder {
     return Set(announced).filter { $0 > replica.log.frontier }.sorted()
   }
 
-  private func tally(_ tally: FastTally, votes: [InFlightMessage], voters: [NodeID], leader: NodeID) -> TallyView {
+  private func tally(_ tally: FastTally, votes: [InFlightMessage], voters: [NodeID]) -> TallyView {
     let heard = tally.candidates.flatMap(\.voters)
     var candidates = tally.candidates.map {
       TallyView.Candidate(tag: explainer.value(of: $0.entry).tag, content: $0.content, voters: $0.voters, incoming: [])
@@ -193,27 +157,17 @@ extension ViewBuilder {
       guard !heard.contains(voter), !announced.contains(voter) else { continue }
       guard let entry = vote.message.entries.first(where: { $0.index == tally.index }) else { continue }
       announced.append(voter)
-      let onTheWay = TallyView.VoteOnTheWay(voter: voter, message: vote.number)
+      let inFlight = TallyView.VoteInFlight(voter: voter, message: vote.number)
       if let position = candidates.firstIndex(where: { $0.content == entry.content }) {
-        candidates[position].incoming.append(onTheWay)
+        candidates[position].incoming.append(inFlight)
       } else {
         candidates.append(
-          TallyView.Candidate(tag: explainer.value(of: entry).tag, content: entry.content, voters: [], incoming: [onTheWay]))
+          TallyView.Candidate(tag: explainer.value(of: entry).tag, content: entry.content, voters: [], incoming: [inFlight]))
       }
     }
-    let silent = voters.filter { !heard.contains($0) && !announced.contains($0) }.map {
-      TallyView.SilentVoter(node: $0, reason: reason(for: $0, at: tally.index, leader: leader))
-    }
+    let silent = voters.filter { !heard.contains($0) && !announced.contains($0) }
     return TallyView(
       index: tally.index, candidates: candidates, decidedTag: tally.decided.map(explainer.tag), voterCount: tally.voterCount,
       voteCount: tally.voteCount, classicQuorum: tally.classicQuorum, fastQuorum: tally.fastQuorum, silent: silent)
-  }
-
-  private func reason(for voter: NodeID, at index: LogIndex, leader: NodeID) -> String {
-    guard let node = cluster.node(voter), node.isAlive else { return cluster.node(voter)?.isUnknown == true ? "unknown" : "down" }
-    if cluster.network.isCut(Link(from: voter, to: leader)) { return "link cut" }
-    let isHeld = Self.approved(at: index, in: node) != nil || Self.slot(at: index, in: node) != nil
-    if isHeld && cluster.hasWaitingWrites(voter) { return "its disk has not written yet" }
-    return isHeld ? "vote not received" : "proposal not received"
   }
 }

@@ -1,12 +1,12 @@
 import Raft
 import RaftSimulation
 
-/// Finds the quorums that a cluster is waiting for, and the most recent decision.
+/// Finds the quorums that a cluster is waiting for, and the most recent ones that were reached.
 struct CountBuilder {
   let cluster: Cluster
   /// The running leader with the highest term.
   let leader: SimulatedNode?
-  /// The positions of the messages in flight on each link. Thousands can pile up, and every ballot searches two links.
+  /// The positions of the messages in flight on each link. Thousands can pile up, and every ballot searches a link.
   private var positions: [Link: [Int]] = [:]
 
   init(cluster: Cluster, leader: SimulatedNode?) {
@@ -21,46 +21,23 @@ struct CountBuilder {
   /// The elections, reads and entries that are waiting for more responses, in that order.
   var open: [CountView] { elections + reads + entries }
 
-  /// The most recent election, commit or read to finish, with the count that decided it.
-  var decided: CountView? { ([lastCommit].compactMap { $0 } + finished).max { $0.event < $1.event } }
-
   /// The last finished election and the last confirmed read.
   var finished: [CountView] {
     let election = cluster.elections.elections.last { !$0.isRunning }.flatMap(view)
     let read = cluster.lastReadRound.map {
       CountView(
-        subject: .read($0.request), event: $0.event, count: $0.count, ballots: ballots($0.count) { _ in .silent("not needed") },
-        outcome: .reached)
+        subject: .read($0.request), event: $0.event, count: $0.count, ballots: ballots($0.count) { _ in .noReply }, outcome: .reached)
     }
     return [election, read].compactMap { $0 }
   }
-}
 
-extension CountBuilder {
-  /// The state of a voter that hasn't been counted yet, based on the messages in flight between it and `counter`.
-  private func state(
-    of voter: NodeID, countedBy counter: NodeID, answer: (Message) -> Bool, request: (Message) -> Bool
-  ) -> Ballot.State {
-    func first(from: NodeID, to: NodeID, where matches: (Message) -> Bool) -> InFlightMessage? {
-      let messages: [InFlightMessage] = cluster.network.messages
-      return positions[Link(from: from, to: to)]?.first { matches(messages[$0].message) }.map { messages[$0] }
-    }
-    if let item = first(from: voter, to: counter, where: answer), cluster.network.linkStatus(of: item) == .inFlight {
-      return .answers(item.number, agrees: !item.message.reject)
-    }
-    guard let node = cluster.node(voter), node.isAlive else {
-      return .silent(cluster.node(voter)?.isUnknown == true ? "unknown" : "down")
-    }
-    if node.waitingWrites.contains(where: { $0.responses.contains { voter == counter || ($0.to == counter && answer($0)) } }) {
-      return .writes
-    }
-    if cluster.network.isCut(Link(from: counter, to: voter)) || cluster.network.isCut(Link(from: voter, to: counter)) {
-      return .silent("link cut")
-    }
-    if let item = first(from: counter, to: voter, where: request) {
-      return .asked(item.number)
-    }
-    return .silent("no answer")
+  /// The state of a voter that hasn't been counted yet, based on its first reply in flight to `counter`.
+  private func state(of voter: NodeID, countedBy counter: NodeID, isReply: (Message) -> Bool) -> Ballot.State {
+    let messages: [InFlightMessage] = cluster.network.messages
+    guard let position = positions[Link(from: voter, to: counter)]?.first(where: { isReply(messages[$0].message) }),
+      cluster.network.passage(of: messages[position]) == .inFlight
+    else { return .noReply }
+    return messages[position].message.reject ? .refusalInFlight : .agreementInFlight
   }
 
   private func ballots(_ count: QuorumCount, _ state: (NodeID) -> Ballot.State) -> [Ballot] {
@@ -68,9 +45,7 @@ extension CountBuilder {
     let agreeing = count.agreeing
     return voters.map { Ballot(voter: $0, state: agreeing.contains($0) ? .agrees : state($0)) }
   }
-}
 
-extension CountBuilder {
   /// The elections in progress, newest first.
   private var elections: [CountView] {
     let asking = cluster.nodes.filter { $0.isAlive && $0.raft?.replica.role == .preCandidate }.compactMap(preVote)
@@ -81,9 +56,7 @@ extension CountBuilder {
     guard let replica = node.raft?.replica else { return nil }
     let count = replica.count { replica.campaignVote(of: $0) }
     let ballots = ballots(count) { voter in
-      count.opposing.contains(voter)
-        ? .refuses(nil)
-        : state(of: voter, countedBy: node.id, answer: { $0.kind == .preVoteResponse }, request: { $0.kind == .preVote })
+      count.opposing.contains(voter) ? .refuses : state(of: voter, countedBy: node.id) { $0.kind == .preVoteResponse }
     }
     return CountView(
       subject: .preVote(node.id, replica.term + 1), event: cluster.eventCount, count: count, ballots: ballots, outcome: .open)
@@ -92,13 +65,9 @@ extension CountBuilder {
   private func view(of election: Election) -> CountView? {
     guard let count = election.count ?? firstCount(of: election) else { return nil }
     let ballots = ballots(count) { voter in
-      if count.opposing.contains(voter) {
-        return .refuses(election.refusalReasons.last { $0.voter == voter }.map { Self.words(for: $0.reason) })
-      }
-      if !election.isRunning { return .silent("not needed") }
-      return state(
-        of: voter, countedBy: election.candidate, answer: { $0.kind == .voteResponse && $0.term >= election.term },
-        request: { $0.kind == .vote && $0.term == election.term })
+      if count.opposing.contains(voter) { return .refuses }
+      if !election.isRunning { return .noReply }
+      return state(of: voter, countedBy: election.candidate) { $0.kind == .voteResponse && $0.term >= election.term }
     }
     let subject = CountView.Subject.election(election.candidate, election.term)
     switch election.outcome {
@@ -125,19 +94,6 @@ extension CountBuilder {
     }
   }
 
-  static func words(for refusal: VoteRefusal) -> String {
-    switch refusal {
-    case .votedFor(let node): "voted for \(nodeName(node))"
-    case .leaderKnown(let node): "follows \(nodeName(node))"
-    case .logNotUpToDate: "its log is newer"
-    case .belowCompacted: "its log is newer"
-    case .leaseNotExpired: "hears its leader"
-    default: "other term"
-    }
-  }
-}
-
-extension CountBuilder {
   /// The maximum number of entry groups to show.
   private static let groupCountMax = 3
 
@@ -148,49 +104,25 @@ extension CountBuilder {
     var index = max(replica.log.committed + 1, replica.log.firstIndex)
     while index <= replica.log.lastIndex {
       let count = replica.count { voter in replica.tracker.progress[voter].map { $0.match >= index } == true ? true : nil }
-      let tag = replica.log.entry(at: index).map { EntryValue($0).tag } ?? ""
-      if let last = groups.last, last.count == count, case .entries(let range, let tags) = last.subject {
-        groups[groups.count - 1].subject = .entries(range.lowerBound...index, tags: [tags.first ?? "", tag])
+      if let last = groups.last, last.count == count, case .entries(let range) = last.subject {
+        groups[groups.count - 1].subject = .entries(range.lowerBound...index)
       } else {
         if groups.count == Self.groupCountMax { break }
-        groups.append(entryCount(index, tag, count, at: leader.id, replica))
+        groups.append(entryCount(index, count, at: leader.id, replica))
       }
       index += 1
     }
     return groups
   }
 
-  private func entryCount(
-    _ index: LogIndex, _ tag: String, _ count: QuorumCount, at leader: NodeID, _ replica: Replica
-  ) -> CountView {
-    let ballots = ballots(count) { voter in
-      state(
-        of: voter, countedBy: leader, answer: { $0.kind == .appendResponse && !$0.reject && $0.index >= index },
-        request: {
-          $0.kind == .append && ($0.entries.last?.index ?? 0) >= index || $0.kind == .snapshot && ($0.snapshot?.index ?? 0) >= index
-        })
-    }
+  private func entryCount(_ index: LogIndex, _ count: QuorumCount, at leader: NodeID, _ replica: Replica) -> CountView {
+    let ballots = ballots(count) { state(of: $0, countedBy: leader) { $0.kind == .appendResponse && !$0.reject && $0.index >= index } }
     // A leader commits by counting replicas only for entries of its own term (Raft paper, section 5.4.2).
     let term = replica.log.termOrZero(at: index)
     let note = term < replica.term && count.isReached ? "from term \(term): commits only with an entry of term \(replica.term)" : nil
-    return CountView(
-      subject: .entries(index...index, tags: [tag]), event: cluster.eventCount, count: count, ballots: ballots, outcome: .open, note: note)
+    return CountView(subject: .entries(index...index), event: cluster.eventCount, count: count, ballots: ballots, outcome: .open, note: note)
   }
 
-  /// The most recently committed group of entries, with the count that committed it.
-  private var lastCommit: CountView? {
-    let commits = cluster.commits
-    guard let last = commits[commits.lastIndex], let count = last.count else { return nil }
-    var first = last.index
-    while let before = commits[first - 1], before.event == last.event, before.count == count { first -= 1 }
-    let tags = (first == last.index ? [last.index] : [first, last.index]).compactMap { commits[$0]?.tag }
-    return CountView(
-      subject: .entries(first...last.index, tags: tags), event: last.event, count: count,
-      ballots: ballots(count) { _ in .silent("not needed") }, outcome: .reached, track: last.track)
-  }
-}
-
-extension CountBuilder {
   /// The reads that are waiting for the leader to confirm its leadership.
   private var reads: [CountView] {
     guard let leader, let replica = leader.raft?.replica, let leadership = replica.leadership else { return [] }
@@ -200,11 +132,7 @@ extension CountBuilder {
         return nil
       }
       let count = replica.count { $0 == leader.id || readOnly.acknowledged(by: $0) >= pending.number ? true : nil }
-      let ballots = ballots(count) { voter in
-        state(
-          of: voter, countedBy: leader.id, answer: { $0.kind == .heartbeatResponse && !$0.context.isEmpty },
-          request: { $0.kind == .heartbeat && !$0.context.isEmpty })
-      }
+      let ballots = ballots(count) { state(of: $0, countedBy: leader.id) { $0.kind == .heartbeatResponse && !$0.context.isEmpty } }
       return CountView(subject: .read(request), event: request.event, count: count, ballots: ballots, outcome: .open)
     }
   }

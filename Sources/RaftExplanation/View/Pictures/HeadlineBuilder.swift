@@ -121,7 +121,7 @@ struct HeadlineBuilder {
         .fastTrack, "\(name) accepts \(value(at: index, node)) at index \(index).",
         "It is self-approved: it did not come from the leader's log.")
     case .fastVoteCounted(let index, let voter, let content, let votesForValue, _, let voters):
-      let entry: Entry? = delivered?.entries.first { $0.content == content }
+      let entry: Entry? = record.delivered?.message.entries.first { $0.content == content }
       guard let entry, cluster.commits[index] == nil else { return nil }
       return Headline(
         .fastTrack, "\(name) counts \(nodeName(voter))'s vote for \(label(Explainer(cluster).value(of: entry))) at index \(index).",
@@ -131,10 +131,6 @@ struct HeadlineBuilder {
       return Headline(.commit, "\(name) learns that index \(max(commit, fast)) is committed.")
     default: return nil
     }
-  }
-
-  private var delivered: Message? {
-    if case .delivered(let item)? = record.facts.first { item.message } else { nil }
   }
 
   private func value(at index: LogIndex, _ node: NodeID) -> String {

@@ -54,7 +54,7 @@ extension CommitHistory {
 extension Headline {
   /// An event line as a sentence.
   public init(_ line: EventLine) {
-    let text: String = line.node.map { "\(nodeName($0)) \(line.text)" } ?? line.text.prefix(1).uppercased() + line.text.dropFirst()
+    let text: String = line.sentence.asSentence
     self.init(line.kind.tone, text.last == "." ? text : text + ".")
   }
 }

@@ -38,17 +38,17 @@ struct TallyViewBuilder {
 
   /// After a fast commit the leader still counts acknowledgements, but they no longer affect the outcome.
   private func withoutCommittedIndexes(_ count: CountView) -> CountView? {
-    guard case .entries(let range, let tags) = count.subject else { return count }
+    guard case .entries(let range) = count.subject else { return count }
     guard range.upperBound > cluster.commits.lastIndex else { return nil }
     var count: CountView = count
-    count.subject = .entries(max(range.lowerBound, cluster.commits.lastIndex + 1)...range.upperBound, tags: tags)
+    count.subject = .entries(max(range.lowerBound, cluster.commits.lastIndex + 1)...range.upperBound)
     return count
   }
 
   private func tally(_ source: TallyView) -> VoteTally {
     var tally: VoteTally = VoteTally(title: "index \(source.index)", purpose: .fastTrack)
     let leader: NodeID? = details.leader?.id
-    let voters: [NodeID] = source.candidates.flatMap { $0.voters + $0.incoming.map(\.voter) } + source.silent.map(\.node)
+    let voters: [NodeID] = source.candidates.flatMap { $0.voters + $0.incoming.map(\.voter) } + source.silent
     tally.options = source.candidates.map { candidate in
       let marks: [(NodeID, VoteTally.Mark)] = voters.map { voter in
         if candidate.voters.contains(voter) { return (voter, voter == leader ? .own : .counted) }
@@ -93,7 +93,7 @@ struct TallyViewBuilder {
     case .read(let request):
       (tally, label, counter) = (VoteTally(title: "read", purpose: .other), values.label(request.key), details.leader?.id)
       rule = ("ack", "acks", "confirm the read", "confirmed")
-    case .entries(let range, _):
+    case .entries(let range):
       let title: String = range.count == 1 ? "index \(range.lowerBound)" : "index \(range.lowerBound)-\(range.upperBound)"
       let entry: Entry? = details.leader?.raft?.replica.log.entry(at: range.upperBound)
       (tally, counter) = (VoteTally(title: title, purpose: .replication), details.leader?.id)
@@ -148,8 +148,9 @@ struct TallyViewBuilder {
     switch ballot.state {
     case .agrees: ballot.voter == counter ? .own : .counted
     case .refuses: .refused
-    case .answers(_, let agrees): agrees ? .inFlight : .missing
-    case .writes, .asked, .silent: isOpen && isUnreachable(ballot.voter, from: counter) ? .unreachable : .missing
+    case .agreementInFlight: .inFlight
+    case .refusalInFlight: .missing
+    case .noReply: isOpen && isUnreachable(ballot.voter, from: counter) ? .unreachable : .missing
     }
   }
 
