@@ -24,10 +24,10 @@ struct Story {
 
   /// The last line whose text matches.
   func line(where fits: (String) -> Bool) throws -> EventLine {
-    guard let line = lines.last(where: { fits($0.text) }) else { throw Missing(told: texts.suffix(12).joined(separator: "\n")) }
+    guard let line = lines.last(where: { fits($0.text) }) else { throw Missing(log: texts.suffix(12).joined(separator: "\n")) }
     return line
   }
 
   /// No line matches. The payload is the end of the log.
-  struct Missing: Error { let told: String }
+  struct Missing: Error { let log: String }
 }

@@ -192,7 +192,7 @@ extension RaftLog {
 extension RaftLog {
   /// Whether a snapshot is pending or being installed.
   @inline(__always)
-  var hasNextOrInProgressSnapshot: Bool { unstable.snapshot != nil }
+  package var hasNextOrInProgressSnapshot: Bool { unstable.snapshot != nil }
 
   /// The highest index that may be delivered to the application. It must be committed on either track and present in the log. It must also
   /// be durable, unless the application persists before it applies.

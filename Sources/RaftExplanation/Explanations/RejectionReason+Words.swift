@@ -41,6 +41,8 @@ extension RejectionReason {
     case .installing:
       let principle: String = "A snapshot replaces the log once it is on disk. Until then, a node cannot tell voters where its log ends."
       return ("cannot campaign: it is still writing a snapshot to disk", .snapshots, principle)
+    case .alreadyCampaigning:
+      return ("ignores the request: it is already campaigning", .leadershipTransfer, "Only a follower acts on a request to take over.")
     case .underWay(let successor):
       return ("is already transferring leadership to \(nodeName(successor))", .leadershipTransfer, "A second request changes nothing.")
     case .followsItself(let term):

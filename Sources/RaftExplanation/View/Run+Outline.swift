@@ -7,7 +7,6 @@ extension Run {
   /// The leader with the highest term, if any.
   public var leaderID: NodeID? { cluster.leader }
 
-
   /// All nodes, including those that are down or aren't members.
   public var nodeIDs: [NodeID] { cluster.nodes.map(\.id) }
 
@@ -24,7 +23,6 @@ extension Run {
   public var firstArriving: MessageNumber? {
     cluster.network.messages.first { !$0.isHeartbeat && cluster.network.status(of: $0) == .inFlight }?.number
   }
-
 
   /// The first invariant violation after an event, if any.
   public func violation(after event: Int) -> Violation? { cluster.violations.first { $0.event > event } }

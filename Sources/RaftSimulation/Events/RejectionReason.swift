@@ -23,6 +23,8 @@ public enum RejectionReason: Hashable, Sendable {
   case successorUnknown(NodeID)
   /// The node is still installing a snapshot.
   case installing
+  /// The node is a candidate or pre-candidate, and so ignores MsgTimeoutNow.
+  case alreadyCampaigning
   /// The node has a committed but unapplied configuration change.
   case unappliedChange(applied: LogIndex, commit: LogIndex)
   /// A leadership transfer to this node is already in progress.
@@ -65,12 +67,14 @@ extension Replica {
 
   /// Explains why the node ignored a request to campaign.
   package func campaignRejectionReason() -> RejectionReason? {
+    if haltReason != nil { return .halted }
     if role == .leader { return .leads(term: term) }
     if isLearner { return .learner(id) }
     if tracker.progress[id] == nil { return .stranger(id) }
+    if log.hasNextOrInProgressSnapshot { return .installing }
     let last = min(log.frontier, log.lastIndex)
     let isChangeUnapplied = log.applied < last && (log.applied + 1...last).contains { log.entry(at: $0)?.kind.isConfChange == true }
-    return isChangeUnapplied ? .unappliedChange(applied: log.applied, commit: log.committed) : .installing
+    return isChangeUnapplied ? .unappliedChange(applied: log.applied, commit: log.committed) : role == .follower ? nil : .alreadyCampaigning
   }
 
   /// Explains why the node did not start a leadership transfer.

@@ -23,14 +23,8 @@ enum Contrast: Hashable, Sendable {
   /// Replays the run with all rules on or, if that violates safety too, without one event. Nil if neither avoids the violation.
   init?(_ run: Run, brokenAt event: Int) {
     guard event <= Self.eventCountMax, !run.settings.isRecorded else { return nil }
-    var broken: Run = Run(settings: run.settings)
-    let commands: [Command] = (1...event).compactMap(run.input).map { input in
-      defer { broken.apply(input) }
-      return broken.stableCommand(for: input)
-    }
-    var settings: ClusterSettings = run.settings
-    settings.mutants = []
-    if !run.settings.mutants.isEmpty, let safe = Self.safeRun(commands, settings) {
+    let (broken, commands): (Run, [Command]) = Self.replay(run, upTo: event)
+    if !run.settings.mutants.isEmpty, let safe = Self.safeRun(commands, run.settings.withAllRules) {
       self = .withAllRules(isComplete: safe.impossible == nil, divergence: Self.divergence(broken, safe.run, impossible: safe.impossible))
       return
     }
@@ -39,6 +33,37 @@ enum Contrast: Hashable, Sendable {
     }
     guard let needed else { return nil }
     self = .without(event: needed + 1, command: "\(commands[needed])")
+  }
+
+  /// Replays the schedule that the claim describes, without the search that found it.
+  func holds(in run: Run, brokenAt event: Int) -> Bool {
+    let (broken, all): (Run, [Command]) = Self.replay(run, upTo: event)
+    var commands: [Command] = all
+    switch self {
+    case .without(let omitted, let command):
+      return (1..<event).contains(omitted) && "\(commands.remove(at: omitted - 1))" == command
+        && Self.safeRun(commands, run.settings) != nil
+    case .withAllRules(let isComplete, let divergence):
+      guard let safe = Self.safeRun(commands, run.settings.withAllRules), isComplete == (safe.impossible == nil) else { return false }
+      func records(_ event: Int) -> (EventRecord?, EventRecord?) {
+        (broken.record(of: event), event == safe.impossible ? nil : safe.run.record(of: event))
+      }
+      let first: Int? = (1...event).first { Set(Self.texts(records($0).0, broken)) != Set(Self.texts(records($0).1, broken)) }
+      guard let divergence, divergence.event == first else { return divergence == nil && first == nil }
+      let (own, other): (EventRecord?, EventRecord?) = records(divergence.event)
+      return divergence.here.map { Self.texts(own, broken).contains($0) && !Self.texts(other, broken).contains($0) } != false
+        && divergence.there.map { Self.texts(other, safe.run).contains($0) && !Self.texts(own, safe.run).contains($0) } != false
+    }
+  }
+
+  /// The run up to an event, and its inputs as commands that do not depend on message numbers.
+  private static func replay(_ run: Run, upTo event: Int) -> (Run, [Command]) {
+    var copy: Run = Run(settings: run.settings)
+    let commands: [Command] = (1...event).compactMap(run.input).map { input in
+      defer { copy.act(input) }
+      return copy.lastingCommand(for: input)
+    }
+    return (copy, commands)
   }
 
   private static func divergence(_ broken: Run, _ safe: Run, impossible: Int?) -> Divergence? {
@@ -66,5 +91,13 @@ enum Contrast: Hashable, Sendable {
     guard let record else { return [] }
     return run.lines(of: record).filter { $0.kind != .violation }.map(\.sentence)
       + record.context.sent.map { "\(nodeName($0.link.from)) sends \($0.kind) to \(nodeName($0.link.to))" }
+  }
+}
+
+extension ClusterSettings {
+  fileprivate var withAllRules: ClusterSettings {
+    var settings: ClusterSettings = self
+    settings.mutants = []
+    return settings
   }
 }

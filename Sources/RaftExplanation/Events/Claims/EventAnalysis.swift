@@ -19,10 +19,6 @@ struct EventAnalysis {
         prefix.append(fact)
         continue
       case .committedOtherwise, .decision(_, .classicProposed(nil, .noLeader)): break
-      // The simulation records a reason that applies only to followers.
-      case .denied(let node, _)
-      where record.delivered?.message.kind == .timeoutNow && [.candidate, .preCandidate].contains(context.summary(of: node)?.role):
-        lines.append(LineClaims(subject: .alreadyCampaigning(node: node)))
       // No message waits for a write that holds only the commit index.
       case .writeWaits(_, let write, _) where !write.promises: break
       case _ where position > 0 && Self.continues(record.facts[position - 1], with: fact): lines[lines.count - 1].facts.append(fact)

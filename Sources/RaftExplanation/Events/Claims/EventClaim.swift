@@ -12,8 +12,6 @@ indirect enum EventClaim: Hashable, Sendable {
   /// An input that left no facts.
   case input(Input)
   case violation(Violation)
-  /// A candidate ignores MsgTimeoutNow.
-  case alreadyCampaigning(node: NodeID)
 
   // MARK: Its context
 

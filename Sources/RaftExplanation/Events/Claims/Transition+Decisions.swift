@@ -135,7 +135,8 @@ extension Transition {
       // With a slow disk, a node also sends messages to itself.
       return (from == id || message?.kind == kind && message?.from == from)
         && now(id) { $0.log.lastIndex >= before.node(id)?.lastLogIndex ?? 0 }
-    case .readFailed: return after.node(id)?.isAlive == true
+    case .readFailed(_, _, let ticks):
+      return ticks > 0 && now(id) { $0.log.readPause.ticksLeft == ticks && $0.log.readPause != before.replica(of: id)?.log.readPause }
     case .halted: return now(id) { $0.haltReason != nil }
     }
   }

@@ -102,9 +102,63 @@ extension Transition {
     case .successorDemoted(let node, let successor): return now(node) { $0.transferee == noNode && !after.isVoter(successor, at: node) }
     case .unneeded(let node, let reason): return was(node) { isIgnored(by: $0, reason) }
     case .denied(let node, let reason): return ever(node) { isRejected(by: $0, reason) }
-    case .refused(let node, _): return before.node(node)?.isAlive == true
+    case .refused(let node, let reason): return errors(at: node).contains(reason)
     case .impossible: return old.messages == new.messages && before.faults == after.faults
-    case .recorded: if case .recorded = input { return true } else { return false }
+    case .recorded(let node, let fact): return holds(fact, of: node)
+    }
+  }
+
+  /// The errors that the core throws if it is given the event's request, and the membership changes that the node applied, again.
+  private func errors(at id: NodeID) -> [String] {
+    guard var raft = before.running(id)?.raw else { return [] }
+    var errors: [String] = []
+    func attempt(_ call: () throws -> Void) { do { try call() } catch { errors.append("\(error)") } }
+    let applied: StrideThrough<LogIndex> = stride(
+      from: raft.replica.log.applied + 1, through: after.replica(of: id)?.log.applied ?? 0, by: 1)
+    if let message, message.to == id { attempt { try raft.step(message) } }
+    if [.campaign(id), .forgetLeader(id)].contains(record.input) {
+      attempt { try record.input == .campaign(id) ? raft.campaign() : raft.forgetLeader() }
+    }
+    for fact in record.facts {
+      if case .requested(let request, _) = fact, request.client == id { attempt { try raft.propose([0]) } }
+      if case .memberAsked(let change, id) = fact { attempt { try raft.proposeConfChange(change.confChange) } }
+      if case .jointAsked(let change, id) = fact { attempt { try raft.proposeConfChange(change.confChange) } }
+      if case .leaveAsked(id) = fact { attempt { try raft.proposeConfChange(.v2(ConfChangeV2())) } }
+    }
+    for change in applied.compactMap({ try? after.commits[$0]?.entry.confChange() }) { attempt { _ = try raft.applyConfChange(change) } }
+    return errors
+  }
+
+  /// Checks a fact about a real node against the step of its recording.
+  private func holds(_ fact: RecordedFact, of id: NodeID) -> Bool {
+    guard case .recorded(let step) = record.input else { return false }
+    var (inputs, beginning): ([NodeInput], RecordedStep.Beginning?) = ([], nil)
+    if case .takes(let taken) = step.event, step.node == id { inputs = taken }
+    if case .begins(let recorded, let kind) = step.event, recorded.node.replica.id == id { beginning = kind }
+    func takes(_ test: (NodeInput) -> Bool?) -> Bool { inputs.contains { test($0) == true } }
+    func value(_ change: AnyConfChange) -> EntryValue { EntryValue(Entry(kind: change.encoded().kind, data: change.encoded().data)) }
+    return switch fact {
+    case .begins(let applied): beginning == .first && after.replica(of: id)?.log.applied == applied
+    case .beginsAgain(let applied): beginning == .afterGap && after.replica(of: id)?.log.applied == applied
+    case .continues: beginning == .continues
+    case .ends(let reason): step.event == .ends(reason) && after.node(id)?.isUnknown == true
+    case .founded(let members): takes { if case .bootstrap(let peers) = $0 { peers.map(\.id).sorted() == members } else { nil } }
+    case .proposed(let values):
+      takes { if case .propose(let data) = $0 { data.map { EntryValue(Entry(data: $0)) } == values } else { nil } }
+    case .proposedChange(let shown): takes { if case .proposeConfChange(let change) = $0 { value(change) == shown } else { nil } }
+    case .appliedChange(let shown): takes { if case .applyConfChange(let change) = $0 { value(change) == shown } else { nil } }
+    case .readAsked: takes { if case .readIndex = $0 { true } else { nil } }
+    case .arrived(let message): inputs.contains(.step(message)) && !before.network.messages.contains { $0.message == message }
+    case .ticked(let count): inputs.prefix { $0 == .tick }.count == count
+    case .unreachable(let other): inputs.contains(.reportUnreachable(other))
+    case .fastProposalsSwitched(let isOn): inputs.contains(.suspendFastProposals(!isOn))
+    case .snapshotRead(let index): takes { if case .snapshotRead(let snapshot) = $0 { snapshot.index == index } else { nil } }
+    case .worked: takes { $0.isFollowUp(at: id) }
+    case .ordered(let text): if case .obeys(text, _) = step.event { true } else { false }
+    case .lost(let count, let receiver):
+      before.network.messages.count {
+        $0.message.to == receiver && !$0.isHeartbeat && after.network.message($0.number) == nil && !inputs.contains(.step($0.message))
+      } == count
     }
   }
 
@@ -134,6 +188,7 @@ extension Transition {
     case .stranger(let other), .successorUnknown(let other): node.tracker.progress[other] == nil
     case .promotionUnapplied(let leader): Claim.voterElsewhere(node: node.id, viewer: leader).holds(in: after)
     case .installing: after.node(node.id)?.waitingWrites.contains { $0.snapshot != nil } == true
+    case .alreadyCampaigning: (node.role == .candidate || node.role == .preCandidate) && sent.isEmpty
     case .unappliedChange(_, let commit): after.pendingChange(at: node.id).map { $0.entry.index <= commit } == true
     case .forgetsNobody: node.leader == noNode
     case .leaseHolds: after.settings.readsByLease

@@ -33,7 +33,6 @@ struct Transition {
     case .fact(let fact): return holds(fact)
     case .input(let input): return record.input == input && after.eventCount == before.eventCount + 1
     case .violation(let violation): return after.violations.contains(violation) && !before.violations.contains(violation)
-    case .alreadyCampaigning(let node): return was(node) { $0.role == .candidate || $0.role == .preCandidate } && sent.isEmpty
     case .afterwards(let claim): return claim.holds(in: after)
     case .replaced(let node, let other, let term):
       return was(node) { $0.role == .leader && $0.term < term }
@@ -84,7 +83,7 @@ struct Transition {
         return false
       }
       return (try? raft.step(item.message)) != nil && raft.replica.role == .follower
-    case .avoidable(let contrast): return Contrast(run, brokenAt: record.number) == contrast
+    case .avoidable(let contrast): return !after.violations.isEmpty && contrast.holds(in: run, brokenAt: record.number)
     }
   }
 

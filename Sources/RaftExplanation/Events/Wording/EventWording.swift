@@ -89,7 +89,6 @@ struct EventWording {
     case .fact(let fact): line(for: fact).sentence
     case .input(let input): "\(Command(for: input)): \(Command(for: input).verb.help)"
     case .violation(let violation): line(for: violation).text
-    case .alreadyCampaigning(let node): "\(nodeName(node)) ignores the request: it is already campaigning"
     case .afterwards(let claim): Wording(explainer: explainer).sentences([claim])
     case .replaced(let node, let other, let term):
       "\(nodeName(other)) has since been elected in term \(term), but \(nodeName(node)) does not know that yet"

@@ -120,7 +120,8 @@ struct CountBuilder {
     // A leader commits by counting replicas only for entries of its own term (Raft paper, section 5.4.2).
     let term = replica.log.termOrZero(at: index)
     let note = term < replica.term && count.isReached ? "from term \(term): commits only with an entry of term \(replica.term)" : nil
-    return CountView(subject: .entries(index...index), event: cluster.eventCount, count: count, ballots: ballots, outcome: .open, note: note)
+    return CountView(
+      subject: .entries(index...index), event: cluster.eventCount, count: count, ballots: ballots, outcome: .open, note: note)
   }
 
   /// The reads that are waiting for the leader to confirm its leadership.
